@@ -4,7 +4,7 @@ import { compare, formatSecret, Imports } from "./code.ts";
 import { emitReaders } from "./emit_read.ts";
 import { emitShapes } from "./emit_shape.ts";
 import { emitTopicIds } from "./emit_topic_ids.ts";
-import { emitDefaultFactory, emitTypes } from "./emit_types.ts";
+import { emitDefaultFactory, emitTypes, wrapDescription } from "./emit_types.ts";
 import { emitWriters } from "./emit_write.ts";
 import { createMessageError } from "./errors.ts";
 import { Lines } from "./lines.ts";
@@ -101,7 +101,12 @@ export function emitMessageFile(
     : first.file;
   const title = isApi ? `The ${name} API (key ${first.apiKey})` : `The ${name} message`;
   const head = new Lines().add(banner ?? `// Generated from ${source}. Do not edit.`, "");
-  head.doc(`${title}, versions ${formatVersions(first.validVersions)}.`, "", "@module");
+  head.doc(
+    `${title}, versions ${formatVersions(first.validVersions)}.`,
+    "",
+    ...wrapDescription(first.about),
+    "@module",
+  );
   head.add(imports.format(runtime), "");
   return `${head}${body}`.trimEnd() + "\n";
 }
@@ -245,7 +250,13 @@ function emitApiConstants(out: Lines, file: MessageFile, imports: Imports): void
     `flexibleFrom: ${flexibleFrom(request)},`,
   ];
   const client = `${name}: ${imports.type("Api")}<${request.name}Init, ${response.name}>`;
-  out.doc(`The ${name} API for clients: encodes requests and decodes responses.`);
+  out.doc(
+    `The ${name} API for clients: encodes requests and decodes responses.`,
+    "",
+    ...wrapDescription(request.about),
+    ...wrapDescription(response.about),
+    `See {@linkcode ${request.name}} and {@linkcode ${response.name}} for the fields.`,
+  );
   out.block(`export const ${client} = {`, "};", () => {
     out.add(...common);
     if (throttlesFrom !== null) out.add(`throttlesFrom: ${throttlesFrom},`);

@@ -22,7 +22,7 @@ function emitDecoded(
   imports: Imports,
 ): void {
   const names = mapTypeNames(structs);
-  out.doc(describeStruct(struct));
+  out.doc(...wrapDescription(getAbout(struct)), describeStruct(struct));
   out.block(`export interface ${struct.type} {`, "}", () => {
     for (const field of struct.spec.fields) {
       out.doc(...describeField(struct, field));
@@ -51,13 +51,20 @@ function emitInit(
   imports: Imports,
 ): void {
   const names = mapTypeNames(structs);
-  out.doc(`The input for encoding ${struct.type}. Omitted fields get their default value.`);
+  out.doc(
+    ...wrapDescription(getAbout(struct)),
+    `The input for encoding ${struct.type}. Omitted fields get their default value.`,
+  );
   out.block(`export interface ${struct.type}Init {`, "}", () => {
     for (const field of struct.spec.fields) {
       const name = fieldName(field.name);
       const type = formatTsType(field, names, "Init");
       const fallback = field.whenOmitted ? ` Default: ${describeDefault(field.whenOmitted)}.` : "";
-      out.doc(`See {@linkcode ${struct.type}.${name}}.${fallback}`);
+      // Editors do not follow the link, and this is the type that people see as they write.
+      out.doc(
+        ...wrapDescription(field.about),
+        `See {@linkcode ${struct.type}.${name}}.${fallback}`,
+      );
       out.add(isRequired(struct, field) ? `${name}: ${type};` : `${name}?: ${type} | undefined;`);
     }
     if (hasTags(struct)) {
@@ -120,6 +127,11 @@ export function formatBindings(
   return [...fields, "unknownTaggedFields"];
 }
 
+/** Only a message has a description. A nested struct is described by the field that holds it. */
+function getAbout({ message, spec }: StructModel): string {
+  return spec === message ? message.about : "";
+}
+
 function describeStruct({ message, spec, context }: StructModel): string {
   const versions = formatVersions(context);
   if (spec !== message) return `A struct in ${message.name}, versions ${versions}.`;
@@ -140,8 +152,7 @@ const TITLES: { readonly [Type in MessageSpec["type"]]: string } = {
 };
 
 function describeField({ spec, message }: StructModel, field: FieldSpec): string[] {
-  const lines = field.about === "" ? [] : [...wrapText(field.about), ""];
-  lines.push(`${formatFieldDetails(field)}.`);
+  const lines = [...wrapDescription(field.about), `${formatFieldDetails(field)}.`];
   const kip = /^kip-\d+$/.exec(field.overlay)?.[0].toUpperCase();
   if (kip) {
     lines.push("", `Proposed in ${kip}. No Kafka release up to 4.4.0 has this field.`);
@@ -151,8 +162,9 @@ function describeField({ spec, message }: StructModel, field: FieldSpec): string
   return lines;
 }
 
-/** Breaks text at spaces into lines that fit in a field's docstring. */
-function wrapText(text: string): string[] {
+/** Returns a description as a paragraph of a docstring, followed by a blank line, or nothing. */
+export function wrapDescription(text: string): string[] {
+  if (text === "") return [];
   const width = WIDTH - "   * ".length;
   const lines: string[] = [];
   for (const word of text.trim().split(/\s+/)) {
@@ -160,7 +172,7 @@ function wrapText(text: string): string[] {
     if (last === undefined || last.length + 1 + word.length > width) lines.push(word);
     else lines[lines.length - 1] = `${last} ${word}`;
   }
-  return lines;
+  return [...lines, ""];
 }
 
 function formatFieldDetails(field: FieldSpec): string {

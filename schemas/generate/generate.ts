@@ -50,10 +50,16 @@ export function generate(sources: Files): Files {
 }
 
 /** Parses all message schemas and checks them against each other. */
-export function parseMessages(sources: Files, overlays: readonly Overlay[]): MessageSpec[] {
+export function parseMessages(
+  sources: Files,
+  overlays: readonly Overlay[] = parseOverlays(selectFolder(sources, "schemas/overlays/")),
+): MessageSpec[] {
+  const descriptions = new Map<string, string>(
+    Object.entries(JSON.parse(sources.get("schemas/descriptions.json") ?? "{}")),
+  );
   const specs = MODULES.flatMap((module) =>
     selectFolder(sources, `schemas/${module}/`)
-      .map(({ file, text }) => parseMessage({ file, module, text }, { overlays }))
+      .map(({ file, text }) => parseMessage({ file, module, text }, { overlays, descriptions }))
   );
   checkMessages(specs, overlays);
   return specs;

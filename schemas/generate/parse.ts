@@ -2,7 +2,7 @@ import { readDefault } from "./defaults.ts";
 import { parseJson } from "./json.ts";
 import { appendFields, markFields, type Overlay } from "./overlay.ts";
 import { type RawField, type RawMessage, readMessage } from "./raw.ts";
-import type { FieldSpec, MessageSpec, Module, StructSpec } from "./spec.ts";
+import type { FieldSpec, MessageSpec, Module } from "./spec.ts";
 import { collectStructs, type Structs } from "./structs.ts";
 import { validateMessage } from "./validate.ts";
 import { isEmpty, NONE } from "./versions.ts";
@@ -14,12 +14,12 @@ import { isEmpty, NONE } from "./versions.ts";
  * @throws {SchemaError} If the schema or one of its overlays is invalid.
  */
 export function parseMessage(source: SchemaSource, options: ParseOptions = {}): MessageSpec {
-  const { contiguousTags = true, overlays = [] } = options;
+  const { contiguousTags = true, overlays = [], descriptions = new Map() } = options;
   const message = stripRemovedApi(readMessage(source.file, parseJson(source.file, source.text)));
   appendFields(message, overlays);
   const structs = collectStructs(message);
   validateMessage(message, structs, contiguousTags);
-  return markFields(buildMessage(source, message, structs), overlays);
+  return markFields(buildMessage(source, message, structs, descriptions), overlays);
 }
 
 /** A schema file. */
@@ -39,7 +39,11 @@ export interface ParseOptions {
   readonly contiguousTags?: boolean;
   /** The overlays to apply. Those for other messages are ignored. */
   readonly overlays?: readonly Overlay[];
+  readonly descriptions?: Descriptions;
 }
+
+/** The descriptions of recurring fields, by name. They apply to fields that have no `about` text. */
+type Descriptions = ReadonlyMap<string, string>;
 
 /** Kafka keeps the key of a removed API and ignores the rest of its schema. */
 function stripRemovedApi(message: RawMessage): RawMessage {
@@ -54,7 +58,14 @@ function stripRemovedApi(message: RawMessage): RawMessage {
   };
 }
 
-function buildMessage(source: SchemaSource, message: RawMessage, structs: Structs): MessageSpec {
+function buildMessage(
+  source: SchemaSource,
+  message: RawMessage,
+  structs: Structs,
+  descriptions: Descriptions,
+): MessageSpec {
+  const buildFields = (fields: readonly RawField[]) =>
+    fields.map((field) => buildField(message, field, descriptions));
   return {
     name: message.name,
     type: message.type,
@@ -68,20 +79,17 @@ function buildMessage(source: SchemaSource, message: RawMessage, structs: Struct
     listeners: message.listeners,
     latestVersionUnstable: message.latestVersionUnstable,
     headerVersions: message.headerVersions,
-    fields: message.fields.map((field) => buildField(message, field)),
-    structs: buildStructs(message, structs),
+    about: message.about,
+    fields: buildFields(message.fields),
+    structs: new Map(
+      [...structs.byName.values()].map((
+        { name, versions, fields },
+      ) => [name, { name, versions, fields: buildFields(fields) }]),
+    ),
   };
 }
 
-function buildStructs(message: RawMessage, structs: Structs): ReadonlyMap<string, StructSpec> {
-  const built = new Map<string, StructSpec>();
-  for (const { name, versions, fields } of structs.byName.values()) {
-    built.set(name, { name, versions, fields: fields.map((field) => buildField(message, field)) });
-  }
-  return built;
-}
-
-function buildField(message: RawMessage, field: RawField): FieldSpec {
+function buildField(message: RawMessage, field: RawField, descriptions: Descriptions): FieldSpec {
   return {
     name: field.name,
     type: field.type,
@@ -96,7 +104,7 @@ function buildField(message: RawMessage, field: RawField): FieldSpec {
     mapKey: field.mapKey,
     entityType: field.entityType,
     zeroCopy: field.zeroCopy,
-    about: field.about,
+    about: field.about || (descriptions.get(field.name) ?? ""),
     overlay: field.overlay,
     secret: false,
     repeating: false,

@@ -16,6 +16,7 @@ export interface RawMessage {
   readonly listeners: readonly string[];
   readonly latestVersionUnstable: boolean;
   readonly headerVersions: readonly HeaderVersion[] | null;
+  readonly about: string;
   readonly fields: RawField[];
   readonly commonStructs: readonly RawStruct[];
 }
@@ -75,6 +76,7 @@ const MESSAGE_KEYS = [
   "listeners",
   "latestVersionUnstable",
   "headerVersions",
+  "about", // Kafka's own generator accepts this key only in a field.
 ];
 
 const STRUCT_KEYS = ["name", "versions", "deprecatedVersions", "fields"];
@@ -126,6 +128,7 @@ export function readMessage(file: string, object: JsonObject): RawMessage {
     listeners: source.choices("listeners", LISTENERS),
     latestVersionUnstable: source.flag("latestVersionUnstable"),
     headerVersions: readHeaderVersions(source),
+    about: source.text("about") ?? "",
     fields: readFields(file, source.list("fields") ?? [], ""),
     commonStructs: (source.list("commonStructs") ?? []).map((value) => readStruct(file, value)),
   };

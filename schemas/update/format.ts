@@ -19,6 +19,7 @@ export function formatSchema(message: RawMessage): string {
     latestVersionUnstable: message.latestVersionUnstable,
     headerVersions: headerVersions &&
       Object.fromEntries(headerVersions.map((h) => [formatVersions(h.versions), `${h.header}`])),
+    about: message.about !== "" && message.about,
   }));
   if (commonStructs.length > 0) {
     lines.push(`"commonStructs": ${formatBlock(commonStructs.map(formatStruct))}`);

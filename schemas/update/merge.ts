@@ -22,6 +22,7 @@ export function mergeMessage(current: RawMessage | undefined, release: RawMessag
   if (current === undefined || isEmpty(current.validVersions)) {
     return {
       ...release,
+      about: "",
       fields: release.fields.map(importField),
       commonStructs: release.commonStructs.map(importStruct),
     };
@@ -64,6 +65,7 @@ class Merger {
       validVersions: this.#mergeRange(current.validVersions, release.validVersions),
       flexibleVersions: this.#mergeRange(current.flexibleVersions, release.flexibleVersions),
       listeners: [...new Set([...release.listeners, ...current.listeners])],
+      about: current.about,
       fields,
       commonStructs: [...this.#common.values()],
     };

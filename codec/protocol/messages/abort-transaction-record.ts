@@ -3,6 +3,10 @@
 /**
  * The AbortTransactionRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that discards every record since the last
+ * BeginTransactionRecord (KIP-868). A newly active controller writes it if its predecessor left a
+ * metadata transaction open. It is unrelated to producer transactions.
+ *
  * @module
  */
 import {
@@ -84,9 +88,17 @@ export const AbortTransactionRecordCodec: MessageCodec<
   write: writeAbortTransactionRecord,
 };
 
-/** A metadata record of type 25. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that discards every record since the last
+ * BeginTransactionRecord (KIP-868). A newly active controller writes it if its predecessor left a
+ * metadata transaction open. It is unrelated to producer transactions.
+ *
+ * A metadata record of type 25. Versions: 0. Flexible versions: 0+.
+ */
 export interface AbortTransactionRecord {
   /**
+   * Text for people who read the log, such as `Controller failover`, or null. It has no effect.
+   *
    * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null.
    *
    * @generated from AbortTransactionRecord.json Reason
@@ -98,9 +110,19 @@ export interface AbortTransactionRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding AbortTransactionRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that discards every record since the last
+ * BeginTransactionRecord (KIP-868). A newly active controller writes it if its predecessor left a
+ * metadata transaction open. It is unrelated to producer transactions.
+ *
+ * The input for encoding AbortTransactionRecord. Omitted fields get their default value.
+ */
 export interface AbortTransactionRecordInit {
-  /** See {@linkcode AbortTransactionRecord.reason}. */
+  /**
+   * Text for people who read the log, such as `Controller failover`, or null. It has no effect.
+   *
+   * See {@linkcode AbortTransactionRecord.reason}.
+   */
   reason?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

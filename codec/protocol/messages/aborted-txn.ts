@@ -3,6 +3,10 @@
 /**
  * The AbortedTxn message, versions 0.
  *
+ * An entry in a log segment's transaction index, the `.txnindex` file, which a broker appends
+ * when it writes an abort marker (KIP-98). The broker uses the index to list aborted transactions
+ * in Fetch responses to `read_committed` consumers.
+ *
  * @module
  */
 import {
@@ -64,27 +68,44 @@ export const AbortedTxnCodec: MessageCodec<AbortedTxn, AbortedTxnInit> = {
   write: writeAbortedTxn,
 };
 
-/** A message without an API key. Versions: 0. Flexible versions: none. */
+/**
+ * An entry in a log segment's transaction index, the `.txnindex` file, which a broker appends
+ * when it writes an abort marker (KIP-98). The broker uses the index to list aborted transactions
+ * in Fetch responses to `read_committed` consumers.
+ *
+ * A message without an API key. Versions: 0. Flexible versions: none.
+ */
 export interface AbortedTxn {
   /**
+   * The producer whose transaction was aborted. A `read_committed` consumer discards its batches
+   * from `firstOffset` to `lastOffset`.
+   *
    * Type int64, versions 0+.
    *
    * @generated from AbortedTxn.json ProducerId
    */
   producerId: bigint;
   /**
+   * The offset of the transaction's first record in this partition. It can be in an earlier segment
+   * than this entry.
+   *
    * Type int64, versions 0+.
    *
    * @generated from AbortedTxn.json FirstOffset
    */
   firstOffset: bigint;
   /**
+   * The offset of the abort marker that ended the transaction in this partition.
+   *
    * Type int64, versions 0+.
    *
    * @generated from AbortedTxn.json LastOffset
    */
   lastOffset: bigint;
   /**
+   * The first offset of the oldest transaction that was still open after this abort, or
+   * `lastOffset` + 1 if there was none. It lets the broker end its search of the index early.
+   *
    * Type int64, versions 0+.
    *
    * @generated from AbortedTxn.json LastStableOffset
@@ -94,15 +115,40 @@ export interface AbortedTxn {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding AbortedTxn. Omitted fields get their default value. */
+/**
+ * An entry in a log segment's transaction index, the `.txnindex` file, which a broker appends
+ * when it writes an abort marker (KIP-98). The broker uses the index to list aborted transactions
+ * in Fetch responses to `read_committed` consumers.
+ *
+ * The input for encoding AbortedTxn. Omitted fields get their default value.
+ */
 export interface AbortedTxnInit {
-  /** See {@linkcode AbortedTxn.producerId}. */
+  /**
+   * The producer whose transaction was aborted. A `read_committed` consumer discards its batches
+   * from `firstOffset` to `lastOffset`.
+   *
+   * See {@linkcode AbortedTxn.producerId}.
+   */
   producerId: bigint;
-  /** See {@linkcode AbortedTxn.firstOffset}. */
+  /**
+   * The offset of the transaction's first record in this partition. It can be in an earlier segment
+   * than this entry.
+   *
+   * See {@linkcode AbortedTxn.firstOffset}.
+   */
   firstOffset: bigint;
-  /** See {@linkcode AbortedTxn.lastOffset}. */
+  /**
+   * The offset of the abort marker that ended the transaction in this partition.
+   *
+   * See {@linkcode AbortedTxn.lastOffset}.
+   */
   lastOffset: bigint;
-  /** See {@linkcode AbortedTxn.lastStableOffset}. */
+  /**
+   * The first offset of the oldest transaction that was still open after this abort, or
+   * `lastOffset` + 1 if there was none. It lets the broker end its search of the index early.
+   *
+   * See {@linkcode AbortedTxn.lastStableOffset}.
+   */
   lastStableOffset: bigint;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

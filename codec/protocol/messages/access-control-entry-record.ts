@@ -3,6 +3,10 @@
 /**
  * The AccessControlEntryRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that adds one ACL (KIP-801). The active controller writes it
+ * for CreateAcls, and the StandardAuthorizer of every node applies it. A
+ * RemoveAccessControlEntryRecord deletes it.
+ *
  * @module
  */
 import {
@@ -94,51 +98,80 @@ export const AccessControlEntryRecordCodec: MessageCodec<
   write: writeAccessControlEntryRecord,
 };
 
-/** A metadata record of type 18. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that adds one ACL (KIP-801). The active controller writes it
+ * for CreateAcls, and the StandardAuthorizer of every node applies it. A
+ * RemoveAccessControlEntryRecord deletes it.
+ *
+ * A metadata record of type 18. Versions: 0. Flexible versions: 0+.
+ */
 export interface AccessControlEntryRecord {
   /**
+   * A random UUID that the controller assigns to the ACL. A RemoveAccessControlEntryRecord refers
+   * to the ACL by it.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json Id
    */
   id: string;
   /**
+   * An `AclResourceType`: TOPIC (2), GROUP (3), CLUSTER (4), TRANSACTIONAL_ID (5), DELEGATION_TOKEN
+   * (6) or USER (7).
+   *
    * Type int8, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json ResourceType
    */
   resourceType: number;
   /**
+   * The name or prefix of the resources that the ACL covers, depending on `patternType`. The
+   * literal name `*` covers all of the type, and the cluster is named `kafka-cluster`.
+   *
    * Type string, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json ResourceName
    */
   resourceName: string;
   /**
+   * An `AclPatternType`: LITERAL (3) if `resourceName` is a whole name, or PREFIXED (4) if it
+   * covers all names that start with it.
+   *
    * Type int8, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json PatternType
    */
   patternType: number;
   /**
+   * Whom the ACL applies to, as a type and a name, such as `User:alice`. `User:*` matches everyone.
+   *
    * Type string, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json Principal
    */
   principal: string;
   /**
+   * The IP address of the clients that the ACL applies to, or `*` for all addresses. From Kafka
+   * 4.4, it can also be a CIDR range. Host names are not resolved.
+   *
    * Type string, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json Host
    */
   host: string;
   /**
+   * The `AclOperation` that is allowed or denied, such as READ (3) or WRITE (4). ALL (2) covers
+   * every operation.
+   *
    * Type int8, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json Operation
    */
   operation: number;
   /**
+   * An `AclPermissionType`: DENY (2) or ALLOW (3). If ACLs of both kinds match a request, it is
+   * denied.
+   *
    * Type int8, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json PermissionType
@@ -151,24 +184,67 @@ export interface AccessControlEntryRecord {
 }
 
 /**
+ * A record in the KRaft metadata log that adds one ACL (KIP-801). The active controller writes it
+ * for CreateAcls, and the StandardAuthorizer of every node applies it. A
+ * RemoveAccessControlEntryRecord deletes it.
+ *
  * The input for encoding AccessControlEntryRecord. Omitted fields get their default value.
  */
 export interface AccessControlEntryRecordInit {
-  /** See {@linkcode AccessControlEntryRecord.id}. */
+  /**
+   * A random UUID that the controller assigns to the ACL. A RemoveAccessControlEntryRecord refers
+   * to the ACL by it.
+   *
+   * See {@linkcode AccessControlEntryRecord.id}.
+   */
   id: string;
-  /** See {@linkcode AccessControlEntryRecord.resourceType}. */
+  /**
+   * An `AclResourceType`: TOPIC (2), GROUP (3), CLUSTER (4), TRANSACTIONAL_ID (5), DELEGATION_TOKEN
+   * (6) or USER (7).
+   *
+   * See {@linkcode AccessControlEntryRecord.resourceType}.
+   */
   resourceType: number;
-  /** See {@linkcode AccessControlEntryRecord.resourceName}. */
+  /**
+   * The name or prefix of the resources that the ACL covers, depending on `patternType`. The
+   * literal name `*` covers all of the type, and the cluster is named `kafka-cluster`.
+   *
+   * See {@linkcode AccessControlEntryRecord.resourceName}.
+   */
   resourceName: string;
-  /** See {@linkcode AccessControlEntryRecord.patternType}. */
+  /**
+   * An `AclPatternType`: LITERAL (3) if `resourceName` is a whole name, or PREFIXED (4) if it
+   * covers all names that start with it.
+   *
+   * See {@linkcode AccessControlEntryRecord.patternType}.
+   */
   patternType: number;
-  /** See {@linkcode AccessControlEntryRecord.principal}. */
+  /**
+   * Whom the ACL applies to, as a type and a name, such as `User:alice`. `User:*` matches everyone.
+   *
+   * See {@linkcode AccessControlEntryRecord.principal}.
+   */
   principal: string;
-  /** See {@linkcode AccessControlEntryRecord.host}. */
+  /**
+   * The IP address of the clients that the ACL applies to, or `*` for all addresses. From Kafka
+   * 4.4, it can also be a CIDR range. Host names are not resolved.
+   *
+   * See {@linkcode AccessControlEntryRecord.host}.
+   */
   host: string;
-  /** See {@linkcode AccessControlEntryRecord.operation}. */
+  /**
+   * The `AclOperation` that is allowed or denied, such as READ (3) or WRITE (4). ALL (2) covers
+   * every operation.
+   *
+   * See {@linkcode AccessControlEntryRecord.operation}.
+   */
   operation: number;
-  /** See {@linkcode AccessControlEntryRecord.permissionType}. */
+  /**
+   * An `AclPermissionType`: DENY (2) or ALLOW (3). If ACLs of both kinds match a request, it is
+   * denied.
+   *
+   * See {@linkcode AccessControlEntryRecord.permissionType}.
+   */
   permissionType: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

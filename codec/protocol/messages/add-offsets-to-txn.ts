@@ -3,6 +3,11 @@
 /**
  * The AddOffsetsToTxn API (key 25), versions 0-4.
  *
+ * A transactional producer sends this to its transaction coordinator before TxnOffsetCommit, to
+ * add the group's partition of `__consumer_offsets` to the transaction (KIP-98). It carries no
+ * offsets itself. With `transaction.version` 2, producers skip it, because TxnOffsetCommit adds
+ * the partition (KIP-890).
+ *
  * @module
  */
 import {
@@ -90,27 +95,46 @@ export const AddOffsetsToTxnRequestCodec: MessageCodec<
   write: writeAddOffsetsToTxnRequest,
 };
 
-/** A request with API key 25. Versions: 0-4. Flexible versions: 3+. */
+/**
+ * A transactional producer sends this to its transaction coordinator before TxnOffsetCommit, to
+ * add the group's partition of `__consumer_offsets` to the transaction (KIP-98). It carries no
+ * offsets itself. With `transaction.version` 2, producers skip it, because TxnOffsetCommit adds
+ * the partition (KIP-890).
+ *
+ * A request with API key 25. Versions: 0-4. Flexible versions: 3+.
+ */
 export interface AddOffsetsToTxnRequest {
   /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
    * Type string, versions 0+, entity type transactionalId.
    *
    * @generated from AddOffsetsToTxnRequest.json TransactionalId
    */
   transactionalId: string;
   /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
    * Type int64, versions 0+, entity type producerId.
    *
    * @generated from AddOffsetsToTxnRequest.json ProducerId
    */
   producerId: bigint;
   /**
+   * Increases when the producer ID is initialized again, so that brokers can reject requests from
+   * an earlier instance.
+   *
    * Type int16, versions 0+.
    *
    * @generated from AddOffsetsToTxnRequest.json ProducerEpoch
    */
   producerEpoch: number;
   /**
+   * The consumer group whose offsets the transaction will commit, which determines the partition of
+   * `__consumer_offsets` to add. It requires READ permission.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from AddOffsetsToTxnRequest.json GroupId
@@ -122,15 +146,42 @@ export interface AddOffsetsToTxnRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding AddOffsetsToTxnRequest. Omitted fields get their default value. */
+/**
+ * A transactional producer sends this to its transaction coordinator before TxnOffsetCommit, to
+ * add the group's partition of `__consumer_offsets` to the transaction (KIP-98). It carries no
+ * offsets itself. With `transaction.version` 2, producers skip it, because TxnOffsetCommit adds
+ * the partition (KIP-890).
+ *
+ * The input for encoding AddOffsetsToTxnRequest. Omitted fields get their default value.
+ */
 export interface AddOffsetsToTxnRequestInit {
-  /** See {@linkcode AddOffsetsToTxnRequest.transactionalId}. */
+  /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
+   * See {@linkcode AddOffsetsToTxnRequest.transactionalId}.
+   */
   transactionalId: string;
-  /** See {@linkcode AddOffsetsToTxnRequest.producerId}. */
+  /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
+   * See {@linkcode AddOffsetsToTxnRequest.producerId}.
+   */
   producerId: bigint;
-  /** See {@linkcode AddOffsetsToTxnRequest.producerEpoch}. */
+  /**
+   * Increases when the producer ID is initialized again, so that brokers can reject requests from
+   * an earlier instance.
+   *
+   * See {@linkcode AddOffsetsToTxnRequest.producerEpoch}.
+   */
   producerEpoch: number;
-  /** See {@linkcode AddOffsetsToTxnRequest.groupId}. */
+  /**
+   * The consumer group whose offsets the transaction will commit, which determines the partition of
+   * `__consumer_offsets` to add. It requires READ permission.
+   *
+   * See {@linkcode AddOffsetsToTxnRequest.groupId}.
+   */
   groupId: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -222,15 +273,28 @@ export const AddOffsetsToTxnResponseCodec: MessageCodec<
   write: writeAddOffsetsToTxnResponse,
 };
 
-/** A response with API key 25. Versions: 0-4. Flexible versions: 3+. */
+/**
+ * Reports whether the producer can continue with TxnOffsetCommit. It retries after
+ * CONCURRENT_TRANSACTIONS (51), and finds the coordinator again after NOT_COORDINATOR (16).
+ * PRODUCER_FENCED (90) is fatal.
+ *
+ * A response with API key 25. Versions: 0-4. Flexible versions: 3+.
+ */
 export interface AddOffsetsToTxnResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AddOffsetsToTxnResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 on success. Errors include NOT_COORDINATOR (16), GROUP_AUTHORIZATION_FAILED (30),
+   * INVALID_PRODUCER_ID_MAPPING (49), CONCURRENT_TRANSACTIONS (51) and PRODUCER_FENCED (90).
+   *
    * Type int16, versions 0+.
    *
    * @generated from AddOffsetsToTxnResponse.json ErrorCode
@@ -242,11 +306,28 @@ export interface AddOffsetsToTxnResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding AddOffsetsToTxnResponse. Omitted fields get their default value. */
+/**
+ * Reports whether the producer can continue with TxnOffsetCommit. It retries after
+ * CONCURRENT_TRANSACTIONS (51), and finds the coordinator again after NOT_COORDINATOR (16).
+ * PRODUCER_FENCED (90) is fatal.
+ *
+ * The input for encoding AddOffsetsToTxnResponse. Omitted fields get their default value.
+ */
 export interface AddOffsetsToTxnResponseInit {
-  /** See {@linkcode AddOffsetsToTxnResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode AddOffsetsToTxnResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode AddOffsetsToTxnResponse.errorCode}. */
+  /**
+   * 0 on success. Errors include NOT_COORDINATOR (16), GROUP_AUTHORIZATION_FAILED (30),
+   * INVALID_PRODUCER_ID_MAPPING (49), CONCURRENT_TRANSACTIONS (51) and PRODUCER_FENCED (90).
+   *
+   * See {@linkcode AddOffsetsToTxnResponse.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -276,7 +357,20 @@ function writeAddOffsetsToTxnResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The AddOffsetsToTxn API for clients: encodes requests and decodes responses. */
+/**
+ * The AddOffsetsToTxn API for clients: encodes requests and decodes responses.
+ *
+ * A transactional producer sends this to its transaction coordinator before TxnOffsetCommit, to
+ * add the group's partition of `__consumer_offsets` to the transaction (KIP-98). It carries no
+ * offsets itself. With `transaction.version` 2, producers skip it, because TxnOffsetCommit adds
+ * the partition (KIP-890).
+ *
+ * Reports whether the producer can continue with TxnOffsetCommit. It retries after
+ * CONCURRENT_TRANSACTIONS (51), and finds the coordinator again after NOT_COORDINATOR (16).
+ * PRODUCER_FENCED (90) is fatal.
+ *
+ * See {@linkcode AddOffsetsToTxnRequest} and {@linkcode AddOffsetsToTxnResponse} for the fields.
+ */
 export const AddOffsetsToTxn: Api<AddOffsetsToTxnRequestInit, AddOffsetsToTxnResponse> = {
   name: "AddOffsetsToTxn",
   key: 25,

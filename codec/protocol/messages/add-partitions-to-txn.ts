@@ -3,6 +3,11 @@
 /**
  * The AddPartitionsToTxn API (key 24), versions 0-5.
  *
+ * A transactional producer sends this to its transaction coordinator before its first write to a
+ * partition in each transaction, so that the coordinator knows where to write markers (KIP-98).
+ * Clients use versions 0 to 3. Brokers use later versions to verify partitions or, with
+ * `transaction.version` 2, to add them on the producer's behalf (KIP-890).
+ *
  * @module
  */
 import {
@@ -115,12 +120,18 @@ export const AddPartitionsToTxnRequestCodec: MessageCodec<
 /** A struct in AddPartitionsToTxnRequest, versions 0-5. */
 export interface AddPartitionsToTxnRequestTopic {
   /**
+   * The topic that the transaction writes to. A client needs WRITE permission on it, and cannot add
+   * internal topics.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTopic.Name
    */
   name: string;
   /**
+   * The numbers of the partitions to add or verify. Adding one that is already in the transaction
+   * has no effect.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTopic.Partitions
@@ -134,9 +145,19 @@ export interface AddPartitionsToTxnRequestTopic {
  * The input for encoding AddPartitionsToTxnRequestTopic. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnRequestTopicInit {
-  /** See {@linkcode AddPartitionsToTxnRequestTopic.name}. */
+  /**
+   * The topic that the transaction writes to. A client needs WRITE permission on it, and cannot add
+   * internal topics.
+   *
+   * See {@linkcode AddPartitionsToTxnRequestTopic.name}.
+   */
   name: string;
-  /** See {@linkcode AddPartitionsToTxnRequestTopic.partitions}. */
+  /**
+   * The numbers of the partitions to add or verify. Adding one that is already in the transaction
+   * has no effect.
+   *
+   * See {@linkcode AddPartitionsToTxnRequestTopic.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -145,30 +166,44 @@ export interface AddPartitionsToTxnRequestTopicInit {
 /** A struct in AddPartitionsToTxnRequest, versions 4-5. */
 export interface AddPartitionsToTxnRequestTransaction {
   /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
    * Type string, versions 4+, entity type transactionalId.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTransaction.TransactionalId
    */
   transactionalId: string;
   /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
    * Type int64, versions 4+, entity type producerId.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTransaction.ProducerId
    */
   producerId: bigint;
   /**
+   * Increases when the producer ID is initialized again, so that brokers can reject requests from
+   * an earlier instance.
+   *
    * Type int16, versions 4+.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTransaction.ProducerEpoch
    */
   producerEpoch: number;
   /**
+   * If true, the coordinator adds nothing and only checks that the partitions are already in the
+   * transaction. Leaders do this before an append to prevent hanging transactions (KIP-890).
+   *
    * Type bool, versions 4+, default false.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTransaction.VerifyOnly
    */
   verifyOnly: boolean;
   /**
+   * The partitions to add to this transaction or to verify, grouped by topic.
+   *
    * Type []AddPartitionsToTxnTopic, versions 4+.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTransaction.Topics
@@ -182,47 +217,93 @@ export interface AddPartitionsToTxnRequestTransaction {
  * The input for encoding AddPartitionsToTxnRequestTransaction. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnRequestTransactionInit {
-  /** See {@linkcode AddPartitionsToTxnRequestTransaction.transactionalId}. */
+  /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
+   * See {@linkcode AddPartitionsToTxnRequestTransaction.transactionalId}.
+   */
   transactionalId: string;
-  /** See {@linkcode AddPartitionsToTxnRequestTransaction.producerId}. */
+  /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
+   * See {@linkcode AddPartitionsToTxnRequestTransaction.producerId}.
+   */
   producerId: bigint;
-  /** See {@linkcode AddPartitionsToTxnRequestTransaction.producerEpoch}. */
+  /**
+   * Increases when the producer ID is initialized again, so that brokers can reject requests from
+   * an earlier instance.
+   *
+   * See {@linkcode AddPartitionsToTxnRequestTransaction.producerEpoch}.
+   */
   producerEpoch: number;
-  /** See {@linkcode AddPartitionsToTxnRequestTransaction.verifyOnly}. */
+  /**
+   * If true, the coordinator adds nothing and only checks that the partitions are already in the
+   * transaction. Leaders do this before an append to prevent hanging transactions (KIP-890).
+   *
+   * See {@linkcode AddPartitionsToTxnRequestTransaction.verifyOnly}.
+   */
   verifyOnly?: boolean | undefined;
-  /** See {@linkcode AddPartitionsToTxnRequestTransaction.topics}. */
+  /**
+   * The partitions to add to this transaction or to verify, grouped by topic.
+   *
+   * See {@linkcode AddPartitionsToTxnRequestTransaction.topics}.
+   */
   topics: readonly AddPartitionsToTxnRequestTopicInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 24. Versions: 0-5. Flexible versions: 3+. */
+/**
+ * A transactional producer sends this to its transaction coordinator before its first write to a
+ * partition in each transaction, so that the coordinator knows where to write markers (KIP-98).
+ * Clients use versions 0 to 3. Brokers use later versions to verify partitions or, with
+ * `transaction.version` 2, to add them on the producer's behalf (KIP-890).
+ *
+ * A request with API key 24. Versions: 0-5. Flexible versions: 3+.
+ */
 export interface AddPartitionsToTxnRequest {
   /**
+   * One entry for each transaction that a broker needs to verify or extend. This form requires
+   * CLUSTER_ACTION permission; clients use the `v3AndBelow` fields.
+   *
    * Type []AddPartitionsToTxnTransaction, versions 4+.
    *
    * @generated from AddPartitionsToTxnRequest.json Transactions
    */
   transactions: readonly AddPartitionsToTxnRequestTransaction[];
   /**
+   * The producer's `transactional.id` config, on which it needs WRITE permission. From version 4,
+   * it is in `transactions`.
+   *
    * Type string, versions 0-3, entity type transactionalId.
    *
    * @generated from AddPartitionsToTxnRequest.json V3AndBelowTransactionalId
    */
   v3AndBelowTransactionalId: string;
   /**
+   * The ID that InitProducerId returned. One that does not belong to the transactional ID fails
+   * with INVALID_PRODUCER_ID_MAPPING (49).
+   *
    * Type int64, versions 0-3, entity type producerId.
    *
    * @generated from AddPartitionsToTxnRequest.json V3AndBelowProducerId
    */
   v3AndBelowProducerId: bigint;
   /**
+   * The epoch that InitProducerId returned. Any but the current one fails with PRODUCER_FENCED
+   * (90), or INVALID_PRODUCER_EPOCH (47) before version 2.
+   *
    * Type int16, versions 0-3.
    *
    * @generated from AddPartitionsToTxnRequest.json V3AndBelowProducerEpoch
    */
   v3AndBelowProducerEpoch: number;
   /**
+   * The partitions that the producer is about to write to, grouped by topic. Adding the first
+   * partition starts the transaction and its timeout.
+   *
    * Type []AddPartitionsToTxnTopic, versions 0-3.
    *
    * @generated from AddPartitionsToTxnRequest.json V3AndBelowTopics
@@ -235,18 +316,48 @@ export interface AddPartitionsToTxnRequest {
 }
 
 /**
+ * A transactional producer sends this to its transaction coordinator before its first write to a
+ * partition in each transaction, so that the coordinator knows where to write markers (KIP-98).
+ * Clients use versions 0 to 3. Brokers use later versions to verify partitions or, with
+ * `transaction.version` 2, to add them on the producer's behalf (KIP-890).
+ *
  * The input for encoding AddPartitionsToTxnRequest. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnRequestInit {
-  /** See {@linkcode AddPartitionsToTxnRequest.transactions}. */
+  /**
+   * One entry for each transaction that a broker needs to verify or extend. This form requires
+   * CLUSTER_ACTION permission; clients use the `v3AndBelow` fields.
+   *
+   * See {@linkcode AddPartitionsToTxnRequest.transactions}.
+   */
   transactions?: readonly AddPartitionsToTxnRequestTransactionInit[] | undefined;
-  /** See {@linkcode AddPartitionsToTxnRequest.v3AndBelowTransactionalId}. */
+  /**
+   * The producer's `transactional.id` config, on which it needs WRITE permission. From version 4,
+   * it is in `transactions`.
+   *
+   * See {@linkcode AddPartitionsToTxnRequest.v3AndBelowTransactionalId}.
+   */
   v3AndBelowTransactionalId?: string | undefined;
-  /** See {@linkcode AddPartitionsToTxnRequest.v3AndBelowProducerId}. */
+  /**
+   * The ID that InitProducerId returned. One that does not belong to the transactional ID fails
+   * with INVALID_PRODUCER_ID_MAPPING (49).
+   *
+   * See {@linkcode AddPartitionsToTxnRequest.v3AndBelowProducerId}.
+   */
   v3AndBelowProducerId?: bigint | undefined;
-  /** See {@linkcode AddPartitionsToTxnRequest.v3AndBelowProducerEpoch}. */
+  /**
+   * The epoch that InitProducerId returned. Any but the current one fails with PRODUCER_FENCED
+   * (90), or INVALID_PRODUCER_EPOCH (47) before version 2.
+   *
+   * See {@linkcode AddPartitionsToTxnRequest.v3AndBelowProducerEpoch}.
+   */
   v3AndBelowProducerEpoch?: number | undefined;
-  /** See {@linkcode AddPartitionsToTxnRequest.v3AndBelowTopics}. */
+  /**
+   * The partitions that the producer is about to write to, grouped by topic. Adding the first
+   * partition starts the transaction and its timeout.
+   *
+   * See {@linkcode AddPartitionsToTxnRequest.v3AndBelowTopics}.
+   */
   v3AndBelowTopics?: readonly AddPartitionsToTxnRequestTopicInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -488,12 +599,18 @@ export const AddPartitionsToTxnResponseCodec: MessageCodec<
 /** A struct in AddPartitionsToTxnResponse, versions 0-5. */
 export interface AddPartitionsToTxnResponsePartitionResult {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AddPartitionsToTxnResponse.json AddPartitionsToTxnPartitionResult.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if it was added or verified. Errors include NOT_COORDINATOR (16), CONCURRENT_TRANSACTIONS
+   * (51), PRODUCER_FENCED (90), and OPERATION_NOT_ATTEMPTED (55) if another partition was unknown
+   * or not authorized.
+   *
    * Type int16, versions 0+.
    *
    * @generated from AddPartitionsToTxnResponse.json AddPartitionsToTxnPartitionResult.PartitionErrorCode
@@ -507,9 +624,19 @@ export interface AddPartitionsToTxnResponsePartitionResult {
  * The input for encoding AddPartitionsToTxnResponsePartitionResult. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnResponsePartitionResultInit {
-  /** See {@linkcode AddPartitionsToTxnResponsePartitionResult.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode AddPartitionsToTxnResponsePartitionResult.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode AddPartitionsToTxnResponsePartitionResult.partitionErrorCode}. */
+  /**
+   * 0 if it was added or verified. Errors include NOT_COORDINATOR (16), CONCURRENT_TRANSACTIONS
+   * (51), PRODUCER_FENCED (90), and OPERATION_NOT_ATTEMPTED (55) if another partition was unknown
+   * or not authorized.
+   *
+   * See {@linkcode AddPartitionsToTxnResponsePartitionResult.partitionErrorCode}.
+   */
   partitionErrorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -518,12 +645,17 @@ export interface AddPartitionsToTxnResponsePartitionResultInit {
 /** A struct in AddPartitionsToTxnResponse, versions 0-5. */
 export interface AddPartitionsToTxnResponseTopicResult {
   /**
+   * The topic as it was named in the request. Match results to the request by this name, and not by
+   * position.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from AddPartitionsToTxnResponse.json AddPartitionsToTxnTopicResult.Name
    */
   name: string;
   /**
+   * The outcome for each requested partition of this topic, including those that succeeded.
+   *
    * Type []AddPartitionsToTxnPartitionResult, versions 0+.
    *
    * @generated from AddPartitionsToTxnResponse.json AddPartitionsToTxnTopicResult.ResultsByPartition
@@ -537,9 +669,18 @@ export interface AddPartitionsToTxnResponseTopicResult {
  * The input for encoding AddPartitionsToTxnResponseTopicResult. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnResponseTopicResultInit {
-  /** See {@linkcode AddPartitionsToTxnResponseTopicResult.name}. */
+  /**
+   * The topic as it was named in the request. Match results to the request by this name, and not by
+   * position.
+   *
+   * See {@linkcode AddPartitionsToTxnResponseTopicResult.name}.
+   */
   name: string;
-  /** See {@linkcode AddPartitionsToTxnResponseTopicResult.resultsByPartition}. */
+  /**
+   * The outcome for each requested partition of this topic, including those that succeeded.
+   *
+   * See {@linkcode AddPartitionsToTxnResponseTopicResult.resultsByPartition}.
+   */
   resultsByPartition: readonly AddPartitionsToTxnResponsePartitionResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -548,12 +689,17 @@ export interface AddPartitionsToTxnResponseTopicResultInit {
 /** A struct in AddPartitionsToTxnResponse, versions 4-5. */
 export interface AddPartitionsToTxnResponseResult {
   /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
    * Type string, versions 4+, entity type transactionalId.
    *
    * @generated from AddPartitionsToTxnResponse.json AddPartitionsToTxnResult.TransactionalId
    */
   transactionalId: string;
   /**
+   * The outcome for the requested partitions of this transaction, grouped by topic.
+   *
    * Type []AddPartitionsToTxnTopicResult, versions 4+.
    *
    * @generated from AddPartitionsToTxnResponse.json AddPartitionsToTxnResult.TopicResults
@@ -567,35 +713,62 @@ export interface AddPartitionsToTxnResponseResult {
  * The input for encoding AddPartitionsToTxnResponseResult. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnResponseResultInit {
-  /** See {@linkcode AddPartitionsToTxnResponseResult.transactionalId}. */
+  /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
+   * See {@linkcode AddPartitionsToTxnResponseResult.transactionalId}.
+   */
   transactionalId: string;
-  /** See {@linkcode AddPartitionsToTxnResponseResult.topicResults}. */
+  /**
+   * The outcome for the requested partitions of this transaction, grouped by topic.
+   *
+   * See {@linkcode AddPartitionsToTxnResponseResult.topicResults}.
+   */
   topicResults: readonly AddPartitionsToTxnResponseTopicResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 24. Versions: 0-5. Flexible versions: 3+. */
+/**
+ * Returns the outcome for each partition. The partitions of a transaction are added together or
+ * not at all. The producer retries after CONCURRENT_TRANSACTIONS (51), which is common while its
+ * previous transaction is being completed. PRODUCER_FENCED (90) is fatal.
+ *
+ * A response with API key 24. Versions: 0-5. Flexible versions: 3+.
+ */
 export interface AddPartitionsToTxnResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AddPartitionsToTxnResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31), or 0. Errors for one
+   * transaction are reported in each of its partitions.
+   *
    * Type int16, versions 4+, ignorable.
    *
    * @generated from AddPartitionsToTxnResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * One entry for each transaction in a broker's request, in no particular order.
+   *
    * Type []AddPartitionsToTxnResult, versions 4+.
    *
    * @generated from AddPartitionsToTxnResponse.json ResultsByTransaction
    */
   resultsByTransaction: readonly AddPartitionsToTxnResponseResult[];
   /**
+   * The outcome for each partition in a client's request, grouped by topic. An error for the whole
+   * transaction is repeated in every partition.
+   *
    * Type []AddPartitionsToTxnTopicResult, versions 0-3.
    *
    * @generated from AddPartitionsToTxnResponse.json ResultsByTopicV3AndBelow
@@ -608,16 +781,40 @@ export interface AddPartitionsToTxnResponse {
 }
 
 /**
+ * Returns the outcome for each partition. The partitions of a transaction are added together or
+ * not at all. The producer retries after CONCURRENT_TRANSACTIONS (51), which is common while its
+ * previous transaction is being completed. PRODUCER_FENCED (90) is fatal.
+ *
  * The input for encoding AddPartitionsToTxnResponse. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnResponseInit {
-  /** See {@linkcode AddPartitionsToTxnResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode AddPartitionsToTxnResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode AddPartitionsToTxnResponse.errorCode}. */
+  /**
+   * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31), or 0. Errors for one
+   * transaction are reported in each of its partitions.
+   *
+   * See {@linkcode AddPartitionsToTxnResponse.errorCode}.
+   */
   errorCode?: number | undefined;
-  /** See {@linkcode AddPartitionsToTxnResponse.resultsByTransaction}. */
+  /**
+   * One entry for each transaction in a broker's request, in no particular order.
+   *
+   * See {@linkcode AddPartitionsToTxnResponse.resultsByTransaction}.
+   */
   resultsByTransaction?: readonly AddPartitionsToTxnResponseResultInit[] | undefined;
-  /** See {@linkcode AddPartitionsToTxnResponse.resultsByTopicV3AndBelow}. */
+  /**
+   * The outcome for each partition in a client's request, grouped by topic. An error for the whole
+   * transaction is repeated in every partition.
+   *
+   * See {@linkcode AddPartitionsToTxnResponse.resultsByTopicV3AndBelow}.
+   */
   resultsByTopicV3AndBelow?: readonly AddPartitionsToTxnResponseTopicResultInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -817,7 +1014,20 @@ function writeAddPartitionsToTxnResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The AddPartitionsToTxn API for clients: encodes requests and decodes responses. */
+/**
+ * The AddPartitionsToTxn API for clients: encodes requests and decodes responses.
+ *
+ * A transactional producer sends this to its transaction coordinator before its first write to a
+ * partition in each transaction, so that the coordinator knows where to write markers (KIP-98).
+ * Clients use versions 0 to 3. Brokers use later versions to verify partitions or, with
+ * `transaction.version` 2, to add them on the producer's behalf (KIP-890).
+ *
+ * Returns the outcome for each partition. The partitions of a transaction are added together or
+ * not at all. The producer retries after CONCURRENT_TRANSACTIONS (51), which is common while its
+ * previous transaction is being completed. PRODUCER_FENCED (90) is fatal.
+ *
+ * See {@linkcode AddPartitionsToTxnRequest} and {@linkcode AddPartitionsToTxnResponse} for the fields.
+ */
 export const AddPartitionsToTxn: Api<AddPartitionsToTxnRequestInit, AddPartitionsToTxnResponse> = {
   name: "AddPartitionsToTxn",
   key: 24,

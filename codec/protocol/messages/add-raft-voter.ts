@@ -3,6 +3,11 @@
 /**
  * The AddRaftVoter API (key 80), versions 0-1.
  *
+ * An admin client sends this to add a controller to the voters of the KRaft quorum (KIP-853), and
+ * so does a controller that joins automatically. The quorum leader handles it, and a broker
+ * forwards it there. The new controller must be running and caught up as an observer, and
+ * `kraft.version` must be at least 1. It requires `ALTER` on the cluster.
+ *
  * @module
  */
 import {
@@ -96,18 +101,24 @@ export const AddRaftVoterRequestCodec: MessageCodec<
 /** A struct in AddRaftVoterRequest, versions 0-1. */
 export interface AddRaftVoterRequestListener {
   /**
+   * The name of the listener in `controller.listener.names`, such as `CONTROLLER`.
+   *
    * Type string, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json Listener.Name
    */
   name: string;
   /**
+   * The host name or IP address that the node advertises.
+   *
    * Type string, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json Listener.Host
    */
   host: string;
   /**
+   * The TCP port that the node advertises.
+   *
    * Type uint16, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json Listener.Port
@@ -121,49 +132,88 @@ export interface AddRaftVoterRequestListener {
  * The input for encoding AddRaftVoterRequestListener. Omitted fields get their default value.
  */
 export interface AddRaftVoterRequestListenerInit {
-  /** See {@linkcode AddRaftVoterRequestListener.name}. */
+  /**
+   * The name of the listener in `controller.listener.names`, such as `CONTROLLER`.
+   *
+   * See {@linkcode AddRaftVoterRequestListener.name}.
+   */
   name: string;
-  /** See {@linkcode AddRaftVoterRequestListener.host}. */
+  /**
+   * The host name or IP address that the node advertises.
+   *
+   * See {@linkcode AddRaftVoterRequestListener.host}.
+   */
   host: string;
-  /** See {@linkcode AddRaftVoterRequestListener.port}. */
+  /**
+   * The TCP port that the node advertises.
+   *
+   * See {@linkcode AddRaftVoterRequestListener.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 80. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * An admin client sends this to add a controller to the voters of the KRaft quorum (KIP-853), and
+ * so does a controller that joins automatically. The quorum leader handles it, and a broker
+ * forwards it there. The new controller must be running and caught up as an observer, and
+ * `kraft.version` must be at least 1. It requires `ALTER` on the cluster.
+ *
+ * A request with API key 80. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface AddRaftVoterRequest {
   /**
+   * Guards against reaching the wrong cluster: a different ID fails with INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AddRaftVoterRequest.json ClusterId
    */
   clusterId: string | null;
   /**
+   * How long the sender allows for the change, in milliseconds. Kafka's quorum leader does not read
+   * it, and applies its own request timeout instead.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json TimeoutMs
    */
   timeoutMs: number;
   /**
+   * The `node.id` config of the controller to add. If a voter already has this ID, even with
+   * another directory ID, the request fails with DUPLICATE_VOTER (126).
+   *
    * Type int32, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json VoterId
    */
   voterId: number;
   /**
+   * The `directory.id` in the `meta.properties` file of the new controller's metadata log
+   * directory. The zero UUID fails with INVALID_REQUEST (42).
+   *
    * Type uuid, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json VoterDirectoryId
    */
   voterDirectoryId: string;
   /**
+   * The endpoints at which other nodes can reach the new voter. They must include the listener that
+   * is first in the leader's `controller.listener.names`, or the request fails with INVALID_REQUEST
+   * (42).
+   *
    * Type []Listener, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json Listeners
    */
   listeners: readonly AddRaftVoterRequestListener[];
   /**
+   * If true, the leader responds when the new voter set is committed. If false, it responds once
+   * the change is in its own log, which a controller that joins automatically needs so that it can
+   * resume fetching.
+   *
    * Type bool, versions 1+, default true.
    *
    * @generated from AddRaftVoterRequest.json AckWhenCommitted
@@ -175,19 +225,58 @@ export interface AddRaftVoterRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding AddRaftVoterRequest. Omitted fields get their default value. */
+/**
+ * An admin client sends this to add a controller to the voters of the KRaft quorum (KIP-853), and
+ * so does a controller that joins automatically. The quorum leader handles it, and a broker
+ * forwards it there. The new controller must be running and caught up as an observer, and
+ * `kraft.version` must be at least 1. It requires `ALTER` on the cluster.
+ *
+ * The input for encoding AddRaftVoterRequest. Omitted fields get their default value.
+ */
 export interface AddRaftVoterRequestInit {
-  /** See {@linkcode AddRaftVoterRequest.clusterId}. */
+  /**
+   * Guards against reaching the wrong cluster: a different ID fails with INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
+   * See {@linkcode AddRaftVoterRequest.clusterId}.
+   */
   clusterId: string | null;
-  /** See {@linkcode AddRaftVoterRequest.timeoutMs}. */
+  /**
+   * How long the sender allows for the change, in milliseconds. Kafka's quorum leader does not read
+   * it, and applies its own request timeout instead.
+   *
+   * See {@linkcode AddRaftVoterRequest.timeoutMs}.
+   */
   timeoutMs: number;
-  /** See {@linkcode AddRaftVoterRequest.voterId}. */
+  /**
+   * The `node.id` config of the controller to add. If a voter already has this ID, even with
+   * another directory ID, the request fails with DUPLICATE_VOTER (126).
+   *
+   * See {@linkcode AddRaftVoterRequest.voterId}.
+   */
   voterId: number;
-  /** See {@linkcode AddRaftVoterRequest.voterDirectoryId}. */
+  /**
+   * The `directory.id` in the `meta.properties` file of the new controller's metadata log
+   * directory. The zero UUID fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode AddRaftVoterRequest.voterDirectoryId}.
+   */
   voterDirectoryId: string;
-  /** See {@linkcode AddRaftVoterRequest.listeners}. */
+  /**
+   * The endpoints at which other nodes can reach the new voter. They must include the listener that
+   * is first in the leader's `controller.listener.names`, or the request fails with INVALID_REQUEST
+   * (42).
+   *
+   * See {@linkcode AddRaftVoterRequest.listeners}.
+   */
   listeners: readonly AddRaftVoterRequestListenerInit[];
-  /** See {@linkcode AddRaftVoterRequest.ackWhenCommitted}. */
+  /**
+   * If true, the leader responds when the new voter set is committed. If false, it responds once
+   * the change is in its own log, which a controller that joins automatically needs so that it can
+   * resume fetching.
+   *
+   * See {@linkcode AddRaftVoterRequest.ackWhenCommitted}.
+   */
   ackWhenCommitted?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -317,21 +406,38 @@ export const AddRaftVoterResponseCodec: MessageCodec<
   write: writeAddRaftVoterResponse,
 };
 
-/** A response with API key 80. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Reports whether the controller became a voter. After NOT_LEADER_OR_FOLLOWER (6), retry with the
+ * current leader. REQUEST_TIMED_OUT (7) can also mean that another voter change is in progress,
+ * or that the new controller is unreachable or has not caught up.
+ *
+ * A response with API key 80. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface AddRaftVoterResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AddRaftVoterResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the voter was added. Errors include NOT_LEADER_OR_FOLLOWER (6), REQUEST_TIMED_OUT (7),
+   * DUPLICATE_VOTER (126), and UNSUPPORTED_VERSION (35) if the quorum is static (`kraft.version`
+   * 0).
+   *
    * Type int16, versions 0+.
    *
    * @generated from AddRaftVoterResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, ignorable.
    *
    * @generated from AddRaftVoterResponse.json ErrorMessage
@@ -343,13 +449,36 @@ export interface AddRaftVoterResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding AddRaftVoterResponse. Omitted fields get their default value. */
+/**
+ * Reports whether the controller became a voter. After NOT_LEADER_OR_FOLLOWER (6), retry with the
+ * current leader. REQUEST_TIMED_OUT (7) can also mean that another voter change is in progress,
+ * or that the new controller is unreachable or has not caught up.
+ *
+ * The input for encoding AddRaftVoterResponse. Omitted fields get their default value.
+ */
 export interface AddRaftVoterResponseInit {
-  /** See {@linkcode AddRaftVoterResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode AddRaftVoterResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode AddRaftVoterResponse.errorCode}. */
+  /**
+   * 0 if the voter was added. Errors include NOT_LEADER_OR_FOLLOWER (6), REQUEST_TIMED_OUT (7),
+   * DUPLICATE_VOTER (126), and UNSUPPORTED_VERSION (35) if the quorum is static (`kraft.version`
+   * 0).
+   *
+   * See {@linkcode AddRaftVoterResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode AddRaftVoterResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode AddRaftVoterResponse.errorMessage}.
+   */
   errorMessage: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -374,7 +503,20 @@ function writeAddRaftVoterResponse(w: Writer, m: AddRaftVoterResponseInit): void
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The AddRaftVoter API for clients: encodes requests and decodes responses. */
+/**
+ * The AddRaftVoter API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to add a controller to the voters of the KRaft quorum (KIP-853), and
+ * so does a controller that joins automatically. The quorum leader handles it, and a broker
+ * forwards it there. The new controller must be running and caught up as an observer, and
+ * `kraft.version` must be at least 1. It requires `ALTER` on the cluster.
+ *
+ * Reports whether the controller became a voter. After NOT_LEADER_OR_FOLLOWER (6), retry with the
+ * current leader. REQUEST_TIMED_OUT (7) can also mean that another voter change is in progress,
+ * or that the new controller is unreachable or has not caught up.
+ *
+ * See {@linkcode AddRaftVoterRequest} and {@linkcode AddRaftVoterResponse} for the fields.
+ */
 export const AddRaftVoter: Api<AddRaftVoterRequestInit, AddRaftVoterResponse> = {
   name: "AddRaftVoter",
   key: 80,

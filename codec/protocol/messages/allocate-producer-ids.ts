@@ -3,6 +3,10 @@
 /**
  * The AllocateProducerIds API (key 67), versions 0.
  *
+ * Reserves a block of producer IDs, which a broker then assigns in its InitProducerId responses
+ * (KIP-730). A broker sends it to the active controller when it first needs an ID, and again
+ * shortly before its block runs out.
+ *
  * @module
  */
 import {
@@ -94,15 +98,27 @@ export const AllocateProducerIdsRequestCodec: MessageCodec<
   write: writeAllocateProducerIdsRequest,
 };
 
-/** A request with API key 67. Versions: 0. Flexible versions: 0+. */
+/**
+ * Reserves a block of producer IDs, which a broker then assigns in its InitProducerId responses
+ * (KIP-730). A broker sends it to the active controller when it first needs an ID, and again
+ * shortly before its block runs out.
+ *
+ * A request with API key 67. Versions: 0. Flexible versions: 0+.
+ */
 export interface AllocateProducerIdsRequest {
   /**
+   * The node ID of the broker that will own the block. The controller records it in the metadata
+   * log with the allocation.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from AllocateProducerIdsRequest.json BrokerId
    */
   brokerId: number;
   /**
+   * The epoch that the sender received when it registered. If it is not that of the current
+   * registration, the request fails with STALE_BROKER_EPOCH (77).
+   *
    * Type int64, versions 0+, default -1.
    *
    * @generated from AllocateProducerIdsRequest.json BrokerEpoch
@@ -115,12 +131,26 @@ export interface AllocateProducerIdsRequest {
 }
 
 /**
+ * Reserves a block of producer IDs, which a broker then assigns in its InitProducerId responses
+ * (KIP-730). A broker sends it to the active controller when it first needs an ID, and again
+ * shortly before its block runs out.
+ *
  * The input for encoding AllocateProducerIdsRequest. Omitted fields get their default value.
  */
 export interface AllocateProducerIdsRequestInit {
-  /** See {@linkcode AllocateProducerIdsRequest.brokerId}. */
+  /**
+   * The node ID of the broker that will own the block. The controller records it in the metadata
+   * log with the allocation.
+   *
+   * See {@linkcode AllocateProducerIdsRequest.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode AllocateProducerIdsRequest.brokerEpoch}. */
+  /**
+   * The epoch that the sender received when it registered. If it is not that of the current
+   * registration, the request fails with STALE_BROKER_EPOCH (77).
+   *
+   * See {@linkcode AllocateProducerIdsRequest.brokerEpoch}.
+   */
   brokerEpoch?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -208,27 +238,46 @@ export const AllocateProducerIdsResponseCodec: MessageCodec<
   write: writeAllocateProducerIdsResponse,
 };
 
-/** A response with API key 67. Versions: 0. Flexible versions: 0+. */
+/**
+ * Returns a range of producer IDs that no other broker receives. After an error, the broker
+ * retries, and if it has no IDs left meanwhile, InitProducerId fails with
+ * COORDINATOR_LOAD_IN_PROGRESS (14).
+ *
+ * A response with API key 67. Versions: 0. Flexible versions: 0+.
+ */
 export interface AllocateProducerIdsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AllocateProducerIdsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if a block was reserved. Errors include STALE_BROKER_EPOCH (77), NOT_CONTROLLER (41) and
+   * CLUSTER_AUTHORIZATION_FAILED (31).
+   *
    * Type int16, versions 0+.
    *
    * @generated from AllocateProducerIdsResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The lowest ID of the block. The broker may assign the IDs from here up to, but not including,
+   * this value plus `producerIdLen`.
+   *
    * Type int64, versions 0+, entity type producerId.
    *
    * @generated from AllocateProducerIdsResponse.json ProducerIdStart
    */
   producerIdStart: bigint;
   /**
+   * How many consecutive IDs the block contains, which is 1000 in Kafka. IDs that are unused when
+   * the broker stops are never assigned.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AllocateProducerIdsResponse.json ProducerIdLen
@@ -241,16 +290,41 @@ export interface AllocateProducerIdsResponse {
 }
 
 /**
+ * Returns a range of producer IDs that no other broker receives. After an error, the broker
+ * retries, and if it has no IDs left meanwhile, InitProducerId fails with
+ * COORDINATOR_LOAD_IN_PROGRESS (14).
+ *
  * The input for encoding AllocateProducerIdsResponse. Omitted fields get their default value.
  */
 export interface AllocateProducerIdsResponseInit {
-  /** See {@linkcode AllocateProducerIdsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode AllocateProducerIdsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode AllocateProducerIdsResponse.errorCode}. */
+  /**
+   * 0 if a block was reserved. Errors include STALE_BROKER_EPOCH (77), NOT_CONTROLLER (41) and
+   * CLUSTER_AUTHORIZATION_FAILED (31).
+   *
+   * See {@linkcode AllocateProducerIdsResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode AllocateProducerIdsResponse.producerIdStart}. */
+  /**
+   * The lowest ID of the block. The broker may assign the IDs from here up to, but not including,
+   * this value plus `producerIdLen`.
+   *
+   * See {@linkcode AllocateProducerIdsResponse.producerIdStart}.
+   */
   producerIdStart: bigint;
-  /** See {@linkcode AllocateProducerIdsResponse.producerIdLen}. */
+  /**
+   * How many consecutive IDs the block contains, which is 1000 in Kafka. IDs that are unused when
+   * the broker stops are never assigned.
+   *
+   * See {@linkcode AllocateProducerIdsResponse.producerIdLen}.
+   */
   producerIdLen: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -277,7 +351,19 @@ function writeAllocateProducerIdsResponse(w: Writer, m: AllocateProducerIdsRespo
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The AllocateProducerIds API for clients: encodes requests and decodes responses. */
+/**
+ * The AllocateProducerIds API for clients: encodes requests and decodes responses.
+ *
+ * Reserves a block of producer IDs, which a broker then assigns in its InitProducerId responses
+ * (KIP-730). A broker sends it to the active controller when it first needs an ID, and again
+ * shortly before its block runs out.
+ *
+ * Returns a range of producer IDs that no other broker receives. After an error, the broker
+ * retries, and if it has no IDs left meanwhile, InitProducerId fails with
+ * COORDINATOR_LOAD_IN_PROGRESS (14).
+ *
+ * See {@linkcode AllocateProducerIdsRequest} and {@linkcode AllocateProducerIdsResponse} for the fields.
+ */
 export const AllocateProducerIds: Api<
   AllocateProducerIdsRequestInit,
   AllocateProducerIdsResponse

@@ -3,6 +3,10 @@
 /**
  * The AlterClientQuotas API (key 49), versions 0-1.
  *
+ * Sets or removes quotas for users, client IDs or IP addresses (KIP-546). An admin client sends
+ * it to any broker, which forwards it to the active controller, and needs the `ALTER_CONFIGS`
+ * permission on the cluster.
+ *
  * @module
  */
 import {
@@ -109,12 +113,18 @@ export const AlterClientQuotasRequestCodec: MessageCodec<
 /** A struct in AlterClientQuotasRequest, versions 0-1. */
 export interface AlterClientQuotasRequestEntityData {
   /**
+   * What `entityName` refers to: `user`, `client-id` or `ip`. Combining `ip` with either of the
+   * others fails with INVALID_REQUEST (42).
+   *
    * Type string, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json EntityData.EntityType
    */
   entityType: string;
   /**
+   * The user name, client ID or IP address, which must not be empty. Null selects the default
+   * entity, whose quotas apply where no more specific one is set.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterClientQuotasRequest.json EntityData.EntityName
@@ -128,9 +138,19 @@ export interface AlterClientQuotasRequestEntityData {
  * The input for encoding AlterClientQuotasRequestEntityData. Omitted fields get their default value.
  */
 export interface AlterClientQuotasRequestEntityDataInit {
-  /** See {@linkcode AlterClientQuotasRequestEntityData.entityType}. */
+  /**
+   * What `entityName` refers to: `user`, `client-id` or `ip`. Combining `ip` with either of the
+   * others fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode AlterClientQuotasRequestEntityData.entityType}.
+   */
   entityType: string;
-  /** See {@linkcode AlterClientQuotasRequestEntityData.entityName}. */
+  /**
+   * The user name, client ID or IP address, which must not be empty. Null selects the default
+   * entity, whose quotas apply where no more specific one is set.
+   *
+   * See {@linkcode AlterClientQuotasRequestEntityData.entityName}.
+   */
   entityName: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -139,18 +159,28 @@ export interface AlterClientQuotasRequestEntityDataInit {
 /** A struct in AlterClientQuotasRequest, versions 0-1. */
 export interface AlterClientQuotasRequestOpData {
   /**
+   * The kind of quota: `producer_byte_rate`, `consumer_byte_rate`, `request_percentage`,
+   * `controller_mutation_rate` or, for an IP address, `connection_creation_rate`.
+   *
    * Type string, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json OpData.Key
    */
   key: string;
   /**
+   * The new limit for each broker, in bytes, partition mutations or connections per second, or as a
+   * percentage of one thread's time. It must be positive, and a whole number for byte and
+   * connection rates.
+   *
    * Type float64, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json OpData.Value
    */
   value: number;
   /**
+   * Set this to true to delete the quota, so that a less specific one applies if there is any.
+   * `value` is then ignored.
+   *
    * Type bool, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json OpData.Remove
@@ -164,11 +194,27 @@ export interface AlterClientQuotasRequestOpData {
  * The input for encoding AlterClientQuotasRequestOpData. Omitted fields get their default value.
  */
 export interface AlterClientQuotasRequestOpDataInit {
-  /** See {@linkcode AlterClientQuotasRequestOpData.key}. */
+  /**
+   * The kind of quota: `producer_byte_rate`, `consumer_byte_rate`, `request_percentage`,
+   * `controller_mutation_rate` or, for an IP address, `connection_creation_rate`.
+   *
+   * See {@linkcode AlterClientQuotasRequestOpData.key}.
+   */
   key: string;
-  /** See {@linkcode AlterClientQuotasRequestOpData.value}. Default: 0. */
+  /**
+   * The new limit for each broker, in bytes, partition mutations or connections per second, or as a
+   * percentage of one thread's time. It must be positive, and a whole number for byte and
+   * connection rates.
+   *
+   * See {@linkcode AlterClientQuotasRequestOpData.value}. Default: 0.
+   */
   value?: number | undefined;
-  /** See {@linkcode AlterClientQuotasRequestOpData.remove}. Default: false. */
+  /**
+   * Set this to true to delete the quota, so that a less specific one applies if there is any.
+   * `value` is then ignored.
+   *
+   * See {@linkcode AlterClientQuotasRequestOpData.remove}. Default: false.
+   */
   remove?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -177,12 +223,18 @@ export interface AlterClientQuotasRequestOpDataInit {
 /** A struct in AlterClientQuotasRequest, versions 0-1. */
 export interface AlterClientQuotasRequestEntryData {
   /**
+   * Whom the quotas apply to: one part for a user, a client ID or an IP address, or two for a user
+   * combined with a client ID. It must not be empty.
+   *
    * Type []EntityData, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json EntryData.Entity
    */
   entity: readonly AlterClientQuotasRequestEntityData[];
   /**
+   * The changes to this entity's quotas, with at most one for each key. Quotas that are not listed
+   * keep their values.
+   *
    * Type []OpData, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json EntryData.Ops
@@ -196,23 +248,44 @@ export interface AlterClientQuotasRequestEntryData {
  * The input for encoding AlterClientQuotasRequestEntryData. Omitted fields get their default value.
  */
 export interface AlterClientQuotasRequestEntryDataInit {
-  /** See {@linkcode AlterClientQuotasRequestEntryData.entity}. */
+  /**
+   * Whom the quotas apply to: one part for a user, a client ID or an IP address, or two for a user
+   * combined with a client ID. It must not be empty.
+   *
+   * See {@linkcode AlterClientQuotasRequestEntryData.entity}.
+   */
   entity: readonly AlterClientQuotasRequestEntityDataInit[];
-  /** See {@linkcode AlterClientQuotasRequestEntryData.ops}. */
+  /**
+   * The changes to this entity's quotas, with at most one for each key. Quotas that are not listed
+   * keep their values.
+   *
+   * See {@linkcode AlterClientQuotasRequestEntryData.ops}.
+   */
   ops: readonly AlterClientQuotasRequestOpDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 49. Versions: 0-1. Flexible versions: 1+. */
+/**
+ * Sets or removes quotas for users, client IDs or IP addresses (KIP-546). An admin client sends
+ * it to any broker, which forwards it to the active controller, and needs the `ALTER_CONFIGS`
+ * permission on the cluster.
+ *
+ * A request with API key 49. Versions: 0-1. Flexible versions: 1+.
+ */
 export interface AlterClientQuotasRequest {
   /**
+   * One entry for each entity to change, which succeeds or fails separately. An entity that is
+   * listed twice fails with INVALID_REQUEST (42).
+   *
    * Type []EntryData, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json Entries
    */
   entries: readonly AlterClientQuotasRequestEntryData[];
   /**
+   * Set this to true to check the changes and receive any errors without applying them.
+   *
    * Type bool, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json ValidateOnly
@@ -225,12 +298,25 @@ export interface AlterClientQuotasRequest {
 }
 
 /**
+ * Sets or removes quotas for users, client IDs or IP addresses (KIP-546). An admin client sends
+ * it to any broker, which forwards it to the active controller, and needs the `ALTER_CONFIGS`
+ * permission on the cluster.
+ *
  * The input for encoding AlterClientQuotasRequest. Omitted fields get their default value.
  */
 export interface AlterClientQuotasRequestInit {
-  /** See {@linkcode AlterClientQuotasRequest.entries}. */
+  /**
+   * One entry for each entity to change, which succeeds or fails separately. An entity that is
+   * listed twice fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode AlterClientQuotasRequest.entries}.
+   */
   entries: readonly AlterClientQuotasRequestEntryDataInit[];
-  /** See {@linkcode AlterClientQuotasRequest.validateOnly}. Default: false. */
+  /**
+   * Set this to true to check the changes and receive any errors without applying them.
+   *
+   * See {@linkcode AlterClientQuotasRequest.validateOnly}. Default: false.
+   */
   validateOnly?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -465,12 +551,16 @@ export const AlterClientQuotasResponseCodec: MessageCodec<
 /** A struct in AlterClientQuotasResponse, versions 0-1. */
 export interface AlterClientQuotasResponseEntityData {
   /**
+   * What `entityName` refers to, as in the request: `user`, `client-id` or `ip`.
+   *
    * Type string, versions 0+.
    *
    * @generated from AlterClientQuotasResponse.json EntityData.EntityType
    */
   entityType: string;
   /**
+   * The user name, client ID or IP address from the request, or null for the default entity.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterClientQuotasResponse.json EntityData.EntityName
@@ -484,9 +574,17 @@ export interface AlterClientQuotasResponseEntityData {
  * The input for encoding AlterClientQuotasResponseEntityData. Omitted fields get their default value.
  */
 export interface AlterClientQuotasResponseEntityDataInit {
-  /** See {@linkcode AlterClientQuotasResponseEntityData.entityType}. */
+  /**
+   * What `entityName` refers to, as in the request: `user`, `client-id` or `ip`.
+   *
+   * See {@linkcode AlterClientQuotasResponseEntityData.entityType}.
+   */
   entityType: string;
-  /** See {@linkcode AlterClientQuotasResponseEntityData.entityName}. */
+  /**
+   * The user name, client ID or IP address from the request, or null for the default entity.
+   *
+   * See {@linkcode AlterClientQuotasResponseEntityData.entityName}.
+   */
   entityName: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -495,18 +593,26 @@ export interface AlterClientQuotasResponseEntityDataInit {
 /** A struct in AlterClientQuotasResponse, versions 0-1. */
 export interface AlterClientQuotasResponseEntryData {
   /**
+   * 0 if the changes were accepted. Errors include CLUSTER_AUTHORIZATION_FAILED (31), and
+   * INVALID_REQUEST (42) for an invalid entity, key or value.
+   *
    * Type int16, versions 0+.
    *
    * @generated from AlterClientQuotasResponse.json EntryData.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterClientQuotasResponse.json EntryData.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The entity from the request that this result is for. Its parts can be in a different order.
+   *
    * Type []EntityData, versions 0+.
    *
    * @generated from AlterClientQuotasResponse.json EntryData.Entity
@@ -520,25 +626,51 @@ export interface AlterClientQuotasResponseEntryData {
  * The input for encoding AlterClientQuotasResponseEntryData. Omitted fields get their default value.
  */
 export interface AlterClientQuotasResponseEntryDataInit {
-  /** See {@linkcode AlterClientQuotasResponseEntryData.errorCode}. */
+  /**
+   * 0 if the changes were accepted. Errors include CLUSTER_AUTHORIZATION_FAILED (31), and
+   * INVALID_REQUEST (42) for an invalid entity, key or value.
+   *
+   * See {@linkcode AlterClientQuotasResponseEntryData.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode AlterClientQuotasResponseEntryData.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode AlterClientQuotasResponseEntryData.errorMessage}.
+   */
   errorMessage: string | null;
-  /** See {@linkcode AlterClientQuotasResponseEntryData.entity}. */
+  /**
+   * The entity from the request that this result is for. Its parts can be in a different order.
+   *
+   * See {@linkcode AlterClientQuotasResponseEntryData.entity}.
+   */
   entity: readonly AlterClientQuotasResponseEntityDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 49. Versions: 0-1. Flexible versions: 1+. */
+/**
+ * Returns whether the quotas of each entity were changed. Brokers apply them asynchronously.
+ * After INVALID_REQUEST (42), correct the entity, key or value instead of retrying.
+ *
+ * A response with API key 49. Versions: 0-1. Flexible versions: 1+.
+ */
 export interface AlterClientQuotasResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterClientQuotasResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One result for each distinct entity in the request, in no particular order. Match them by
+   * `entity`.
+   *
    * Type []EntryData, versions 0+.
    *
    * @generated from AlterClientQuotasResponse.json Entries
@@ -551,12 +683,26 @@ export interface AlterClientQuotasResponse {
 }
 
 /**
+ * Returns whether the quotas of each entity were changed. Brokers apply them asynchronously.
+ * After INVALID_REQUEST (42), correct the entity, key or value instead of retrying.
+ *
  * The input for encoding AlterClientQuotasResponse. Omitted fields get their default value.
  */
 export interface AlterClientQuotasResponseInit {
-  /** See {@linkcode AlterClientQuotasResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode AlterClientQuotasResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode AlterClientQuotasResponse.entries}. */
+  /**
+   * One result for each distinct entity in the request, in no particular order. Match them by
+   * `entity`.
+   *
+   * See {@linkcode AlterClientQuotasResponse.entries}.
+   */
   entries: readonly AlterClientQuotasResponseEntryDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -683,7 +829,18 @@ function writeAlterClientQuotasResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The AlterClientQuotas API for clients: encodes requests and decodes responses. */
+/**
+ * The AlterClientQuotas API for clients: encodes requests and decodes responses.
+ *
+ * Sets or removes quotas for users, client IDs or IP addresses (KIP-546). An admin client sends
+ * it to any broker, which forwards it to the active controller, and needs the `ALTER_CONFIGS`
+ * permission on the cluster.
+ *
+ * Returns whether the quotas of each entity were changed. Brokers apply them asynchronously.
+ * After INVALID_REQUEST (42), correct the entity, key or value instead of retrying.
+ *
+ * See {@linkcode AlterClientQuotasRequest} and {@linkcode AlterClientQuotasResponse} for the fields.
+ */
 export const AlterClientQuotas: Api<AlterClientQuotasRequestInit, AlterClientQuotasResponse> = {
   name: "AlterClientQuotas",
   key: 49,

@@ -3,6 +3,11 @@
 /**
  * The AlterConfigs API (key 33), versions 0-2.
  *
+ * Replaces all dynamic configs of each resource, so that any config that is left out loses its
+ * override (KIP-133). An admin client sends it to any broker, or to the broker whose own configs
+ * it changes, and that broker forwards it to the active controller. Prefer
+ * IncrementalAlterConfigs (KIP-339), which changes only the configs that it names.
+ *
  * @module
  */
 import {
@@ -93,12 +98,18 @@ export const AlterConfigsRequestCodec: MessageCodec<
 /** A struct in AlterConfigsRequest, versions 0-2. */
 export interface AlterConfigsRequestAlterableConfig {
   /**
+   * The key of the config, such as `retention.ms`. A key that appears twice for one resource fails
+   * with INVALID_REQUEST (42).
+   *
    * Type string, versions 0+.
    *
    * @generated from AlterConfigsRequest.json AlterableConfig.Name
    */
   name: string;
   /**
+   * The new value as a string, with commas between the items of a list. Null fails with
+   * INVALID_REQUEST (42): to delete an override, leave the config out.
+   *
    * Type string, versions 0+, nullable in 0+, secret.
    *
    * @generated from AlterConfigsRequest.json AlterableConfig.Value
@@ -112,9 +123,19 @@ export interface AlterConfigsRequestAlterableConfig {
  * The input for encoding AlterConfigsRequestAlterableConfig. Omitted fields get their default value.
  */
 export interface AlterConfigsRequestAlterableConfigInit {
-  /** See {@linkcode AlterConfigsRequestAlterableConfig.name}. */
+  /**
+   * The key of the config, such as `retention.ms`. A key that appears twice for one resource fails
+   * with INVALID_REQUEST (42).
+   *
+   * See {@linkcode AlterConfigsRequestAlterableConfig.name}.
+   */
   name: string;
-  /** See {@linkcode AlterConfigsRequestAlterableConfig.value}. */
+  /**
+   * The new value as a string, with commas between the items of a list. Null fails with
+   * INVALID_REQUEST (42): to delete an override, leave the config out.
+   *
+   * See {@linkcode AlterConfigsRequestAlterableConfig.value}.
+   */
   value: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -123,18 +144,28 @@ export interface AlterConfigsRequestAlterableConfigInit {
 /** A struct in AlterConfigsRequest, versions 0-2. */
 export interface AlterConfigsRequestResource {
   /**
+   * A `ConfigResourceType`: 2 for a topic, 4 for a broker, 16 for a client metrics subscription or
+   * 32 for a group. Broker loggers (8) can be changed only with IncrementalAlterConfigs.
+   *
    * Type int8, versions 0+.
    *
    * @generated from AlterConfigsRequest.json AlterConfigsResource.ResourceType
    */
   resourceType: number;
   /**
+   * The name of the topic, group or metrics subscription, or the broker ID in decimal, which must
+   * be that of the receiving broker. For resource type 4, an empty string selects the defaults of
+   * all brokers.
+   *
    * Type string, versions 0+.
    *
    * @generated from AlterConfigsRequest.json AlterConfigsResource.ResourceName
    */
   resourceName: string;
   /**
+   * The complete new set of overrides. Existing overrides that are not listed are deleted, so an
+   * empty list deletes all of them.
+   *
    * Type []AlterableConfig, versions 0+.
    *
    * @generated from AlterConfigsRequest.json AlterConfigsResource.Configs
@@ -148,25 +179,53 @@ export interface AlterConfigsRequestResource {
  * The input for encoding AlterConfigsRequestResource. Omitted fields get their default value.
  */
 export interface AlterConfigsRequestResourceInit {
-  /** See {@linkcode AlterConfigsRequestResource.resourceType}. */
+  /**
+   * A `ConfigResourceType`: 2 for a topic, 4 for a broker, 16 for a client metrics subscription or
+   * 32 for a group. Broker loggers (8) can be changed only with IncrementalAlterConfigs.
+   *
+   * See {@linkcode AlterConfigsRequestResource.resourceType}.
+   */
   resourceType: number;
-  /** See {@linkcode AlterConfigsRequestResource.resourceName}. */
+  /**
+   * The name of the topic, group or metrics subscription, or the broker ID in decimal, which must
+   * be that of the receiving broker. For resource type 4, an empty string selects the defaults of
+   * all brokers.
+   *
+   * See {@linkcode AlterConfigsRequestResource.resourceName}.
+   */
   resourceName: string;
-  /** See {@linkcode AlterConfigsRequestResource.configs}. */
+  /**
+   * The complete new set of overrides. Existing overrides that are not listed are deleted, so an
+   * empty list deletes all of them.
+   *
+   * See {@linkcode AlterConfigsRequestResource.configs}.
+   */
   configs: readonly AlterConfigsRequestAlterableConfigInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 33. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Replaces all dynamic configs of each resource, so that any config that is left out loses its
+ * override (KIP-133). An admin client sends it to any broker, or to the broker whose own configs
+ * it changes, and that broker forwards it to the active controller. Prefer
+ * IncrementalAlterConfigs (KIP-339), which changes only the configs that it names.
+ *
+ * A request with API key 33. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface AlterConfigsRequest {
   /**
+   * The resources to reconfigure, each of which succeeds or fails as a whole. A resource that is
+   * listed twice fails with INVALID_REQUEST (42).
+   *
    * Type []AlterConfigsResource, versions 0+.
    *
    * @generated from AlterConfigsRequest.json Resources
    */
   resources: readonly AlterConfigsRequestResource[];
   /**
+   * Set this to true to check the configs and receive any errors without changing anything.
+   *
    * Type bool, versions 0+.
    *
    * @generated from AlterConfigsRequest.json ValidateOnly
@@ -178,11 +237,27 @@ export interface AlterConfigsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding AlterConfigsRequest. Omitted fields get their default value. */
+/**
+ * Replaces all dynamic configs of each resource, so that any config that is left out loses its
+ * override (KIP-133). An admin client sends it to any broker, or to the broker whose own configs
+ * it changes, and that broker forwards it to the active controller. Prefer
+ * IncrementalAlterConfigs (KIP-339), which changes only the configs that it names.
+ *
+ * The input for encoding AlterConfigsRequest. Omitted fields get their default value.
+ */
 export interface AlterConfigsRequestInit {
-  /** See {@linkcode AlterConfigsRequest.resources}. */
+  /**
+   * The resources to reconfigure, each of which succeeds or fails as a whole. A resource that is
+   * listed twice fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode AlterConfigsRequest.resources}.
+   */
   resources: readonly AlterConfigsRequestResourceInit[];
-  /** See {@linkcode AlterConfigsRequest.validateOnly}. Default: false. */
+  /**
+   * Set this to true to check the configs and receive any errors without changing anything.
+   *
+   * See {@linkcode AlterConfigsRequest.validateOnly}. Default: false.
+   */
   validateOnly?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -358,24 +433,36 @@ export const AlterConfigsResponseCodec: MessageCodec<
 /** A struct in AlterConfigsResponse, versions 0-2. */
 export interface AlterConfigsResponseResourceResponse {
   /**
+   * 0 if the changes were accepted. Errors include INVALID_CONFIG (40), POLICY_VIOLATION (44),
+   * UNKNOWN_TOPIC_OR_PARTITION (3), TOPIC_AUTHORIZATION_FAILED (29), and INVALID_REQUEST (42) for a
+   * duplicate or a null value.
+   *
    * Type int16, versions 0+.
    *
    * @generated from AlterConfigsResponse.json AlterConfigsResourceResponse.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterConfigsResponse.json AlterConfigsResourceResponse.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The `ConfigResourceType` from the request, such as 2 for a topic or 4 for a broker.
+   *
    * Type int8, versions 0+.
    *
    * @generated from AlterConfigsResponse.json AlterConfigsResourceResponse.ResourceType
    */
   resourceType: number;
   /**
+   * The name from the request. Together with `resourceType`, it identifies the resource that this
+   * result is for.
+   *
    * Type string, versions 0+.
    *
    * @generated from AlterConfigsResponse.json AlterConfigsResourceResponse.ResourceName
@@ -389,27 +476,60 @@ export interface AlterConfigsResponseResourceResponse {
  * The input for encoding AlterConfigsResponseResourceResponse. Omitted fields get their default value.
  */
 export interface AlterConfigsResponseResourceResponseInit {
-  /** See {@linkcode AlterConfigsResponseResourceResponse.errorCode}. */
+  /**
+   * 0 if the changes were accepted. Errors include INVALID_CONFIG (40), POLICY_VIOLATION (44),
+   * UNKNOWN_TOPIC_OR_PARTITION (3), TOPIC_AUTHORIZATION_FAILED (29), and INVALID_REQUEST (42) for a
+   * duplicate or a null value.
+   *
+   * See {@linkcode AlterConfigsResponseResourceResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode AlterConfigsResponseResourceResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode AlterConfigsResponseResourceResponse.errorMessage}.
+   */
   errorMessage: string | null;
-  /** See {@linkcode AlterConfigsResponseResourceResponse.resourceType}. */
+  /**
+   * The `ConfigResourceType` from the request, such as 2 for a topic or 4 for a broker.
+   *
+   * See {@linkcode AlterConfigsResponseResourceResponse.resourceType}.
+   */
   resourceType: number;
-  /** See {@linkcode AlterConfigsResponseResourceResponse.resourceName}. */
+  /**
+   * The name from the request. Together with `resourceType`, it identifies the resource that this
+   * result is for.
+   *
+   * See {@linkcode AlterConfigsResponseResourceResponse.resourceName}.
+   */
   resourceName: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 33. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Returns whether the configs of each resource were replaced. Brokers apply changes
+ * asynchronously, so DescribeConfigs can briefly return the old values. After INVALID_CONFIG (40)
+ * or POLICY_VIOLATION (44), correct the request instead of retrying it.
+ *
+ * A response with API key 33. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface AlterConfigsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterConfigsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each requested resource, including those that failed. Match them to the request
+   * by `resourceType` and `resourceName`.
+   *
    * Type []AlterConfigsResourceResponse, versions 0+.
    *
    * @generated from AlterConfigsResponse.json Responses
@@ -421,11 +541,28 @@ export interface AlterConfigsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding AlterConfigsResponse. Omitted fields get their default value. */
+/**
+ * Returns whether the configs of each resource were replaced. Brokers apply changes
+ * asynchronously, so DescribeConfigs can briefly return the old values. After INVALID_CONFIG (40)
+ * or POLICY_VIOLATION (44), correct the request instead of retrying it.
+ *
+ * The input for encoding AlterConfigsResponse. Omitted fields get their default value.
+ */
 export interface AlterConfigsResponseInit {
-  /** See {@linkcode AlterConfigsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode AlterConfigsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode AlterConfigsResponse.responses}. */
+  /**
+   * One entry for each requested resource, including those that failed. Match them to the request
+   * by `resourceType` and `resourceName`.
+   *
+   * See {@linkcode AlterConfigsResponse.responses}.
+   */
   responses: readonly AlterConfigsResponseResourceResponseInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -502,7 +639,20 @@ function writeAlterConfigsResponse(w: Writer, m: AlterConfigsResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The AlterConfigs API for clients: encodes requests and decodes responses. */
+/**
+ * The AlterConfigs API for clients: encodes requests and decodes responses.
+ *
+ * Replaces all dynamic configs of each resource, so that any config that is left out loses its
+ * override (KIP-133). An admin client sends it to any broker, or to the broker whose own configs
+ * it changes, and that broker forwards it to the active controller. Prefer
+ * IncrementalAlterConfigs (KIP-339), which changes only the configs that it names.
+ *
+ * Returns whether the configs of each resource were replaced. Brokers apply changes
+ * asynchronously, so DescribeConfigs can briefly return the old values. After INVALID_CONFIG (40)
+ * or POLICY_VIOLATION (44), correct the request instead of retrying it.
+ *
+ * See {@linkcode AlterConfigsRequest} and {@linkcode AlterConfigsResponse} for the fields.
+ */
 export const AlterConfigs: Api<AlterConfigsRequestInit, AlterConfigsResponse> = {
   name: "AlterConfigs",
   key: 33,

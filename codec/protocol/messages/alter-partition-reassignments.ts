@@ -3,6 +3,11 @@
 /**
  * The AlterPartitionReassignments API (key 45), versions 0-1.
  *
+ * Starts, changes or cancels the movement of partitions to other brokers (KIP-455). An admin
+ * client sends it to any broker, which forwards it to the active controller, and needs the
+ * `ALTER` permission on the cluster. The old replicas are removed only after the new ones have
+ * joined the in-sync replicas.
+ *
  * @module
  */
 import {
@@ -116,12 +121,18 @@ export const AlterPartitionReassignmentsRequestCodec: MessageCodec<
 /** A struct in AlterPartitionReassignmentsRequest, versions 0-1. */
 export interface AlterPartitionReassignmentsRequestReassignablePartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsRequest.json ReassignablePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The node IDs of all brokers that should host the partition afterwards, with the preferred
+   * leader first. Null cancels the reassignment in progress and removes the replicas that it was
+   * adding.
+   *
    * Type []int32, versions 0+, nullable in 0+, default null, entity type brokerId.
    *
    * @generated from AlterPartitionReassignmentsRequest.json ReassignablePartition.Replicas
@@ -135,9 +146,19 @@ export interface AlterPartitionReassignmentsRequestReassignablePartition {
  * The input for encoding AlterPartitionReassignmentsRequestReassignablePartition. Omitted fields get their default value.
  */
 export interface AlterPartitionReassignmentsRequestReassignablePartitionInit {
-  /** See {@linkcode AlterPartitionReassignmentsRequestReassignablePartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode AlterPartitionReassignmentsRequestReassignablePartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode AlterPartitionReassignmentsRequestReassignablePartition.replicas}. */
+  /**
+   * The node IDs of all brokers that should host the partition afterwards, with the preferred
+   * leader first. Null cancels the reassignment in progress and removes the replicas that it was
+   * adding.
+   *
+   * See {@linkcode AlterPartitionReassignmentsRequestReassignablePartition.replicas}.
+   */
   replicas?: readonly number[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -146,12 +167,18 @@ export interface AlterPartitionReassignmentsRequestReassignablePartitionInit {
 /** A struct in AlterPartitionReassignmentsRequest, versions 0-1. */
 export interface AlterPartitionReassignmentsRequestReassignableTopic {
   /**
+   * The name of the topic. If it does not exist, each of its partitions fails with
+   * UNKNOWN_TOPIC_OR_PARTITION (3).
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from AlterPartitionReassignmentsRequest.json ReassignableTopic.Name
    */
   name: string;
   /**
+   * One target for each partition to change. Each succeeds or fails separately, and replaces any
+   * reassignment of that partition that is in progress.
+   *
    * Type []ReassignablePartition, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsRequest.json ReassignableTopic.Partitions
@@ -165,29 +192,55 @@ export interface AlterPartitionReassignmentsRequestReassignableTopic {
  * The input for encoding AlterPartitionReassignmentsRequestReassignableTopic. Omitted fields get their default value.
  */
 export interface AlterPartitionReassignmentsRequestReassignableTopicInit {
-  /** See {@linkcode AlterPartitionReassignmentsRequestReassignableTopic.name}. */
+  /**
+   * The name of the topic. If it does not exist, each of its partitions fails with
+   * UNKNOWN_TOPIC_OR_PARTITION (3).
+   *
+   * See {@linkcode AlterPartitionReassignmentsRequestReassignableTopic.name}.
+   */
   name: string;
-  /** See {@linkcode AlterPartitionReassignmentsRequestReassignableTopic.partitions}. */
+  /**
+   * One target for each partition to change. Each succeeds or fails separately, and replaces any
+   * reassignment of that partition that is in progress.
+   *
+   * See {@linkcode AlterPartitionReassignmentsRequestReassignableTopic.partitions}.
+   */
   partitions: readonly AlterPartitionReassignmentsRequestReassignablePartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 45. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Starts, changes or cancels the movement of partitions to other brokers (KIP-455). An admin
+ * client sends it to any broker, which forwards it to the active controller, and needs the
+ * `ALTER` permission on the cluster. The old replicas are removed only after the new ones have
+ * joined the in-sync replicas.
+ *
+ * A request with API key 45. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface AlterPartitionReassignmentsRequest {
   /**
+   * How long the controller may take to accept the request, in milliseconds. It does not limit how
+   * long the data takes to move.
+   *
    * Type int32, versions 0+, default 60000.
    *
    * @generated from AlterPartitionReassignmentsRequest.json TimeoutMs
    */
   timeoutMs: number;
   /**
+   * Set this to false to reject, with INVALID_REPLICATION_FACTOR (38), any partition whose number
+   * of replicas would change (KIP-860).
+   *
    * Type bool, versions 1+, default true.
    *
    * @generated from AlterPartitionReassignmentsRequest.json AllowReplicationFactorChange
    */
   allowReplicationFactorChange: boolean;
   /**
+   * The partitions to reassign, grouped by topic. Reassignments of partitions that are not listed
+   * continue unchanged.
+   *
    * Type []ReassignableTopic, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsRequest.json Topics
@@ -200,14 +253,34 @@ export interface AlterPartitionReassignmentsRequest {
 }
 
 /**
+ * Starts, changes or cancels the movement of partitions to other brokers (KIP-455). An admin
+ * client sends it to any broker, which forwards it to the active controller, and needs the
+ * `ALTER` permission on the cluster. The old replicas are removed only after the new ones have
+ * joined the in-sync replicas.
+ *
  * The input for encoding AlterPartitionReassignmentsRequest. Omitted fields get their default value.
  */
 export interface AlterPartitionReassignmentsRequestInit {
-  /** See {@linkcode AlterPartitionReassignmentsRequest.timeoutMs}. */
+  /**
+   * How long the controller may take to accept the request, in milliseconds. It does not limit how
+   * long the data takes to move.
+   *
+   * See {@linkcode AlterPartitionReassignmentsRequest.timeoutMs}.
+   */
   timeoutMs?: number | undefined;
-  /** See {@linkcode AlterPartitionReassignmentsRequest.allowReplicationFactorChange}. */
+  /**
+   * Set this to false to reject, with INVALID_REPLICATION_FACTOR (38), any partition whose number
+   * of replicas would change (KIP-860).
+   *
+   * See {@linkcode AlterPartitionReassignmentsRequest.allowReplicationFactorChange}.
+   */
   allowReplicationFactorChange?: boolean | undefined;
-  /** See {@linkcode AlterPartitionReassignmentsRequest.topics}. */
+  /**
+   * The partitions to reassign, grouped by topic. Reassignments of partitions that are not listed
+   * continue unchanged.
+   *
+   * See {@linkcode AlterPartitionReassignmentsRequest.topics}.
+   */
   topics: readonly AlterPartitionReassignmentsRequestReassignableTopicInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -396,18 +469,27 @@ export const AlterPartitionReassignmentsResponseCodec: MessageCodec<
 /** A struct in AlterPartitionReassignmentsResponse, versions 0-1. */
 export interface AlterPartitionReassignmentsResponseReassignablePartitionResponse {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ReassignablePartitionResponse.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the change was accepted. Errors include INVALID_REPLICA_ASSIGNMENT (39) for an empty list
+   * or a duplicate or unregistered broker, and NO_REASSIGNMENT_IN_PROGRESS (85) if there was
+   * nothing to cancel.
+   *
    * Type int16, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ReassignablePartitionResponse.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ReassignablePartitionResponse.ErrorMessage
@@ -422,14 +504,23 @@ export interface AlterPartitionReassignmentsResponseReassignablePartitionRespons
  */
 export interface AlterPartitionReassignmentsResponseReassignablePartitionResponseInit {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * See {@linkcode AlterPartitionReassignmentsResponseReassignablePartitionResponse.partitionIndex}.
    */
   partitionIndex: number;
   /**
+   * 0 if the change was accepted. Errors include INVALID_REPLICA_ASSIGNMENT (39) for an empty list
+   * or a duplicate or unregistered broker, and NO_REASSIGNMENT_IN_PROGRESS (85) if there was
+   * nothing to cancel.
+   *
    * See {@linkcode AlterPartitionReassignmentsResponseReassignablePartitionResponse.errorCode}.
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * See {@linkcode AlterPartitionReassignmentsResponseReassignablePartitionResponse.errorMessage}.
    */
   errorMessage: string | null;
@@ -440,12 +531,16 @@ export interface AlterPartitionReassignmentsResponseReassignablePartitionRespons
 /** A struct in AlterPartitionReassignmentsResponse, versions 0-1. */
 export interface AlterPartitionReassignmentsResponseReassignableTopicResponse {
   /**
+   * The topic name from the request, by which the client matches these results.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ReassignableTopicResponse.Name
    */
   name: string;
   /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
    * Type []ReassignablePartitionResponse, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ReassignableTopicResponse.Partitions
@@ -459,9 +554,15 @@ export interface AlterPartitionReassignmentsResponseReassignableTopicResponse {
  * The input for encoding AlterPartitionReassignmentsResponseReassignableTopicResponse. Omitted fields get their default value.
  */
 export interface AlterPartitionReassignmentsResponseReassignableTopicResponseInit {
-  /** See {@linkcode AlterPartitionReassignmentsResponseReassignableTopicResponse.name}. */
+  /**
+   * The topic name from the request, by which the client matches these results.
+   *
+   * See {@linkcode AlterPartitionReassignmentsResponseReassignableTopicResponse.name}.
+   */
   name: string;
   /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
    * See {@linkcode AlterPartitionReassignmentsResponseReassignableTopicResponse.partitions}.
    */
   partitions: readonly AlterPartitionReassignmentsResponseReassignablePartitionResponseInit[];
@@ -469,33 +570,55 @@ export interface AlterPartitionReassignmentsResponseReassignableTopicResponseIni
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 45. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Returns whether each reassignment was accepted, without waiting for data to move. Use
+ * ListPartitionReassignments to see when it has finished. After NOT_CONTROLLER (41), refresh the
+ * metadata and retry.
+ *
+ * A response with API key 45. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface AlterPartitionReassignmentsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * Repeats the value from the request: whether reassignments were permitted to change the number
+   * of replicas (KIP-860).
+   *
    * Type bool, versions 1+, default true, ignorable.
    *
    * @generated from AlterPartitionReassignmentsResponse.json AllowReplicationFactorChange
    */
   allowReplicationFactorChange: boolean;
   /**
+   * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31) or NOT_CONTROLLER
+   * (41). If it is 0, individual partitions can still have failed.
+   *
    * Type int16, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The outcome for every requested partition, grouped by topic. Check the top-level `errorCode`
+   * first.
+   *
    * Type []ReassignableTopicResponse, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json Responses
@@ -508,18 +631,48 @@ export interface AlterPartitionReassignmentsResponse {
 }
 
 /**
+ * Returns whether each reassignment was accepted, without waiting for data to move. Use
+ * ListPartitionReassignments to see when it has finished. After NOT_CONTROLLER (41), refresh the
+ * metadata and retry.
+ *
  * The input for encoding AlterPartitionReassignmentsResponse. Omitted fields get their default value.
  */
 export interface AlterPartitionReassignmentsResponseInit {
-  /** See {@linkcode AlterPartitionReassignmentsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode AlterPartitionReassignmentsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode AlterPartitionReassignmentsResponse.allowReplicationFactorChange}. */
+  /**
+   * Repeats the value from the request: whether reassignments were permitted to change the number
+   * of replicas (KIP-860).
+   *
+   * See {@linkcode AlterPartitionReassignmentsResponse.allowReplicationFactorChange}.
+   */
   allowReplicationFactorChange?: boolean | undefined;
-  /** See {@linkcode AlterPartitionReassignmentsResponse.errorCode}. */
+  /**
+   * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31) or NOT_CONTROLLER
+   * (41). If it is 0, individual partitions can still have failed.
+   *
+   * See {@linkcode AlterPartitionReassignmentsResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode AlterPartitionReassignmentsResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode AlterPartitionReassignmentsResponse.errorMessage}.
+   */
   errorMessage: string | null;
-  /** See {@linkcode AlterPartitionReassignmentsResponse.responses}. */
+  /**
+   * The outcome for every requested partition, grouped by topic. Check the top-level `errorCode`
+   * first.
+   *
+   * See {@linkcode AlterPartitionReassignmentsResponse.responses}.
+   */
   responses: readonly AlterPartitionReassignmentsResponseReassignableTopicResponseInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -648,6 +801,17 @@ function writeAlterPartitionReassignmentsResponse(
 
 /**
  * The AlterPartitionReassignments API for clients: encodes requests and decodes responses.
+ *
+ * Starts, changes or cancels the movement of partitions to other brokers (KIP-455). An admin
+ * client sends it to any broker, which forwards it to the active controller, and needs the
+ * `ALTER` permission on the cluster. The old replicas are removed only after the new ones have
+ * joined the in-sync replicas.
+ *
+ * Returns whether each reassignment was accepted, without waiting for data to move. Use
+ * ListPartitionReassignments to see when it has finished. After NOT_CONTROLLER (41), refresh the
+ * metadata and retry.
+ *
+ * See {@linkcode AlterPartitionReassignmentsRequest} and {@linkcode AlterPartitionReassignmentsResponse} for the fields.
  */
 export const AlterPartitionReassignments: Api<
   AlterPartitionReassignmentsRequestInit,

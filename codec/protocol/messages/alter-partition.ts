@@ -3,6 +3,10 @@
 /**
  * The AlterPartition API (key 56), versions 0-3.
  *
+ * Proposes a change to the in-sync replicas (ISR) of partitions, or reports that a leader has
+ * recovered from an unclean election (KIP-497, KIP-704). A partition leader sends it to the
+ * active controller when a follower falls behind or catches up. It was formerly named AlterIsr.
+ *
  * @module
  */
 import {
@@ -109,12 +113,18 @@ export const AlterPartitionRequestCodec: MessageCodec<
 /** A struct in AlterPartitionRequest, versions 3. */
 export interface AlterPartitionRequestBrokerState {
   /**
+   * The node ID of an assigned replica. If that broker is fenced, shutting down or not registered,
+   * the partition fails with INELIGIBLE_REPLICA (107).
+   *
    * Type int32, versions 3+, entity type brokerId.
    *
    * @generated from AlterPartitionRequest.json BrokerState.BrokerId
    */
   brokerId: number;
   /**
+   * That broker's epoch as the leader knows it, or -1 to skip the check. If it differs from the
+   * current registration, the partition fails with INELIGIBLE_REPLICA (107).
+   *
    * Type int64, versions 3+, default -1.
    *
    * @generated from AlterPartitionRequest.json BrokerState.BrokerEpoch
@@ -128,9 +138,19 @@ export interface AlterPartitionRequestBrokerState {
  * The input for encoding AlterPartitionRequestBrokerState. Omitted fields get their default value.
  */
 export interface AlterPartitionRequestBrokerStateInit {
-  /** See {@linkcode AlterPartitionRequestBrokerState.brokerId}. */
+  /**
+   * The node ID of an assigned replica. If that broker is fenced, shutting down or not registered,
+   * the partition fails with INELIGIBLE_REPLICA (107).
+   *
+   * See {@linkcode AlterPartitionRequestBrokerState.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode AlterPartitionRequestBrokerState.brokerEpoch}. */
+  /**
+   * That broker's epoch as the leader knows it, or -1 to skip the check. If it differs from the
+   * current registration, the partition fails with INELIGIBLE_REPLICA (107).
+   *
+   * See {@linkcode AlterPartitionRequestBrokerState.brokerEpoch}.
+   */
   brokerEpoch?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -139,36 +159,54 @@ export interface AlterPartitionRequestBrokerStateInit {
 /** A struct in AlterPartitionRequest, versions 0-3. */
 export interface AlterPartitionRequestPartitionData {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterPartitionRequest.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The epoch in which the sender leads the partition. If the controller has a newer one, the
+   * partition fails with FENCED_LEADER_EPOCH (74).
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterPartitionRequest.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The node IDs of the whole proposed ISR, which must include the leader. From version 3,
+   * `newIsrWithEpochs` replaces this field.
+   *
    * Type []int32, versions 0-2, entity type brokerId.
    *
    * @generated from AlterPartitionRequest.json PartitionData.NewIsr
    */
   newIsr: readonly number[];
   /**
+   * The whole proposed ISR, which must include the leader. The broker epochs keep out a replica
+   * that has restarted, and may have lost data, since it caught up (KIP-903).
+   *
    * Type []BrokerState, versions 3+.
    *
    * @generated from AlterPartitionRequest.json PartitionData.NewIsrWithEpochs
    */
   newIsrWithEpochs: readonly AlterPartitionRequestBrokerState[];
   /**
+   * 0 if the leader has recovered, or 1 if it is still recovering from an unclean election
+   * (KIP-704). With 1, the ISR must contain only the leader. The state cannot be changed from 0 to
+   * 1.
+   *
    * Type int8, versions 1+, default 0.
    *
    * @generated from AlterPartitionRequest.json PartitionData.LeaderRecoveryState
    */
   leaderRecoveryState: number;
   /**
+   * The version of the partition's state on which the proposal is based. If the controller has
+   * changed the partition since, it fails with INVALID_UPDATE_VERSION (95).
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterPartitionRequest.json PartitionData.PartitionEpoch
@@ -182,17 +220,47 @@ export interface AlterPartitionRequestPartitionData {
  * The input for encoding AlterPartitionRequestPartitionData. Omitted fields get their default value.
  */
 export interface AlterPartitionRequestPartitionDataInit {
-  /** See {@linkcode AlterPartitionRequestPartitionData.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode AlterPartitionRequestPartitionData.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode AlterPartitionRequestPartitionData.leaderEpoch}. */
+  /**
+   * The epoch in which the sender leads the partition. If the controller has a newer one, the
+   * partition fails with FENCED_LEADER_EPOCH (74).
+   *
+   * See {@linkcode AlterPartitionRequestPartitionData.leaderEpoch}.
+   */
   leaderEpoch: number;
-  /** See {@linkcode AlterPartitionRequestPartitionData.newIsr}. */
+  /**
+   * The node IDs of the whole proposed ISR, which must include the leader. From version 3,
+   * `newIsrWithEpochs` replaces this field.
+   *
+   * See {@linkcode AlterPartitionRequestPartitionData.newIsr}.
+   */
   newIsr?: readonly number[] | undefined;
-  /** See {@linkcode AlterPartitionRequestPartitionData.newIsrWithEpochs}. */
+  /**
+   * The whole proposed ISR, which must include the leader. The broker epochs keep out a replica
+   * that has restarted, and may have lost data, since it caught up (KIP-903).
+   *
+   * See {@linkcode AlterPartitionRequestPartitionData.newIsrWithEpochs}.
+   */
   newIsrWithEpochs?: readonly AlterPartitionRequestBrokerStateInit[] | undefined;
-  /** See {@linkcode AlterPartitionRequestPartitionData.leaderRecoveryState}. */
+  /**
+   * 0 if the leader has recovered, or 1 if it is still recovering from an unclean election
+   * (KIP-704). With 1, the ISR must contain only the leader. The state cannot be changed from 0 to
+   * 1.
+   *
+   * See {@linkcode AlterPartitionRequestPartitionData.leaderRecoveryState}.
+   */
   leaderRecoveryState?: number | undefined;
-  /** See {@linkcode AlterPartitionRequestPartitionData.partitionEpoch}. */
+  /**
+   * The version of the partition's state on which the proposal is based. If the controller has
+   * changed the partition since, it fails with INVALID_UPDATE_VERSION (95).
+   *
+   * See {@linkcode AlterPartitionRequestPartitionData.partitionEpoch}.
+   */
   partitionEpoch: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -201,18 +269,25 @@ export interface AlterPartitionRequestPartitionDataInit {
 /** A struct in AlterPartitionRequest, versions 0-3. */
 export interface AlterPartitionRequestTopicData {
   /**
+   * The topic that the partitions belong to. From version 2, `topicId` replaces this field.
+   *
    * Type string, versions 0-1, ignorable, entity type topicName.
    *
    * @generated from AlterPartitionRequest.json TopicData.TopicName
    */
   topicName: string;
   /**
+   * Identifies the topic in place of its name (KIP-841). If the controller does not know it, the
+   * partitions fail with UNKNOWN_TOPIC_ID (100).
+   *
    * Type uuid, versions 2+, ignorable.
    *
    * @generated from AlterPartitionRequest.json TopicData.TopicId
    */
   topicId: string;
   /**
+   * One proposal for each partition, which the controller accepts or rejects separately.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from AlterPartitionRequest.json TopicData.Partitions
@@ -226,31 +301,58 @@ export interface AlterPartitionRequestTopicData {
  * The input for encoding AlterPartitionRequestTopicData. Omitted fields get their default value.
  */
 export interface AlterPartitionRequestTopicDataInit {
-  /** See {@linkcode AlterPartitionRequestTopicData.topicName}. */
+  /**
+   * The topic that the partitions belong to. From version 2, `topicId` replaces this field.
+   *
+   * See {@linkcode AlterPartitionRequestTopicData.topicName}.
+   */
   topicName?: string | undefined;
-  /** See {@linkcode AlterPartitionRequestTopicData.topicId}. */
+  /**
+   * Identifies the topic in place of its name (KIP-841). If the controller does not know it, the
+   * partitions fail with UNKNOWN_TOPIC_ID (100).
+   *
+   * See {@linkcode AlterPartitionRequestTopicData.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode AlterPartitionRequestTopicData.partitions}. */
+  /**
+   * One proposal for each partition, which the controller accepts or rejects separately.
+   *
+   * See {@linkcode AlterPartitionRequestTopicData.partitions}.
+   */
   partitions: readonly AlterPartitionRequestPartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 56. Versions: 0-3. Flexible versions: 0+. */
+/**
+ * Proposes a change to the in-sync replicas (ISR) of partitions, or reports that a leader has
+ * recovered from an unclean election (KIP-497, KIP-704). A partition leader sends it to the
+ * active controller when a follower falls behind or catches up. It was formerly named AlterIsr.
+ *
+ * A request with API key 56. Versions: 0-3. Flexible versions: 0+.
+ */
 export interface AlterPartitionRequest {
   /**
+   * The node ID of the sender. Any listed partition that it does not lead fails.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from AlterPartitionRequest.json BrokerId
    */
   brokerId: number;
   /**
+   * The epoch that the sender received when it registered. If it is not that of the current
+   * registration, the request fails with STALE_BROKER_EPOCH (77).
+   *
    * Type int64, versions 0+, default -1.
    *
    * @generated from AlterPartitionRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
+   * The proposed changes, grouped by topic. A broker batches the pending changes of all its
+   * partitions into one request.
+   *
    * Type []TopicData, versions 0+.
    *
    * @generated from AlterPartitionRequest.json Topics
@@ -262,13 +364,33 @@ export interface AlterPartitionRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding AlterPartitionRequest. Omitted fields get their default value. */
+/**
+ * Proposes a change to the in-sync replicas (ISR) of partitions, or reports that a leader has
+ * recovered from an unclean election (KIP-497, KIP-704). A partition leader sends it to the
+ * active controller when a follower falls behind or catches up. It was formerly named AlterIsr.
+ *
+ * The input for encoding AlterPartitionRequest. Omitted fields get their default value.
+ */
 export interface AlterPartitionRequestInit {
-  /** See {@linkcode AlterPartitionRequest.brokerId}. */
+  /**
+   * The node ID of the sender. Any listed partition that it does not lead fails.
+   *
+   * See {@linkcode AlterPartitionRequest.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode AlterPartitionRequest.brokerEpoch}. */
+  /**
+   * The epoch that the sender received when it registered. If it is not that of the current
+   * registration, the request fails with STALE_BROKER_EPOCH (77).
+   *
+   * See {@linkcode AlterPartitionRequest.brokerEpoch}.
+   */
   brokerEpoch?: bigint | undefined;
-  /** See {@linkcode AlterPartitionRequest.topics}. */
+  /**
+   * The proposed changes, grouped by topic. A broker batches the pending changes of all its
+   * partitions into one request.
+   *
+   * See {@linkcode AlterPartitionRequest.topics}.
+   */
   topics: readonly AlterPartitionRequestTopicDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -515,42 +637,61 @@ export const AlterPartitionResponseCodec: MessageCodec<
 /** A struct in AlterPartitionResponse, versions 0-3. */
 export interface AlterPartitionResponsePartitionData {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterPartitionResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the change was committed. Errors include FENCED_LEADER_EPOCH (74), INVALID_UPDATE_VERSION
+   * (95) and INELIGIBLE_REPLICA (107). NEW_LEADER_ELECTED (108) means that the change completed a
+   * reassignment that replaced the leader.
+   *
    * Type int16, versions 0+.
    *
    * @generated from AlterPartitionResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
+   * The node ID of the leader after the change, which on success is the sender of the request.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from AlterPartitionResponse.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
+   * The leader epoch that the controller has recorded for the partition after the change.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterPartitionResponse.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The node IDs of the in-sync replicas that the controller committed. They can differ from the
+   * proposal if it completed a reassignment that removes replicas.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from AlterPartitionResponse.json PartitionData.Isr
    */
   isr: readonly number[];
   /**
+   * The committed state: 0 if the leader has recovered, or 1 if it is still recovering from an
+   * unclean election (KIP-704).
+   *
    * Type int8, versions 1+, default 0, ignorable.
    *
    * @generated from AlterPartitionResponse.json PartitionData.LeaderRecoveryState
    */
   leaderRecoveryState: number;
   /**
+   * The version of the partition's state after the change, which the leader must send with its next
+   * proposal.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterPartitionResponse.json PartitionData.PartitionEpoch
@@ -564,19 +705,52 @@ export interface AlterPartitionResponsePartitionData {
  * The input for encoding AlterPartitionResponsePartitionData. Omitted fields get their default value.
  */
 export interface AlterPartitionResponsePartitionDataInit {
-  /** See {@linkcode AlterPartitionResponsePartitionData.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode AlterPartitionResponsePartitionData.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode AlterPartitionResponsePartitionData.errorCode}. */
+  /**
+   * 0 if the change was committed. Errors include FENCED_LEADER_EPOCH (74), INVALID_UPDATE_VERSION
+   * (95) and INELIGIBLE_REPLICA (107). NEW_LEADER_ELECTED (108) means that the change completed a
+   * reassignment that replaced the leader.
+   *
+   * See {@linkcode AlterPartitionResponsePartitionData.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode AlterPartitionResponsePartitionData.leaderId}. */
+  /**
+   * The node ID of the leader after the change, which on success is the sender of the request.
+   *
+   * See {@linkcode AlterPartitionResponsePartitionData.leaderId}.
+   */
   leaderId: number;
-  /** See {@linkcode AlterPartitionResponsePartitionData.leaderEpoch}. */
+  /**
+   * The leader epoch that the controller has recorded for the partition after the change.
+   *
+   * See {@linkcode AlterPartitionResponsePartitionData.leaderEpoch}.
+   */
   leaderEpoch: number;
-  /** See {@linkcode AlterPartitionResponsePartitionData.isr}. */
+  /**
+   * The node IDs of the in-sync replicas that the controller committed. They can differ from the
+   * proposal if it completed a reassignment that removes replicas.
+   *
+   * See {@linkcode AlterPartitionResponsePartitionData.isr}.
+   */
   isr: readonly number[];
-  /** See {@linkcode AlterPartitionResponsePartitionData.leaderRecoveryState}. */
+  /**
+   * The committed state: 0 if the leader has recovered, or 1 if it is still recovering from an
+   * unclean election (KIP-704).
+   *
+   * See {@linkcode AlterPartitionResponsePartitionData.leaderRecoveryState}.
+   */
   leaderRecoveryState?: number | undefined;
-  /** See {@linkcode AlterPartitionResponsePartitionData.partitionEpoch}. */
+  /**
+   * The version of the partition's state after the change, which the leader must send with its next
+   * proposal.
+   *
+   * See {@linkcode AlterPartitionResponsePartitionData.partitionEpoch}.
+   */
   partitionEpoch: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -585,18 +759,25 @@ export interface AlterPartitionResponsePartitionDataInit {
 /** A struct in AlterPartitionResponse, versions 0-3. */
 export interface AlterPartitionResponseTopicData {
   /**
+   * The topic name from the request. From version 2, `topicId` replaces this field.
+   *
    * Type string, versions 0-1, ignorable, entity type topicName.
    *
    * @generated from AlterPartitionResponse.json TopicData.TopicName
    */
   topicName: string;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 2+, ignorable.
    *
    * @generated from AlterPartitionResponse.json TopicData.TopicId
    */
   topicId: string;
   /**
+   * One entry for each proposal. The state in an entry is meaningful only if its `errorCode` is 0.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from AlterPartitionResponse.json TopicData.Partitions
@@ -610,31 +791,60 @@ export interface AlterPartitionResponseTopicData {
  * The input for encoding AlterPartitionResponseTopicData. Omitted fields get their default value.
  */
 export interface AlterPartitionResponseTopicDataInit {
-  /** See {@linkcode AlterPartitionResponseTopicData.topicName}. */
+  /**
+   * The topic name from the request. From version 2, `topicId` replaces this field.
+   *
+   * See {@linkcode AlterPartitionResponseTopicData.topicName}.
+   */
   topicName?: string | undefined;
-  /** See {@linkcode AlterPartitionResponseTopicData.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode AlterPartitionResponseTopicData.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode AlterPartitionResponseTopicData.partitions}. */
+  /**
+   * One entry for each proposal. The state in an entry is meaningful only if its `errorCode` is 0.
+   *
+   * See {@linkcode AlterPartitionResponseTopicData.partitions}.
+   */
   partitions: readonly AlterPartitionResponsePartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 56. Versions: 0-3. Flexible versions: 0+. */
+/**
+ * Returns the committed state of each partition, which the leader then adopts. After
+ * FENCED_LEADER_EPOCH (74) or INVALID_UPDATE_VERSION (95), the leader waits for newer metadata.
+ * After INELIGIBLE_REPLICA (107), it returns to the last committed ISR.
+ *
+ * A response with API key 56. Versions: 0-3. Flexible versions: 0+.
+ */
 export interface AlterPartitionResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterPartitionResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error for the whole request, such as STALE_BROKER_EPOCH (77), NOT_CONTROLLER (41) or
+   * CLUSTER_AUTHORIZATION_FAILED (31). If it is 0, individual partitions can still have failed.
+   *
    * Type int16, versions 0+.
    *
    * @generated from AlterPartitionResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The outcome of every proposal, grouped by topic. It is empty if the top-level `errorCode` is
+   * not 0.
+   *
    * Type []TopicData, versions 0+.
    *
    * @generated from AlterPartitionResponse.json Topics
@@ -646,13 +856,35 @@ export interface AlterPartitionResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding AlterPartitionResponse. Omitted fields get their default value. */
+/**
+ * Returns the committed state of each partition, which the leader then adopts. After
+ * FENCED_LEADER_EPOCH (74) or INVALID_UPDATE_VERSION (95), the leader waits for newer metadata.
+ * After INELIGIBLE_REPLICA (107), it returns to the last committed ISR.
+ *
+ * The input for encoding AlterPartitionResponse. Omitted fields get their default value.
+ */
 export interface AlterPartitionResponseInit {
-  /** See {@linkcode AlterPartitionResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode AlterPartitionResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode AlterPartitionResponse.errorCode}. */
+  /**
+   * An error for the whole request, such as STALE_BROKER_EPOCH (77), NOT_CONTROLLER (41) or
+   * CLUSTER_AUTHORIZATION_FAILED (31). If it is 0, individual partitions can still have failed.
+   *
+   * See {@linkcode AlterPartitionResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode AlterPartitionResponse.topics}. */
+  /**
+   * The outcome of every proposal, grouped by topic. It is empty if the top-level `errorCode` is
+   * not 0.
+   *
+   * See {@linkcode AlterPartitionResponse.topics}.
+   */
   topics: readonly AlterPartitionResponseTopicDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -793,7 +1025,19 @@ function writeAlterPartitionResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The AlterPartition API for clients: encodes requests and decodes responses. */
+/**
+ * The AlterPartition API for clients: encodes requests and decodes responses.
+ *
+ * Proposes a change to the in-sync replicas (ISR) of partitions, or reports that a leader has
+ * recovered from an unclean election (KIP-497, KIP-704). A partition leader sends it to the
+ * active controller when a follower falls behind or catches up. It was formerly named AlterIsr.
+ *
+ * Returns the committed state of each partition, which the leader then adopts. After
+ * FENCED_LEADER_EPOCH (74) or INVALID_UPDATE_VERSION (95), the leader waits for newer metadata.
+ * After INELIGIBLE_REPLICA (107), it returns to the last committed ISR.
+ *
+ * See {@linkcode AlterPartitionRequest} and {@linkcode AlterPartitionResponse} for the fields.
+ */
 export const AlterPartition: Api<AlterPartitionRequestInit, AlterPartitionResponse> = {
   name: "AlterPartition",
   key: 56,

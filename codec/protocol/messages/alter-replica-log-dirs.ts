@@ -3,6 +3,10 @@
 /**
  * The AlterReplicaLogDirs API (key 34), versions 0-2.
  *
+ * Moves replicas between the log directories of one broker (KIP-113). An admin client sends it to
+ * the broker that hosts them, and needs the `ALTER` permission on the cluster. The broker copies
+ * each log in the background and switches to the copy when it has caught up.
+ *
  * @module
  */
 import {
@@ -105,12 +109,18 @@ export const AlterReplicaLogDirsRequestCodec: MessageCodec<
 /** A struct in AlterReplicaLogDirsRequest, versions 0-2. */
 export interface AlterReplicaLogDirsRequestAlterReplicaLogDirTopic {
   /**
+   * The topic whose replicas are moved. A name that is too long for the temporary directory of the
+   * copy fails with INVALID_TOPIC_EXCEPTION (17).
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from AlterReplicaLogDirsRequest.json AlterReplicaLogDirTopic.Name
    */
   name: string;
   /**
+   * The numbers of the partitions whose replicas on this broker are moved. Naming the directory
+   * that a replica is already in cancels any move of it that is in progress.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from AlterReplicaLogDirsRequest.json AlterReplicaLogDirTopic.Partitions
@@ -124,9 +134,19 @@ export interface AlterReplicaLogDirsRequestAlterReplicaLogDirTopic {
  * The input for encoding AlterReplicaLogDirsRequestAlterReplicaLogDirTopic. Omitted fields get their default value.
  */
 export interface AlterReplicaLogDirsRequestAlterReplicaLogDirTopicInit {
-  /** See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDirTopic.name}. */
+  /**
+   * The topic whose replicas are moved. A name that is too long for the temporary directory of the
+   * copy fails with INVALID_TOPIC_EXCEPTION (17).
+   *
+   * See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDirTopic.name}.
+   */
   name: string;
-  /** See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDirTopic.partitions}. */
+  /**
+   * The numbers of the partitions whose replicas on this broker are moved. Naming the directory
+   * that a replica is already in cancels any move of it that is in progress.
+   *
+   * See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDirTopic.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -135,12 +155,17 @@ export interface AlterReplicaLogDirsRequestAlterReplicaLogDirTopicInit {
 /** A struct in AlterReplicaLogDirsRequest, versions 0-2. */
 export interface AlterReplicaLogDirsRequestAlterReplicaLogDir {
   /**
+   * The absolute path of the destination. It must be one of the broker's `log.dirs`, or the move
+   * fails with LOG_DIR_NOT_FOUND (57).
+   *
    * Type string, versions 0+.
    *
    * @generated from AlterReplicaLogDirsRequest.json AlterReplicaLogDir.Path
    */
   path: string;
   /**
+   * The replicas to move into this directory, grouped by topic.
+   *
    * Type []AlterReplicaLogDirTopic, versions 0+.
    *
    * @generated from AlterReplicaLogDirsRequest.json AlterReplicaLogDir.Topics
@@ -154,17 +179,34 @@ export interface AlterReplicaLogDirsRequestAlterReplicaLogDir {
  * The input for encoding AlterReplicaLogDirsRequestAlterReplicaLogDir. Omitted fields get their default value.
  */
 export interface AlterReplicaLogDirsRequestAlterReplicaLogDirInit {
-  /** See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDir.path}. */
+  /**
+   * The absolute path of the destination. It must be one of the broker's `log.dirs`, or the move
+   * fails with LOG_DIR_NOT_FOUND (57).
+   *
+   * See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDir.path}.
+   */
   path: string;
-  /** See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDir.topics}. */
+  /**
+   * The replicas to move into this directory, grouped by topic.
+   *
+   * See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDir.topics}.
+   */
   topics: readonly AlterReplicaLogDirsRequestAlterReplicaLogDirTopicInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 34. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Moves replicas between the log directories of one broker (KIP-113). An admin client sends it to
+ * the broker that hosts them, and needs the `ALTER` permission on the cluster. The broker copies
+ * each log in the background and switches to the copy when it has caught up.
+ *
+ * A request with API key 34. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface AlterReplicaLogDirsRequest {
   /**
+   * The destination directories, each with the replicas to move into it.
+   *
    * Type []AlterReplicaLogDir, versions 0+.
    *
    * @generated from AlterReplicaLogDirsRequest.json Dirs
@@ -177,10 +219,18 @@ export interface AlterReplicaLogDirsRequest {
 }
 
 /**
+ * Moves replicas between the log directories of one broker (KIP-113). An admin client sends it to
+ * the broker that hosts them, and needs the `ALTER` permission on the cluster. The broker copies
+ * each log in the background and switches to the copy when it has caught up.
+ *
  * The input for encoding AlterReplicaLogDirsRequest. Omitted fields get their default value.
  */
 export interface AlterReplicaLogDirsRequestInit {
-  /** See {@linkcode AlterReplicaLogDirsRequest.dirs}. */
+  /**
+   * The destination directories, each with the replicas to move into it.
+   *
+   * See {@linkcode AlterReplicaLogDirsRequest.dirs}.
+   */
   dirs: readonly AlterReplicaLogDirsRequestAlterReplicaLogDirInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -371,12 +421,18 @@ export const AlterReplicaLogDirsResponseCodec: MessageCodec<
 /** A struct in AlterReplicaLogDirsResponse, versions 0-2. */
 export interface AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterReplicaLogDirsResponse.json AlterReplicaLogDirPartitionResult.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the move was accepted. Errors include LOG_DIR_NOT_FOUND (57), REPLICA_NOT_AVAILABLE (9) if
+   * the broker has no such replica, KAFKA_STORAGE_ERROR (56) for an offline directory, and
+   * INVALID_REPLICA_ASSIGNMENT (39) for a cordoned one.
+   *
    * Type int16, versions 0+.
    *
    * @generated from AlterReplicaLogDirsResponse.json AlterReplicaLogDirPartitionResult.ErrorCode
@@ -391,10 +447,18 @@ export interface AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult {
  */
 export interface AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultInit {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult.partitionIndex}.
    */
   partitionIndex: number;
-  /** See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult.errorCode}. */
+  /**
+   * 0 if the move was accepted. Errors include LOG_DIR_NOT_FOUND (57), REPLICA_NOT_AVAILABLE (9) if
+   * the broker has no such replica, KAFKA_STORAGE_ERROR (56) for an offline directory, and
+   * INVALID_REPLICA_ASSIGNMENT (39) for a cordoned one.
+   *
+   * See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -403,12 +467,17 @@ export interface AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultIni
 /** A struct in AlterReplicaLogDirsResponse, versions 0-2. */
 export interface AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from AlterReplicaLogDirsResponse.json AlterReplicaLogDirTopicResult.TopicName
    */
   topicName: string;
   /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
    * Type []AlterReplicaLogDirPartitionResult, versions 0+.
    *
    * @generated from AlterReplicaLogDirsResponse.json AlterReplicaLogDirTopicResult.Partitions
@@ -422,23 +491,44 @@ export interface AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult {
  * The input for encoding AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult. Omitted fields get their default value.
  */
 export interface AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultInit {
-  /** See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult.partitions}. */
+  /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
+   * See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult.partitions}.
+   */
   partitions: readonly AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 34. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Returns whether each move was started, without waiting for it to finish. Use DescribeLogDirs to
+ * follow its progress. After REPLICA_NOT_AVAILABLE (9), the broker remembers the directory and
+ * uses it if the replica is created later.
+ *
+ * A response with API key 34. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface AlterReplicaLogDirsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterReplicaLogDirsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * The outcome for every requested replica, grouped by topic and not by directory.
+   *
    * Type []AlterReplicaLogDirTopicResult, versions 0+.
    *
    * @generated from AlterReplicaLogDirsResponse.json Results
@@ -451,12 +541,26 @@ export interface AlterReplicaLogDirsResponse {
 }
 
 /**
+ * Returns whether each move was started, without waiting for it to finish. Use DescribeLogDirs to
+ * follow its progress. After REPLICA_NOT_AVAILABLE (9), the broker remembers the directory and
+ * uses it if the replica is created later.
+ *
  * The input for encoding AlterReplicaLogDirsResponse. Omitted fields get their default value.
  */
 export interface AlterReplicaLogDirsResponseInit {
-  /** See {@linkcode AlterReplicaLogDirsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode AlterReplicaLogDirsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode AlterReplicaLogDirsResponse.results}. */
+  /**
+   * The outcome for every requested replica, grouped by topic and not by directory.
+   *
+   * See {@linkcode AlterReplicaLogDirsResponse.results}.
+   */
   results: readonly AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -582,7 +686,19 @@ function writeAlterReplicaLogDirsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The AlterReplicaLogDirs API for clients: encodes requests and decodes responses. */
+/**
+ * The AlterReplicaLogDirs API for clients: encodes requests and decodes responses.
+ *
+ * Moves replicas between the log directories of one broker (KIP-113). An admin client sends it to
+ * the broker that hosts them, and needs the `ALTER` permission on the cluster. The broker copies
+ * each log in the background and switches to the copy when it has caught up.
+ *
+ * Returns whether each move was started, without waiting for it to finish. Use DescribeLogDirs to
+ * follow its progress. After REPLICA_NOT_AVAILABLE (9), the broker remembers the directory and
+ * uses it if the replica is created later.
+ *
+ * See {@linkcode AlterReplicaLogDirsRequest} and {@linkcode AlterReplicaLogDirsResponse} for the fields.
+ */
 export const AlterReplicaLogDirs: Api<
   AlterReplicaLogDirsRequestInit,
   AlterReplicaLogDirsResponse

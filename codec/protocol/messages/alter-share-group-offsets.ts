@@ -3,6 +3,10 @@
 /**
  * The AlterShareGroupOffsets API (key 91), versions 0.
  *
+ * An admin client sends this to the group coordinator to set the offsets from which a share group
+ * consumes (KIP-932). The group must have no members, and is created if it does not exist. It
+ * requires `READ` on the group and on each topic.
+ *
  * @module
  */
 import {
@@ -108,12 +112,17 @@ export const AlterShareGroupOffsetsRequestCodec: MessageCodec<
 /** A struct in AlterShareGroupOffsetsRequest, versions 0. */
 export interface AlterShareGroupOffsetsRequestPartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsRequest.json AlterShareGroupOffsetsRequestPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The first offset to deliver to the group. All records from there on become available, even
+   * those that were acknowledged before.
+   *
    * Type int64, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsRequest.json AlterShareGroupOffsetsRequestPartition.StartOffset
@@ -127,9 +136,18 @@ export interface AlterShareGroupOffsetsRequestPartition {
  * The input for encoding AlterShareGroupOffsetsRequestPartition. Omitted fields get their default value.
  */
 export interface AlterShareGroupOffsetsRequestPartitionInit {
-  /** See {@linkcode AlterShareGroupOffsetsRequestPartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode AlterShareGroupOffsetsRequestPartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode AlterShareGroupOffsetsRequestPartition.startOffset}. */
+  /**
+   * The first offset to deliver to the group. All records from there on become available, even
+   * those that were acknowledged before.
+   *
+   * See {@linkcode AlterShareGroupOffsetsRequestPartition.startOffset}.
+   */
   startOffset: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -138,12 +156,18 @@ export interface AlterShareGroupOffsetsRequestPartitionInit {
 /** A struct in AlterShareGroupOffsetsRequest, versions 0. */
 export interface AlterShareGroupOffsetsRequestTopic {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from AlterShareGroupOffsetsRequest.json AlterShareGroupOffsetsRequestTopic.TopicName
    */
   topicName: string;
   /**
+   * The partitions to reset, whose acknowledgements and delivery counts are discarded. Partitions
+   * that are not listed keep their state.
+   *
    * Type []AlterShareGroupOffsetsRequestPartition, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsRequest.json AlterShareGroupOffsetsRequestTopic.Partitions
@@ -157,23 +181,44 @@ export interface AlterShareGroupOffsetsRequestTopic {
  * The input for encoding AlterShareGroupOffsetsRequestTopic. Omitted fields get their default value.
  */
 export interface AlterShareGroupOffsetsRequestTopicInit {
-  /** See {@linkcode AlterShareGroupOffsetsRequestTopic.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode AlterShareGroupOffsetsRequestTopic.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode AlterShareGroupOffsetsRequestTopic.partitions}. */
+  /**
+   * The partitions to reset, whose acknowledgements and delivery counts are discarded. Partitions
+   * that are not listed keep their state.
+   *
+   * See {@linkcode AlterShareGroupOffsetsRequestTopic.partitions}.
+   */
   partitions: readonly AlterShareGroupOffsetsRequestPartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 91. Versions: 0. Flexible versions: 0+. */
+/**
+ * An admin client sends this to the group coordinator to set the offsets from which a share group
+ * consumes (KIP-932). The group must have no members, and is created if it does not exist. It
+ * requires `READ` on the group and on each topic.
+ *
+ * A request with API key 91. Versions: 0. Flexible versions: 0+.
+ */
 export interface AlterShareGroupOffsetsRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from AlterShareGroupOffsetsRequest.json GroupId
    */
   groupId: string;
   /**
+   * The new start offsets, grouped by topic. The group does not need to have consumed these topics
+   * before.
+   *
    * Type []AlterShareGroupOffsetsRequestTopic, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsRequest.json Topics
@@ -186,12 +231,25 @@ export interface AlterShareGroupOffsetsRequest {
 }
 
 /**
+ * An admin client sends this to the group coordinator to set the offsets from which a share group
+ * consumes (KIP-932). The group must have no members, and is created if it does not exist. It
+ * requires `READ` on the group and on each topic.
+ *
  * The input for encoding AlterShareGroupOffsetsRequest. Omitted fields get their default value.
  */
 export interface AlterShareGroupOffsetsRequestInit {
-  /** See {@linkcode AlterShareGroupOffsetsRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode AlterShareGroupOffsetsRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode AlterShareGroupOffsetsRequest.topics}. */
+  /**
+   * The new start offsets, grouped by topic. The group does not need to have consumed these topics
+   * before.
+   *
+   * See {@linkcode AlterShareGroupOffsetsRequest.topics}.
+   */
   topics: readonly AlterShareGroupOffsetsRequestTopicInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -357,18 +415,26 @@ export const AlterShareGroupOffsetsResponseCodec: MessageCodec<
 /** A struct in AlterShareGroupOffsetsResponse, versions 0. */
 export interface AlterShareGroupOffsetsResponsePartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json AlterShareGroupOffsetsResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the start offset was set. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), and
+   * TOPIC_AUTHORIZATION_FAILED (29) if the client may not read the topic.
+   *
    * Type int16, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json AlterShareGroupOffsetsResponsePartition.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from AlterShareGroupOffsetsResponse.json AlterShareGroupOffsetsResponsePartition.ErrorMessage
@@ -382,11 +448,25 @@ export interface AlterShareGroupOffsetsResponsePartition {
  * The input for encoding AlterShareGroupOffsetsResponsePartition. Omitted fields get their default value.
  */
 export interface AlterShareGroupOffsetsResponsePartitionInit {
-  /** See {@linkcode AlterShareGroupOffsetsResponsePartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode AlterShareGroupOffsetsResponsePartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode AlterShareGroupOffsetsResponsePartition.errorCode}. */
+  /**
+   * 0 if the start offset was set. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), and
+   * TOPIC_AUTHORIZATION_FAILED (29) if the client may not read the topic.
+   *
+   * See {@linkcode AlterShareGroupOffsetsResponsePartition.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode AlterShareGroupOffsetsResponsePartition.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode AlterShareGroupOffsetsResponsePartition.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -395,18 +475,26 @@ export interface AlterShareGroupOffsetsResponsePartitionInit {
 /** A struct in AlterShareGroupOffsetsResponse, versions 0. */
 export interface AlterShareGroupOffsetsResponseTopic {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from AlterShareGroupOffsetsResponse.json AlterShareGroupOffsetsResponseTopic.TopicName
    */
   topicName: string;
   /**
+   * The UUID that the topic keeps until it is deleted (KIP-516), or the zero UUID if the topic does
+   * not exist.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json AlterShareGroupOffsetsResponseTopic.TopicId
    */
   topicId: string;
   /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
    * Type []AlterShareGroupOffsetsResponsePartition, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json AlterShareGroupOffsetsResponseTopic.Partitions
@@ -420,37 +508,71 @@ export interface AlterShareGroupOffsetsResponseTopic {
  * The input for encoding AlterShareGroupOffsetsResponseTopic. Omitted fields get their default value.
  */
 export interface AlterShareGroupOffsetsResponseTopicInit {
-  /** See {@linkcode AlterShareGroupOffsetsResponseTopic.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode AlterShareGroupOffsetsResponseTopic.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode AlterShareGroupOffsetsResponseTopic.topicId}. */
+  /**
+   * The UUID that the topic keeps until it is deleted (KIP-516), or the zero UUID if the topic does
+   * not exist.
+   *
+   * See {@linkcode AlterShareGroupOffsetsResponseTopic.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode AlterShareGroupOffsetsResponseTopic.partitions}. */
+  /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
+   * See {@linkcode AlterShareGroupOffsetsResponseTopic.partitions}.
+   */
   partitions: readonly AlterShareGroupOffsetsResponsePartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 91. Versions: 0. Flexible versions: 0+. */
+/**
+ * Reports for each partition whether its start offset was set. After NON_EMPTY_GROUP (68), stop
+ * the group's consumers and try again. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE
+ * (15), find the coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * A response with API key 91. Versions: 0. Flexible versions: 0+.
+ */
 export interface AlterShareGroupOffsetsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error that applies to the whole request, or 0. Errors include NOT_COORDINATOR (16),
+   * GROUP_AUTHORIZATION_FAILED (30), NON_EMPTY_GROUP (68), and GROUP_ID_NOT_FOUND (69) if the ID
+   * belongs to another type of group.
+   *
    * Type int16, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from AlterShareGroupOffsetsResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The outcome for each requested topic, including those that failed. Check the top-level
+   * `errorCode` first.
+   *
    * Type []AlterShareGroupOffsetsResponseTopic, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json Responses
@@ -463,16 +585,42 @@ export interface AlterShareGroupOffsetsResponse {
 }
 
 /**
+ * Reports for each partition whether its start offset was set. After NON_EMPTY_GROUP (68), stop
+ * the group's consumers and try again. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE
+ * (15), find the coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
  * The input for encoding AlterShareGroupOffsetsResponse. Omitted fields get their default value.
  */
 export interface AlterShareGroupOffsetsResponseInit {
-  /** See {@linkcode AlterShareGroupOffsetsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode AlterShareGroupOffsetsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode AlterShareGroupOffsetsResponse.errorCode}. */
+  /**
+   * An error that applies to the whole request, or 0. Errors include NOT_COORDINATOR (16),
+   * GROUP_AUTHORIZATION_FAILED (30), NON_EMPTY_GROUP (68), and GROUP_ID_NOT_FOUND (69) if the ID
+   * belongs to another type of group.
+   *
+   * See {@linkcode AlterShareGroupOffsetsResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode AlterShareGroupOffsetsResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode AlterShareGroupOffsetsResponse.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode AlterShareGroupOffsetsResponse.responses}. */
+  /**
+   * The outcome for each requested topic, including those that failed. Check the top-level
+   * `errorCode` first.
+   *
+   * See {@linkcode AlterShareGroupOffsetsResponse.responses}.
+   */
   responses: readonly AlterShareGroupOffsetsResponseTopicInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -589,7 +737,19 @@ function writeAlterShareGroupOffsetsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The AlterShareGroupOffsets API for clients: encodes requests and decodes responses. */
+/**
+ * The AlterShareGroupOffsets API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to the group coordinator to set the offsets from which a share group
+ * consumes (KIP-932). The group must have no members, and is created if it does not exist. It
+ * requires `READ` on the group and on each topic.
+ *
+ * Reports for each partition whether its start offset was set. After NON_EMPTY_GROUP (68), stop
+ * the group's consumers and try again. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE
+ * (15), find the coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * See {@linkcode AlterShareGroupOffsetsRequest} and {@linkcode AlterShareGroupOffsetsResponse} for the fields.
+ */
 export const AlterShareGroupOffsets: Api<
   AlterShareGroupOffsetsRequestInit,
   AlterShareGroupOffsetsResponse

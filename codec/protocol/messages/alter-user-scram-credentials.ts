@@ -3,6 +3,11 @@
 /**
  * The AlterUserScramCredentials API (key 51), versions 0.
  *
+ * Creates, replaces or deletes the SCRAM credentials of users (KIP-554). An admin client sends it
+ * to any broker, which forwards it to the active controller, and needs the `ALTER` permission on
+ * the cluster. In KRaft, a user that appears more than once in the request, even with different
+ * mechanisms, fails with DUPLICATE_RESOURCE (92).
+ *
  * @module
  */
 import {
@@ -112,12 +117,18 @@ export const AlterUserScramCredentialsRequestCodec: MessageCodec<
 /** A struct in AlterUserScramCredentialsRequest, versions 0. */
 export interface AlterUserScramCredentialsRequestScramCredentialDeletion {
   /**
+   * The SCRAM user name, without a `User:` prefix. An empty name fails with UNACCEPTABLE_CREDENTIAL
+   * (93).
+   *
    * Type string, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialDeletion.Name
    */
   name: string;
   /**
+   * Which credential to remove: 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512. The user's credential
+   * for the other mechanism is kept.
+   *
    * Type int8, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialDeletion.Mechanism
@@ -131,9 +142,19 @@ export interface AlterUserScramCredentialsRequestScramCredentialDeletion {
  * The input for encoding AlterUserScramCredentialsRequestScramCredentialDeletion. Omitted fields get their default value.
  */
 export interface AlterUserScramCredentialsRequestScramCredentialDeletionInit {
-  /** See {@linkcode AlterUserScramCredentialsRequestScramCredentialDeletion.name}. */
+  /**
+   * The SCRAM user name, without a `User:` prefix. An empty name fails with UNACCEPTABLE_CREDENTIAL
+   * (93).
+   *
+   * See {@linkcode AlterUserScramCredentialsRequestScramCredentialDeletion.name}.
+   */
   name: string;
-  /** See {@linkcode AlterUserScramCredentialsRequestScramCredentialDeletion.mechanism}. */
+  /**
+   * Which credential to remove: 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512. The user's credential
+   * for the other mechanism is kept.
+   *
+   * See {@linkcode AlterUserScramCredentialsRequestScramCredentialDeletion.mechanism}.
+   */
   mechanism: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -142,30 +163,46 @@ export interface AlterUserScramCredentialsRequestScramCredentialDeletionInit {
 /** A struct in AlterUserScramCredentialsRequest, versions 0. */
 export interface AlterUserScramCredentialsRequestScramCredentialUpsertion {
   /**
+   * The name with which the user will authenticate, without a `User:` prefix. An empty name fails
+   * with UNACCEPTABLE_CREDENTIAL (93).
+   *
    * Type string, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialUpsertion.Name
    */
   name: string;
   /**
+   * 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512. Any other value fails with
+   * UNSUPPORTED_SASL_MECHANISM (33).
+   *
    * Type int8, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialUpsertion.Mechanism
    */
   mechanism: number;
   /**
+   * The number of PBKDF2 rounds that produced `saltedPassword`. A value outside 4096 to 16384 fails
+   * with UNACCEPTABLE_CREDENTIAL (93).
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialUpsertion.Iterations
    */
   iterations: number;
   /**
+   * The random bytes that the client chose to compute `saltedPassword`. The broker sends them to
+   * the user in each SCRAM exchange.
+   *
    * Type bytes, versions 0+, secret.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialUpsertion.Salt
    */
   salt: Uint8Array;
   /**
+   * The result of Hi(password, salt, iterations) in RFC 5802, which is PBKDF2 with the mechanism's
+   * HMAC. The controller stores only keys derived from it. It is enough to authenticate, so send it
+   * over TLS.
+   *
    * Type bytes, versions 0+, secret.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialUpsertion.SaltedPassword
@@ -179,15 +216,39 @@ export interface AlterUserScramCredentialsRequestScramCredentialUpsertion {
  * The input for encoding AlterUserScramCredentialsRequestScramCredentialUpsertion. Omitted fields get their default value.
  */
 export interface AlterUserScramCredentialsRequestScramCredentialUpsertionInit {
-  /** See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.name}. */
+  /**
+   * The name with which the user will authenticate, without a `User:` prefix. An empty name fails
+   * with UNACCEPTABLE_CREDENTIAL (93).
+   *
+   * See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.name}.
+   */
   name: string;
-  /** See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.mechanism}. */
+  /**
+   * 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512. Any other value fails with
+   * UNSUPPORTED_SASL_MECHANISM (33).
+   *
+   * See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.mechanism}.
+   */
   mechanism: number;
-  /** See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.iterations}. */
+  /**
+   * The number of PBKDF2 rounds that produced `saltedPassword`. A value outside 4096 to 16384 fails
+   * with UNACCEPTABLE_CREDENTIAL (93).
+   *
+   * See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.iterations}.
+   */
   iterations: number;
-  /** See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.salt}. */
+  /**
+   * The random bytes that the client chose to compute `saltedPassword`. The broker sends them to
+   * the user in each SCRAM exchange.
+   *
+   * See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.salt}.
+   */
   salt: Uint8Array;
   /**
+   * The result of Hi(password, salt, iterations) in RFC 5802, which is PBKDF2 with the mechanism's
+   * HMAC. The controller stores only keys derived from it. It is enough to authenticate, so send it
+   * over TLS.
+   *
    * See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.saltedPassword}.
    */
   saltedPassword: Uint8Array;
@@ -195,15 +256,27 @@ export interface AlterUserScramCredentialsRequestScramCredentialUpsertionInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 51. Versions: 0. Flexible versions: 0+. */
+/**
+ * Creates, replaces or deletes the SCRAM credentials of users (KIP-554). An admin client sends it
+ * to any broker, which forwards it to the active controller, and needs the `ALTER` permission on
+ * the cluster. In KRaft, a user that appears more than once in the request, even with different
+ * mechanisms, fails with DUPLICATE_RESOURCE (92).
+ *
+ * A request with API key 51. Versions: 0. Flexible versions: 0+.
+ */
 export interface AlterUserScramCredentialsRequest {
   /**
+   * The credentials to remove, each identified by user and mechanism. One that does not exist fails
+   * with RESOURCE_NOT_FOUND (91).
+   *
    * Type []ScramCredentialDeletion, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json Deletions
    */
   deletions: readonly AlterUserScramCredentialsRequestScramCredentialDeletion[];
   /**
+   * The credentials to store. Each replaces any that the user already has for the same mechanism.
+   *
    * Type []ScramCredentialUpsertion, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json Upsertions
@@ -216,12 +289,26 @@ export interface AlterUserScramCredentialsRequest {
 }
 
 /**
+ * Creates, replaces or deletes the SCRAM credentials of users (KIP-554). An admin client sends it
+ * to any broker, which forwards it to the active controller, and needs the `ALTER` permission on
+ * the cluster. In KRaft, a user that appears more than once in the request, even with different
+ * mechanisms, fails with DUPLICATE_RESOURCE (92).
+ *
  * The input for encoding AlterUserScramCredentialsRequest. Omitted fields get their default value.
  */
 export interface AlterUserScramCredentialsRequestInit {
-  /** See {@linkcode AlterUserScramCredentialsRequest.deletions}. Default: empty. */
+  /**
+   * The credentials to remove, each identified by user and mechanism. One that does not exist fails
+   * with RESOURCE_NOT_FOUND (91).
+   *
+   * See {@linkcode AlterUserScramCredentialsRequest.deletions}. Default: empty.
+   */
   deletions?: readonly AlterUserScramCredentialsRequestScramCredentialDeletionInit[] | undefined;
-  /** See {@linkcode AlterUserScramCredentialsRequest.upsertions}. Default: empty. */
+  /**
+   * The credentials to store. Each replaces any that the user already has for the same mechanism.
+   *
+   * See {@linkcode AlterUserScramCredentialsRequest.upsertions}. Default: empty.
+   */
   upsertions?: readonly AlterUserScramCredentialsRequestScramCredentialUpsertionInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -405,18 +492,26 @@ export const AlterUserScramCredentialsResponseCodec: MessageCodec<
 /** A struct in AlterUserScramCredentialsResponse, versions 0. */
 export interface AlterUserScramCredentialsResponseResult {
   /**
+   * The user name from the request, by which the client matches this result.
+   *
    * Type string, versions 0+.
    *
    * @generated from AlterUserScramCredentialsResponse.json AlterUserScramCredentialsResult.User
    */
   user: string;
   /**
+   * 0 on success. Errors include UNACCEPTABLE_CREDENTIAL (93), DUPLICATE_RESOURCE (92),
+   * RESOURCE_NOT_FOUND (91), UNSUPPORTED_SASL_MECHANISM (33) and CLUSTER_AUTHORIZATION_FAILED (31).
+   *
    * Type int16, versions 0+.
    *
    * @generated from AlterUserScramCredentialsResponse.json AlterUserScramCredentialsResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterUserScramCredentialsResponse.json AlterUserScramCredentialsResult.ErrorMessage
@@ -430,25 +525,51 @@ export interface AlterUserScramCredentialsResponseResult {
  * The input for encoding AlterUserScramCredentialsResponseResult. Omitted fields get their default value.
  */
 export interface AlterUserScramCredentialsResponseResultInit {
-  /** See {@linkcode AlterUserScramCredentialsResponseResult.user}. */
+  /**
+   * The user name from the request, by which the client matches this result.
+   *
+   * See {@linkcode AlterUserScramCredentialsResponseResult.user}.
+   */
   user: string;
-  /** See {@linkcode AlterUserScramCredentialsResponseResult.errorCode}. */
+  /**
+   * 0 on success. Errors include UNACCEPTABLE_CREDENTIAL (93), DUPLICATE_RESOURCE (92),
+   * RESOURCE_NOT_FOUND (91), UNSUPPORTED_SASL_MECHANISM (33) and CLUSTER_AUTHORIZATION_FAILED (31).
+   *
+   * See {@linkcode AlterUserScramCredentialsResponseResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode AlterUserScramCredentialsResponseResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode AlterUserScramCredentialsResponseResult.errorMessage}.
+   */
   errorMessage: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 51. Versions: 0. Flexible versions: 0+. */
+/**
+ * Returns whether the credentials of each user were changed. Brokers apply changes
+ * asynchronously, so a new password may not work at once. After NOT_CONTROLLER (41), refresh the
+ * metadata and retry.
+ *
+ * A response with API key 51. Versions: 0. Flexible versions: 0+.
+ */
 export interface AlterUserScramCredentialsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AlterUserScramCredentialsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each distinct user in `deletions` and `upsertions`, in no particular order.
+   *
    * Type []AlterUserScramCredentialsResult, versions 0+.
    *
    * @generated from AlterUserScramCredentialsResponse.json Results
@@ -461,12 +582,26 @@ export interface AlterUserScramCredentialsResponse {
 }
 
 /**
+ * Returns whether the credentials of each user were changed. Brokers apply changes
+ * asynchronously, so a new password may not work at once. After NOT_CONTROLLER (41), refresh the
+ * metadata and retry.
+ *
  * The input for encoding AlterUserScramCredentialsResponse. Omitted fields get their default value.
  */
 export interface AlterUserScramCredentialsResponseInit {
-  /** See {@linkcode AlterUserScramCredentialsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode AlterUserScramCredentialsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode AlterUserScramCredentialsResponse.results}. */
+  /**
+   * One entry for each distinct user in `deletions` and `upsertions`, in no particular order.
+   *
+   * See {@linkcode AlterUserScramCredentialsResponse.results}.
+   */
   results: readonly AlterUserScramCredentialsResponseResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -534,7 +669,20 @@ function writeAlterUserScramCredentialsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The AlterUserScramCredentials API for clients: encodes requests and decodes responses. */
+/**
+ * The AlterUserScramCredentials API for clients: encodes requests and decodes responses.
+ *
+ * Creates, replaces or deletes the SCRAM credentials of users (KIP-554). An admin client sends it
+ * to any broker, which forwards it to the active controller, and needs the `ALTER` permission on
+ * the cluster. In KRaft, a user that appears more than once in the request, even with different
+ * mechanisms, fails with DUPLICATE_RESOURCE (92).
+ *
+ * Returns whether the credentials of each user were changed. Brokers apply changes
+ * asynchronously, so a new password may not work at once. After NOT_CONTROLLER (41), refresh the
+ * metadata and retry.
+ *
+ * See {@linkcode AlterUserScramCredentialsRequest} and {@linkcode AlterUserScramCredentialsResponse} for the fields.
+ */
 export const AlterUserScramCredentials: Api<
   AlterUserScramCredentialsRequestInit,
   AlterUserScramCredentialsResponse

@@ -3,6 +3,11 @@
 /**
  * The ApiVersions API (key 18), versions 0-5.
  *
+ * A client sends this first on each connection to a broker or controller to discover which
+ * versions of each API it supports (KIP-35). It is allowed before SASL authentication. Later
+ * versions also report the client's software (KIP-511) and return the cluster's feature levels
+ * (KIP-584).
+ *
  * @module
  */
 import {
@@ -93,7 +98,14 @@ export const ApiVersionsRequestCodec: MessageCodec<ApiVersionsRequest, ApiVersio
   write: writeApiVersionsRequest,
 };
 
-/** A request with API key 18. Versions: 0-5. Flexible versions: 3+. */
+/**
+ * A client sends this first on each connection to a broker or controller to discover which
+ * versions of each API it supports (KIP-35). It is allowed before SASL authentication. Later
+ * versions also report the client's software (KIP-511) and return the cluster's feature levels
+ * (KIP-584).
+ *
+ * A request with API key 18. Versions: 0-5. Flexible versions: 3+.
+ */
 export interface ApiVersionsRequest {
   /**
    * Identifies the client library in the broker's metrics. Characters other than letters, digits,
@@ -137,15 +149,42 @@ export interface ApiVersionsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ApiVersionsRequest. Omitted fields get their default value. */
+/**
+ * A client sends this first on each connection to a broker or controller to discover which
+ * versions of each API it supports (KIP-35). It is allowed before SASL authentication. Later
+ * versions also report the client's software (KIP-511) and return the cluster's feature levels
+ * (KIP-584).
+ *
+ * The input for encoding ApiVersionsRequest. Omitted fields get their default value.
+ */
 export interface ApiVersionsRequestInit {
-  /** See {@linkcode ApiVersionsRequest.clientSoftwareName}. */
+  /**
+   * Identifies the client library in the broker's metrics. Characters other than letters, digits,
+   * dots and hyphens cause INVALID_REQUEST (42).
+   *
+   * See {@linkcode ApiVersionsRequest.clientSoftwareName}.
+   */
   clientSoftwareName?: string | undefined;
-  /** See {@linkcode ApiVersionsRequest.clientSoftwareVersion}. */
+  /**
+   * Identifies the release of the client library in the broker's metrics. The same characters are
+   * allowed as in `clientSoftwareName`.
+   *
+   * See {@linkcode ApiVersionsRequest.clientSoftwareVersion}.
+   */
   clientSoftwareVersion?: string | undefined;
-  /** See {@linkcode ApiVersionsRequest.clusterId}. */
+  /**
+   * The cluster that the client expects to reach, or null to skip the check. A broker of another
+   * cluster returns REBOOTSTRAP_REQUIRED (129).
+   *
+   * See {@linkcode ApiVersionsRequest.clusterId}.
+   */
   clusterId?: string | null | undefined;
-  /** See {@linkcode ApiVersionsRequest.nodeId}. */
+  /**
+   * The node that the client expects to reach, or -1 to skip the check. Any other node returns
+   * REBOOTSTRAP_REQUIRED (129).
+   *
+   * See {@linkcode ApiVersionsRequest.nodeId}.
+   */
   nodeId?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -278,11 +317,25 @@ export interface ApiVersionsResponseApiVersion {
  * The input for encoding ApiVersionsResponseApiVersion. Omitted fields get their default value.
  */
 export interface ApiVersionsResponseApiVersionInit {
-  /** See {@linkcode ApiVersionsResponseApiVersion.apiKey}. */
+  /**
+   * The number that identifies the API, such as 3 for Metadata.
+   *
+   * See {@linkcode ApiVersionsResponseApiVersion.apiKey}.
+   */
   apiKey: number;
-  /** See {@linkcode ApiVersionsResponseApiVersion.minVersion}. */
+  /**
+   * The oldest version of this API that the node accepts. For Produce, Kafka 4 reports 0 although
+   * it requires at least 3.
+   *
+   * See {@linkcode ApiVersionsResponseApiVersion.minVersion}.
+   */
   minVersion: number;
-  /** See {@linkcode ApiVersionsResponseApiVersion.maxVersion}. */
+  /**
+   * The newest version of this API that the node accepts. By default, unstable versions are not
+   * reported.
+   *
+   * See {@linkcode ApiVersionsResponseApiVersion.maxVersion}.
+   */
   maxVersion: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -323,11 +376,24 @@ export interface ApiVersionsResponseSupportedFeatureKey {
  * The input for encoding ApiVersionsResponseSupportedFeatureKey. Omitted fields get their default value.
  */
 export interface ApiVersionsResponseSupportedFeatureKeyInit {
-  /** See {@linkcode ApiVersionsResponseSupportedFeatureKey.name}. */
+  /**
+   * Identifies the feature, for example `metadata.version`.
+   *
+   * See {@linkcode ApiVersionsResponseSupportedFeatureKey.name}.
+   */
   name: string;
-  /** See {@linkcode ApiVersionsResponseSupportedFeatureKey.minVersion}. */
+  /**
+   * The lowest level of the feature that this node can run. 0 means that it can also run with the
+   * feature disabled.
+   *
+   * See {@linkcode ApiVersionsResponseSupportedFeatureKey.minVersion}.
+   */
   minVersion: number;
-  /** See {@linkcode ApiVersionsResponseSupportedFeatureKey.maxVersion}. */
+  /**
+   * The highest level of the feature that this node can run.
+   *
+   * See {@linkcode ApiVersionsResponseSupportedFeatureKey.maxVersion}.
+   */
   maxVersion: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -367,17 +433,36 @@ export interface ApiVersionsResponseFinalizedFeatureKey {
  * The input for encoding ApiVersionsResponseFinalizedFeatureKey. Omitted fields get their default value.
  */
 export interface ApiVersionsResponseFinalizedFeatureKeyInit {
-  /** See {@linkcode ApiVersionsResponseFinalizedFeatureKey.name}. */
+  /**
+   * Identifies the feature, for example `metadata.version`.
+   *
+   * See {@linkcode ApiVersionsResponseFinalizedFeatureKey.name}.
+   */
   name: string;
-  /** See {@linkcode ApiVersionsResponseFinalizedFeatureKey.maxVersionLevel}. */
+  /**
+   * The upper end of the range of levels in effect. KRaft nodes send the same level for both ends.
+   *
+   * See {@linkcode ApiVersionsResponseFinalizedFeatureKey.maxVersionLevel}.
+   */
   maxVersionLevel: number;
-  /** See {@linkcode ApiVersionsResponseFinalizedFeatureKey.minVersionLevel}. */
+  /**
+   * The lower end of the range of levels in effect. KRaft nodes send the same level for both ends.
+   *
+   * See {@linkcode ApiVersionsResponseFinalizedFeatureKey.minVersionLevel}.
+   */
   minVersionLevel: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 18. Versions: 0-5. Flexible versions: 3+. */
+/**
+ * Returns the range of versions of each API, from which the client uses the highest that both
+ * sides support. After UNSUPPORTED_VERSION (35), the client retries with an older version of
+ * ApiVersions. This response always has header version 0, without tagged fields, so that any
+ * client can decode the error.
+ *
+ * A response with API key 18. Versions: 0-5. Flexible versions: 3+.
+ */
 export interface ApiVersionsResponse {
   /**
    * 0 on success. Errors include UNSUPPORTED_VERSION (35), which is sent in the layout of version
@@ -447,21 +532,62 @@ export interface ApiVersionsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ApiVersionsResponse. Omitted fields get their default value. */
+/**
+ * Returns the range of versions of each API, from which the client uses the highest that both
+ * sides support. After UNSUPPORTED_VERSION (35), the client retries with an older version of
+ * ApiVersions. This response always has header version 0, without tagged fields, so that any
+ * client can decode the error.
+ *
+ * The input for encoding ApiVersionsResponse. Omitted fields get their default value.
+ */
 export interface ApiVersionsResponseInit {
-  /** See {@linkcode ApiVersionsResponse.errorCode}. */
+  /**
+   * 0 on success. Errors include UNSUPPORTED_VERSION (35), which is sent in the layout of version
+   * 0, INVALID_REQUEST (42) for an invalid software name, and REBOOTSTRAP_REQUIRED (129) if the
+   * client reached the wrong node.
+   *
+   * See {@linkcode ApiVersionsResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ApiVersionsResponse.apiKeys}. */
+  /**
+   * One entry for each API that this listener serves. With UNSUPPORTED_VERSION (35), at most the
+   * entry for ApiVersions is present.
+   *
+   * See {@linkcode ApiVersionsResponse.apiKeys}.
+   */
   apiKeys: readonly ApiVersionsResponseApiVersionInit[];
-  /** See {@linkcode ApiVersionsResponse.throttleTimeMs}. */
+  /**
+   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 2,
+   * the broker responds at once and the client must wait before its next request.
+   *
+   * See {@linkcode ApiVersionsResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode ApiVersionsResponse.supportedFeatures}. */
+  /**
+   * The range of levels that this node can run for each feature. Before version 4, features whose
+   * minimum level is 0 are omitted.
+   *
+   * See {@linkcode ApiVersionsResponse.supportedFeatures}.
+   */
   supportedFeatures?: readonly ApiVersionsResponseSupportedFeatureKeyInit[] | undefined;
-  /** See {@linkcode ApiVersionsResponse.finalizedFeaturesEpoch}. */
+  /**
+   * Increases over time, so that a client can recognize outdated `finalizedFeatures`. It is -1 if
+   * the node does not know them.
+   *
+   * See {@linkcode ApiVersionsResponse.finalizedFeaturesEpoch}.
+   */
   finalizedFeaturesEpoch?: bigint | undefined;
-  /** See {@linkcode ApiVersionsResponse.finalizedFeatures}. */
+  /**
+   * The feature levels in effect across the cluster. Ignore them if `finalizedFeaturesEpoch` is -1.
+   *
+   * See {@linkcode ApiVersionsResponse.finalizedFeatures}.
+   */
   finalizedFeatures?: readonly ApiVersionsResponseFinalizedFeatureKeyInit[] | undefined;
-  /** See {@linkcode ApiVersionsResponse.zkMigrationReady}. */
+  /**
+   * Whether the KRaft quorum is ready to take over a cluster from ZooKeeper.
+   *
+   * See {@linkcode ApiVersionsResponse.zkMigrationReady}.
+   */
   zkMigrationReady?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -695,7 +821,21 @@ function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version
   } else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The ApiVersions API for clients: encodes requests and decodes responses. */
+/**
+ * The ApiVersions API for clients: encodes requests and decodes responses.
+ *
+ * A client sends this first on each connection to a broker or controller to discover which
+ * versions of each API it supports (KIP-35). It is allowed before SASL authentication. Later
+ * versions also report the client's software (KIP-511) and return the cluster's feature levels
+ * (KIP-584).
+ *
+ * Returns the range of versions of each API, from which the client uses the highest that both
+ * sides support. After UNSUPPORTED_VERSION (35), the client retries with an older version of
+ * ApiVersions. This response always has header version 0, without tagged fields, so that any
+ * client can decode the error.
+ *
+ * See {@linkcode ApiVersionsRequest} and {@linkcode ApiVersionsResponse} for the fields.
+ */
 export const ApiVersions: Api<ApiVersionsRequestInit, ApiVersionsResponse> = {
   name: "ApiVersions",
   key: 18,

@@ -3,6 +3,11 @@
 /**
  * The AssignReplicasToDirs API (key 73), versions 0.
  *
+ * A broker with several log directories sends this to the active controller to report which
+ * directory holds each of its replicas (KIP-858). If a directory fails later, the controller then
+ * knows which partitions need a new leader or a smaller ISR. It requires `CLUSTER_ACTION` on the
+ * cluster.
+ *
  * @module
  */
 import {
@@ -105,6 +110,8 @@ export const AssignReplicasToDirsRequestCodec: MessageCodec<
 /** A struct in AssignReplicasToDirsRequest, versions 0. */
 export interface AssignReplicasToDirsRequestPartitionData {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AssignReplicasToDirsRequest.json PartitionData.PartitionIndex
@@ -118,7 +125,11 @@ export interface AssignReplicasToDirsRequestPartitionData {
  * The input for encoding AssignReplicasToDirsRequestPartitionData. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsRequestPartitionDataInit {
-  /** See {@linkcode AssignReplicasToDirsRequestPartitionData.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode AssignReplicasToDirsRequestPartitionData.partitionIndex}.
+   */
   partitionIndex: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -127,12 +138,18 @@ export interface AssignReplicasToDirsRequestPartitionDataInit {
 /** A struct in AssignReplicasToDirsRequest, versions 0. */
 export interface AssignReplicasToDirsRequestTopicData {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from AssignReplicasToDirsRequest.json TopicData.TopicId
    */
   topicId: string;
   /**
+   * The partitions of this topic whose replica on the broker is in this directory, or is being
+   * moved to it.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from AssignReplicasToDirsRequest.json TopicData.Partitions
@@ -146,9 +163,19 @@ export interface AssignReplicasToDirsRequestTopicData {
  * The input for encoding AssignReplicasToDirsRequestTopicData. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsRequestTopicDataInit {
-  /** See {@linkcode AssignReplicasToDirsRequestTopicData.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode AssignReplicasToDirsRequestTopicData.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode AssignReplicasToDirsRequestTopicData.partitions}. */
+  /**
+   * The partitions of this topic whose replica on the broker is in this directory, or is being
+   * moved to it.
+   *
+   * See {@linkcode AssignReplicasToDirsRequestTopicData.partitions}.
+   */
   partitions: readonly AssignReplicasToDirsRequestPartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -157,12 +184,17 @@ export interface AssignReplicasToDirsRequestTopicDataInit {
 /** A struct in AssignReplicasToDirsRequest, versions 0. */
 export interface AssignReplicasToDirsRequestDirectoryData {
   /**
+   * The `directory.id` in the log directory's `meta.properties` file. If it is not one of the
+   * broker's online directories, the controller treats the replicas as offline.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from AssignReplicasToDirsRequest.json DirectoryData.Id
    */
   id: string;
   /**
+   * The topics that have replicas to assign to this directory.
+   *
    * Type []TopicData, versions 0+.
    *
    * @generated from AssignReplicasToDirsRequest.json DirectoryData.Topics
@@ -176,29 +208,53 @@ export interface AssignReplicasToDirsRequestDirectoryData {
  * The input for encoding AssignReplicasToDirsRequestDirectoryData. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsRequestDirectoryDataInit {
-  /** See {@linkcode AssignReplicasToDirsRequestDirectoryData.id}. */
+  /**
+   * The `directory.id` in the log directory's `meta.properties` file. If it is not one of the
+   * broker's online directories, the controller treats the replicas as offline.
+   *
+   * See {@linkcode AssignReplicasToDirsRequestDirectoryData.id}.
+   */
   id: string;
-  /** See {@linkcode AssignReplicasToDirsRequestDirectoryData.topics}. */
+  /**
+   * The topics that have replicas to assign to this directory.
+   *
+   * See {@linkcode AssignReplicasToDirsRequestDirectoryData.topics}.
+   */
   topics: readonly AssignReplicasToDirsRequestTopicDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 73. Versions: 0. Flexible versions: 0+. */
+/**
+ * A broker with several log directories sends this to the active controller to report which
+ * directory holds each of its replicas (KIP-858). If a directory fails later, the controller then
+ * knows which partitions need a new leader or a smaller ISR. It requires `CLUSTER_ACTION` on the
+ * cluster.
+ *
+ * A request with API key 73. Versions: 0. Flexible versions: 0+.
+ */
 export interface AssignReplicasToDirsRequest {
   /**
+   * The `node.id` config of the broker that hosts the replicas.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from AssignReplicasToDirsRequest.json BrokerId
    */
   brokerId: number;
   /**
+   * The epoch that BrokerRegistration returned to the broker. If it is not that of the current
+   * registration, the request fails with STALE_BROKER_EPOCH (77).
+   *
    * Type int64, versions 0+, default -1.
    *
    * @generated from AssignReplicasToDirsRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
+   * The placements to record, grouped by log directory. Replicas that are not listed keep their
+   * directory. A Kafka broker sends at most 2,250 partitions in one request.
+   *
    * Type []DirectoryData, versions 0+.
    *
    * @generated from AssignReplicasToDirsRequest.json Directories
@@ -211,14 +267,33 @@ export interface AssignReplicasToDirsRequest {
 }
 
 /**
+ * A broker with several log directories sends this to the active controller to report which
+ * directory holds each of its replicas (KIP-858). If a directory fails later, the controller then
+ * knows which partitions need a new leader or a smaller ISR. It requires `CLUSTER_ACTION` on the
+ * cluster.
+ *
  * The input for encoding AssignReplicasToDirsRequest. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsRequestInit {
-  /** See {@linkcode AssignReplicasToDirsRequest.brokerId}. */
+  /**
+   * The `node.id` config of the broker that hosts the replicas.
+   *
+   * See {@linkcode AssignReplicasToDirsRequest.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode AssignReplicasToDirsRequest.brokerEpoch}. */
+  /**
+   * The epoch that BrokerRegistration returned to the broker. If it is not that of the current
+   * registration, the request fails with STALE_BROKER_EPOCH (77).
+   *
+   * See {@linkcode AssignReplicasToDirsRequest.brokerEpoch}.
+   */
   brokerEpoch?: bigint | undefined;
-  /** See {@linkcode AssignReplicasToDirsRequest.directories}. */
+  /**
+   * The placements to record, grouped by log directory. Replicas that are not listed keep their
+   * directory. A Kafka broker sends at most 2,250 partitions in one request.
+   *
+   * See {@linkcode AssignReplicasToDirsRequest.directories}.
+   */
   directories: readonly AssignReplicasToDirsRequestDirectoryDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -429,12 +504,17 @@ export const AssignReplicasToDirsResponseCodec: MessageCodec<
 /** A struct in AssignReplicasToDirsResponse, versions 0. */
 export interface AssignReplicasToDirsResponsePartitionData {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the placement was recorded. Errors are UNKNOWN_TOPIC_ID (100), UNKNOWN_TOPIC_OR_PARTITION
+   * (3), and NOT_LEADER_OR_FOLLOWER (6) if the broker is not a replica of the partition.
+   *
    * Type int16, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json PartitionData.ErrorCode
@@ -448,9 +528,18 @@ export interface AssignReplicasToDirsResponsePartitionData {
  * The input for encoding AssignReplicasToDirsResponsePartitionData. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsResponsePartitionDataInit {
-  /** See {@linkcode AssignReplicasToDirsResponsePartitionData.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode AssignReplicasToDirsResponsePartitionData.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode AssignReplicasToDirsResponsePartitionData.errorCode}. */
+  /**
+   * 0 if the placement was recorded. Errors are UNKNOWN_TOPIC_ID (100), UNKNOWN_TOPIC_OR_PARTITION
+   * (3), and NOT_LEADER_OR_FOLLOWER (6) if the broker is not a replica of the partition.
+   *
+   * See {@linkcode AssignReplicasToDirsResponsePartitionData.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -459,12 +548,17 @@ export interface AssignReplicasToDirsResponsePartitionDataInit {
 /** A struct in AssignReplicasToDirsResponse, versions 0. */
 export interface AssignReplicasToDirsResponseTopicData {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json TopicData.TopicId
    */
   topicId: string;
   /**
+   * The outcome for each partition that the request listed under this directory and topic.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json TopicData.Partitions
@@ -478,9 +572,18 @@ export interface AssignReplicasToDirsResponseTopicData {
  * The input for encoding AssignReplicasToDirsResponseTopicData. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsResponseTopicDataInit {
-  /** See {@linkcode AssignReplicasToDirsResponseTopicData.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode AssignReplicasToDirsResponseTopicData.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode AssignReplicasToDirsResponseTopicData.partitions}. */
+  /**
+   * The outcome for each partition that the request listed under this directory and topic.
+   *
+   * See {@linkcode AssignReplicasToDirsResponseTopicData.partitions}.
+   */
   partitions: readonly AssignReplicasToDirsResponsePartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -489,12 +592,17 @@ export interface AssignReplicasToDirsResponseTopicDataInit {
 /** A struct in AssignReplicasToDirsResponse, versions 0. */
 export interface AssignReplicasToDirsResponseDirectoryData {
   /**
+   * The UUID of the log directory, repeated from the request.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json DirectoryData.Id
    */
   id: string;
   /**
+   * One entry for each topic that the request listed under this directory, including unknown
+   * topics.
+   *
    * Type []TopicData, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json DirectoryData.Topics
@@ -508,29 +616,54 @@ export interface AssignReplicasToDirsResponseDirectoryData {
  * The input for encoding AssignReplicasToDirsResponseDirectoryData. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsResponseDirectoryDataInit {
-  /** See {@linkcode AssignReplicasToDirsResponseDirectoryData.id}. */
+  /**
+   * The UUID of the log directory, repeated from the request.
+   *
+   * See {@linkcode AssignReplicasToDirsResponseDirectoryData.id}.
+   */
   id: string;
-  /** See {@linkcode AssignReplicasToDirsResponseDirectoryData.topics}. */
+  /**
+   * One entry for each topic that the request listed under this directory, including unknown
+   * topics.
+   *
+   * See {@linkcode AssignReplicasToDirsResponseDirectoryData.topics}.
+   */
   topics: readonly AssignReplicasToDirsResponseTopicDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 73. Versions: 0. Flexible versions: 0+. */
+/**
+ * Reports for each replica whether the controller recorded its log directory. The broker retries
+ * placements that failed, such as after NOT_CONTROLLER (41).
+ *
+ * A response with API key 73. Versions: 0. Flexible versions: 0+.
+ */
 export interface AssignReplicasToDirsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error that applies to the whole request, or 0. Errors include NOT_CONTROLLER (41),
+   * STALE_BROKER_EPOCH (77), and UNSUPPORTED_VERSION (35) if `metadata.version` is too old for
+   * directory assignments.
+   *
    * Type int16, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * One entry for each directory in the request, in the same order. It is empty if the whole
+   * request failed.
+   *
    * Type []DirectoryData, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json Directories
@@ -543,14 +676,34 @@ export interface AssignReplicasToDirsResponse {
 }
 
 /**
+ * Reports for each replica whether the controller recorded its log directory. The broker retries
+ * placements that failed, such as after NOT_CONTROLLER (41).
+ *
  * The input for encoding AssignReplicasToDirsResponse. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsResponseInit {
-  /** See {@linkcode AssignReplicasToDirsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode AssignReplicasToDirsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode AssignReplicasToDirsResponse.errorCode}. */
+  /**
+   * An error that applies to the whole request, or 0. Errors include NOT_CONTROLLER (41),
+   * STALE_BROKER_EPOCH (77), and UNSUPPORTED_VERSION (35) if `metadata.version` is too old for
+   * directory assignments.
+   *
+   * See {@linkcode AssignReplicasToDirsResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode AssignReplicasToDirsResponse.directories}. */
+  /**
+   * One entry for each directory in the request, in the same order. It is empty if the whole
+   * request failed.
+   *
+   * See {@linkcode AssignReplicasToDirsResponse.directories}.
+   */
   directories: readonly AssignReplicasToDirsResponseDirectoryDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -696,7 +849,19 @@ function writeAssignReplicasToDirsResponse(w: Writer, m: AssignReplicasToDirsRes
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The AssignReplicasToDirs API for clients: encodes requests and decodes responses. */
+/**
+ * The AssignReplicasToDirs API for clients: encodes requests and decodes responses.
+ *
+ * A broker with several log directories sends this to the active controller to report which
+ * directory holds each of its replicas (KIP-858). If a directory fails later, the controller then
+ * knows which partitions need a new leader or a smaller ISR. It requires `CLUSTER_ACTION` on the
+ * cluster.
+ *
+ * Reports for each replica whether the controller recorded its log directory. The broker retries
+ * placements that failed, such as after NOT_CONTROLLER (41).
+ *
+ * See {@linkcode AssignReplicasToDirsRequest} and {@linkcode AssignReplicasToDirsResponse} for the fields.
+ */
 export const AssignReplicasToDirs: Api<
   AssignReplicasToDirsRequestInit,
   AssignReplicasToDirsResponse

@@ -3,6 +3,10 @@
 /**
  * The BeginQuorumEpoch API (key 53), versions 0-1.
  *
+ * Announces the winner of a KRaft election (KIP-595). The new leader sends it to the other
+ * voters, which become its followers and start to fetch from it. The leader sends it again to
+ * voters that have not acknowledged it or are not fetching.
+ *
  * @module
  */
 import {
@@ -112,24 +116,35 @@ export const BeginQuorumEpochRequestCodec: MessageCodec<
 /** A struct in BeginQuorumEpochRequest, versions 0-1. */
 export interface BeginQuorumEpochRequestPartitionData {
   /**
+   * The partition of the metadata log, which is always 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from BeginQuorumEpochRequest.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The ID that the sender expects the receiver's metadata log directory to have, or the zero UUID
+   * if it is not known. A mismatch, as after a disk was replaced, fails with INVALID_VOTER_KEY
+   * (125).
+   *
    * Type uuid, versions 1+, ignorable.
    *
    * @generated from BeginQuorumEpochRequest.json PartitionData.VoterDirectoryId
    */
   voterDirectoryId: string;
   /**
+   * The `node.id` of the sender, which won the election and is the node to fetch from.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from BeginQuorumEpochRequest.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
+   * The epoch in which the sender was elected. A receiver with a higher epoch returns
+   * FENCED_LEADER_EPOCH (74).
+   *
    * Type int32, versions 0+.
    *
    * @generated from BeginQuorumEpochRequest.json PartitionData.LeaderEpoch
@@ -143,13 +158,32 @@ export interface BeginQuorumEpochRequestPartitionData {
  * The input for encoding BeginQuorumEpochRequestPartitionData. Omitted fields get their default value.
  */
 export interface BeginQuorumEpochRequestPartitionDataInit {
-  /** See {@linkcode BeginQuorumEpochRequestPartitionData.partitionIndex}. */
+  /**
+   * The partition of the metadata log, which is always 0.
+   *
+   * See {@linkcode BeginQuorumEpochRequestPartitionData.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode BeginQuorumEpochRequestPartitionData.voterDirectoryId}. */
+  /**
+   * The ID that the sender expects the receiver's metadata log directory to have, or the zero UUID
+   * if it is not known. A mismatch, as after a disk was replaced, fails with INVALID_VOTER_KEY
+   * (125).
+   *
+   * See {@linkcode BeginQuorumEpochRequestPartitionData.voterDirectoryId}.
+   */
   voterDirectoryId?: string | undefined;
-  /** See {@linkcode BeginQuorumEpochRequestPartitionData.leaderId}. */
+  /**
+   * The `node.id` of the sender, which won the election and is the node to fetch from.
+   *
+   * See {@linkcode BeginQuorumEpochRequestPartitionData.leaderId}.
+   */
   leaderId: number;
-  /** See {@linkcode BeginQuorumEpochRequestPartitionData.leaderEpoch}. */
+  /**
+   * The epoch in which the sender was elected. A receiver with a higher epoch returns
+   * FENCED_LEADER_EPOCH (74).
+   *
+   * See {@linkcode BeginQuorumEpochRequestPartitionData.leaderEpoch}.
+   */
   leaderEpoch: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -158,12 +192,16 @@ export interface BeginQuorumEpochRequestPartitionDataInit {
 /** A struct in BeginQuorumEpochRequest, versions 0-1. */
 export interface BeginQuorumEpochRequestTopicData {
   /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from BeginQuorumEpochRequest.json TopicData.TopicName
    */
   topicName: string;
   /**
+   * Must have exactly one entry, because the metadata log has only one partition.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from BeginQuorumEpochRequest.json TopicData.Partitions
@@ -177,9 +215,17 @@ export interface BeginQuorumEpochRequestTopicData {
  * The input for encoding BeginQuorumEpochRequestTopicData. Omitted fields get their default value.
  */
 export interface BeginQuorumEpochRequestTopicDataInit {
-  /** See {@linkcode BeginQuorumEpochRequestTopicData.topicName}. */
+  /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
+   * See {@linkcode BeginQuorumEpochRequestTopicData.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode BeginQuorumEpochRequestTopicData.partitions}. */
+  /**
+   * Must have exactly one entry, because the metadata log has only one partition.
+   *
+   * See {@linkcode BeginQuorumEpochRequestTopicData.partitions}.
+   */
   partitions: readonly BeginQuorumEpochRequestPartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -188,18 +234,24 @@ export interface BeginQuorumEpochRequestTopicDataInit {
 /** A struct in BeginQuorumEpochRequest, versions 1. */
 export interface BeginQuorumEpochRequestLeaderEndpoint {
   /**
+   * The name of the listener, from the leader's `controller.listener.names` config.
+   *
    * Type string, versions 1+.
    *
    * @generated from BeginQuorumEpochRequest.json LeaderEndpoint.Name
    */
   name: string;
   /**
+   * The host name or IP address at which other nodes reach this listener of the leader.
+   *
    * Type string, versions 1+.
    *
    * @generated from BeginQuorumEpochRequest.json LeaderEndpoint.Host
    */
   host: string;
   /**
+   * The TCP port at which other nodes reach this listener of the leader.
+   *
    * Type uint16, versions 1+.
    *
    * @generated from BeginQuorumEpochRequest.json LeaderEndpoint.Port
@@ -213,37 +265,66 @@ export interface BeginQuorumEpochRequestLeaderEndpoint {
  * The input for encoding BeginQuorumEpochRequestLeaderEndpoint. Omitted fields get their default value.
  */
 export interface BeginQuorumEpochRequestLeaderEndpointInit {
-  /** See {@linkcode BeginQuorumEpochRequestLeaderEndpoint.name}. */
+  /**
+   * The name of the listener, from the leader's `controller.listener.names` config.
+   *
+   * See {@linkcode BeginQuorumEpochRequestLeaderEndpoint.name}.
+   */
   name: string;
-  /** See {@linkcode BeginQuorumEpochRequestLeaderEndpoint.host}. */
+  /**
+   * The host name or IP address at which other nodes reach this listener of the leader.
+   *
+   * See {@linkcode BeginQuorumEpochRequestLeaderEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode BeginQuorumEpochRequestLeaderEndpoint.port}. */
+  /**
+   * The TCP port at which other nodes reach this listener of the leader.
+   *
+   * See {@linkcode BeginQuorumEpochRequestLeaderEndpoint.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 53. Versions: 0-1. Flexible versions: 1+. */
+/**
+ * Announces the winner of a KRaft election (KIP-595). The new leader sends it to the other
+ * voters, which become its followers and start to fetch from it. The leader sends it again to
+ * voters that have not acknowledged it or are not fetching.
+ *
+ * A request with API key 53. Versions: 0-1. Flexible versions: 1+.
+ */
 export interface BeginQuorumEpochRequest {
   /**
+   * The ID of the sender's cluster. A node of another cluster returns INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from BeginQuorumEpochRequest.json ClusterId
    */
   clusterId: string | null;
   /**
+   * The node ID that the sender expects the receiver to have, or -1 to skip the check. Any other
+   * node returns INVALID_VOTER_KEY (125).
+   *
    * Type int32, versions 1+, default -1, ignorable, entity type brokerId.
    *
    * @generated from BeginQuorumEpochRequest.json VoterId
    */
   voterId: number;
   /**
+   * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
+   *
    * Type []TopicData, versions 0+.
    *
    * @generated from BeginQuorumEpochRequest.json Topics
    */
   topics: readonly BeginQuorumEpochRequestTopicData[];
   /**
+   * The sender's addresses, one for each controller listener, at which the receiver can fetch from
+   * it (KIP-853). If it is empty, the receiver looks them up in its voter set.
+   *
    * Type []LeaderEndpoint, versions 1+, ignorable.
    *
    * @generated from BeginQuorumEpochRequest.json LeaderEndpoints
@@ -255,15 +336,40 @@ export interface BeginQuorumEpochRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding BeginQuorumEpochRequest. Omitted fields get their default value. */
+/**
+ * Announces the winner of a KRaft election (KIP-595). The new leader sends it to the other
+ * voters, which become its followers and start to fetch from it. The leader sends it again to
+ * voters that have not acknowledged it or are not fetching.
+ *
+ * The input for encoding BeginQuorumEpochRequest. Omitted fields get their default value.
+ */
 export interface BeginQuorumEpochRequestInit {
-  /** See {@linkcode BeginQuorumEpochRequest.clusterId}. */
+  /**
+   * The ID of the sender's cluster. A node of another cluster returns INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
+   * See {@linkcode BeginQuorumEpochRequest.clusterId}.
+   */
   clusterId?: string | null | undefined;
-  /** See {@linkcode BeginQuorumEpochRequest.voterId}. */
+  /**
+   * The node ID that the sender expects the receiver to have, or -1 to skip the check. Any other
+   * node returns INVALID_VOTER_KEY (125).
+   *
+   * See {@linkcode BeginQuorumEpochRequest.voterId}.
+   */
   voterId?: number | undefined;
-  /** See {@linkcode BeginQuorumEpochRequest.topics}. */
+  /**
+   * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
+   *
+   * See {@linkcode BeginQuorumEpochRequest.topics}.
+   */
   topics: readonly BeginQuorumEpochRequestTopicDataInit[];
-  /** See {@linkcode BeginQuorumEpochRequest.leaderEndpoints}. */
+  /**
+   * The sender's addresses, one for each controller listener, at which the receiver can fetch from
+   * it (KIP-853). If it is empty, the receiver looks them up in its voter set.
+   *
+   * See {@linkcode BeginQuorumEpochRequest.leaderEndpoints}.
+   */
   leaderEndpoints?: readonly BeginQuorumEpochRequestLeaderEndpointInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -523,24 +629,35 @@ export const BeginQuorumEpochResponseCodec: MessageCodec<
 /** A struct in BeginQuorumEpochResponse, versions 0-1. */
 export interface BeginQuorumEpochResponsePartitionData {
   /**
+   * The partition of the metadata log, which is always 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from BeginQuorumEpochResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the voter accepted the leader. Errors include FENCED_LEADER_EPOCH (74) if it is in a newer
+   * epoch, and INVALID_VOTER_KEY (125) if it is not the voter that the request named.
+   *
    * Type int16, versions 0+.
    *
    * @generated from BeginQuorumEpochResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
+   * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
+   * of none.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from BeginQuorumEpochResponse.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
+   * The responding node's current epoch. If it is higher than the epoch in the request, the sender
+   * moves to it.
+   *
    * Type int32, versions 0+.
    *
    * @generated from BeginQuorumEpochResponse.json PartitionData.LeaderEpoch
@@ -554,13 +671,32 @@ export interface BeginQuorumEpochResponsePartitionData {
  * The input for encoding BeginQuorumEpochResponsePartitionData. Omitted fields get their default value.
  */
 export interface BeginQuorumEpochResponsePartitionDataInit {
-  /** See {@linkcode BeginQuorumEpochResponsePartitionData.partitionIndex}. */
+  /**
+   * The partition of the metadata log, which is always 0.
+   *
+   * See {@linkcode BeginQuorumEpochResponsePartitionData.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode BeginQuorumEpochResponsePartitionData.errorCode}. */
+  /**
+   * 0 if the voter accepted the leader. Errors include FENCED_LEADER_EPOCH (74) if it is in a newer
+   * epoch, and INVALID_VOTER_KEY (125) if it is not the voter that the request named.
+   *
+   * See {@linkcode BeginQuorumEpochResponsePartitionData.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode BeginQuorumEpochResponsePartitionData.leaderId}. */
+  /**
+   * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
+   * of none.
+   *
+   * See {@linkcode BeginQuorumEpochResponsePartitionData.leaderId}.
+   */
   leaderId: number;
-  /** See {@linkcode BeginQuorumEpochResponsePartitionData.leaderEpoch}. */
+  /**
+   * The responding node's current epoch. If it is higher than the epoch in the request, the sender
+   * moves to it.
+   *
+   * See {@linkcode BeginQuorumEpochResponsePartitionData.leaderEpoch}.
+   */
   leaderEpoch: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -569,12 +705,16 @@ export interface BeginQuorumEpochResponsePartitionDataInit {
 /** A struct in BeginQuorumEpochResponse, versions 0-1. */
 export interface BeginQuorumEpochResponseTopicData {
   /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from BeginQuorumEpochResponse.json TopicData.TopicName
    */
   topicName: string;
   /**
+   * A single entry, with the result for the only partition of the metadata log.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from BeginQuorumEpochResponse.json TopicData.Partitions
@@ -588,9 +728,17 @@ export interface BeginQuorumEpochResponseTopicData {
  * The input for encoding BeginQuorumEpochResponseTopicData. Omitted fields get their default value.
  */
 export interface BeginQuorumEpochResponseTopicDataInit {
-  /** See {@linkcode BeginQuorumEpochResponseTopicData.topicName}. */
+  /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
+   * See {@linkcode BeginQuorumEpochResponseTopicData.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode BeginQuorumEpochResponseTopicData.partitions}. */
+  /**
+   * A single entry, with the result for the only partition of the metadata log.
+   *
+   * See {@linkcode BeginQuorumEpochResponseTopicData.partitions}.
+   */
   partitions: readonly BeginQuorumEpochResponsePartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -599,18 +747,26 @@ export interface BeginQuorumEpochResponseTopicDataInit {
 /** A struct in BeginQuorumEpochResponse, versions 1. */
 export interface BeginQuorumEpochResponseNodeEndpoint {
   /**
+   * The node that this address belongs to, which is the one in `leaderId`.
+   *
    * Type int32, versions 1+, entity type brokerId.
    *
    * @generated from BeginQuorumEpochResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
+   * The leader's host name or IP address, for the listener with the same name as the one that
+   * received the request.
+   *
    * Type string, versions 1+.
    *
    * @generated from BeginQuorumEpochResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
+   * The leader's TCP port, for the listener with the same name as the one that received the
+   * request.
+   *
    * Type uint16, versions 1+.
    *
    * @generated from BeginQuorumEpochResponse.json NodeEndpoint.Port
@@ -624,31 +780,59 @@ export interface BeginQuorumEpochResponseNodeEndpoint {
  * The input for encoding BeginQuorumEpochResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface BeginQuorumEpochResponseNodeEndpointInit {
-  /** See {@linkcode BeginQuorumEpochResponseNodeEndpoint.nodeId}. */
+  /**
+   * The node that this address belongs to, which is the one in `leaderId`.
+   *
+   * See {@linkcode BeginQuorumEpochResponseNodeEndpoint.nodeId}.
+   */
   nodeId: number;
-  /** See {@linkcode BeginQuorumEpochResponseNodeEndpoint.host}. */
+  /**
+   * The leader's host name or IP address, for the listener with the same name as the one that
+   * received the request.
+   *
+   * See {@linkcode BeginQuorumEpochResponseNodeEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode BeginQuorumEpochResponseNodeEndpoint.port}. */
+  /**
+   * The leader's TCP port, for the listener with the same name as the one that received the
+   * request.
+   *
+   * See {@linkcode BeginQuorumEpochResponseNodeEndpoint.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 53. Versions: 0-1. Flexible versions: 1+. */
+/**
+ * Acknowledges the new leader, and returns the leader and epoch that the voter now knows.
+ * FENCED_LEADER_EPOCH (74) means that a newer epoch has begun, so the sender stops leading.
+ *
+ * A response with API key 53. Versions: 0-1. Flexible versions: 1+.
+ */
 export interface BeginQuorumEpochResponse {
   /**
+   * An error for the whole request, or 0: INCONSISTENT_CLUSTER_ID (104),
+   * CLUSTER_AUTHORIZATION_FAILED (31), or INVALID_REQUEST (42) if the request does not name exactly
+   * the metadata partition.
+   *
    * Type int16, versions 0+.
    *
    * @generated from BeginQuorumEpochResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
+   *
    * Type []TopicData, versions 0+.
    *
    * @generated from BeginQuorumEpochResponse.json Topics
    */
   topics: readonly BeginQuorumEpochResponseTopicData[];
   /**
+   * The address of the leader that `leaderId` names, so that the sender can fetch from it
+   * (KIP-853). It is empty if the leader or its address is not known.
+   *
    * Type []NodeEndpoint, versions 1+, tag 0 in 1+.
    *
    * @generated from BeginQuorumEpochResponse.json NodeEndpoints
@@ -661,14 +845,32 @@ export interface BeginQuorumEpochResponse {
 }
 
 /**
+ * Acknowledges the new leader, and returns the leader and epoch that the voter now knows.
+ * FENCED_LEADER_EPOCH (74) means that a newer epoch has begun, so the sender stops leading.
+ *
  * The input for encoding BeginQuorumEpochResponse. Omitted fields get their default value.
  */
 export interface BeginQuorumEpochResponseInit {
-  /** See {@linkcode BeginQuorumEpochResponse.errorCode}. */
+  /**
+   * An error for the whole request, or 0: INCONSISTENT_CLUSTER_ID (104),
+   * CLUSTER_AUTHORIZATION_FAILED (31), or INVALID_REQUEST (42) if the request does not name exactly
+   * the metadata partition.
+   *
+   * See {@linkcode BeginQuorumEpochResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode BeginQuorumEpochResponse.topics}. */
+  /**
+   * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
+   *
+   * See {@linkcode BeginQuorumEpochResponse.topics}.
+   */
   topics: readonly BeginQuorumEpochResponseTopicDataInit[];
-  /** See {@linkcode BeginQuorumEpochResponse.nodeEndpoints}. */
+  /**
+   * The address of the leader that `leaderId` names, so that the sender can fetch from it
+   * (KIP-853). It is empty if the leader or its address is not known.
+   *
+   * See {@linkcode BeginQuorumEpochResponse.nodeEndpoints}.
+   */
   nodeEndpoints?: readonly BeginQuorumEpochResponseNodeEndpointInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -865,7 +1067,18 @@ function writeBeginQuorumEpochResponse(
   } else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The BeginQuorumEpoch API for clients: encodes requests and decodes responses. */
+/**
+ * The BeginQuorumEpoch API for clients: encodes requests and decodes responses.
+ *
+ * Announces the winner of a KRaft election (KIP-595). The new leader sends it to the other
+ * voters, which become its followers and start to fetch from it. The leader sends it again to
+ * voters that have not acknowledged it or are not fetching.
+ *
+ * Acknowledges the new leader, and returns the leader and epoch that the voter now knows.
+ * FENCED_LEADER_EPOCH (74) means that a newer epoch has begun, so the sender stops leading.
+ *
+ * See {@linkcode BeginQuorumEpochRequest} and {@linkcode BeginQuorumEpochResponse} for the fields.
+ */
 export const BeginQuorumEpoch: Api<BeginQuorumEpochRequestInit, BeginQuorumEpochResponse> = {
   name: "BeginQuorumEpoch",
   key: 53,

@@ -3,6 +3,11 @@
 /**
  * The BeginTransactionRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that starts a group of records that must take effect
+ * together but may span several batches (KIP-868). Nodes publish none of them until the
+ * EndTransactionRecord. Metadata transactions cannot be nested, and are unrelated to producer
+ * transactions.
+ *
  * @module
  */
 import {
@@ -84,9 +89,18 @@ export const BeginTransactionRecordCodec: MessageCodec<
   write: writeBeginTransactionRecord,
 };
 
-/** A metadata record of type 23. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that starts a group of records that must take effect
+ * together but may span several batches (KIP-868). Nodes publish none of them until the
+ * EndTransactionRecord. Metadata transactions cannot be nested, and are unrelated to producer
+ * transactions.
+ *
+ * A metadata record of type 23. Versions: 0. Flexible versions: 0+.
+ */
 export interface BeginTransactionRecord {
   /**
+   * A label for people who read the log, such as `Bootstrap records`, or null. It has no effect.
+   *
    * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null.
    *
    * @generated from BeginTransactionRecord.json Name
@@ -98,9 +112,20 @@ export interface BeginTransactionRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding BeginTransactionRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that starts a group of records that must take effect
+ * together but may span several batches (KIP-868). Nodes publish none of them until the
+ * EndTransactionRecord. Metadata transactions cannot be nested, and are unrelated to producer
+ * transactions.
+ *
+ * The input for encoding BeginTransactionRecord. Omitted fields get their default value.
+ */
 export interface BeginTransactionRecordInit {
-  /** See {@linkcode BeginTransactionRecord.name}. */
+  /**
+   * A label for people who read the log, such as `Bootstrap records`, or null. It has no effect.
+   *
+   * See {@linkcode BeginTransactionRecord.name}.
+   */
   name?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

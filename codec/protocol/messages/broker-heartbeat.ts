@@ -3,6 +3,10 @@
 /**
  * The BrokerHeartbeat API (key 63), versions 0-2.
  *
+ * Keeps a broker's session alive, and requests that it be unfenced or shut down (KIP-631). A
+ * registered broker sends it to the active controller every `broker.heartbeat.interval.ms`. The
+ * controller fences a broker from which it has received none for `broker.session.timeout.ms`.
+ *
  * @module
  */
 import {
@@ -106,45 +110,73 @@ export const BrokerHeartbeatRequestCodec: MessageCodec<
   write: writeBrokerHeartbeatRequest,
 };
 
-/** A request with API key 63. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * Keeps a broker's session alive, and requests that it be unfenced or shut down (KIP-631). A
+ * registered broker sends it to the active controller every `broker.heartbeat.interval.ms`. The
+ * controller fences a broker from which it has received none for `broker.session.timeout.ms`.
+ *
+ * A request with API key 63. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface BrokerHeartbeatRequest {
   /**
+   * The `node.id` under which the sender registered. If there is no such registration, the request
+   * fails with STALE_BROKER_EPOCH (77).
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from BrokerHeartbeatRequest.json BrokerId
    */
   brokerId: number;
   /**
+   * The epoch that the sender received when it registered. If it is not that of the current
+   * registration, the request fails with STALE_BROKER_EPOCH (77).
+   *
    * Type int64, versions 0+, default -1.
    *
    * @generated from BrokerHeartbeatRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
+   * The offset of the last metadata record that the broker has applied. The controller does not
+   * unfence the broker until this reaches the record of its registration.
+   *
    * Type int64, versions 0+.
    *
    * @generated from BrokerHeartbeatRequest.json CurrentMetadataOffset
    */
   currentMetadataOffset: bigint;
   /**
+   * Whether the broker wants to be kept out of service, as it does until it has finished starting.
+   * False requests that it be unfenced.
+   *
    * Type bool, versions 0+.
    *
    * @generated from BrokerHeartbeatRequest.json WantFence
    */
   wantFence: boolean;
   /**
+   * Set to true to begin a controlled shutdown, in which the controller moves leaderships away. The
+   * broker keeps sending it until `shouldShutDown` is true.
+   *
    * Type bool, versions 0+.
    *
    * @generated from BrokerHeartbeatRequest.json WantShutDown
    */
   wantShutDown: boolean;
   /**
+   * The IDs of the broker's log directories that have failed (KIP-858). The controller removes the
+   * replicas in them from leadership and from the in-sync replicas.
+   *
    * Type []uuid, versions 1+, tag 0 in 1+.
    *
    * @generated from BrokerHeartbeatRequest.json OfflineLogDirs
    */
   offlineLogDirs: readonly string[];
   /**
+   * The IDs of all directories that `cordoned.log.dirs` closes to new replicas (KIP-1066). Null,
+   * which a broker sends until it has caught up with the metadata, leaves the controller's list
+   * unchanged.
+   *
    * Type []uuid, versions 2+, nullable in 2+, tag 1 in 2+, default null.
    *
    * @generated from BrokerHeartbeatRequest.json CordonedLogDirs
@@ -156,21 +188,63 @@ export interface BrokerHeartbeatRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding BrokerHeartbeatRequest. Omitted fields get their default value. */
+/**
+ * Keeps a broker's session alive, and requests that it be unfenced or shut down (KIP-631). A
+ * registered broker sends it to the active controller every `broker.heartbeat.interval.ms`. The
+ * controller fences a broker from which it has received none for `broker.session.timeout.ms`.
+ *
+ * The input for encoding BrokerHeartbeatRequest. Omitted fields get their default value.
+ */
 export interface BrokerHeartbeatRequestInit {
-  /** See {@linkcode BrokerHeartbeatRequest.brokerId}. */
+  /**
+   * The `node.id` under which the sender registered. If there is no such registration, the request
+   * fails with STALE_BROKER_EPOCH (77).
+   *
+   * See {@linkcode BrokerHeartbeatRequest.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode BrokerHeartbeatRequest.brokerEpoch}. */
+  /**
+   * The epoch that the sender received when it registered. If it is not that of the current
+   * registration, the request fails with STALE_BROKER_EPOCH (77).
+   *
+   * See {@linkcode BrokerHeartbeatRequest.brokerEpoch}.
+   */
   brokerEpoch?: bigint | undefined;
-  /** See {@linkcode BrokerHeartbeatRequest.currentMetadataOffset}. */
+  /**
+   * The offset of the last metadata record that the broker has applied. The controller does not
+   * unfence the broker until this reaches the record of its registration.
+   *
+   * See {@linkcode BrokerHeartbeatRequest.currentMetadataOffset}.
+   */
   currentMetadataOffset: bigint;
-  /** See {@linkcode BrokerHeartbeatRequest.wantFence}. */
+  /**
+   * Whether the broker wants to be kept out of service, as it does until it has finished starting.
+   * False requests that it be unfenced.
+   *
+   * See {@linkcode BrokerHeartbeatRequest.wantFence}.
+   */
   wantFence: boolean;
-  /** See {@linkcode BrokerHeartbeatRequest.wantShutDown}. */
+  /**
+   * Set to true to begin a controlled shutdown, in which the controller moves leaderships away. The
+   * broker keeps sending it until `shouldShutDown` is true.
+   *
+   * See {@linkcode BrokerHeartbeatRequest.wantShutDown}.
+   */
   wantShutDown: boolean;
-  /** See {@linkcode BrokerHeartbeatRequest.offlineLogDirs}. */
+  /**
+   * The IDs of the broker's log directories that have failed (KIP-858). The controller removes the
+   * replicas in them from leadership and from the in-sync replicas.
+   *
+   * See {@linkcode BrokerHeartbeatRequest.offlineLogDirs}.
+   */
   offlineLogDirs?: readonly string[] | undefined;
-  /** See {@linkcode BrokerHeartbeatRequest.cordonedLogDirs}. */
+  /**
+   * The IDs of all directories that `cordoned.log.dirs` closes to new replicas (KIP-1066). Null,
+   * which a broker sends until it has caught up with the metadata, leaves the controller's list
+   * unchanged.
+   *
+   * See {@linkcode BrokerHeartbeatRequest.cordonedLogDirs}.
+   */
   cordonedLogDirs?: readonly string[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -325,33 +399,55 @@ export const BrokerHeartbeatResponseCodec: MessageCodec<
   write: writeBrokerHeartbeatResponse,
 };
 
-/** A response with API key 63. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * Returns the broker's state as the controller has decided it. After NOT_CONTROLLER (41), the
+ * broker finds the active controller and retries. STALE_BROKER_EPOCH (77) means that its
+ * registration has been replaced or removed.
+ *
+ * A response with API key 63. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface BrokerHeartbeatResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from BrokerHeartbeatResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the heartbeat was accepted. Errors include NOT_CONTROLLER (41), STALE_BROKER_EPOCH (77)
+   * and CLUSTER_AUTHORIZATION_FAILED (31).
+   *
    * Type int16, versions 0+.
    *
    * @generated from BrokerHeartbeatResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Whether `currentMetadataOffset` has reached the record of the broker's registration. A starting
+   * broker waits for this before it recovers its logs.
+   *
    * Type bool, versions 0+, default false.
    *
    * @generated from BrokerHeartbeatResponse.json IsCaughtUp
    */
   isCaughtUp: boolean;
   /**
+   * Whether the broker is out of service. A fenced broker cannot lead partitions or join the
+   * in-sync replicas, and Metadata does not list it.
+   *
    * Type bool, versions 0+, default true.
    *
    * @generated from BrokerHeartbeatResponse.json IsFenced
    */
   isFenced: boolean;
   /**
+   * Whether the controlled shutdown that the broker requested is complete, so that it leads no
+   * partitions and can stop.
+   *
    * Type bool, versions 0+.
    *
    * @generated from BrokerHeartbeatResponse.json ShouldShutDown
@@ -363,17 +459,49 @@ export interface BrokerHeartbeatResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding BrokerHeartbeatResponse. Omitted fields get their default value. */
+/**
+ * Returns the broker's state as the controller has decided it. After NOT_CONTROLLER (41), the
+ * broker finds the active controller and retries. STALE_BROKER_EPOCH (77) means that its
+ * registration has been replaced or removed.
+ *
+ * The input for encoding BrokerHeartbeatResponse. Omitted fields get their default value.
+ */
 export interface BrokerHeartbeatResponseInit {
-  /** See {@linkcode BrokerHeartbeatResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode BrokerHeartbeatResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode BrokerHeartbeatResponse.errorCode}. */
+  /**
+   * 0 if the heartbeat was accepted. Errors include NOT_CONTROLLER (41), STALE_BROKER_EPOCH (77)
+   * and CLUSTER_AUTHORIZATION_FAILED (31).
+   *
+   * See {@linkcode BrokerHeartbeatResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode BrokerHeartbeatResponse.isCaughtUp}. */
+  /**
+   * Whether `currentMetadataOffset` has reached the record of the broker's registration. A starting
+   * broker waits for this before it recovers its logs.
+   *
+   * See {@linkcode BrokerHeartbeatResponse.isCaughtUp}.
+   */
   isCaughtUp?: boolean | undefined;
-  /** See {@linkcode BrokerHeartbeatResponse.isFenced}. */
+  /**
+   * Whether the broker is out of service. A fenced broker cannot lead partitions or join the
+   * in-sync replicas, and Metadata does not list it.
+   *
+   * See {@linkcode BrokerHeartbeatResponse.isFenced}.
+   */
   isFenced?: boolean | undefined;
-  /** See {@linkcode BrokerHeartbeatResponse.shouldShutDown}. */
+  /**
+   * Whether the controlled shutdown that the broker requested is complete, so that it leads no
+   * partitions and can stop.
+   *
+   * See {@linkcode BrokerHeartbeatResponse.shouldShutDown}.
+   */
   shouldShutDown: boolean;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -409,7 +537,19 @@ function writeBrokerHeartbeatResponse(w: Writer, m: BrokerHeartbeatResponseInit)
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The BrokerHeartbeat API for clients: encodes requests and decodes responses. */
+/**
+ * The BrokerHeartbeat API for clients: encodes requests and decodes responses.
+ *
+ * Keeps a broker's session alive, and requests that it be unfenced or shut down (KIP-631). A
+ * registered broker sends it to the active controller every `broker.heartbeat.interval.ms`. The
+ * controller fences a broker from which it has received none for `broker.session.timeout.ms`.
+ *
+ * Returns the broker's state as the controller has decided it. After NOT_CONTROLLER (41), the
+ * broker finds the active controller and retries. STALE_BROKER_EPOCH (77) means that its
+ * registration has been replaced or removed.
+ *
+ * See {@linkcode BrokerHeartbeatRequest} and {@linkcode BrokerHeartbeatResponse} for the fields.
+ */
 export const BrokerHeartbeat: Api<BrokerHeartbeatRequestInit, BrokerHeartbeatResponse> = {
   name: "BrokerHeartbeat",
   key: 63,

@@ -3,6 +3,10 @@
 /**
  * The BrokerRegistrationChangeRecord message, versions 0-3.
  *
+ * A record in the KRaft metadata log that changes part of a broker's registration and keeps its
+ * epoch. The active controller writes it when the broker is fenced or unfenced, begins a
+ * controlled shutdown, or reports failed or cordoned log directories.
+ *
  * @module
  */
 import {
@@ -107,39 +111,62 @@ export const BrokerRegistrationChangeRecordCodec: MessageCodec<
   write: writeBrokerRegistrationChangeRecord,
 };
 
-/** A metadata record of type 17. Versions: 0-3. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that changes part of a broker's registration and keeps its
+ * epoch. The active controller writes it when the broker is fenced or unfenced, begins a
+ * controlled shutdown, or reports failed or cordoned log directories.
+ *
+ * A metadata record of type 17. Versions: 0-3. Flexible versions: 0+.
+ */
 export interface BrokerRegistrationChangeRecord {
   /**
+   * The node ID of the broker whose registration changes. The broker must already be registered.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from BrokerRegistrationChangeRecord.json BrokerId
    */
   brokerId: number;
   /**
+   * The epoch of the registration that this record applies to. It must match the broker's current
+   * RegisterBrokerRecord.
+   *
    * Type int64, versions 0+.
    *
    * @generated from BrokerRegistrationChangeRecord.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
+   * 1 fences the broker, -1 unfences it, and 0 leaves it as it is. A fenced broker cannot lead
+   * partitions or join an ISR.
+   *
    * Type int8, versions 0+, tag 0 in 0+.
    *
    * @generated from BrokerRegistrationChangeRecord.json Fenced
    */
   fenced: number;
   /**
+   * 1 marks the broker as shutting down, so that it cannot be elected or join an ISR (KIP-841), and
+   * 0 changes nothing. Only a new registration clears the mark.
+   *
    * Type int8, versions 1+, tag 1 in 1+.
    *
    * @generated from BrokerRegistrationChangeRecord.json InControlledShutdown
    */
   inControlledShutdown: number;
   /**
+   * The IDs of the broker's log directories that are still online, which replace the previous list
+   * (KIP-858). An empty list changes nothing.
+   *
    * Type []uuid, versions 2+, tag 2 in 2+.
    *
    * @generated from BrokerRegistrationChangeRecord.json LogDirs
    */
   logDirs: readonly string[];
   /**
+   * The IDs of all the broker's log directories that accept no new replicas (KIP-1066). Null
+   * changes nothing, and an empty list uncordons them all.
+   *
    * Type []uuid, versions 3+, nullable in 3+, tag 3 in 3+, default null.
    *
    * @generated from BrokerRegistrationChangeRecord.json CordonedLogDirs
@@ -152,20 +179,53 @@ export interface BrokerRegistrationChangeRecord {
 }
 
 /**
+ * A record in the KRaft metadata log that changes part of a broker's registration and keeps its
+ * epoch. The active controller writes it when the broker is fenced or unfenced, begins a
+ * controlled shutdown, or reports failed or cordoned log directories.
+ *
  * The input for encoding BrokerRegistrationChangeRecord. Omitted fields get their default value.
  */
 export interface BrokerRegistrationChangeRecordInit {
-  /** See {@linkcode BrokerRegistrationChangeRecord.brokerId}. */
+  /**
+   * The node ID of the broker whose registration changes. The broker must already be registered.
+   *
+   * See {@linkcode BrokerRegistrationChangeRecord.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode BrokerRegistrationChangeRecord.brokerEpoch}. */
+  /**
+   * The epoch of the registration that this record applies to. It must match the broker's current
+   * RegisterBrokerRecord.
+   *
+   * See {@linkcode BrokerRegistrationChangeRecord.brokerEpoch}.
+   */
   brokerEpoch: bigint;
-  /** See {@linkcode BrokerRegistrationChangeRecord.fenced}. */
+  /**
+   * 1 fences the broker, -1 unfences it, and 0 leaves it as it is. A fenced broker cannot lead
+   * partitions or join an ISR.
+   *
+   * See {@linkcode BrokerRegistrationChangeRecord.fenced}.
+   */
   fenced?: number | undefined;
-  /** See {@linkcode BrokerRegistrationChangeRecord.inControlledShutdown}. */
+  /**
+   * 1 marks the broker as shutting down, so that it cannot be elected or join an ISR (KIP-841), and
+   * 0 changes nothing. Only a new registration clears the mark.
+   *
+   * See {@linkcode BrokerRegistrationChangeRecord.inControlledShutdown}.
+   */
   inControlledShutdown?: number | undefined;
-  /** See {@linkcode BrokerRegistrationChangeRecord.logDirs}. */
+  /**
+   * The IDs of the broker's log directories that are still online, which replace the previous list
+   * (KIP-858). An empty list changes nothing.
+   *
+   * See {@linkcode BrokerRegistrationChangeRecord.logDirs}.
+   */
   logDirs?: readonly string[] | undefined;
-  /** See {@linkcode BrokerRegistrationChangeRecord.cordonedLogDirs}. */
+  /**
+   * The IDs of all the broker's log directories that accept no new replicas (KIP-1066). Null
+   * changes nothing, and an empty list uncordons them all.
+   *
+   * See {@linkcode BrokerRegistrationChangeRecord.cordonedLogDirs}.
+   */
   cordonedLogDirs?: readonly string[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

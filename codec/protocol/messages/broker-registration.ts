@@ -3,6 +3,11 @@
 /**
  * The BrokerRegistration API (key 62), versions 0-4.
  *
+ * Registers a broker with a KRaft cluster, with its listeners, supported features and log
+ * directories (KIP-631). A broker sends it to the active controller each time it starts. It
+ * remains fenced until its BrokerHeartbeat requests show that it is ready and has caught up with
+ * the metadata log.
+ *
  * @module
  */
 import {
@@ -164,13 +169,31 @@ export interface BrokerRegistrationRequestListener {
  * The input for encoding BrokerRegistrationRequestListener. Omitted fields get their default value.
  */
 export interface BrokerRegistrationRequestListenerInit {
-  /** See {@linkcode BrokerRegistrationRequestListener.name}. */
+  /**
+   * The listener's name in the broker configuration. It is often the same as its security protocol,
+   * such as `PLAINTEXT`.
+   *
+   * See {@linkcode BrokerRegistrationRequestListener.name}.
+   */
   name: string;
-  /** See {@linkcode BrokerRegistrationRequestListener.host}. */
+  /**
+   * The host name or IP address at which this listener can be reached.
+   *
+   * See {@linkcode BrokerRegistrationRequestListener.host}.
+   */
   host: string;
-  /** See {@linkcode BrokerRegistrationRequestListener.port}. */
+  /**
+   * The TCP port at which this listener can be reached, from 0 to 65535.
+   *
+   * See {@linkcode BrokerRegistrationRequestListener.port}.
+   */
   port: number;
-  /** See {@linkcode BrokerRegistrationRequestListener.securityProtocol}. */
+  /**
+   * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
+   * or 3 for SASL_SSL.
+   *
+   * See {@linkcode BrokerRegistrationRequestListener.securityProtocol}.
+   */
   securityProtocol: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -211,17 +234,37 @@ export interface BrokerRegistrationRequestFeature {
  * The input for encoding BrokerRegistrationRequestFeature. Omitted fields get their default value.
  */
 export interface BrokerRegistrationRequestFeatureInit {
-  /** See {@linkcode BrokerRegistrationRequestFeature.name}. */
+  /**
+   * Identifies the feature, for example `metadata.version`.
+   *
+   * See {@linkcode BrokerRegistrationRequestFeature.name}.
+   */
   name: string;
-  /** See {@linkcode BrokerRegistrationRequestFeature.minSupportedVersion}. */
+  /**
+   * The lowest level of the feature that the broker can run. Kafka accepts 0 only from version 4 of
+   * the request.
+   *
+   * See {@linkcode BrokerRegistrationRequestFeature.minSupportedVersion}.
+   */
   minSupportedVersion: number;
-  /** See {@linkcode BrokerRegistrationRequestFeature.maxSupportedVersion}. */
+  /**
+   * The highest level of the feature that the broker can run.
+   *
+   * See {@linkcode BrokerRegistrationRequestFeature.maxSupportedVersion}.
+   */
   maxSupportedVersion: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 62. Versions: 0-4. Flexible versions: 0+. */
+/**
+ * Registers a broker with a KRaft cluster, with its listeners, supported features and log
+ * directories (KIP-631). A broker sends it to the active controller each time it starts. It
+ * remains fenced until its BrokerHeartbeat requests show that it is ready and has caught up with
+ * the metadata log.
+ *
+ * A request with API key 62. Versions: 0-4. Flexible versions: 0+.
+ */
 export interface BrokerRegistrationRequest {
   /**
    * The node ID to register under. If a live broker already uses it, the controller returns
@@ -320,28 +363,81 @@ export interface BrokerRegistrationRequest {
 }
 
 /**
+ * Registers a broker with a KRaft cluster, with its listeners, supported features and log
+ * directories (KIP-631). A broker sends it to the active controller each time it starts. It
+ * remains fenced until its BrokerHeartbeat requests show that it is ready and has caught up with
+ * the metadata log.
+ *
  * The input for encoding BrokerRegistrationRequest. Omitted fields get their default value.
  */
 export interface BrokerRegistrationRequestInit {
-  /** See {@linkcode BrokerRegistrationRequest.brokerId}. */
+  /**
+   * The node ID to register under. If a live broker already uses it, the controller returns
+   * DUPLICATE_BROKER_REGISTRATION (101).
+   *
+   * See {@linkcode BrokerRegistrationRequest.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode BrokerRegistrationRequest.clusterId}. */
+  /**
+   * The cluster that the broker wants to join. A controller of another cluster returns
+   * INCONSISTENT_CLUSTER_ID (104).
+   *
+   * See {@linkcode BrokerRegistrationRequest.clusterId}.
+   */
   clusterId: string;
-  /** See {@linkcode BrokerRegistrationRequest.incarnationId}. */
+  /**
+   * A random UUID that the broker generates each time it starts. It distinguishes two processes
+   * with the same node ID.
+   *
+   * See {@linkcode BrokerRegistrationRequest.incarnationId}.
+   */
   incarnationId: string;
-  /** See {@linkcode BrokerRegistrationRequest.listeners}. */
+  /**
+   * The addresses that the broker advertises, one for each listener.
+   *
+   * See {@linkcode BrokerRegistrationRequest.listeners}.
+   */
   listeners: readonly BrokerRegistrationRequestListenerInit[];
-  /** See {@linkcode BrokerRegistrationRequest.features}. */
+  /**
+   * The range of levels that the broker can run for each feature. If a finalized level is outside
+   * its range, the controller returns UNSUPPORTED_VERSION (35).
+   *
+   * See {@linkcode BrokerRegistrationRequest.features}.
+   */
   features: readonly BrokerRegistrationRequestFeatureInit[];
-  /** See {@linkcode BrokerRegistrationRequest.rack}. */
+  /**
+   * The broker's `broker.rack` setting, or null if it is not set.
+   *
+   * See {@linkcode BrokerRegistrationRequest.rack}.
+   */
   rack: string | null;
-  /** See {@linkcode BrokerRegistrationRequest.isMigratingZkBroker}. */
+  /**
+   * Whether the broker still runs in ZooKeeper mode and is registering as part of a migration to
+   * KRaft.
+   *
+   * See {@linkcode BrokerRegistrationRequest.isMigratingZkBroker}.
+   */
   isMigratingZkBroker?: boolean | undefined;
-  /** See {@linkcode BrokerRegistrationRequest.logDirs}. */
+  /**
+   * The IDs of the broker's usable log directories. Kafka 4.4 rejects an empty list with
+   * INVALID_REGISTRATION (119).
+   *
+   * See {@linkcode BrokerRegistrationRequest.logDirs}.
+   */
   logDirs?: readonly string[] | undefined;
-  /** See {@linkcode BrokerRegistrationRequest.previousBrokerEpoch}. */
+  /**
+   * The broker's epoch in its previous run, if that ended with a clean shutdown. It is -1 after a
+   * crash and on the first start.
+   *
+   * See {@linkcode BrokerRegistrationRequest.previousBrokerEpoch}.
+   */
   previousBrokerEpoch?: bigint | undefined;
-  /** See {@linkcode BrokerRegistrationRequest.pod}. */
+  /**
+   * The pod that the broker belongs to, or null if it has none. A pod is a named group of brokers,
+   * such as the canaries of a rollout (KIP-1095).
+   *
+   * See {@linkcode BrokerRegistrationRequest.pod}.
+   */
   pod?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -565,7 +661,14 @@ export const BrokerRegistrationResponseCodec: MessageCodec<
   write: writeBrokerRegistrationResponse,
 };
 
-/** A response with API key 62. Versions: 0-4. Flexible versions: 0+. */
+/**
+ * Returns the broker epoch, which the broker includes in its later requests to the controller.
+ * After an error, the broker retries until `initial.broker.registration.timeout.ms` has passed.
+ * DUPLICATE_BROKER_REGISTRATION (101) is normal after a crash, until the previous session
+ * expires.
+ *
+ * A response with API key 62. Versions: 0-4. Flexible versions: 0+.
+ */
 export interface BrokerRegistrationResponse {
   /**
    * The delay that a quota imposes, in milliseconds, or 0 for none. The broker must wait this long
@@ -601,14 +704,34 @@ export interface BrokerRegistrationResponse {
 }
 
 /**
+ * Returns the broker epoch, which the broker includes in its later requests to the controller.
+ * After an error, the broker retries until `initial.broker.registration.timeout.ms` has passed.
+ * DUPLICATE_BROKER_REGISTRATION (101) is normal after a crash, until the previous session
+ * expires.
+ *
  * The input for encoding BrokerRegistrationResponse. Omitted fields get their default value.
  */
 export interface BrokerRegistrationResponseInit {
-  /** See {@linkcode BrokerRegistrationResponse.throttleTimeMs}. */
+  /**
+   * The delay that a quota imposes, in milliseconds, or 0 for none. The broker must wait this long
+   * before its next request.
+   *
+   * See {@linkcode BrokerRegistrationResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode BrokerRegistrationResponse.errorCode}. */
+  /**
+   * 0 if the broker was registered. Errors include NOT_CONTROLLER (41),
+   * DUPLICATE_BROKER_REGISTRATION (101) and INCONSISTENT_CLUSTER_ID (104).
+   *
+   * See {@linkcode BrokerRegistrationResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode BrokerRegistrationResponse.brokerEpoch}. */
+  /**
+   * The epoch of the new registration, or -1 on an error. In KRaft, it is the offset of the
+   * registration's record in the metadata log.
+   *
+   * See {@linkcode BrokerRegistrationResponse.brokerEpoch}.
+   */
   brokerEpoch?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -633,7 +756,21 @@ function writeBrokerRegistrationResponse(w: Writer, m: BrokerRegistrationRespons
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The BrokerRegistration API for clients: encodes requests and decodes responses. */
+/**
+ * The BrokerRegistration API for clients: encodes requests and decodes responses.
+ *
+ * Registers a broker with a KRaft cluster, with its listeners, supported features and log
+ * directories (KIP-631). A broker sends it to the active controller each time it starts. It
+ * remains fenced until its BrokerHeartbeat requests show that it is ready and has caught up with
+ * the metadata log.
+ *
+ * Returns the broker epoch, which the broker includes in its later requests to the controller.
+ * After an error, the broker retries until `initial.broker.registration.timeout.ms` has passed.
+ * DUPLICATE_BROKER_REGISTRATION (101) is normal after a crash, until the previous session
+ * expires.
+ *
+ * See {@linkcode BrokerRegistrationRequest} and {@linkcode BrokerRegistrationResponse} for the fields.
+ */
 export const BrokerRegistration: Api<BrokerRegistrationRequestInit, BrokerRegistrationResponse> = {
   name: "BrokerRegistration",
   key: 62,

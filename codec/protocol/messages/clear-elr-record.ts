@@ -3,6 +3,11 @@
 /**
  * The ClearElrRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that empties the eligible leader replicas and last known ELR
+ * of many partitions at once (KIP-966). The active controller writes it when
+ * `min.insync.replicas` changes, because those replicas may then no longer have all committed
+ * records.
+ *
  * @module
  */
 import {
@@ -68,9 +73,19 @@ export const ClearElrRecordCodec: MessageCodec<ClearElrRecord, ClearElrRecordIni
   write: writeClearElrRecord,
 };
 
-/** A metadata record of type 28. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that empties the eligible leader replicas and last known ELR
+ * of many partitions at once (KIP-966). The active controller writes it when
+ * `min.insync.replicas` changes, because those replicas may then no longer have all committed
+ * records.
+ *
+ * A metadata record of type 28. Versions: 0. Flexible versions: 0+.
+ */
 export interface ClearElrRecord {
   /**
+   * The topic whose partitions are cleared, or an empty string for all topics, as after a change to
+   * the cluster-wide config.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from ClearElrRecord.json TopicName
@@ -82,9 +97,21 @@ export interface ClearElrRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ClearElrRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that empties the eligible leader replicas and last known ELR
+ * of many partitions at once (KIP-966). The active controller writes it when
+ * `min.insync.replicas` changes, because those replicas may then no longer have all committed
+ * records.
+ *
+ * The input for encoding ClearElrRecord. Omitted fields get their default value.
+ */
 export interface ClearElrRecordInit {
-  /** See {@linkcode ClearElrRecord.topicName}. */
+  /**
+   * The topic whose partitions are cleared, or an empty string for all topics, as after a change to
+   * the cluster-wide config.
+   *
+   * See {@linkcode ClearElrRecord.topicName}.
+   */
   topicName: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

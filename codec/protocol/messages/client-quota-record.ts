@@ -3,6 +3,9 @@
 /**
  * The ClientQuotaRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that sets or removes one quota of one entity. The active
+ * controller writes it for AlterClientQuotas, and each node enforces the quota separately.
+ *
  * @module
  */
 import {
@@ -81,12 +84,17 @@ export const ClientQuotaRecordCodec: MessageCodec<ClientQuotaRecord, ClientQuota
 /** A struct in ClientQuotaRecord, versions 0. */
 export interface ClientQuotaRecordEntityData {
   /**
+   * What `entityName` identifies: `user`, `client-id` or `ip`.
+   *
    * Type string, versions 0+.
    *
    * @generated from ClientQuotaRecord.json EntityData.EntityType
    */
   entityType: string;
   /**
+   * The user name, client ID or IP address, or null for the default that applies to entities of
+   * this type without their own quota.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ClientQuotaRecord.json EntityData.EntityName
@@ -100,35 +108,60 @@ export interface ClientQuotaRecordEntityData {
  * The input for encoding ClientQuotaRecordEntityData. Omitted fields get their default value.
  */
 export interface ClientQuotaRecordEntityDataInit {
-  /** See {@linkcode ClientQuotaRecordEntityData.entityType}. */
+  /**
+   * What `entityName` identifies: `user`, `client-id` or `ip`.
+   *
+   * See {@linkcode ClientQuotaRecordEntityData.entityType}.
+   */
   entityType: string;
-  /** See {@linkcode ClientQuotaRecordEntityData.entityName}. */
+  /**
+   * The user name, client ID or IP address, or null for the default that applies to entities of
+   * this type without their own quota.
+   *
+   * See {@linkcode ClientQuotaRecordEntityData.entityName}.
+   */
   entityName: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A metadata record of type 14. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that sets or removes one quota of one entity. The active
+ * controller writes it for AlterClientQuotas, and each node enforces the quota separately.
+ *
+ * A metadata record of type 14. Versions: 0. Flexible versions: 0+.
+ */
 export interface ClientQuotaRecord {
   /**
+   * Whom the quota applies to: one entry for a user, a client ID or an IP address, or two for a
+   * combination of user and client ID.
+   *
    * Type []EntityData, versions 0+.
    *
    * @generated from ClientQuotaRecord.json Entity
    */
   entity: readonly ClientQuotaRecordEntityData[];
   /**
+   * Which quota changes: `producer_byte_rate`, `consumer_byte_rate`, `request_percentage`,
+   * `controller_mutation_rate` or, for an IP address, `connection_creation_rate`.
+   *
    * Type string, versions 0+.
    *
    * @generated from ClientQuotaRecord.json Key
    */
   key: string;
   /**
+   * The limit on each broker, in the unit of `key`, such as bytes per second or percent of one
+   * thread's time. It is ignored if `remove` is true.
+   *
    * Type float64, versions 0+.
    *
    * @generated from ClientQuotaRecord.json Value
    */
   value: number;
   /**
+   * True deletes the quota, so that a less specific one or none applies. False sets it to `value`.
+   *
    * Type bool, versions 0+.
    *
    * @generated from ClientQuotaRecord.json Remove
@@ -140,15 +173,39 @@ export interface ClientQuotaRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ClientQuotaRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that sets or removes one quota of one entity. The active
+ * controller writes it for AlterClientQuotas, and each node enforces the quota separately.
+ *
+ * The input for encoding ClientQuotaRecord. Omitted fields get their default value.
+ */
 export interface ClientQuotaRecordInit {
-  /** See {@linkcode ClientQuotaRecord.entity}. */
+  /**
+   * Whom the quota applies to: one entry for a user, a client ID or an IP address, or two for a
+   * combination of user and client ID.
+   *
+   * See {@linkcode ClientQuotaRecord.entity}.
+   */
   entity: readonly ClientQuotaRecordEntityDataInit[];
-  /** See {@linkcode ClientQuotaRecord.key}. */
+  /**
+   * Which quota changes: `producer_byte_rate`, `consumer_byte_rate`, `request_percentage`,
+   * `controller_mutation_rate` or, for an IP address, `connection_creation_rate`.
+   *
+   * See {@linkcode ClientQuotaRecord.key}.
+   */
   key: string;
-  /** See {@linkcode ClientQuotaRecord.value}. */
+  /**
+   * The limit on each broker, in the unit of `key`, such as bytes per second or percent of one
+   * thread's time. It is ignored if `remove` is true.
+   *
+   * See {@linkcode ClientQuotaRecord.value}.
+   */
   value: number;
-  /** See {@linkcode ClientQuotaRecord.remove}. */
+  /**
+   * True deletes the quota, so that a less specific one or none applies. False sets it to `value`.
+   *
+   * See {@linkcode ClientQuotaRecord.remove}.
+   */
   remove: boolean;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ConfigRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that sets or deletes one dynamic config of one resource. The
+ * active controller writes it for AlterConfigs and IncrementalAlterConfigs, and for the configs
+ * of a new topic.
+ *
  * @module
  */
 import {
@@ -72,27 +76,45 @@ export const ConfigRecordCodec: MessageCodec<ConfigRecord, ConfigRecordInit> = {
   write: writeConfigRecord,
 };
 
-/** A metadata record of type 4. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that sets or deletes one dynamic config of one resource. The
+ * active controller writes it for AlterConfigs and IncrementalAlterConfigs, and for the configs
+ * of a new topic.
+ *
+ * A metadata record of type 4. Versions: 0. Flexible versions: 0+.
+ */
 export interface ConfigRecord {
   /**
+   * A `ConfigResourceType`: TOPIC (2), BROKER (4), CLIENT_METRICS (16) or GROUP (32). Logger levels
+   * are not stored in the log.
+   *
    * Type int8, versions 0+.
    *
    * @generated from ConfigRecord.json ResourceType
    */
   resourceType: number;
   /**
+   * The topic name, the node ID in decimal, the name of the metrics subscription, or the group ID.
+   * For a broker, an empty name sets the default for the whole cluster.
+   *
    * Type string, versions 0+.
    *
    * @generated from ConfigRecord.json ResourceName
    */
   resourceName: string;
   /**
+   * The key of the config, such as `retention.ms`. A later record for the same resource and key
+   * replaces this one.
+   *
    * Type string, versions 0+.
    *
    * @generated from ConfigRecord.json Name
    */
   name: string;
   /**
+   * The whole new value as text, or null to delete the override so that the default applies.
+   * Sensitive values are not encrypted.
+   *
    * Type string, versions 0+, nullable in 0+, secret.
    *
    * @generated from ConfigRecord.json Value
@@ -104,15 +126,41 @@ export interface ConfigRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ConfigRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that sets or deletes one dynamic config of one resource. The
+ * active controller writes it for AlterConfigs and IncrementalAlterConfigs, and for the configs
+ * of a new topic.
+ *
+ * The input for encoding ConfigRecord. Omitted fields get their default value.
+ */
 export interface ConfigRecordInit {
-  /** See {@linkcode ConfigRecord.resourceType}. */
+  /**
+   * A `ConfigResourceType`: TOPIC (2), BROKER (4), CLIENT_METRICS (16) or GROUP (32). Logger levels
+   * are not stored in the log.
+   *
+   * See {@linkcode ConfigRecord.resourceType}.
+   */
   resourceType: number;
-  /** See {@linkcode ConfigRecord.resourceName}. */
+  /**
+   * The topic name, the node ID in decimal, the name of the metrics subscription, or the group ID.
+   * For a broker, an empty name sets the default for the whole cluster.
+   *
+   * See {@linkcode ConfigRecord.resourceName}.
+   */
   resourceName: string;
-  /** See {@linkcode ConfigRecord.name}. */
+  /**
+   * The key of the config, such as `retention.ms`. A later record for the same resource and key
+   * replaces this one.
+   *
+   * See {@linkcode ConfigRecord.name}.
+   */
   name: string;
-  /** See {@linkcode ConfigRecord.value}. */
+  /**
+   * The whole new value as text, or null to delete the override so that the default applies.
+   * Sensitive values are not encrypted.
+   *
+   * See {@linkcode ConfigRecord.value}.
+   */
   value: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

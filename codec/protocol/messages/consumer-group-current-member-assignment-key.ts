@@ -3,6 +3,10 @@
 /**
  * The ConsumerGroupCurrentMemberAssignmentKey message, versions 0.
  *
+ * The key of a ConsumerGroupCurrentMemberAssignmentValue in `__consumer_offsets`, which holds the
+ * epoch and current partitions of one member of a consumer group (KIP-848). A tombstone with this
+ * key is written when the member is removed.
+ *
  * @module
  */
 import {
@@ -89,15 +93,26 @@ export const ConsumerGroupCurrentMemberAssignmentKeyCodec: MessageCodec<
   write: writeConsumerGroupCurrentMemberAssignmentKey,
 };
 
-/** The key of a coordinator record of type 8. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ConsumerGroupCurrentMemberAssignmentValue in `__consumer_offsets`, which holds the
+ * epoch and current partitions of one member of a consumer group (KIP-848). A tombstone with this
+ * key is written when the member is removed.
+ *
+ * The key of a coordinator record of type 8. Versions: 0. Flexible versions: none.
+ */
 export interface ConsumerGroupCurrentMemberAssignmentKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentKey.json GroupId
    */
   groupId: string;
   /**
+   * Identifies the member within the group. The consumer generates it (KIP-1082), or the
+   * coordinator does for older clients and classic members.
+   *
    * Type string, versions 0.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentKey.json MemberId
@@ -108,12 +123,25 @@ export interface ConsumerGroupCurrentMemberAssignmentKey {
 }
 
 /**
+ * The key of a ConsumerGroupCurrentMemberAssignmentValue in `__consumer_offsets`, which holds the
+ * epoch and current partitions of one member of a consumer group (KIP-848). A tombstone with this
+ * key is written when the member is removed.
+ *
  * The input for encoding ConsumerGroupCurrentMemberAssignmentKey. Omitted fields get their default value.
  */
 export interface ConsumerGroupCurrentMemberAssignmentKeyInit {
-  /** See {@linkcode ConsumerGroupCurrentMemberAssignmentKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ConsumerGroupCurrentMemberAssignmentKey.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ConsumerGroupCurrentMemberAssignmentKey.memberId}. */
+  /**
+   * Identifies the member within the group. The consumer generates it (KIP-1082), or the
+   * coordinator does for older clients and classic members.
+   *
+   * See {@linkcode ConsumerGroupCurrentMemberAssignmentKey.memberId}.
+   */
   memberId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ConsumerGroupCurrentMemberAssignmentValue message, versions 0.
  *
+ * How far one member of a consumer group has converged to its target assignment (KIP-848). The
+ * group coordinator writes it to `__consumer_offsets` whenever the member's epoch, state or
+ * partitions change. A tombstone is written when the member is removed.
+ *
  * @module
  */
 import {
@@ -115,18 +119,28 @@ export const ConsumerGroupCurrentMemberAssignmentValueCodec: MessageCodec<
 /** A struct in ConsumerGroupCurrentMemberAssignmentValue, versions 0. */
 export interface ConsumerGroupCurrentMemberAssignmentValueTopicPartitions {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
+   * The indexes of the partitions within the topic, in no particular order. `assignmentEpochs` uses
+   * the same order.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json TopicPartitions.Partitions
    */
   partitions: readonly number[];
   /**
+   * For each of `partitions`, the member epoch at which it was assigned. An offset commit with a
+   * stale epoch is accepted if that epoch is at least this one. Older records lack it, and
+   * `memberEpoch` applies.
+   *
    * Type []int32, versions 0+, nullable in 0+, tag 0 in 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json TopicPartitions.AssignmentEpochs
@@ -140,11 +154,25 @@ export interface ConsumerGroupCurrentMemberAssignmentValueTopicPartitions {
  * The input for encoding ConsumerGroupCurrentMemberAssignmentValueTopicPartitions. Omitted fields get their default value.
  */
 export interface ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit {
-  /** See {@linkcode ConsumerGroupCurrentMemberAssignmentValueTopicPartitions.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ConsumerGroupCurrentMemberAssignmentValueTopicPartitions.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ConsumerGroupCurrentMemberAssignmentValueTopicPartitions.partitions}. */
+  /**
+   * The indexes of the partitions within the topic, in no particular order. `assignmentEpochs` uses
+   * the same order.
+   *
+   * See {@linkcode ConsumerGroupCurrentMemberAssignmentValueTopicPartitions.partitions}.
+   */
   partitions: readonly number[];
   /**
+   * For each of `partitions`, the member epoch at which it was assigned. An offset commit with a
+   * stale epoch is accepted if that epoch is at least this one. Older records lack it, and
+   * `memberEpoch` applies.
+   *
    * See {@linkcode ConsumerGroupCurrentMemberAssignmentValueTopicPartitions.assignmentEpochs}.
    */
   assignmentEpochs?: readonly number[] | null | undefined;
@@ -152,33 +180,55 @@ export interface ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 8. Versions: 0. Flexible versions: 0+. */
+/**
+ * How far one member of a consumer group has converged to its target assignment (KIP-848). The
+ * group coordinator writes it to `__consumer_offsets` whenever the member's epoch, state or
+ * partitions change. A tombstone is written when the member is removed.
+ *
+ * The value of a coordinator record of type 8. Versions: 0. Flexible versions: 0+.
+ */
 export interface ConsumerGroupCurrentMemberAssignmentValue {
   /**
+   * The epoch that the member must send in its heartbeats. It is -2
+   * (`MemberEpoch.LEAVE_GROUP_STATIC`) while a static member has left temporarily and keeps its
+   * partitions.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json MemberEpoch
    */
   memberEpoch: number;
   /**
+   * The member's epoch before the last update. In case a response was lost, the coordinator still
+   * accepts it in a heartbeat that reports only assigned partitions.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json PreviousMemberEpoch
    */
   previousMemberEpoch: number;
   /**
+   * 0 if the member is stable, 1 if it must still revoke partitions, and 2 if it is waiting for
+   * other members to release partitions of its target.
+   *
    * Type int8, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json State
    */
   state: number;
   /**
+   * The partitions that the member may consume now, by topic. It excludes those being revoked and
+   * those that another member has not yet released.
+   *
    * Type []TopicPartitions, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json AssignedPartitions
    */
   assignedPartitions: readonly ConsumerGroupCurrentMemberAssignmentValueTopicPartitions[];
   /**
+   * The partitions that the member must stop consuming. No other member receives them until a
+   * heartbeat no longer reports them as owned, or the member is removed.
+   *
    * Type []TopicPartitions, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json PartitionsPendingRevocation
@@ -191,18 +241,48 @@ export interface ConsumerGroupCurrentMemberAssignmentValue {
 }
 
 /**
+ * How far one member of a consumer group has converged to its target assignment (KIP-848). The
+ * group coordinator writes it to `__consumer_offsets` whenever the member's epoch, state or
+ * partitions change. A tombstone is written when the member is removed.
+ *
  * The input for encoding ConsumerGroupCurrentMemberAssignmentValue. Omitted fields get their default value.
  */
 export interface ConsumerGroupCurrentMemberAssignmentValueInit {
-  /** See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.memberEpoch}. */
+  /**
+   * The epoch that the member must send in its heartbeats. It is -2
+   * (`MemberEpoch.LEAVE_GROUP_STATIC`) while a static member has left temporarily and keeps its
+   * partitions.
+   *
+   * See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.memberEpoch}.
+   */
   memberEpoch: number;
-  /** See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.previousMemberEpoch}. */
+  /**
+   * The member's epoch before the last update. In case a response was lost, the coordinator still
+   * accepts it in a heartbeat that reports only assigned partitions.
+   *
+   * See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.previousMemberEpoch}.
+   */
   previousMemberEpoch: number;
-  /** See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.state}. */
+  /**
+   * 0 if the member is stable, 1 if it must still revoke partitions, and 2 if it is waiting for
+   * other members to release partitions of its target.
+   *
+   * See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.state}.
+   */
   state: number;
-  /** See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.assignedPartitions}. */
+  /**
+   * The partitions that the member may consume now, by topic. It excludes those being revoked and
+   * those that another member has not yet released.
+   *
+   * See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.assignedPartitions}.
+   */
   assignedPartitions: readonly ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit[];
-  /** See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.partitionsPendingRevocation}. */
+  /**
+   * The partitions that the member must stop consuming. No other member receives them until a
+   * heartbeat no longer reports them as owned, or the member is removed.
+   *
+   * See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.partitionsPendingRevocation}.
+   */
   partitionsPendingRevocation: readonly ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ConsumerGroupDescribe API (key 69), versions 0-1.
  *
+ * An admin client sends this to a group coordinator to get the state, members and assignments of
+ * groups that use the consumer rebalance protocol (KIP-848). For classic groups, use
+ * DescribeGroups. It requires `DESCRIBE` on each group.
+ *
  * @module
  */
 import {
@@ -113,15 +117,26 @@ export const ConsumerGroupDescribeRequestCodec: MessageCodec<
   write: writeConsumerGroupDescribeRequest,
 };
 
-/** A request with API key 69. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * An admin client sends this to a group coordinator to get the state, members and assignments of
+ * groups that use the consumer rebalance protocol (KIP-848). For classic groups, use
+ * DescribeGroups. It requires `DESCRIBE` on each group.
+ *
+ * A request with API key 69. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface ConsumerGroupDescribeRequest {
   /**
+   * The consumer groups to describe. A group that another broker coordinates fails with
+   * NOT_COORDINATOR (16), without affecting the others.
+   *
    * Type []string, versions 0+, entity type groupId.
    *
    * @generated from ConsumerGroupDescribeRequest.json GroupIds
    */
   groupIds: readonly string[];
   /**
+   * Set this to true to receive `authorizedOperations` for each group.
+   *
    * Type bool, versions 0+.
    *
    * @generated from ConsumerGroupDescribeRequest.json IncludeAuthorizedOperations
@@ -134,12 +149,23 @@ export interface ConsumerGroupDescribeRequest {
 }
 
 /**
+ * An admin client sends this to a group coordinator to get the state, members and assignments of
+ * groups that use the consumer rebalance protocol (KIP-848). For classic groups, use
+ * DescribeGroups. It requires `DESCRIBE` on each group.
+ *
  * The input for encoding ConsumerGroupDescribeRequest. Omitted fields get their default value.
  */
 export interface ConsumerGroupDescribeRequestInit {
-  /** See {@linkcode ConsumerGroupDescribeRequest.groupIds}. */
+  /**
+   * The consumer groups to describe. A group that another broker coordinates fails with
+   * NOT_COORDINATOR (16), without affecting the others.
+   *
+   * See {@linkcode ConsumerGroupDescribeRequest.groupIds}.
+   */
   groupIds: readonly string[];
   /**
+   * Set this to true to receive `authorizedOperations` for each group.
+   *
    * See {@linkcode ConsumerGroupDescribeRequest.includeAuthorizedOperations}. Default: false.
    */
   includeAuthorizedOperations?: boolean | undefined;
@@ -240,18 +266,26 @@ export const ConsumerGroupDescribeResponseCodec: MessageCodec<
 /** A struct in ConsumerGroupDescribeResponse, versions 0-1. */
 export interface ConsumerGroupDescribeResponseTopicPartitions {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from ConsumerGroupDescribeResponse.json TopicPartitions.TopicName
    */
   topicName: string;
   /**
+   * The numbers of this topic's partitions that are part of the assignment, in no particular order.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json TopicPartitions.Partitions
@@ -265,11 +299,25 @@ export interface ConsumerGroupDescribeResponseTopicPartitions {
  * The input for encoding ConsumerGroupDescribeResponseTopicPartitions. Omitted fields get their default value.
  */
 export interface ConsumerGroupDescribeResponseTopicPartitionsInit {
-  /** See {@linkcode ConsumerGroupDescribeResponseTopicPartitions.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseTopicPartitions.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ConsumerGroupDescribeResponseTopicPartitions.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseTopicPartitions.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode ConsumerGroupDescribeResponseTopicPartitions.partitions}. */
+  /**
+   * The numbers of this topic's partitions that are part of the assignment, in no particular order.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseTopicPartitions.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -278,6 +326,9 @@ export interface ConsumerGroupDescribeResponseTopicPartitionsInit {
 /** A struct in ConsumerGroupDescribeResponse, versions 0-1. */
 export interface ConsumerGroupDescribeResponseAssignment {
   /**
+   * The partitions of the assignment, grouped by topic. It is empty if the member has none, and
+   * omits topics that no longer exist.
+   *
    * Type []TopicPartitions, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Assignment.TopicPartitions
@@ -291,7 +342,12 @@ export interface ConsumerGroupDescribeResponseAssignment {
  * The input for encoding ConsumerGroupDescribeResponseAssignment. Omitted fields get their default value.
  */
 export interface ConsumerGroupDescribeResponseAssignmentInit {
-  /** See {@linkcode ConsumerGroupDescribeResponseAssignment.topicPartitions}. */
+  /**
+   * The partitions of the assignment, grouped by topic. It is empty if the member has none, and
+   * omits topics that no longer exist.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseAssignment.topicPartitions}.
+   */
   topicPartitions: readonly ConsumerGroupDescribeResponseTopicPartitionsInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -300,66 +356,96 @@ export interface ConsumerGroupDescribeResponseAssignmentInit {
 /** A struct in ConsumerGroupDescribeResponse, versions 0-1. */
 export interface ConsumerGroupDescribeResponseMember {
   /**
+   * Identifies the member in its heartbeats and offset commits. Unlike `instanceId`, it changes
+   * when the consumer restarts.
+   *
    * Type string, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.MemberId
    */
   memberId: string;
   /**
+   * The `group.instance.id` config of a static member (KIP-345), or null for a dynamic member.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.InstanceId
    */
   instanceId: string | null;
   /**
+   * The consumer's `client.rack` config, or null if it did not send one.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.RackId
    */
   rackId: string | null;
   /**
+   * The assignment epoch that the member has reached. It stays behind `assignmentEpoch` until the
+   * member has revoked the partitions that it lost, and is -2 for a static member that has left
+   * temporarily.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.MemberEpoch
    */
   memberEpoch: number;
   /**
+   * The client ID in the header of the member's requests, which is its `client.id` config.
+   *
    * Type string, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.ClientId
    */
   clientId: string;
   /**
+   * The IP address from which the member connected to the coordinator, with a leading slash, such
+   * as `/10.0.0.5`.
+   *
    * Type string, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.ClientHost
    */
   clientHost: string;
   /**
+   * The topics that the member subscribes to by name, whether or not they exist. Topics that only
+   * match `subscribedTopicRegex` are not included.
+   *
    * Type []string, versions 0+, entity type topicName.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.SubscribedTopicNames
    */
   subscribedTopicNames: readonly string[];
   /**
+   * The RE2/J pattern that the member subscribes to. It is empty or null if the member has none.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.SubscribedTopicRegex
    */
   subscribedTopicRegex: string | null;
   /**
+   * The partitions that the member holds now, as the coordinator knows them. It differs from
+   * `targetAssignment` during a rebalance.
+   *
    * Type Assignment, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.Assignment
    */
   assignment: ConsumerGroupDescribeResponseAssignment;
   /**
+   * The partitions that the assignor chose for the member at `assignmentEpoch`. Other members may
+   * still have to release some of them.
+   *
    * Type Assignment, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.TargetAssignment
    */
   targetAssignment: ConsumerGroupDescribeResponseAssignment;
   /**
+   * The protocol that the member uses: 0 for classic, 1 for consumer, or -1 if it is not known
+   * (KIP-1099). A group has both kinds during an online migration.
+   *
    * Type int8, versions 1+, default -1, ignorable.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.MemberType
@@ -373,27 +459,79 @@ export interface ConsumerGroupDescribeResponseMember {
  * The input for encoding ConsumerGroupDescribeResponseMember. Omitted fields get their default value.
  */
 export interface ConsumerGroupDescribeResponseMemberInit {
-  /** See {@linkcode ConsumerGroupDescribeResponseMember.memberId}. */
+  /**
+   * Identifies the member in its heartbeats and offset commits. Unlike `instanceId`, it changes
+   * when the consumer restarts.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseMember.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode ConsumerGroupDescribeResponseMember.instanceId}. */
+  /**
+   * The `group.instance.id` config of a static member (KIP-345), or null for a dynamic member.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseMember.instanceId}.
+   */
   instanceId?: string | null | undefined;
-  /** See {@linkcode ConsumerGroupDescribeResponseMember.rackId}. */
+  /**
+   * The consumer's `client.rack` config, or null if it did not send one.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseMember.rackId}.
+   */
   rackId?: string | null | undefined;
-  /** See {@linkcode ConsumerGroupDescribeResponseMember.memberEpoch}. */
+  /**
+   * The assignment epoch that the member has reached. It stays behind `assignmentEpoch` until the
+   * member has revoked the partitions that it lost, and is -2 for a static member that has left
+   * temporarily.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseMember.memberEpoch}.
+   */
   memberEpoch: number;
-  /** See {@linkcode ConsumerGroupDescribeResponseMember.clientId}. */
+  /**
+   * The client ID in the header of the member's requests, which is its `client.id` config.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseMember.clientId}.
+   */
   clientId: string;
-  /** See {@linkcode ConsumerGroupDescribeResponseMember.clientHost}. */
+  /**
+   * The IP address from which the member connected to the coordinator, with a leading slash, such
+   * as `/10.0.0.5`.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseMember.clientHost}.
+   */
   clientHost: string;
-  /** See {@linkcode ConsumerGroupDescribeResponseMember.subscribedTopicNames}. */
+  /**
+   * The topics that the member subscribes to by name, whether or not they exist. Topics that only
+   * match `subscribedTopicRegex` are not included.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseMember.subscribedTopicNames}.
+   */
   subscribedTopicNames: readonly string[];
-  /** See {@linkcode ConsumerGroupDescribeResponseMember.subscribedTopicRegex}. */
+  /**
+   * The RE2/J pattern that the member subscribes to. It is empty or null if the member has none.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseMember.subscribedTopicRegex}.
+   */
   subscribedTopicRegex?: string | null | undefined;
-  /** See {@linkcode ConsumerGroupDescribeResponseMember.assignment}. */
+  /**
+   * The partitions that the member holds now, as the coordinator knows them. It differs from
+   * `targetAssignment` during a rebalance.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseMember.assignment}.
+   */
   assignment: ConsumerGroupDescribeResponseAssignmentInit;
-  /** See {@linkcode ConsumerGroupDescribeResponseMember.targetAssignment}. */
+  /**
+   * The partitions that the assignor chose for the member at `assignmentEpoch`. Other members may
+   * still have to release some of them.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseMember.targetAssignment}.
+   */
   targetAssignment: ConsumerGroupDescribeResponseAssignmentInit;
-  /** See {@linkcode ConsumerGroupDescribeResponseMember.memberType}. */
+  /**
+   * The protocol that the member uses: 0 for classic, 1 for consumer, or -1 if it is not known
+   * (KIP-1099). A group has both kinds during an online migration.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseMember.memberType}.
+   */
   memberType?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -402,54 +540,81 @@ export interface ConsumerGroupDescribeResponseMemberInit {
 /** A struct in ConsumerGroupDescribeResponse, versions 0-1. */
 export interface ConsumerGroupDescribeResponseDescribedGroup {
   /**
+   * 0 if the group was described. Errors include NOT_COORDINATOR (16), GROUP_AUTHORIZATION_FAILED
+   * (30), GROUP_ID_NOT_FOUND (69), and TOPIC_AUTHORIZATION_FAILED (29) if the client may not
+   * describe one of the group's topics.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.GroupId
    */
   groupId: string;
   /**
+   * `Empty` without members, `Assigning` while a new target assignment is pending, `Reconciling`
+   * while members move towards it, `Stable` when all have reached it, or `Dead`.
+   *
    * Type string, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.GroupState
    */
   groupState: string;
   /**
+   * Increases whenever the group needs a new assignment, such as when its members, their
+   * subscriptions or the subscribed topics change.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.GroupEpoch
    */
   groupEpoch: number;
   /**
+   * The group epoch for which the target assignment was computed. It is lower than `groupEpoch`
+   * while a new assignment is pending.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.AssignmentEpoch
    */
   assignmentEpoch: number;
   /**
+   * The server-side assignor in use, such as `uniform` or `range`: the one that most members
+   * prefer, or else the first in `group.consumer.assignors`.
+   *
    * Type string, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.AssignorName
    */
   assignorName: string;
   /**
+   * The current members, in no particular order, including static members that have left
+   * temporarily. It is empty if the group has an error.
+   *
    * Type []Member, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.Members
    */
   members: readonly ConsumerGroupDescribeResponseMember[];
   /**
+   * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is -2147483648 if it was not requested.
+   *
    * Type int32, versions 0+, default -2147483648.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.AuthorizedOperations
@@ -463,37 +628,96 @@ export interface ConsumerGroupDescribeResponseDescribedGroup {
  * The input for encoding ConsumerGroupDescribeResponseDescribedGroup. Omitted fields get their default value.
  */
 export interface ConsumerGroupDescribeResponseDescribedGroupInit {
-  /** See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.errorCode}. */
+  /**
+   * 0 if the group was described. Errors include NOT_COORDINATOR (16), GROUP_AUTHORIZATION_FAILED
+   * (30), GROUP_ID_NOT_FOUND (69), and TOPIC_AUTHORIZATION_FAILED (29) if the client may not
+   * describe one of the group's topics.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.groupState}. */
+  /**
+   * `Empty` without members, `Assigning` while a new target assignment is pending, `Reconciling`
+   * while members move towards it, `Stable` when all have reached it, or `Dead`.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.groupState}.
+   */
   groupState: string;
-  /** See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.groupEpoch}. */
+  /**
+   * Increases whenever the group needs a new assignment, such as when its members, their
+   * subscriptions or the subscribed topics change.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.groupEpoch}.
+   */
   groupEpoch: number;
-  /** See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.assignmentEpoch}. */
+  /**
+   * The group epoch for which the target assignment was computed. It is lower than `groupEpoch`
+   * while a new assignment is pending.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.assignmentEpoch}.
+   */
   assignmentEpoch: number;
-  /** See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.assignorName}. */
+  /**
+   * The server-side assignor in use, such as `uniform` or `range`: the one that most members
+   * prefer, or else the first in `group.consumer.assignors`.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.assignorName}.
+   */
   assignorName: string;
-  /** See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.members}. */
+  /**
+   * The current members, in no particular order, including static members that have left
+   * temporarily. It is empty if the group has an error.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.members}.
+   */
   members: readonly ConsumerGroupDescribeResponseMemberInit[];
-  /** See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.authorizedOperations}. */
+  /**
+   * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is -2147483648 if it was not requested.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.authorizedOperations}.
+   */
   authorizedOperations?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 69. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Returns the state, epochs and members of each consumer group. GROUP_ID_NOT_FOUND (69) means
+ * that the group does not exist or has another type, so the Java admin client then tries
+ * DescribeGroups. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), find the
+ * coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * A response with API key 69. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface ConsumerGroupDescribeResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each requested group, including those that failed. Match them by `groupId`,
+   * because the order can differ from the request.
+   *
    * Type []DescribedGroup, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Groups
@@ -506,12 +730,28 @@ export interface ConsumerGroupDescribeResponse {
 }
 
 /**
+ * Returns the state, epochs and members of each consumer group. GROUP_ID_NOT_FOUND (69) means
+ * that the group does not exist or has another type, so the Java admin client then tries
+ * DescribeGroups. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), find the
+ * coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
  * The input for encoding ConsumerGroupDescribeResponse. Omitted fields get their default value.
  */
 export interface ConsumerGroupDescribeResponseInit {
-  /** See {@linkcode ConsumerGroupDescribeResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode ConsumerGroupDescribeResponse.groups}. */
+  /**
+   * One entry for each requested group, including those that failed. Match them by `groupId`,
+   * because the order can differ from the request.
+   *
+   * See {@linkcode ConsumerGroupDescribeResponse.groups}.
+   */
   groups: readonly ConsumerGroupDescribeResponseDescribedGroupInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -764,7 +1004,20 @@ function writeConsumerGroupDescribeResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The ConsumerGroupDescribe API for clients: encodes requests and decodes responses. */
+/**
+ * The ConsumerGroupDescribe API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to a group coordinator to get the state, members and assignments of
+ * groups that use the consumer rebalance protocol (KIP-848). For classic groups, use
+ * DescribeGroups. It requires `DESCRIBE` on each group.
+ *
+ * Returns the state, epochs and members of each consumer group. GROUP_ID_NOT_FOUND (69) means
+ * that the group does not exist or has another type, so the Java admin client then tries
+ * DescribeGroups. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), find the
+ * coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * See {@linkcode ConsumerGroupDescribeRequest} and {@linkcode ConsumerGroupDescribeResponse} for the fields.
+ */
 export const ConsumerGroupDescribe: Api<
   ConsumerGroupDescribeRequestInit,
   ConsumerGroupDescribeResponse

@@ -3,6 +3,12 @@
 /**
  * The ConsumerGroupHeartbeat API (key 68), versions 0-1.
  *
+ * A consumer sends this to its group coordinator to join a group, stay in it, acknowledge its
+ * assignment and leave. It is the core of the consumer rebalance protocol (KIP-848,
+ * `group.protocol=consumer`), in which the coordinator computes assignments, and replaces
+ * JoinGroup, SyncGroup, Heartbeat and LeaveGroup. Most fields can be omitted while they are
+ * unchanged, but send them all when joining and after an error.
+ *
  * @module
  */
 import {
@@ -118,12 +124,18 @@ export const ConsumerGroupHeartbeatRequestCodec: MessageCodec<
 /** A struct in ConsumerGroupHeartbeatRequest, versions 0-1. */
 export interface ConsumerGroupHeartbeatRequestTopicPartitions {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
+   * The numbers of this topic's partitions that the member owns, including any that it has not
+   * finished revoking.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json TopicPartitions.Partitions
@@ -137,71 +149,125 @@ export interface ConsumerGroupHeartbeatRequestTopicPartitions {
  * The input for encoding ConsumerGroupHeartbeatRequestTopicPartitions. Omitted fields get their default value.
  */
 export interface ConsumerGroupHeartbeatRequestTopicPartitionsInit {
-  /** See {@linkcode ConsumerGroupHeartbeatRequestTopicPartitions.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatRequestTopicPartitions.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ConsumerGroupHeartbeatRequestTopicPartitions.partitions}. */
+  /**
+   * The numbers of this topic's partitions that the member owns, including any that it has not
+   * finished revoking.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatRequestTopicPartitions.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 68. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * A consumer sends this to its group coordinator to join a group, stay in it, acknowledge its
+ * assignment and leave. It is the core of the consumer rebalance protocol (KIP-848,
+ * `group.protocol=consumer`), in which the coordinator computes assignments, and replaces
+ * JoinGroup, SyncGroup, Heartbeat and LeaveGroup. Most fields can be omitted while they are
+ * unchanged, but send them all when joining and after an error.
+ *
+ * A request with API key 68. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface ConsumerGroupHeartbeatRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json GroupId
    */
   groupId: string;
   /**
+   * Identifies the member for the life of its process. From version 1, the consumer generates it,
+   * normally as a UUID (KIP-1082). In version 0, it can join with an empty ID and receive one from
+   * the coordinator.
+   *
    * Type string, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json MemberId
    */
   memberId: string;
   /**
+   * The epoch from the last response, or a `MemberEpoch` constant: `JOIN_GROUP` (0), `LEAVE_GROUP`
+   * (-1), or `LEAVE_GROUP_STATIC` (-2) for a static member that will return and keeps its
+   * partitions until its session expires.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json MemberEpoch
    */
   memberEpoch: number;
   /**
+   * The `group.instance.id` config of a static member (KIP-345), or null for a dynamic member. It
+   * is required with member epoch -2. Joining with an ID whose holder has not left fails with
+   * UNRELEASED_INSTANCE_ID (111).
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json InstanceId
    */
   instanceId: string | null;
   /**
+   * The consumer's `client.rack` config, which an assignor can use to prefer nearby replicas. Null
+   * means that there is none or keeps the last value. An empty string is rejected.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json RackId
    */
   rackId: string | null;
   /**
+   * How long the coordinator waits for the member to revoke partitions before it removes the
+   * member, in milliseconds, from `max.poll.interval.ms`. It is required when joining. Afterwards,
+   * -1 keeps the last value.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json RebalanceTimeoutMs
    */
   rebalanceTimeoutMs: number;
   /**
+   * The complete list of topics that the member subscribes to by name, or null to keep the last
+   * list. When joining, this or `subscribedTopicRegex` must not be null.
+   *
    * Type []string, versions 0+, nullable in 0+, default null, entity type topicName.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json SubscribedTopicNames
    */
   subscribedTopicNames: readonly string[] | null;
   /**
+   * A pattern in RE2/J syntax that the coordinator matches against topic names. Null keeps the last
+   * pattern, and an empty string removes it. A malformed one fails with INVALID_REGULAR_EXPRESSION
+   * (128).
+   *
    * Type string, versions 1+, nullable in 1+, default null.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json SubscribedTopicRegex
    */
   subscribedTopicRegex: string | null;
   /**
+   * The assignor that the member prefers, such as `uniform` or `range`, from
+   * `group.remote.assignor`. Null states no preference or keeps the last one. A name that is not in
+   * `group.consumer.assignors` fails with UNSUPPORTED_ASSIGNOR (112).
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json ServerAssignor
    */
   serverAssignor: string | null;
   /**
+   * All partitions that the member owns now, or null if they are unchanged. Leaving out a partition
+   * confirms that it was revoked, so that another member can receive it. It must be empty, not
+   * null, when joining.
+   *
    * Type []TopicPartitions, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json TopicPartitions
@@ -214,28 +280,90 @@ export interface ConsumerGroupHeartbeatRequest {
 }
 
 /**
+ * A consumer sends this to its group coordinator to join a group, stay in it, acknowledge its
+ * assignment and leave. It is the core of the consumer rebalance protocol (KIP-848,
+ * `group.protocol=consumer`), in which the coordinator computes assignments, and replaces
+ * JoinGroup, SyncGroup, Heartbeat and LeaveGroup. Most fields can be omitted while they are
+ * unchanged, but send them all when joining and after an error.
+ *
  * The input for encoding ConsumerGroupHeartbeatRequest. Omitted fields get their default value.
  */
 export interface ConsumerGroupHeartbeatRequestInit {
-  /** See {@linkcode ConsumerGroupHeartbeatRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ConsumerGroupHeartbeatRequest.memberId}. */
+  /**
+   * Identifies the member for the life of its process. From version 1, the consumer generates it,
+   * normally as a UUID (KIP-1082). In version 0, it can join with an empty ID and receive one from
+   * the coordinator.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatRequest.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode ConsumerGroupHeartbeatRequest.memberEpoch}. */
+  /**
+   * The epoch from the last response, or a `MemberEpoch` constant: `JOIN_GROUP` (0), `LEAVE_GROUP`
+   * (-1), or `LEAVE_GROUP_STATIC` (-2) for a static member that will return and keeps its
+   * partitions until its session expires.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatRequest.memberEpoch}.
+   */
   memberEpoch: number;
-  /** See {@linkcode ConsumerGroupHeartbeatRequest.instanceId}. */
+  /**
+   * The `group.instance.id` config of a static member (KIP-345), or null for a dynamic member. It
+   * is required with member epoch -2. Joining with an ID whose holder has not left fails with
+   * UNRELEASED_INSTANCE_ID (111).
+   *
+   * See {@linkcode ConsumerGroupHeartbeatRequest.instanceId}.
+   */
   instanceId?: string | null | undefined;
-  /** See {@linkcode ConsumerGroupHeartbeatRequest.rackId}. */
+  /**
+   * The consumer's `client.rack` config, which an assignor can use to prefer nearby replicas. Null
+   * means that there is none or keeps the last value. An empty string is rejected.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatRequest.rackId}.
+   */
   rackId?: string | null | undefined;
-  /** See {@linkcode ConsumerGroupHeartbeatRequest.rebalanceTimeoutMs}. */
+  /**
+   * How long the coordinator waits for the member to revoke partitions before it removes the
+   * member, in milliseconds, from `max.poll.interval.ms`. It is required when joining. Afterwards,
+   * -1 keeps the last value.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatRequest.rebalanceTimeoutMs}.
+   */
   rebalanceTimeoutMs?: number | undefined;
-  /** See {@linkcode ConsumerGroupHeartbeatRequest.subscribedTopicNames}. */
+  /**
+   * The complete list of topics that the member subscribes to by name, or null to keep the last
+   * list. When joining, this or `subscribedTopicRegex` must not be null.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatRequest.subscribedTopicNames}.
+   */
   subscribedTopicNames?: readonly string[] | null | undefined;
-  /** See {@linkcode ConsumerGroupHeartbeatRequest.subscribedTopicRegex}. */
+  /**
+   * A pattern in RE2/J syntax that the coordinator matches against topic names. Null keeps the last
+   * pattern, and an empty string removes it. A malformed one fails with INVALID_REGULAR_EXPRESSION
+   * (128).
+   *
+   * See {@linkcode ConsumerGroupHeartbeatRequest.subscribedTopicRegex}.
+   */
   subscribedTopicRegex?: string | null | undefined;
-  /** See {@linkcode ConsumerGroupHeartbeatRequest.serverAssignor}. */
+  /**
+   * The assignor that the member prefers, such as `uniform` or `range`, from
+   * `group.remote.assignor`. Null states no preference or keeps the last one. A name that is not in
+   * `group.consumer.assignors` fails with UNSUPPORTED_ASSIGNOR (112).
+   *
+   * See {@linkcode ConsumerGroupHeartbeatRequest.serverAssignor}.
+   */
   serverAssignor?: string | null | undefined;
-  /** See {@linkcode ConsumerGroupHeartbeatRequest.topicPartitions}. */
+  /**
+   * All partitions that the member owns now, or null if they are unchanged. Leaving out a partition
+   * confirms that it was revoked, so that another member can receive it. It must be empty, not
+   * null, when joining.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatRequest.topicPartitions}.
+   */
   topicPartitions?: readonly ConsumerGroupHeartbeatRequestTopicPartitionsInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -411,12 +539,17 @@ export const ConsumerGroupHeartbeatResponseCodec: MessageCodec<
 /** A struct in ConsumerGroupHeartbeatResponse, versions 0-1. */
 export interface ConsumerGroupHeartbeatResponseTopicPartitions {
   /**
+   * The UUID of an assigned topic. The response has no topic names, so the consumer resolves the ID
+   * with Metadata.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
+   * The numbers of this topic's partitions that the member may consume, in no particular order.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json TopicPartitions.Partitions
@@ -430,9 +563,18 @@ export interface ConsumerGroupHeartbeatResponseTopicPartitions {
  * The input for encoding ConsumerGroupHeartbeatResponseTopicPartitions. Omitted fields get their default value.
  */
 export interface ConsumerGroupHeartbeatResponseTopicPartitionsInit {
-  /** See {@linkcode ConsumerGroupHeartbeatResponseTopicPartitions.topicId}. */
+  /**
+   * The UUID of an assigned topic. The response has no topic names, so the consumer resolves the ID
+   * with Metadata.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatResponseTopicPartitions.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ConsumerGroupHeartbeatResponseTopicPartitions.partitions}. */
+  /**
+   * The numbers of this topic's partitions that the member may consume, in no particular order.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatResponseTopicPartitions.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -441,6 +583,9 @@ export interface ConsumerGroupHeartbeatResponseTopicPartitionsInit {
 /** A struct in ConsumerGroupHeartbeatResponse, versions 0-1. */
 export interface ConsumerGroupHeartbeatResponseAssignment {
   /**
+   * The complete assignment, not a difference, grouped by topic ID. A partition appears only after
+   * its previous owner has released it. An empty list revokes everything.
+   *
    * Type []TopicPartitions, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json Assignment.TopicPartitions
@@ -454,51 +599,87 @@ export interface ConsumerGroupHeartbeatResponseAssignment {
  * The input for encoding ConsumerGroupHeartbeatResponseAssignment. Omitted fields get their default value.
  */
 export interface ConsumerGroupHeartbeatResponseAssignmentInit {
-  /** See {@linkcode ConsumerGroupHeartbeatResponseAssignment.topicPartitions}. */
+  /**
+   * The complete assignment, not a difference, grouped by topic ID. A partition appears only after
+   * its previous owner has released it. An empty list revokes everything.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatResponseAssignment.topicPartitions}.
+   */
   topicPartitions: readonly ConsumerGroupHeartbeatResponseTopicPartitionsInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 68. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Returns the member's epoch, the heartbeat interval and, when needed, its assignment. After
+ * FENCED_MEMBER_EPOCH (110) or UNKNOWN_MEMBER_ID (25), the consumer abandons its partitions and
+ * rejoins with epoch 0. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), find the
+ * coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * A response with API key 68. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface ConsumerGroupHeartbeatResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the heartbeat was accepted. Besides coordinator and fencing errors, there are fatal ones,
+   * such as GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81), UNRELEASED_INSTANCE_ID
+   * (111) and UNSUPPORTED_ASSIGNOR (112).
+   *
    * Type int16, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The ID to use in later requests: the one that was sent, or a new one if a version 0 member
+   * joined without an ID. It is null after an error.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json MemberId
    */
   memberId: string | null;
   /**
+   * The epoch that the member must send in its next heartbeat and in OffsetCommit. It increases as
+   * the member moves to newer assignments, and is -1 or -2 after the member leaves.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json MemberEpoch
    */
   memberEpoch: number;
   /**
+   * How long to wait before the next heartbeat, in milliseconds. It comes from the group's
+   * `consumer.heartbeat.interval.ms` config, or else the broker's
+   * `group.consumer.heartbeat.interval.ms`.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json HeartbeatIntervalMs
    */
   heartbeatIntervalMs: number;
   /**
+   * The partitions that the member should own now, or null if they are unchanged. The member
+   * revokes the others, starts on the new ones, and confirms with `topicPartitions` in a heartbeat.
+   *
    * Type Assignment, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json Assignment
@@ -511,22 +692,65 @@ export interface ConsumerGroupHeartbeatResponse {
 }
 
 /**
+ * Returns the member's epoch, the heartbeat interval and, when needed, its assignment. After
+ * FENCED_MEMBER_EPOCH (110) or UNKNOWN_MEMBER_ID (25), the consumer abandons its partitions and
+ * rejoins with epoch 0. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), find the
+ * coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
  * The input for encoding ConsumerGroupHeartbeatResponse. Omitted fields get their default value.
  */
 export interface ConsumerGroupHeartbeatResponseInit {
-  /** See {@linkcode ConsumerGroupHeartbeatResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode ConsumerGroupHeartbeatResponse.errorCode}. */
+  /**
+   * 0 if the heartbeat was accepted. Besides coordinator and fencing errors, there are fatal ones,
+   * such as GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81), UNRELEASED_INSTANCE_ID
+   * (111) and UNSUPPORTED_ASSIGNOR (112).
+   *
+   * See {@linkcode ConsumerGroupHeartbeatResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ConsumerGroupHeartbeatResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatResponse.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode ConsumerGroupHeartbeatResponse.memberId}. */
+  /**
+   * The ID to use in later requests: the one that was sent, or a new one if a version 0 member
+   * joined without an ID. It is null after an error.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatResponse.memberId}.
+   */
   memberId?: string | null | undefined;
-  /** See {@linkcode ConsumerGroupHeartbeatResponse.memberEpoch}. */
+  /**
+   * The epoch that the member must send in its next heartbeat and in OffsetCommit. It increases as
+   * the member moves to newer assignments, and is -1 or -2 after the member leaves.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatResponse.memberEpoch}.
+   */
   memberEpoch: number;
-  /** See {@linkcode ConsumerGroupHeartbeatResponse.heartbeatIntervalMs}. */
+  /**
+   * How long to wait before the next heartbeat, in milliseconds. It comes from the group's
+   * `consumer.heartbeat.interval.ms` config, or else the broker's
+   * `group.consumer.heartbeat.interval.ms`.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatResponse.heartbeatIntervalMs}.
+   */
   heartbeatIntervalMs: number;
-  /** See {@linkcode ConsumerGroupHeartbeatResponse.assignment}. */
+  /**
+   * The partitions that the member should own now, or null if they are unchanged. The member
+   * revokes the others, starts on the new ones, and confirms with `topicPartitions` in a heartbeat.
+   *
+   * See {@linkcode ConsumerGroupHeartbeatResponse.assignment}.
+   */
   assignment?: ConsumerGroupHeartbeatResponseAssignmentInit | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -644,7 +868,22 @@ function writeConsumerGroupHeartbeatResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The ConsumerGroupHeartbeat API for clients: encodes requests and decodes responses. */
+/**
+ * The ConsumerGroupHeartbeat API for clients: encodes requests and decodes responses.
+ *
+ * A consumer sends this to its group coordinator to join a group, stay in it, acknowledge its
+ * assignment and leave. It is the core of the consumer rebalance protocol (KIP-848,
+ * `group.protocol=consumer`), in which the coordinator computes assignments, and replaces
+ * JoinGroup, SyncGroup, Heartbeat and LeaveGroup. Most fields can be omitted while they are
+ * unchanged, but send them all when joining and after an error.
+ *
+ * Returns the member's epoch, the heartbeat interval and, when needed, its assignment. After
+ * FENCED_MEMBER_EPOCH (110) or UNKNOWN_MEMBER_ID (25), the consumer abandons its partitions and
+ * rejoins with epoch 0. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), find the
+ * coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * See {@linkcode ConsumerGroupHeartbeatRequest} and {@linkcode ConsumerGroupHeartbeatResponse} for the fields.
+ */
 export const ConsumerGroupHeartbeat: Api<
   ConsumerGroupHeartbeatRequestInit,
   ConsumerGroupHeartbeatResponse

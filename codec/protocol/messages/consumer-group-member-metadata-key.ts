@@ -3,6 +3,10 @@
 /**
  * The ConsumerGroupMemberMetadataKey message, versions 0.
  *
+ * The key of a ConsumerGroupMemberMetadataValue in `__consumer_offsets`, which holds the
+ * subscription and settings of one member of a consumer group (KIP-848). A tombstone with this
+ * key removes the member from the group.
+ *
  * @module
  */
 import {
@@ -87,15 +91,26 @@ export const ConsumerGroupMemberMetadataKeyCodec: MessageCodec<
   write: writeConsumerGroupMemberMetadataKey,
 };
 
-/** The key of a coordinator record of type 5. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ConsumerGroupMemberMetadataValue in `__consumer_offsets`, which holds the
+ * subscription and settings of one member of a consumer group (KIP-848). A tombstone with this
+ * key removes the member from the group.
+ *
+ * The key of a coordinator record of type 5. Versions: 0. Flexible versions: none.
+ */
 export interface ConsumerGroupMemberMetadataKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ConsumerGroupMemberMetadataKey.json GroupId
    */
   groupId: string;
   /**
+   * Identifies the member within the group. The consumer generates it (KIP-1082), or the
+   * coordinator does for older clients and classic members.
+   *
    * Type string, versions 0.
    *
    * @generated from ConsumerGroupMemberMetadataKey.json MemberId
@@ -106,12 +121,25 @@ export interface ConsumerGroupMemberMetadataKey {
 }
 
 /**
+ * The key of a ConsumerGroupMemberMetadataValue in `__consumer_offsets`, which holds the
+ * subscription and settings of one member of a consumer group (KIP-848). A tombstone with this
+ * key removes the member from the group.
+ *
  * The input for encoding ConsumerGroupMemberMetadataKey. Omitted fields get their default value.
  */
 export interface ConsumerGroupMemberMetadataKeyInit {
-  /** See {@linkcode ConsumerGroupMemberMetadataKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataKey.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ConsumerGroupMemberMetadataKey.memberId}. */
+  /**
+   * Identifies the member within the group. The consumer generates it (KIP-1082), or the
+   * coordinator does for older clients and classic members.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataKey.memberId}.
+   */
   memberId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ConsumerGroupMemberMetadataValue message, versions 0.
  *
+ * The subscription and settings of one member of a consumer group (KIP-848). The group
+ * coordinator writes it to `__consumer_offsets` when the member joins or changes them. A
+ * tombstone means that the member left, was fenced or was replaced.
+ *
  * @module
  */
 import {
@@ -117,12 +121,17 @@ export const ConsumerGroupMemberMetadataValueCodec: MessageCodec<
 /** A struct in ConsumerGroupMemberMetadataValue, versions 0. */
 export interface ConsumerGroupMemberMetadataValueClassicProtocol {
   /**
+   * The name of a client-side assignor, such as `range` or `cooperative-sticky`.
+   *
    * Type string, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClassicProtocol.Name
    */
   name: string;
   /**
+   * The bytes that the member sent for this assignor: an int16 version and a
+   * ConsumerProtocolSubscription.
+   *
    * Type bytes, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClassicProtocol.Metadata
@@ -136,9 +145,18 @@ export interface ConsumerGroupMemberMetadataValueClassicProtocol {
  * The input for encoding ConsumerGroupMemberMetadataValueClassicProtocol. Omitted fields get their default value.
  */
 export interface ConsumerGroupMemberMetadataValueClassicProtocolInit {
-  /** See {@linkcode ConsumerGroupMemberMetadataValueClassicProtocol.name}. */
+  /**
+   * The name of a client-side assignor, such as `range` or `cooperative-sticky`.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataValueClassicProtocol.name}.
+   */
   name: string;
-  /** See {@linkcode ConsumerGroupMemberMetadataValueClassicProtocol.metadata}. */
+  /**
+   * The bytes that the member sent for this assignor: an int16 version and a
+   * ConsumerProtocolSubscription.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataValueClassicProtocol.metadata}.
+   */
   metadata: Uint8Array;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -147,12 +165,18 @@ export interface ConsumerGroupMemberMetadataValueClassicProtocolInit {
 /** A struct in ConsumerGroupMemberMetadataValue, versions 0. */
 export interface ConsumerGroupMemberMetadataValueClassicMemberMetadata {
   /**
+   * How long the classic member may go without a heartbeat before it is removed, in milliseconds.
+   * It comes from its `session.timeout.ms` config.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClassicMemberMetadata.SessionTimeoutMs
    */
   sessionTimeoutMs: number;
   /**
+   * The protocols from the member's JoinGroup request, in order of preference. The coordinator
+   * needs them to convert the group back to a classic group.
+   *
    * Type []ClassicProtocol, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClassicMemberMetadata.SupportedProtocols
@@ -166,9 +190,17 @@ export interface ConsumerGroupMemberMetadataValueClassicMemberMetadata {
  * The input for encoding ConsumerGroupMemberMetadataValueClassicMemberMetadata. Omitted fields get their default value.
  */
 export interface ConsumerGroupMemberMetadataValueClassicMemberMetadataInit {
-  /** See {@linkcode ConsumerGroupMemberMetadataValueClassicMemberMetadata.sessionTimeoutMs}. */
+  /**
+   * How long the classic member may go without a heartbeat before it is removed, in milliseconds.
+   * It comes from its `session.timeout.ms` config.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataValueClassicMemberMetadata.sessionTimeoutMs}.
+   */
   sessionTimeoutMs: number;
   /**
+   * The protocols from the member's JoinGroup request, in order of preference. The coordinator
+   * needs them to convert the group back to a classic group.
+   *
    * See {@linkcode ConsumerGroupMemberMetadataValueClassicMemberMetadata.supportedProtocols}.
    */
   supportedProtocols: readonly ConsumerGroupMemberMetadataValueClassicProtocolInit[];
@@ -176,57 +208,89 @@ export interface ConsumerGroupMemberMetadataValueClassicMemberMetadataInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 5. Versions: 0. Flexible versions: 0+. */
+/**
+ * The subscription and settings of one member of a consumer group (KIP-848). The group
+ * coordinator writes it to `__consumer_offsets` when the member joins or changes them. A
+ * tombstone means that the member left, was fenced or was replaced.
+ *
+ * The value of a coordinator record of type 5. Versions: 0. Flexible versions: 0+.
+ */
 export interface ConsumerGroupMemberMetadataValue {
   /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json InstanceId
    */
   instanceId: string | null;
   /**
+   * The consumer's `client.rack` config, which is available to the assignor, or null if it is not
+   * set.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json RackId
    */
   rackId: string | null;
   /**
+   * The `client.id` from the header of the member's request. It is reported when the group is
+   * described, and need not be unique.
+   *
    * Type string, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClientId
    */
   clientId: string;
   /**
+   * The IP address from which the member connected, in Java's format, such as `/10.0.0.7`.
+   *
    * Type string, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClientHost
    */
   clientHost: string;
   /**
+   * The topics that the member subscribes to by name, sorted. They need not exist, and matches of
+   * `subscribedTopicRegex` are not included.
+   *
    * Type []string, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json SubscribedTopicNames
    */
   subscribedTopicNames: readonly string[];
   /**
+   * The RE2/J pattern that the member subscribes to, or empty or null if there is none. Its matches
+   * are stored in a ConsumerGroupRegularExpressionValue.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json SubscribedTopicRegex
    */
   subscribedTopicRegex: string | null;
   /**
+   * How long the member may take to revoke partitions before the coordinator removes it, in
+   * milliseconds. It comes from the consumer's `max.poll.interval.ms` config.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json RebalanceTimeoutMs
    */
   rebalanceTimeoutMs: number;
   /**
+   * The consumer's `group.remote.assignor` config, such as `uniform` or `range`, or null for no
+   * preference. The group uses the assignor that most members name.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ServerAssignor
    */
   serverAssignor: string | null;
   /**
+   * Set for a member that still uses JoinGroup and SyncGroup, as during an online migration between
+   * the protocols. It is null for a member that uses ConsumerGroupHeartbeat.
+   *
    * Type ClassicMemberMetadata, versions 0+, nullable in 0+, tag 0 in 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClassicMemberMetadata
@@ -239,26 +303,74 @@ export interface ConsumerGroupMemberMetadataValue {
 }
 
 /**
+ * The subscription and settings of one member of a consumer group (KIP-848). The group
+ * coordinator writes it to `__consumer_offsets` when the member joins or changes them. A
+ * tombstone means that the member left, was fenced or was replaced.
+ *
  * The input for encoding ConsumerGroupMemberMetadataValue. Omitted fields get their default value.
  */
 export interface ConsumerGroupMemberMetadataValueInit {
-  /** See {@linkcode ConsumerGroupMemberMetadataValue.instanceId}. */
+  /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataValue.instanceId}.
+   */
   instanceId: string | null;
-  /** See {@linkcode ConsumerGroupMemberMetadataValue.rackId}. */
+  /**
+   * The consumer's `client.rack` config, which is available to the assignor, or null if it is not
+   * set.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataValue.rackId}.
+   */
   rackId: string | null;
-  /** See {@linkcode ConsumerGroupMemberMetadataValue.clientId}. */
+  /**
+   * The `client.id` from the header of the member's request. It is reported when the group is
+   * described, and need not be unique.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataValue.clientId}.
+   */
   clientId: string;
-  /** See {@linkcode ConsumerGroupMemberMetadataValue.clientHost}. */
+  /**
+   * The IP address from which the member connected, in Java's format, such as `/10.0.0.7`.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataValue.clientHost}.
+   */
   clientHost: string;
-  /** See {@linkcode ConsumerGroupMemberMetadataValue.subscribedTopicNames}. */
+  /**
+   * The topics that the member subscribes to by name, sorted. They need not exist, and matches of
+   * `subscribedTopicRegex` are not included.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataValue.subscribedTopicNames}.
+   */
   subscribedTopicNames: readonly string[];
-  /** See {@linkcode ConsumerGroupMemberMetadataValue.subscribedTopicRegex}. */
+  /**
+   * The RE2/J pattern that the member subscribes to, or empty or null if there is none. Its matches
+   * are stored in a ConsumerGroupRegularExpressionValue.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataValue.subscribedTopicRegex}.
+   */
   subscribedTopicRegex: string | null;
-  /** See {@linkcode ConsumerGroupMemberMetadataValue.rebalanceTimeoutMs}. */
+  /**
+   * How long the member may take to revoke partitions before the coordinator removes it, in
+   * milliseconds. It comes from the consumer's `max.poll.interval.ms` config.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataValue.rebalanceTimeoutMs}.
+   */
   rebalanceTimeoutMs?: number | undefined;
-  /** See {@linkcode ConsumerGroupMemberMetadataValue.serverAssignor}. */
+  /**
+   * The consumer's `group.remote.assignor` config, such as `uniform` or `range`, or null for no
+   * preference. The group uses the assignor that most members name.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataValue.serverAssignor}.
+   */
   serverAssignor: string | null;
-  /** See {@linkcode ConsumerGroupMemberMetadataValue.classicMemberMetadata}. */
+  /**
+   * Set for a member that still uses JoinGroup and SyncGroup, as during an online migration between
+   * the protocols. It is null for a member that uses ConsumerGroupHeartbeat.
+   *
+   * See {@linkcode ConsumerGroupMemberMetadataValue.classicMemberMetadata}.
+   */
   classicMemberMetadata?: ConsumerGroupMemberMetadataValueClassicMemberMetadataInit | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,9 @@
 /**
  * The ConsumerGroupMetadataKey message, versions 0.
  *
+ * The key of a ConsumerGroupMetadataValue in `__consumer_offsets`, which holds a consumer group's
+ * epoch (KIP-848). A tombstone with this key deletes the group.
+ *
  * @module
  */
 import {
@@ -87,9 +90,16 @@ export const ConsumerGroupMetadataKeyCodec: MessageCodec<
   write: writeConsumerGroupMetadataKey,
 };
 
-/** The key of a coordinator record of type 3. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ConsumerGroupMetadataValue in `__consumer_offsets`, which holds a consumer group's
+ * epoch (KIP-848). A tombstone with this key deletes the group.
+ *
+ * The key of a coordinator record of type 3. Versions: 0. Flexible versions: none.
+ */
 export interface ConsumerGroupMetadataKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ConsumerGroupMetadataKey.json GroupId
@@ -100,10 +110,17 @@ export interface ConsumerGroupMetadataKey {
 }
 
 /**
+ * The key of a ConsumerGroupMetadataValue in `__consumer_offsets`, which holds a consumer group's
+ * epoch (KIP-848). A tombstone with this key deletes the group.
+ *
  * The input for encoding ConsumerGroupMetadataKey. Omitted fields get their default value.
  */
 export interface ConsumerGroupMetadataKeyInit {
-  /** See {@linkcode ConsumerGroupMetadataKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ConsumerGroupMetadataKey.groupId}.
+   */
   groupId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

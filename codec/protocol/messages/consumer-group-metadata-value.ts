@@ -3,6 +3,10 @@
 /**
  * The ConsumerGroupMetadataValue message, versions 0.
  *
+ * The epoch of a consumer group (KIP-848). The group coordinator writes it to
+ * `__consumer_offsets` whenever the group needs a new assignment. A tombstone means that the
+ * group was deleted or converted to a classic group.
+ *
  * @module
  */
 import {
@@ -92,15 +96,28 @@ export const ConsumerGroupMetadataValueCodec: MessageCodec<
   write: writeConsumerGroupMetadataValue,
 };
 
-/** The value of a coordinator record of type 3. Versions: 0. Flexible versions: 0+. */
+/**
+ * The epoch of a consumer group (KIP-848). The group coordinator writes it to
+ * `__consumer_offsets` whenever the group needs a new assignment. A tombstone means that the
+ * group was deleted or converted to a classic group.
+ *
+ * The value of a coordinator record of type 3. Versions: 0. Flexible versions: 0+.
+ */
 export interface ConsumerGroupMetadataValue {
   /**
+   * The group epoch, which increases when members join or leave, or when subscriptions or the
+   * subscribed topics change. Each increase calls for a new target assignment.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupMetadataValue.json Epoch
    */
   epoch: number;
   /**
+   * A hash of the IDs, names, partition counts and replica racks of the subscribed topics
+   * (KIP-1101). When it changes, the coordinator increases the group epoch. It is 0 in records from
+   * before Kafka 4.1.
+   *
    * Type int64, versions 0+, tag 0 in 0+, default 0.
    *
    * @generated from ConsumerGroupMetadataValue.json MetadataHash
@@ -113,12 +130,27 @@ export interface ConsumerGroupMetadataValue {
 }
 
 /**
+ * The epoch of a consumer group (KIP-848). The group coordinator writes it to
+ * `__consumer_offsets` whenever the group needs a new assignment. A tombstone means that the
+ * group was deleted or converted to a classic group.
+ *
  * The input for encoding ConsumerGroupMetadataValue. Omitted fields get their default value.
  */
 export interface ConsumerGroupMetadataValueInit {
-  /** See {@linkcode ConsumerGroupMetadataValue.epoch}. */
+  /**
+   * The group epoch, which increases when members join or leave, or when subscriptions or the
+   * subscribed topics change. Each increase calls for a new target assignment.
+   *
+   * See {@linkcode ConsumerGroupMetadataValue.epoch}.
+   */
   epoch: number;
-  /** See {@linkcode ConsumerGroupMetadataValue.metadataHash}. */
+  /**
+   * A hash of the IDs, names, partition counts and replica racks of the subscribed topics
+   * (KIP-1101). When it changes, the coordinator increases the group epoch. It is 0 in records from
+   * before Kafka 4.1.
+   *
+   * See {@linkcode ConsumerGroupMetadataValue.metadataHash}.
+   */
   metadataHash?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ConsumerGroupPartitionMetadataKey message, versions 0.
  *
+ * The key of a ConsumerGroupPartitionMetadataValue in `__consumer_offsets`, which holds the topic
+ * metadata that a consumer group's assignment is based on, as written before Kafka 4.1 (KIP-848).
+ * A tombstone with this key removes that metadata.
+ *
  * @module
  */
 import {
@@ -89,9 +93,17 @@ export const ConsumerGroupPartitionMetadataKeyCodec: MessageCodec<
   write: writeConsumerGroupPartitionMetadataKey,
 };
 
-/** The key of a coordinator record of type 4. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ConsumerGroupPartitionMetadataValue in `__consumer_offsets`, which holds the topic
+ * metadata that a consumer group's assignment is based on, as written before Kafka 4.1 (KIP-848).
+ * A tombstone with this key removes that metadata.
+ *
+ * The key of a coordinator record of type 4. Versions: 0. Flexible versions: none.
+ */
 export interface ConsumerGroupPartitionMetadataKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ConsumerGroupPartitionMetadataKey.json GroupId
@@ -102,10 +114,18 @@ export interface ConsumerGroupPartitionMetadataKey {
 }
 
 /**
+ * The key of a ConsumerGroupPartitionMetadataValue in `__consumer_offsets`, which holds the topic
+ * metadata that a consumer group's assignment is based on, as written before Kafka 4.1 (KIP-848).
+ * A tombstone with this key removes that metadata.
+ *
  * The input for encoding ConsumerGroupPartitionMetadataKey. Omitted fields get their default value.
  */
 export interface ConsumerGroupPartitionMetadataKeyInit {
-  /** See {@linkcode ConsumerGroupPartitionMetadataKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ConsumerGroupPartitionMetadataKey.groupId}.
+   */
   groupId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The ConsumerGroupPartitionMetadataValue message, versions 0.
  *
+ * The subscribed topics of a consumer group as its coordinator last saw them, stored in
+ * `__consumer_offsets` to detect changes that need a rebalance (KIP-848). Kafka 4.1 replaced it
+ * with `metadataHash` in ConsumerGroupMetadataValue (KIP-1101), and writes only tombstones to
+ * remove it.
+ *
  * @module
  */
 import {
@@ -104,12 +109,16 @@ export const ConsumerGroupPartitionMetadataValueCodec: MessageCodec<
 /** A struct in ConsumerGroupPartitionMetadataValue, versions 0. */
 export interface ConsumerGroupPartitionMetadataValuePartitionMetadata {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json PartitionMetadata.Partition
    */
   partition: number;
   /**
+   * The distinct `broker.rack` values of the brokers that have a replica of this partition.
+   *
    * Type []string, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json PartitionMetadata.Racks
@@ -123,9 +132,17 @@ export interface ConsumerGroupPartitionMetadataValuePartitionMetadata {
  * The input for encoding ConsumerGroupPartitionMetadataValuePartitionMetadata. Omitted fields get their default value.
  */
 export interface ConsumerGroupPartitionMetadataValuePartitionMetadataInit {
-  /** See {@linkcode ConsumerGroupPartitionMetadataValuePartitionMetadata.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ConsumerGroupPartitionMetadataValuePartitionMetadata.partition}.
+   */
   partition: number;
-  /** See {@linkcode ConsumerGroupPartitionMetadataValuePartitionMetadata.racks}. */
+  /**
+   * The distinct `broker.rack` values of the brokers that have a replica of this partition.
+   *
+   * See {@linkcode ConsumerGroupPartitionMetadataValuePartitionMetadata.racks}.
+   */
   racks: readonly string[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -134,24 +151,36 @@ export interface ConsumerGroupPartitionMetadataValuePartitionMetadataInit {
 /** A struct in ConsumerGroupPartitionMetadataValue, versions 0. */
 export interface ConsumerGroupPartitionMetadataValueTopicMetadata {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json TopicMetadata.TopicId
    */
   topicId: string;
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json TopicMetadata.TopicName
    */
   topicName: string;
   /**
+   * How many partitions the topic had when the record was written. A different count caused a new
+   * group epoch.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json TopicMetadata.NumPartitions
    */
   numPartitions: number;
   /**
+   * The racks of each partition's replicas, for rack-aware assignment. It is empty if no racks were
+   * recorded.
+   *
    * Type []PartitionMetadata, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json TopicMetadata.PartitionMetadata
@@ -165,21 +194,50 @@ export interface ConsumerGroupPartitionMetadataValueTopicMetadata {
  * The input for encoding ConsumerGroupPartitionMetadataValueTopicMetadata. Omitted fields get their default value.
  */
 export interface ConsumerGroupPartitionMetadataValueTopicMetadataInit {
-  /** See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.numPartitions}. */
+  /**
+   * How many partitions the topic had when the record was written. A different count caused a new
+   * group epoch.
+   *
+   * See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.numPartitions}.
+   */
   numPartitions: number;
-  /** See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.partitionMetadata}. */
+  /**
+   * The racks of each partition's replicas, for rack-aware assignment. It is empty if no racks were
+   * recorded.
+   *
+   * See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.partitionMetadata}.
+   */
   partitionMetadata: readonly ConsumerGroupPartitionMetadataValuePartitionMetadataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 4. Versions: 0. Flexible versions: 0+. */
+/**
+ * The subscribed topics of a consumer group as its coordinator last saw them, stored in
+ * `__consumer_offsets` to detect changes that need a rebalance (KIP-848). Kafka 4.1 replaced it
+ * with `metadataHash` in ConsumerGroupMetadataValue (KIP-1101), and writes only tombstones to
+ * remove it.
+ *
+ * The value of a coordinator record of type 4. Versions: 0. Flexible versions: 0+.
+ */
 export interface ConsumerGroupPartitionMetadataValue {
   /**
+   * One entry for each existing topic that at least one member subscribes to.
+   *
    * Type []TopicMetadata, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json Topics
@@ -192,10 +250,19 @@ export interface ConsumerGroupPartitionMetadataValue {
 }
 
 /**
+ * The subscribed topics of a consumer group as its coordinator last saw them, stored in
+ * `__consumer_offsets` to detect changes that need a rebalance (KIP-848). Kafka 4.1 replaced it
+ * with `metadataHash` in ConsumerGroupMetadataValue (KIP-1101), and writes only tombstones to
+ * remove it.
+ *
  * The input for encoding ConsumerGroupPartitionMetadataValue. Omitted fields get their default value.
  */
 export interface ConsumerGroupPartitionMetadataValueInit {
-  /** See {@linkcode ConsumerGroupPartitionMetadataValue.topics}. */
+  /**
+   * One entry for each existing topic that at least one member subscribes to.
+   *
+   * See {@linkcode ConsumerGroupPartitionMetadataValue.topics}.
+   */
   topics: readonly ConsumerGroupPartitionMetadataValueTopicMetadataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ConsumerGroupRegularExpressionKey message, versions 0.
  *
+ * The key of a ConsumerGroupRegularExpressionValue in `__consumer_offsets`, which holds the
+ * topics that match a pattern to which members of a consumer group subscribe (KIP-848). A
+ * tombstone with this key is written when no member uses the pattern any longer.
+ *
  * @module
  */
 import {
@@ -89,15 +93,26 @@ export const ConsumerGroupRegularExpressionKeyCodec: MessageCodec<
   write: writeConsumerGroupRegularExpressionKey,
 };
 
-/** The key of a coordinator record of type 16. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ConsumerGroupRegularExpressionValue in `__consumer_offsets`, which holds the
+ * topics that match a pattern to which members of a consumer group subscribe (KIP-848). A
+ * tombstone with this key is written when no member uses the pattern any longer.
+ *
+ * The key of a coordinator record of type 16. Versions: 0. Flexible versions: none.
+ */
 export interface ConsumerGroupRegularExpressionKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ConsumerGroupRegularExpressionKey.json GroupId
    */
   groupId: string;
   /**
+   * The RE2/J pattern exactly as members sent it in `subscribedTopicRegex`. Members with the same
+   * pattern share one record.
+   *
    * Type string, versions 0.
    *
    * @generated from ConsumerGroupRegularExpressionKey.json RegularExpression
@@ -108,12 +123,25 @@ export interface ConsumerGroupRegularExpressionKey {
 }
 
 /**
+ * The key of a ConsumerGroupRegularExpressionValue in `__consumer_offsets`, which holds the
+ * topics that match a pattern to which members of a consumer group subscribe (KIP-848). A
+ * tombstone with this key is written when no member uses the pattern any longer.
+ *
  * The input for encoding ConsumerGroupRegularExpressionKey. Omitted fields get their default value.
  */
 export interface ConsumerGroupRegularExpressionKeyInit {
-  /** See {@linkcode ConsumerGroupRegularExpressionKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ConsumerGroupRegularExpressionKey.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ConsumerGroupRegularExpressionKey.regularExpression}. */
+  /**
+   * The RE2/J pattern exactly as members sent it in `subscribedTopicRegex`. Members with the same
+   * pattern share one record.
+   *
+   * See {@linkcode ConsumerGroupRegularExpressionKey.regularExpression}.
+   */
   regularExpression: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ConsumerGroupRegularExpressionValue message, versions 0.
  *
+ * The topics that match one subscribed pattern of a consumer group (KIP-848). The group
+ * coordinator resolves patterns in the background and writes the result to `__consumer_offsets`.
+ * A tombstone means that no member uses the pattern any longer.
+ *
  * @module
  */
 import {
@@ -97,21 +101,36 @@ export const ConsumerGroupRegularExpressionValueCodec: MessageCodec<
   write: writeConsumerGroupRegularExpressionValue,
 };
 
-/** The value of a coordinator record of type 16. Versions: 0. Flexible versions: 0+. */
+/**
+ * The topics that match one subscribed pattern of a consumer group (KIP-848). The group
+ * coordinator resolves patterns in the background and writes the result to `__consumer_offsets`.
+ * A tombstone means that no member uses the pattern any longer.
+ *
+ * The value of a coordinator record of type 16. Versions: 0. Flexible versions: 0+.
+ */
 export interface ConsumerGroupRegularExpressionValue {
   /**
+   * The names of the matching topics, sorted. They count as subscribed for every member that uses
+   * the pattern.
+   *
    * Type []string, versions 0+.
    *
    * @generated from ConsumerGroupRegularExpressionValue.json Topics
    */
   topics: readonly string[];
   /**
+   * The offset of the cluster metadata against which the pattern was matched. The coordinator
+   * matches it again if topics were created after this offset.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ConsumerGroupRegularExpressionValue.json Version
    */
   version: bigint;
   /**
+   * When the pattern was matched, in milliseconds since the Unix epoch. The coordinator uses it to
+   * decide when the next refresh is due.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ConsumerGroupRegularExpressionValue.json Timestamp
@@ -124,14 +143,33 @@ export interface ConsumerGroupRegularExpressionValue {
 }
 
 /**
+ * The topics that match one subscribed pattern of a consumer group (KIP-848). The group
+ * coordinator resolves patterns in the background and writes the result to `__consumer_offsets`.
+ * A tombstone means that no member uses the pattern any longer.
+ *
  * The input for encoding ConsumerGroupRegularExpressionValue. Omitted fields get their default value.
  */
 export interface ConsumerGroupRegularExpressionValueInit {
-  /** See {@linkcode ConsumerGroupRegularExpressionValue.topics}. */
+  /**
+   * The names of the matching topics, sorted. They count as subscribed for every member that uses
+   * the pattern.
+   *
+   * See {@linkcode ConsumerGroupRegularExpressionValue.topics}.
+   */
   topics: readonly string[];
-  /** See {@linkcode ConsumerGroupRegularExpressionValue.version}. */
+  /**
+   * The offset of the cluster metadata against which the pattern was matched. The coordinator
+   * matches it again if topics were created after this offset.
+   *
+   * See {@linkcode ConsumerGroupRegularExpressionValue.version}.
+   */
   version: bigint;
-  /** See {@linkcode ConsumerGroupRegularExpressionValue.timestamp}. */
+  /**
+   * When the pattern was matched, in milliseconds since the Unix epoch. The coordinator uses it to
+   * decide when the next refresh is due.
+   *
+   * See {@linkcode ConsumerGroupRegularExpressionValue.timestamp}.
+   */
   timestamp: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ConsumerGroupTargetAssignmentMemberKey message, versions 0.
  *
+ * The key of a ConsumerGroupTargetAssignmentMemberValue in `__consumer_offsets`, which holds the
+ * partitions that the assignor chose for one member of a consumer group (KIP-848). A tombstone
+ * with this key removes the member's target assignment.
+ *
  * @module
  */
 import {
@@ -89,15 +93,26 @@ export const ConsumerGroupTargetAssignmentMemberKeyCodec: MessageCodec<
   write: writeConsumerGroupTargetAssignmentMemberKey,
 };
 
-/** The key of a coordinator record of type 7. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ConsumerGroupTargetAssignmentMemberValue in `__consumer_offsets`, which holds the
+ * partitions that the assignor chose for one member of a consumer group (KIP-848). A tombstone
+ * with this key removes the member's target assignment.
+ *
+ * The key of a coordinator record of type 7. Versions: 0. Flexible versions: none.
+ */
 export interface ConsumerGroupTargetAssignmentMemberKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ConsumerGroupTargetAssignmentMemberKey.json GroupId
    */
   groupId: string;
   /**
+   * Identifies the member within the group. The consumer generates it (KIP-1082), or the
+   * coordinator does for older clients and classic members.
+   *
    * Type string, versions 0.
    *
    * @generated from ConsumerGroupTargetAssignmentMemberKey.json MemberId
@@ -108,12 +123,25 @@ export interface ConsumerGroupTargetAssignmentMemberKey {
 }
 
 /**
+ * The key of a ConsumerGroupTargetAssignmentMemberValue in `__consumer_offsets`, which holds the
+ * partitions that the assignor chose for one member of a consumer group (KIP-848). A tombstone
+ * with this key removes the member's target assignment.
+ *
  * The input for encoding ConsumerGroupTargetAssignmentMemberKey. Omitted fields get their default value.
  */
 export interface ConsumerGroupTargetAssignmentMemberKeyInit {
-  /** See {@linkcode ConsumerGroupTargetAssignmentMemberKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ConsumerGroupTargetAssignmentMemberKey.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ConsumerGroupTargetAssignmentMemberKey.memberId}. */
+  /**
+   * Identifies the member within the group. The consumer generates it (KIP-1082), or the
+   * coordinator does for older clients and classic members.
+   *
+   * See {@linkcode ConsumerGroupTargetAssignmentMemberKey.memberId}.
+   */
   memberId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The ConsumerGroupTargetAssignmentMemberValue message, versions 0.
  *
+ * The partitions that the server-side assignor chose for one member of a consumer group
+ * (KIP-848). The group coordinator writes it to `__consumer_offsets` when the member's target
+ * changes, and the member converges to it through its heartbeats. A tombstone is written when the
+ * member is removed.
+ *
  * @module
  */
 import {
@@ -99,12 +104,18 @@ export const ConsumerGroupTargetAssignmentMemberValueCodec: MessageCodec<
 /** A struct in ConsumerGroupTargetAssignmentMemberValue, versions 0. */
 export interface ConsumerGroupTargetAssignmentMemberValueTopicPartition {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ConsumerGroupTargetAssignmentMemberValue.json TopicPartition.TopicId
    */
   topicId: string;
   /**
+   * The indexes of the partitions that the member should eventually own. Another member may still
+   * have to revoke them first.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ConsumerGroupTargetAssignmentMemberValue.json TopicPartition.Partitions
@@ -118,17 +129,37 @@ export interface ConsumerGroupTargetAssignmentMemberValueTopicPartition {
  * The input for encoding ConsumerGroupTargetAssignmentMemberValueTopicPartition. Omitted fields get their default value.
  */
 export interface ConsumerGroupTargetAssignmentMemberValueTopicPartitionInit {
-  /** See {@linkcode ConsumerGroupTargetAssignmentMemberValueTopicPartition.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ConsumerGroupTargetAssignmentMemberValueTopicPartition.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ConsumerGroupTargetAssignmentMemberValueTopicPartition.partitions}. */
+  /**
+   * The indexes of the partitions that the member should eventually own. Another member may still
+   * have to revoke them first.
+   *
+   * See {@linkcode ConsumerGroupTargetAssignmentMemberValueTopicPartition.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 7. Versions: 0. Flexible versions: 0+. */
+/**
+ * The partitions that the server-side assignor chose for one member of a consumer group
+ * (KIP-848). The group coordinator writes it to `__consumer_offsets` when the member's target
+ * changes, and the member converges to it through its heartbeats. A tombstone is written when the
+ * member is removed.
+ *
+ * The value of a coordinator record of type 7. Versions: 0. Flexible versions: 0+.
+ */
 export interface ConsumerGroupTargetAssignmentMemberValue {
   /**
+   * The member's whole target, with one entry for each topic. It is empty if the assignor chose no
+   * partitions for the member.
+   *
    * Type []TopicPartition, versions 0+.
    *
    * @generated from ConsumerGroupTargetAssignmentMemberValue.json TopicPartitions
@@ -141,10 +172,20 @@ export interface ConsumerGroupTargetAssignmentMemberValue {
 }
 
 /**
+ * The partitions that the server-side assignor chose for one member of a consumer group
+ * (KIP-848). The group coordinator writes it to `__consumer_offsets` when the member's target
+ * changes, and the member converges to it through its heartbeats. A tombstone is written when the
+ * member is removed.
+ *
  * The input for encoding ConsumerGroupTargetAssignmentMemberValue. Omitted fields get their default value.
  */
 export interface ConsumerGroupTargetAssignmentMemberValueInit {
-  /** See {@linkcode ConsumerGroupTargetAssignmentMemberValue.topicPartitions}. */
+  /**
+   * The member's whole target, with one entry for each topic. It is empty if the assignor chose no
+   * partitions for the member.
+   *
+   * See {@linkcode ConsumerGroupTargetAssignmentMemberValue.topicPartitions}.
+   */
   topicPartitions: readonly ConsumerGroupTargetAssignmentMemberValueTopicPartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ConsumerGroupTargetAssignmentMetadataKey message, versions 0.
  *
+ * The key of a ConsumerGroupTargetAssignmentMetadataValue in `__consumer_offsets`, which holds
+ * the epoch of a consumer group's target assignment (KIP-848). A tombstone with this key is
+ * written when the group is deleted.
+ *
  * @module
  */
 import {
@@ -89,9 +93,17 @@ export const ConsumerGroupTargetAssignmentMetadataKeyCodec: MessageCodec<
   write: writeConsumerGroupTargetAssignmentMetadataKey,
 };
 
-/** The key of a coordinator record of type 6. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ConsumerGroupTargetAssignmentMetadataValue in `__consumer_offsets`, which holds
+ * the epoch of a consumer group's target assignment (KIP-848). A tombstone with this key is
+ * written when the group is deleted.
+ *
+ * The key of a coordinator record of type 6. Versions: 0. Flexible versions: none.
+ */
 export interface ConsumerGroupTargetAssignmentMetadataKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ConsumerGroupTargetAssignmentMetadataKey.json GroupId
@@ -102,10 +114,18 @@ export interface ConsumerGroupTargetAssignmentMetadataKey {
 }
 
 /**
+ * The key of a ConsumerGroupTargetAssignmentMetadataValue in `__consumer_offsets`, which holds
+ * the epoch of a consumer group's target assignment (KIP-848). A tombstone with this key is
+ * written when the group is deleted.
+ *
  * The input for encoding ConsumerGroupTargetAssignmentMetadataKey. Omitted fields get their default value.
  */
 export interface ConsumerGroupTargetAssignmentMetadataKeyInit {
-  /** See {@linkcode ConsumerGroupTargetAssignmentMetadataKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ConsumerGroupTargetAssignmentMetadataKey.groupId}.
+   */
   groupId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

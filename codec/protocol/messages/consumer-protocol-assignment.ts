@@ -3,6 +3,11 @@
 /**
  * The ConsumerProtocolAssignment message, versions 0-3.
  *
+ * The partitions of one member of a classic group whose protocol type is `consumer`. The group
+ * leader encodes it, after an int16 version, as the member's assignment in SyncGroup, and
+ * DescribeGroups returns the same bytes. A reader decodes a newer version as the latest one that
+ * it knows.
+ *
  * @module
  */
 import {
@@ -98,12 +103,17 @@ export const ConsumerProtocolAssignmentCodec: MessageCodec<
 /** A struct in ConsumerProtocolAssignment, versions 0-3. */
 export interface ConsumerProtocolAssignmentTopicPartition {
   /**
+   * The name of a topic from which the member is to consume. The classic protocol does not use
+   * topic IDs.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from ConsumerProtocolAssignment.json TopicPartition.Topic
    */
   topic: string;
   /**
+   * The indexes of this topic's partitions that the member is to consume.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ConsumerProtocolAssignment.json TopicPartition.Partitions
@@ -115,23 +125,45 @@ export interface ConsumerProtocolAssignmentTopicPartition {
  * The input for encoding ConsumerProtocolAssignmentTopicPartition. Omitted fields get their default value.
  */
 export interface ConsumerProtocolAssignmentTopicPartitionInit {
-  /** See {@linkcode ConsumerProtocolAssignmentTopicPartition.topic}. */
+  /**
+   * The name of a topic from which the member is to consume. The classic protocol does not use
+   * topic IDs.
+   *
+   * See {@linkcode ConsumerProtocolAssignmentTopicPartition.topic}.
+   */
   topic: string;
-  /** See {@linkcode ConsumerProtocolAssignmentTopicPartition.partitions}. */
+  /**
+   * The indexes of this topic's partitions that the member is to consume.
+   *
+   * See {@linkcode ConsumerProtocolAssignmentTopicPartition.partitions}.
+   */
   partitions: readonly number[];
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** A message without an API key. Versions: 0-3. Flexible versions: none. */
+/**
+ * The partitions of one member of a classic group whose protocol type is `consumer`. The group
+ * leader encodes it, after an int16 version, as the member's assignment in SyncGroup, and
+ * DescribeGroups returns the same bytes. A reader decodes a newer version as the latest one that
+ * it knows.
+ *
+ * A message without an API key. Versions: 0-3. Flexible versions: none.
+ */
 export interface ConsumerProtocolAssignment {
   /**
+   * Everything that the member may consume in this generation, grouped by topic. With cooperative
+   * rebalancing (KIP-429), the member revokes any partition that it owns and that is missing here.
+   *
    * Type []TopicPartition, versions 0+.
    *
    * @generated from ConsumerProtocolAssignment.json AssignedPartitions
    */
   assignedPartitions: readonly ConsumerProtocolAssignmentTopicPartition[];
   /**
+   * Opaque data from the leader's assignor to the member's assignor, or null. Kafka Streams puts
+   * its task assignment here.
+   *
    * Type bytes, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerProtocolAssignment.json UserData
@@ -142,12 +174,27 @@ export interface ConsumerProtocolAssignment {
 }
 
 /**
+ * The partitions of one member of a classic group whose protocol type is `consumer`. The group
+ * leader encodes it, after an int16 version, as the member's assignment in SyncGroup, and
+ * DescribeGroups returns the same bytes. A reader decodes a newer version as the latest one that
+ * it knows.
+ *
  * The input for encoding ConsumerProtocolAssignment. Omitted fields get their default value.
  */
 export interface ConsumerProtocolAssignmentInit {
-  /** See {@linkcode ConsumerProtocolAssignment.assignedPartitions}. */
+  /**
+   * Everything that the member may consume in this generation, grouped by topic. With cooperative
+   * rebalancing (KIP-429), the member revokes any partition that it owns and that is missing here.
+   *
+   * See {@linkcode ConsumerProtocolAssignment.assignedPartitions}.
+   */
   assignedPartitions: readonly ConsumerProtocolAssignmentTopicPartitionInit[];
-  /** See {@linkcode ConsumerProtocolAssignment.userData}. */
+  /**
+   * Opaque data from the leader's assignor to the member's assignor, or null. Kafka Streams puts
+   * its task assignment here.
+   *
+   * See {@linkcode ConsumerProtocolAssignment.userData}.
+   */
   userData?: Uint8Array | null | undefined;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The ConsumerProtocolSubscription message, versions 0-3.
  *
+ * What a member of a classic group with protocol type `consumer` subscribes to. The member
+ * encodes it, after an int16 version, as the metadata of each protocol in JoinGroup, and the
+ * coordinator passes it to the group leader, which computes the assignment. A reader decodes a
+ * newer version as the latest one that it knows.
+ *
  * @module
  */
 import {
@@ -105,12 +110,18 @@ export const ConsumerProtocolSubscriptionCodec: MessageCodec<
 /** A struct in ConsumerProtocolSubscription, versions 1-3. */
 export interface ConsumerProtocolSubscriptionTopicPartition {
   /**
+   * The name of a topic of which the member still owns partitions. The member may no longer
+   * subscribe to it.
+   *
    * Type string, versions 1+, entity type topicName.
    *
    * @generated from ConsumerProtocolSubscription.json TopicPartition.Topic
    */
   topic: string;
   /**
+   * The indexes of the partitions that the member owns in this topic. It must revoke one before the
+   * leader may assign it to another member.
+   *
    * Type []int32, versions 1+.
    *
    * @generated from ConsumerProtocolSubscription.json TopicPartition.Partitions
@@ -122,41 +133,73 @@ export interface ConsumerProtocolSubscriptionTopicPartition {
  * The input for encoding ConsumerProtocolSubscriptionTopicPartition. Omitted fields get their default value.
  */
 export interface ConsumerProtocolSubscriptionTopicPartitionInit {
-  /** See {@linkcode ConsumerProtocolSubscriptionTopicPartition.topic}. */
+  /**
+   * The name of a topic of which the member still owns partitions. The member may no longer
+   * subscribe to it.
+   *
+   * See {@linkcode ConsumerProtocolSubscriptionTopicPartition.topic}.
+   */
   topic: string;
-  /** See {@linkcode ConsumerProtocolSubscriptionTopicPartition.partitions}. */
+  /**
+   * The indexes of the partitions that the member owns in this topic. It must revoke one before the
+   * leader may assign it to another member.
+   *
+   * See {@linkcode ConsumerProtocolSubscriptionTopicPartition.partitions}.
+   */
   partitions: readonly number[];
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** A message without an API key. Versions: 0-3. Flexible versions: none. */
+/**
+ * What a member of a classic group with protocol type `consumer` subscribes to. The member
+ * encodes it, after an int16 version, as the metadata of each protocol in JoinGroup, and the
+ * coordinator passes it to the group leader, which computes the assignment. A reader decodes a
+ * newer version as the latest one that it knows.
+ *
+ * A message without an API key. Versions: 0-3. Flexible versions: none.
+ */
 export interface ConsumerProtocolSubscription {
   /**
+   * The names of the subscribed topics. A consumer that subscribes to a pattern matches it itself
+   * and lists the result.
+   *
    * Type []string, versions 0+.
    *
    * @generated from ConsumerProtocolSubscription.json Topics
    */
   topics: readonly string[];
   /**
+   * Opaque data for the leader's assignor, or null. The sticky assignor puts the member's previous
+   * assignment here, and Kafka Streams a SubscriptionInfoData.
+   *
    * Type bytes, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerProtocolSubscription.json UserData
    */
   userData: Uint8Array | null;
   /**
+   * The partitions that the member keeps consuming during a cooperative rebalance (KIP-429). It is
+   * empty with eager rebalancing, where a member revokes everything before it joins.
+   *
    * Type []TopicPartition, versions 1+, ignorable.
    *
    * @generated from ConsumerProtocolSubscription.json OwnedPartitions
    */
   ownedPartitions: readonly ConsumerProtocolSubscriptionTopicPartition[];
   /**
+   * The last generation that the member took part in, or -1 if there is none (KIP-792). If two
+   * members claim a partition, sticky assignors trust the higher generation.
+   *
    * Type int32, versions 2+, default -1, ignorable.
    *
    * @generated from ConsumerProtocolSubscription.json GenerationId
    */
   generationId: number;
   /**
+   * The consumer's `client.rack` config, or null if it is not set. Assignors use it to prefer
+   * partitions that have a replica in the same rack (KIP-881).
+   *
    * Type string, versions 3+, nullable in 3+, default null, ignorable.
    *
    * @generated from ConsumerProtocolSubscription.json RackId
@@ -167,18 +210,48 @@ export interface ConsumerProtocolSubscription {
 }
 
 /**
+ * What a member of a classic group with protocol type `consumer` subscribes to. The member
+ * encodes it, after an int16 version, as the metadata of each protocol in JoinGroup, and the
+ * coordinator passes it to the group leader, which computes the assignment. A reader decodes a
+ * newer version as the latest one that it knows.
+ *
  * The input for encoding ConsumerProtocolSubscription. Omitted fields get their default value.
  */
 export interface ConsumerProtocolSubscriptionInit {
-  /** See {@linkcode ConsumerProtocolSubscription.topics}. */
+  /**
+   * The names of the subscribed topics. A consumer that subscribes to a pattern matches it itself
+   * and lists the result.
+   *
+   * See {@linkcode ConsumerProtocolSubscription.topics}.
+   */
   topics: readonly string[];
-  /** See {@linkcode ConsumerProtocolSubscription.userData}. */
+  /**
+   * Opaque data for the leader's assignor, or null. The sticky assignor puts the member's previous
+   * assignment here, and Kafka Streams a SubscriptionInfoData.
+   *
+   * See {@linkcode ConsumerProtocolSubscription.userData}.
+   */
   userData?: Uint8Array | null | undefined;
-  /** See {@linkcode ConsumerProtocolSubscription.ownedPartitions}. */
+  /**
+   * The partitions that the member keeps consuming during a cooperative rebalance (KIP-429). It is
+   * empty with eager rebalancing, where a member revokes everything before it joins.
+   *
+   * See {@linkcode ConsumerProtocolSubscription.ownedPartitions}.
+   */
   ownedPartitions?: readonly ConsumerProtocolSubscriptionTopicPartitionInit[] | undefined;
-  /** See {@linkcode ConsumerProtocolSubscription.generationId}. */
+  /**
+   * The last generation that the member took part in, or -1 if there is none (KIP-792). If two
+   * members claim a partition, sticky assignors trust the higher generation.
+   *
+   * See {@linkcode ConsumerProtocolSubscription.generationId}.
+   */
   generationId?: number | undefined;
-  /** See {@linkcode ConsumerProtocolSubscription.rackId}. */
+  /**
+   * The consumer's `client.rack` config, or null if it is not set. Assignors use it to prefer
+   * partitions that have a replica in the same rack (KIP-881).
+   *
+   * See {@linkcode ConsumerProtocolSubscription.rackId}.
+   */
   rackId?: string | null | undefined;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ControlRecordTypeSchema message, versions 0.
  *
+ * The key of a record in a control batch, where it follows an int16 version. It determines how to
+ * decode the record's value. Brokers and KRaft controllers write control records, and consumers
+ * do not return them to the application.
+ *
  * @module
  */
 import {
@@ -78,9 +82,19 @@ export const ControlRecordTypeSchemaCodec: MessageCodec<
   write: writeControlRecordTypeSchema,
 };
 
-/** A message without an API key. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a record in a control batch, where it follows an int16 version. It determines how to
+ * decode the record's value. Brokers and KRaft controllers write control records, and consumers
+ * do not return them to the application.
+ *
+ * A message without an API key. Versions: 0. Flexible versions: none.
+ */
 export interface ControlRecordTypeSchema {
   /**
+   * 0 aborts and 1 commits a transaction, with an EndTxnMarker as the value. KRaft uses 2 for
+   * LeaderChangeMessage, 3 for SnapshotHeaderRecord, 4 for SnapshotFooterRecord, 5 for
+   * KRaftVersionRecord and 6 for VotersRecord.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ControlRecordTypeSchema.json Type
@@ -90,9 +104,21 @@ export interface ControlRecordTypeSchema {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ControlRecordTypeSchema. Omitted fields get their default value. */
+/**
+ * The key of a record in a control batch, where it follows an int16 version. It determines how to
+ * decode the record's value. Brokers and KRaft controllers write control records, and consumers
+ * do not return them to the application.
+ *
+ * The input for encoding ControlRecordTypeSchema. Omitted fields get their default value.
+ */
 export interface ControlRecordTypeSchemaInit {
-  /** See {@linkcode ControlRecordTypeSchema.type}. */
+  /**
+   * 0 aborts and 1 commits a transaction, with an EndTxnMarker as the value. KRaft uses 2 for
+   * LeaderChangeMessage, 3 for SnapshotHeaderRecord, 4 for SnapshotFooterRecord, 5 for
+   * KRaftVersionRecord and 6 for VotersRecord.
+   *
+   * See {@linkcode ControlRecordTypeSchema.type}.
+   */
   type: number;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The ControlledShutdown API (key 7), versions 0-3.
  *
+ * In a ZooKeeper cluster, a broker sends this to the controller before it stops, if
+ * `controlled.shutdown.enable` is set. The controller moves leadership to other in-sync replicas
+ * and removes the broker from ISRs. Kafka 4 removed it; KRaft brokers set `wantShutDown` in
+ * BrokerHeartbeat instead.
+ *
  * @module
  */
 import {
@@ -102,15 +107,28 @@ export const ControlledShutdownRequestCodec: MessageCodec<
   write: writeControlledShutdownRequest,
 };
 
-/** A request with API key 7. Versions: 0-3. Flexible versions: 3+. */
+/**
+ * In a ZooKeeper cluster, a broker sends this to the controller before it stops, if
+ * `controlled.shutdown.enable` is set. The controller moves leadership to other in-sync replicas
+ * and removes the broker from ISRs. Kafka 4 removed it; KRaft brokers set `wantShutDown` in
+ * BrokerHeartbeat instead.
+ *
+ * A request with API key 7. Versions: 0-3. Flexible versions: 3+.
+ */
 export interface ControlledShutdownRequest {
   /**
+   * The `broker.id` of the broker that is shutting down. The controller rejects a broker that it
+   * does not consider alive.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from ControlledShutdownRequest.json BrokerId
    */
   brokerId: number;
   /**
+   * The epoch of the sender's current registration in ZooKeeper, or -1 to skip the check. An older
+   * epoch fails with STALE_BROKER_EPOCH (77), as specified in KIP-380.
+   *
    * Type int64, versions 2+, default -1, ignorable.
    *
    * @generated from ControlledShutdownRequest.json BrokerEpoch
@@ -123,12 +141,27 @@ export interface ControlledShutdownRequest {
 }
 
 /**
+ * In a ZooKeeper cluster, a broker sends this to the controller before it stops, if
+ * `controlled.shutdown.enable` is set. The controller moves leadership to other in-sync replicas
+ * and removes the broker from ISRs. Kafka 4 removed it; KRaft brokers set `wantShutDown` in
+ * BrokerHeartbeat instead.
+ *
  * The input for encoding ControlledShutdownRequest. Omitted fields get their default value.
  */
 export interface ControlledShutdownRequestInit {
-  /** See {@linkcode ControlledShutdownRequest.brokerId}. */
+  /**
+   * The `broker.id` of the broker that is shutting down. The controller rejects a broker that it
+   * does not consider alive.
+   *
+   * See {@linkcode ControlledShutdownRequest.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode ControlledShutdownRequest.brokerEpoch}. */
+  /**
+   * The epoch of the sender's current registration in ZooKeeper, or -1 to skip the check. An older
+   * epoch fails with STALE_BROKER_EPOCH (77), as specified in KIP-380.
+   *
+   * See {@linkcode ControlledShutdownRequest.brokerEpoch}.
+   */
   brokerEpoch?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -225,12 +258,17 @@ export const ControlledShutdownResponseCodec: MessageCodec<
 /** A struct in ControlledShutdownResponse, versions 0-3. */
 export interface ControlledShutdownResponseRemainingPartition {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from ControlledShutdownResponse.json RemainingPartition.TopicName
    */
   topicName: string;
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ControlledShutdownResponse.json RemainingPartition.PartitionIndex
@@ -244,23 +282,44 @@ export interface ControlledShutdownResponseRemainingPartition {
  * The input for encoding ControlledShutdownResponseRemainingPartition. Omitted fields get their default value.
  */
 export interface ControlledShutdownResponseRemainingPartitionInit {
-  /** See {@linkcode ControlledShutdownResponseRemainingPartition.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode ControlledShutdownResponseRemainingPartition.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode ControlledShutdownResponseRemainingPartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ControlledShutdownResponseRemainingPartition.partitionIndex}.
+   */
   partitionIndex: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 7. Versions: 0-3. Flexible versions: 3+. */
+/**
+ * Returns the partitions whose leadership could not be moved. If any remain or there is an error,
+ * the broker retries up to `controlled.shutdown.max.retries` times and then shuts down anyway.
+ *
+ * A response with API key 7. Versions: 0-3. Flexible versions: 3+.
+ */
 export interface ControlledShutdownResponse {
   /**
+   * 0 if the request was processed, even if partitions remain. Errors include
+   * STALE_CONTROLLER_EPOCH (11) if the receiver is no longer the controller, and STALE_BROKER_EPOCH
+   * (77).
+   *
    * Type int16, versions 0+.
    *
    * @generated from ControlledShutdownResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The replicated partitions that the broker still leads, usually because no other replica is in
+   * sync. Empty means that it can shut down.
+   *
    * Type []RemainingPartition, versions 0+.
    *
    * @generated from ControlledShutdownResponse.json RemainingPartitions
@@ -273,12 +332,26 @@ export interface ControlledShutdownResponse {
 }
 
 /**
+ * Returns the partitions whose leadership could not be moved. If any remain or there is an error,
+ * the broker retries up to `controlled.shutdown.max.retries` times and then shuts down anyway.
+ *
  * The input for encoding ControlledShutdownResponse. Omitted fields get their default value.
  */
 export interface ControlledShutdownResponseInit {
-  /** See {@linkcode ControlledShutdownResponse.errorCode}. */
+  /**
+   * 0 if the request was processed, even if partitions remain. Errors include
+   * STALE_CONTROLLER_EPOCH (11) if the receiver is no longer the controller, and STALE_BROKER_EPOCH
+   * (77).
+   *
+   * See {@linkcode ControlledShutdownResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ControlledShutdownResponse.remainingPartitions}. */
+  /**
+   * The replicated partitions that the broker still leads, usually because no other replica is in
+   * sync. Empty means that it can shut down.
+   *
+   * See {@linkcode ControlledShutdownResponse.remainingPartitions}.
+   */
   remainingPartitions: readonly ControlledShutdownResponseRemainingPartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -355,7 +428,19 @@ function writeControlledShutdownResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The ControlledShutdown API for clients: encodes requests and decodes responses. */
+/**
+ * The ControlledShutdown API for clients: encodes requests and decodes responses.
+ *
+ * In a ZooKeeper cluster, a broker sends this to the controller before it stops, if
+ * `controlled.shutdown.enable` is set. The controller moves leadership to other in-sync replicas
+ * and removes the broker from ISRs. Kafka 4 removed it; KRaft brokers set `wantShutDown` in
+ * BrokerHeartbeat instead.
+ *
+ * Returns the partitions whose leadership could not be moved. If any remain or there is an error,
+ * the broker retries up to `controlled.shutdown.max.retries` times and then shuts down anyway.
+ *
+ * See {@linkcode ControlledShutdownRequest} and {@linkcode ControlledShutdownResponse} for the fields.
+ */
 export const ControlledShutdown: Api<ControlledShutdownRequestInit, ControlledShutdownResponse> = {
   name: "ControlledShutdown",
   key: 7,

@@ -3,6 +3,11 @@
 /**
  * The ControllerRegistration API (key 70), versions 0.
  *
+ * A KRaft controller sends this to the active controller after it starts, to record its endpoints
+ * and supported features in the metadata log (KIP-919). The registrations let admin clients
+ * discover the controllers, and let the active controller check that all of them support a
+ * feature upgrade. It requires `CLUSTER_ACTION` on the cluster.
+ *
  * @module
  */
 import {
@@ -110,24 +115,33 @@ export const ControllerRegistrationRequestCodec: MessageCodec<
 /** A struct in ControllerRegistrationRequest, versions 0. */
 export interface ControllerRegistrationRequestListener {
   /**
+   * The name of the listener in `controller.listener.names`, such as `CONTROLLER`.
+   *
    * Type string, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Listener.Name
    */
   name: string;
   /**
+   * The host name or IP address that the node advertises.
+   *
    * Type string, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Listener.Host
    */
   host: string;
   /**
+   * The TCP port that the node advertises.
+   *
    * Type uint16, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Listener.Port
    */
   port: number;
   /**
+   * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
+   * and 3 for SASL_SSL.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Listener.SecurityProtocol
@@ -141,13 +155,30 @@ export interface ControllerRegistrationRequestListener {
  * The input for encoding ControllerRegistrationRequestListener. Omitted fields get their default value.
  */
 export interface ControllerRegistrationRequestListenerInit {
-  /** See {@linkcode ControllerRegistrationRequestListener.name}. */
+  /**
+   * The name of the listener in `controller.listener.names`, such as `CONTROLLER`.
+   *
+   * See {@linkcode ControllerRegistrationRequestListener.name}.
+   */
   name: string;
-  /** See {@linkcode ControllerRegistrationRequestListener.host}. */
+  /**
+   * The host name or IP address that the node advertises.
+   *
+   * See {@linkcode ControllerRegistrationRequestListener.host}.
+   */
   host: string;
-  /** See {@linkcode ControllerRegistrationRequestListener.port}. */
+  /**
+   * The TCP port that the node advertises.
+   *
+   * See {@linkcode ControllerRegistrationRequestListener.port}.
+   */
   port: number;
-  /** See {@linkcode ControllerRegistrationRequestListener.securityProtocol}. */
+  /**
+   * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
+   * and 3 for SASL_SSL.
+   *
+   * See {@linkcode ControllerRegistrationRequestListener.securityProtocol}.
+   */
   securityProtocol: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -156,18 +187,24 @@ export interface ControllerRegistrationRequestListenerInit {
 /** A struct in ControllerRegistrationRequest, versions 0. */
 export interface ControllerRegistrationRequestFeature {
   /**
+   * The feature to which the range applies, such as `metadata.version` or `kraft.version`.
+   *
    * Type string, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Feature.Name
    */
   name: string;
   /**
+   * The lowest level of the feature with which this controller can run, inclusive.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Feature.MinSupportedVersion
    */
   minSupportedVersion: number;
   /**
+   * The highest level of the feature with which this controller can run, inclusive.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Feature.MaxSupportedVersion
@@ -181,43 +218,78 @@ export interface ControllerRegistrationRequestFeature {
  * The input for encoding ControllerRegistrationRequestFeature. Omitted fields get their default value.
  */
 export interface ControllerRegistrationRequestFeatureInit {
-  /** See {@linkcode ControllerRegistrationRequestFeature.name}. */
+  /**
+   * The feature to which the range applies, such as `metadata.version` or `kraft.version`.
+   *
+   * See {@linkcode ControllerRegistrationRequestFeature.name}.
+   */
   name: string;
-  /** See {@linkcode ControllerRegistrationRequestFeature.minSupportedVersion}. */
+  /**
+   * The lowest level of the feature with which this controller can run, inclusive.
+   *
+   * See {@linkcode ControllerRegistrationRequestFeature.minSupportedVersion}.
+   */
   minSupportedVersion: number;
-  /** See {@linkcode ControllerRegistrationRequestFeature.maxSupportedVersion}. */
+  /**
+   * The highest level of the feature with which this controller can run, inclusive.
+   *
+   * See {@linkcode ControllerRegistrationRequestFeature.maxSupportedVersion}.
+   */
   maxSupportedVersion: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 70. Versions: 0. Flexible versions: 0+. */
+/**
+ * A KRaft controller sends this to the active controller after it starts, to record its endpoints
+ * and supported features in the metadata log (KIP-919). The registrations let admin clients
+ * discover the controllers, and let the active controller check that all of them support a
+ * feature upgrade. It requires `CLUSTER_ACTION` on the cluster.
+ *
+ * A request with API key 70. Versions: 0. Flexible versions: 0+.
+ */
 export interface ControllerRegistrationRequest {
   /**
+   * The `node.id` config of the controller that registers. The request replaces any earlier
+   * registration with this ID.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json ControllerId
    */
   controllerId: number;
   /**
+   * A random UUID that the controller generates each time it starts, by which it recognizes whether
+   * the registration in the log belongs to its current run.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json IncarnationId
    */
   incarnationId: string;
   /**
+   * Whether the controller is configured to migrate metadata from ZooKeeper, with
+   * `zookeeper.metadata.migration.enable` (KIP-866). Kafka 4 always sends false and ignores the
+   * value.
+   *
    * Type bool, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json ZkMigrationReady
    */
   zkMigrationReady: boolean;
   /**
+   * The endpoints at which the controller can be reached, one for each controller listener.
+   * DescribeCluster returns them to clients that use `bootstrap.controllers`.
+   *
    * Type []Listener, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Listeners
    */
   listeners: readonly ControllerRegistrationRequestListener[];
   /**
+   * The range of levels that the controller's software supports for each feature. The active
+   * controller rejects an UpdateFeatures request for a level outside this range.
+   *
    * Type []Feature, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Features
@@ -230,18 +302,49 @@ export interface ControllerRegistrationRequest {
 }
 
 /**
+ * A KRaft controller sends this to the active controller after it starts, to record its endpoints
+ * and supported features in the metadata log (KIP-919). The registrations let admin clients
+ * discover the controllers, and let the active controller check that all of them support a
+ * feature upgrade. It requires `CLUSTER_ACTION` on the cluster.
+ *
  * The input for encoding ControllerRegistrationRequest. Omitted fields get their default value.
  */
 export interface ControllerRegistrationRequestInit {
-  /** See {@linkcode ControllerRegistrationRequest.controllerId}. */
+  /**
+   * The `node.id` config of the controller that registers. The request replaces any earlier
+   * registration with this ID.
+   *
+   * See {@linkcode ControllerRegistrationRequest.controllerId}.
+   */
   controllerId: number;
-  /** See {@linkcode ControllerRegistrationRequest.incarnationId}. */
+  /**
+   * A random UUID that the controller generates each time it starts, by which it recognizes whether
+   * the registration in the log belongs to its current run.
+   *
+   * See {@linkcode ControllerRegistrationRequest.incarnationId}.
+   */
   incarnationId: string;
-  /** See {@linkcode ControllerRegistrationRequest.zkMigrationReady}. */
+  /**
+   * Whether the controller is configured to migrate metadata from ZooKeeper, with
+   * `zookeeper.metadata.migration.enable` (KIP-866). Kafka 4 always sends false and ignores the
+   * value.
+   *
+   * See {@linkcode ControllerRegistrationRequest.zkMigrationReady}.
+   */
   zkMigrationReady: boolean;
-  /** See {@linkcode ControllerRegistrationRequest.listeners}. */
+  /**
+   * The endpoints at which the controller can be reached, one for each controller listener.
+   * DescribeCluster returns them to clients that use `bootstrap.controllers`.
+   *
+   * See {@linkcode ControllerRegistrationRequest.listeners}.
+   */
   listeners: readonly ControllerRegistrationRequestListenerInit[];
-  /** See {@linkcode ControllerRegistrationRequest.features}. */
+  /**
+   * The range of levels that the controller's software supports for each feature. The active
+   * controller rejects an UpdateFeatures request for a level outside this range.
+   *
+   * See {@linkcode ControllerRegistrationRequest.features}.
+   */
   features: readonly ControllerRegistrationRequestFeatureInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -429,21 +532,36 @@ export const ControllerRegistrationResponseCodec: MessageCodec<
   write: writeControllerRegistrationResponse,
 };
 
-/** A response with API key 70. Versions: 0. Flexible versions: 0+. */
+/**
+ * Reports whether the registration was written to the metadata log. After an error, such as
+ * NOT_CONTROLLER (41), the controller retries with backoff.
+ *
+ * A response with API key 70. Versions: 0. Flexible versions: 0+.
+ */
 export interface ControllerRegistrationResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ControllerRegistrationResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the controller was registered. Errors include CLUSTER_AUTHORIZATION_FAILED (31),
+   * NOT_CONTROLLER (41), and UNSUPPORTED_VERSION (35) if `metadata.version` is older than 3.7.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ControllerRegistrationResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ControllerRegistrationResponse.json ErrorMessage
@@ -456,14 +574,33 @@ export interface ControllerRegistrationResponse {
 }
 
 /**
+ * Reports whether the registration was written to the metadata log. After an error, such as
+ * NOT_CONTROLLER (41), the controller retries with backoff.
+ *
  * The input for encoding ControllerRegistrationResponse. Omitted fields get their default value.
  */
 export interface ControllerRegistrationResponseInit {
-  /** See {@linkcode ControllerRegistrationResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ControllerRegistrationResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode ControllerRegistrationResponse.errorCode}. */
+  /**
+   * 0 if the controller was registered. Errors include CLUSTER_AUTHORIZATION_FAILED (31),
+   * NOT_CONTROLLER (41), and UNSUPPORTED_VERSION (35) if `metadata.version` is older than 3.7.
+   *
+   * See {@linkcode ControllerRegistrationResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ControllerRegistrationResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ControllerRegistrationResponse.errorMessage}.
+   */
   errorMessage: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -491,7 +628,19 @@ function writeControllerRegistrationResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The ControllerRegistration API for clients: encodes requests and decodes responses. */
+/**
+ * The ControllerRegistration API for clients: encodes requests and decodes responses.
+ *
+ * A KRaft controller sends this to the active controller after it starts, to record its endpoints
+ * and supported features in the metadata log (KIP-919). The registrations let admin clients
+ * discover the controllers, and let the active controller check that all of them support a
+ * feature upgrade. It requires `CLUSTER_ACTION` on the cluster.
+ *
+ * Reports whether the registration was written to the metadata log. After an error, such as
+ * NOT_CONTROLLER (41), the controller retries with backoff.
+ *
+ * See {@linkcode ControllerRegistrationRequest} and {@linkcode ControllerRegistrationResponse} for the fields.
+ */
 export const ControllerRegistration: Api<
   ControllerRegistrationRequestInit,
   ControllerRegistrationResponse

@@ -3,6 +3,11 @@
 /**
  * The CreateAcls API (key 30), versions 0-3.
  *
+ * Adds ACLs, which allow or deny a principal an operation on a resource (KIP-140). An admin
+ * client sends it to any broker, which forwards it to the active controller, and needs the
+ * `ALTER` permission on the cluster. Creating an ACL that already exists succeeds and changes
+ * nothing.
+ *
  * @module
  */
 import {
@@ -87,42 +92,63 @@ export const CreateAclsRequestCodec: MessageCodec<CreateAclsRequest, CreateAclsR
 /** A struct in CreateAclsRequest, versions 0-3. */
 export interface CreateAclsRequestAclCreation {
   /**
+   * The kind of resource to protect, as an `AclResourceType`: 2 topic, 3 group, 4 cluster, 5
+   * transactional ID, 6 delegation token or, from version 3, 7 user. `ANY` (1) is only for filters.
+   *
    * Type int8, versions 0+.
    *
    * @generated from CreateAclsRequest.json AclCreation.ResourceType
    */
   resourceType: number;
   /**
+   * The name of the resource, or a prefix of names, which must not be empty. The literal name `*`
+   * stands for all resources of the type, and the cluster is named `kafka-cluster`.
+   *
    * Type string, versions 0+.
    *
    * @generated from CreateAclsRequest.json AclCreation.ResourceName
    */
   resourceName: string;
   /**
+   * How `resourceName` is compared, as an `AclPatternType`: `LITERAL` (3) for the whole name or
+   * `PREFIXED` (4) for its start (KIP-290). The other types are only for filters.
+   *
    * Type int8, versions 1+, default 3.
    *
    * @generated from CreateAclsRequest.json AclCreation.ResourcePatternType
    */
   resourcePatternType: number;
   /**
+   * Whom the ACL applies to, as a type and a name separated by a colon, such as `User:alice`.
+   * `User:*` stands for all users.
+   *
    * Type string, versions 0+.
    *
    * @generated from CreateAclsRequest.json AclCreation.Principal
    */
   principal: string;
   /**
+   * The clients that the ACL applies to: an IP address, `*` for all addresses or, from Kafka 4.4, a
+   * CIDR range. The standard authorizer does not resolve host names.
+   *
    * Type string, versions 0+.
    *
    * @generated from CreateAclsRequest.json AclCreation.Host
    */
   host: string;
   /**
+   * The `AclOperation` to allow or deny, such as `READ` (3) or `WRITE` (4). `ALL` (2) covers every
+   * operation, and `ANY` (1) is only for filters.
+   *
    * Type int8, versions 0+.
    *
    * @generated from CreateAclsRequest.json AclCreation.Operation
    */
   operation: number;
   /**
+   * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3). If ACLs of both kinds apply to a request, it
+   * is denied.
+   *
    * Type int8, versions 0+.
    *
    * @generated from CreateAclsRequest.json AclCreation.PermissionType
@@ -136,27 +162,72 @@ export interface CreateAclsRequestAclCreation {
  * The input for encoding CreateAclsRequestAclCreation. Omitted fields get their default value.
  */
 export interface CreateAclsRequestAclCreationInit {
-  /** See {@linkcode CreateAclsRequestAclCreation.resourceType}. */
+  /**
+   * The kind of resource to protect, as an `AclResourceType`: 2 topic, 3 group, 4 cluster, 5
+   * transactional ID, 6 delegation token or, from version 3, 7 user. `ANY` (1) is only for filters.
+   *
+   * See {@linkcode CreateAclsRequestAclCreation.resourceType}.
+   */
   resourceType: number;
-  /** See {@linkcode CreateAclsRequestAclCreation.resourceName}. */
+  /**
+   * The name of the resource, or a prefix of names, which must not be empty. The literal name `*`
+   * stands for all resources of the type, and the cluster is named `kafka-cluster`.
+   *
+   * See {@linkcode CreateAclsRequestAclCreation.resourceName}.
+   */
   resourceName: string;
-  /** See {@linkcode CreateAclsRequestAclCreation.resourcePatternType}. */
+  /**
+   * How `resourceName` is compared, as an `AclPatternType`: `LITERAL` (3) for the whole name or
+   * `PREFIXED` (4) for its start (KIP-290). The other types are only for filters.
+   *
+   * See {@linkcode CreateAclsRequestAclCreation.resourcePatternType}.
+   */
   resourcePatternType?: number | undefined;
-  /** See {@linkcode CreateAclsRequestAclCreation.principal}. */
+  /**
+   * Whom the ACL applies to, as a type and a name separated by a colon, such as `User:alice`.
+   * `User:*` stands for all users.
+   *
+   * See {@linkcode CreateAclsRequestAclCreation.principal}.
+   */
   principal: string;
-  /** See {@linkcode CreateAclsRequestAclCreation.host}. */
+  /**
+   * The clients that the ACL applies to: an IP address, `*` for all addresses or, from Kafka 4.4, a
+   * CIDR range. The standard authorizer does not resolve host names.
+   *
+   * See {@linkcode CreateAclsRequestAclCreation.host}.
+   */
   host: string;
-  /** See {@linkcode CreateAclsRequestAclCreation.operation}. */
+  /**
+   * The `AclOperation` to allow or deny, such as `READ` (3) or `WRITE` (4). `ALL` (2) covers every
+   * operation, and `ANY` (1) is only for filters.
+   *
+   * See {@linkcode CreateAclsRequestAclCreation.operation}.
+   */
   operation: number;
-  /** See {@linkcode CreateAclsRequestAclCreation.permissionType}. */
+  /**
+   * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3). If ACLs of both kinds apply to a request, it
+   * is denied.
+   *
+   * See {@linkcode CreateAclsRequestAclCreation.permissionType}.
+   */
   permissionType: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 30. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Adds ACLs, which allow or deny a principal an operation on a resource (KIP-140). An admin
+ * client sends it to any broker, which forwards it to the active controller, and needs the
+ * `ALTER` permission on the cluster. Creating an ACL that already exists succeeds and changes
+ * nothing.
+ *
+ * A request with API key 30. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface CreateAclsRequest {
   /**
+   * The ACLs to add, each for one principal, host and operation. The response has one result for
+   * each, in the same order.
+   *
    * Type []AclCreation, versions 0+.
    *
    * @generated from CreateAclsRequest.json Creations
@@ -168,9 +239,21 @@ export interface CreateAclsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding CreateAclsRequest. Omitted fields get their default value. */
+/**
+ * Adds ACLs, which allow or deny a principal an operation on a resource (KIP-140). An admin
+ * client sends it to any broker, which forwards it to the active controller, and needs the
+ * `ALTER` permission on the cluster. Creating an ACL that already exists succeeds and changes
+ * nothing.
+ *
+ * The input for encoding CreateAclsRequest. Omitted fields get their default value.
+ */
 export interface CreateAclsRequestInit {
-  /** See {@linkcode CreateAclsRequest.creations}. */
+  /**
+   * The ACLs to add, each for one principal, host and operation. The response has one result for
+   * each, in the same order.
+   *
+   * See {@linkcode CreateAclsRequest.creations}.
+   */
   creations: readonly CreateAclsRequestAclCreationInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -309,12 +392,18 @@ export const CreateAclsResponseCodec: MessageCodec<CreateAclsResponse, CreateAcl
 /** A struct in CreateAclsResponse, versions 0-3. */
 export interface CreateAclsResponseAclCreationResult {
   /**
+   * 0 if the ACL was created or already existed. Errors include CLUSTER_AUTHORIZATION_FAILED (31),
+   * SECURITY_DISABLED (54), and INVALID_REQUEST (42) for a malformed ACL.
+   *
    * Type int16, versions 0+.
    *
    * @generated from CreateAclsResponse.json AclCreationResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from CreateAclsResponse.json AclCreationResult.ErrorMessage
@@ -328,23 +417,46 @@ export interface CreateAclsResponseAclCreationResult {
  * The input for encoding CreateAclsResponseAclCreationResult. Omitted fields get their default value.
  */
 export interface CreateAclsResponseAclCreationResultInit {
-  /** See {@linkcode CreateAclsResponseAclCreationResult.errorCode}. */
+  /**
+   * 0 if the ACL was created or already existed. Errors include CLUSTER_AUTHORIZATION_FAILED (31),
+   * SECURITY_DISABLED (54), and INVALID_REQUEST (42) for a malformed ACL.
+   *
+   * See {@linkcode CreateAclsResponseAclCreationResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode CreateAclsResponseAclCreationResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode CreateAclsResponseAclCreationResult.errorMessage}.
+   */
   errorMessage: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 30. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Returns whether each ACL was created. Brokers apply new ACLs asynchronously, so they may not be
+ * in effect everywhere yet. SECURITY_DISABLED (54) means that no authorizer is configured, so
+ * retrying does not help.
+ *
+ * A response with API key 30. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface CreateAclsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from CreateAclsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One result for each entry of `creations`, in the same order. Only its position identifies the
+   * ACL.
+   *
    * Type []AclCreationResult, versions 0+.
    *
    * @generated from CreateAclsResponse.json Results
@@ -356,11 +468,28 @@ export interface CreateAclsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding CreateAclsResponse. Omitted fields get their default value. */
+/**
+ * Returns whether each ACL was created. Brokers apply new ACLs asynchronously, so they may not be
+ * in effect everywhere yet. SECURITY_DISABLED (54) means that no authorizer is configured, so
+ * retrying does not help.
+ *
+ * The input for encoding CreateAclsResponse. Omitted fields get their default value.
+ */
 export interface CreateAclsResponseInit {
-  /** See {@linkcode CreateAclsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode CreateAclsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode CreateAclsResponse.results}. */
+  /**
+   * One result for each entry of `creations`, in the same order. Only its position identifies the
+   * ACL.
+   *
+   * See {@linkcode CreateAclsResponse.results}.
+   */
   results: readonly CreateAclsResponseAclCreationResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -433,7 +562,20 @@ function writeCreateAclsResponse(w: Writer, m: CreateAclsResponseInit, version: 
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The CreateAcls API for clients: encodes requests and decodes responses. */
+/**
+ * The CreateAcls API for clients: encodes requests and decodes responses.
+ *
+ * Adds ACLs, which allow or deny a principal an operation on a resource (KIP-140). An admin
+ * client sends it to any broker, which forwards it to the active controller, and needs the
+ * `ALTER` permission on the cluster. Creating an ACL that already exists succeeds and changes
+ * nothing.
+ *
+ * Returns whether each ACL was created. Brokers apply new ACLs asynchronously, so they may not be
+ * in effect everywhere yet. SECURITY_DISABLED (54) means that no authorizer is configured, so
+ * retrying does not help.
+ *
+ * See {@linkcode CreateAclsRequest} and {@linkcode CreateAclsResponse} for the fields.
+ */
 export const CreateAcls: Api<CreateAclsRequestInit, CreateAclsResponse> = {
   name: "CreateAcls",
   key: 30,

@@ -3,6 +3,11 @@
 /**
  * The CreateDelegationToken API (key 38), versions 0-3.
  *
+ * Creates a delegation token, which is a temporary secret that lets other processes authenticate
+ * as its owner through SCRAM (KIP-48). An admin client sends it to any broker, which forwards it
+ * to the active controller. The connection must be authenticated with SASL or a TLS client
+ * certificate, and not with another token.
+ *
  * @module
  */
 import {
@@ -112,12 +117,16 @@ export const CreateDelegationTokenRequestCodec: MessageCodec<
 /** A struct in CreateDelegationTokenRequest, versions 0-3. */
 export interface CreateDelegationTokenRequestCreatableRenewers {
   /**
+   * Must be `User`. Any other type fails the request with INVALID_PRINCIPAL_TYPE (67).
+   *
    * Type string, versions 0+.
    *
    * @generated from CreateDelegationTokenRequest.json CreatableRenewers.PrincipalType
    */
   principalType: string;
   /**
+   * The user name of the renewer, without the `User:` prefix.
+   *
    * Type string, versions 0+.
    *
    * @generated from CreateDelegationTokenRequest.json CreatableRenewers.PrincipalName
@@ -131,35 +140,61 @@ export interface CreateDelegationTokenRequestCreatableRenewers {
  * The input for encoding CreateDelegationTokenRequestCreatableRenewers. Omitted fields get their default value.
  */
 export interface CreateDelegationTokenRequestCreatableRenewersInit {
-  /** See {@linkcode CreateDelegationTokenRequestCreatableRenewers.principalType}. */
+  /**
+   * Must be `User`. Any other type fails the request with INVALID_PRINCIPAL_TYPE (67).
+   *
+   * See {@linkcode CreateDelegationTokenRequestCreatableRenewers.principalType}.
+   */
   principalType: string;
-  /** See {@linkcode CreateDelegationTokenRequestCreatableRenewers.principalName}. */
+  /**
+   * The user name of the renewer, without the `User:` prefix.
+   *
+   * See {@linkcode CreateDelegationTokenRequestCreatableRenewers.principalName}.
+   */
   principalName: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 38. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Creates a delegation token, which is a temporary secret that lets other processes authenticate
+ * as its owner through SCRAM (KIP-48). An admin client sends it to any broker, which forwards it
+ * to the active controller. The connection must be authenticated with SASL or a TLS client
+ * certificate, and not with another token.
+ *
+ * A request with API key 38. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface CreateDelegationTokenRequest {
   /**
+   * The type of the principal in `ownerPrincipalName`, normally `User`. It is ignored if that name
+   * is null or empty.
+   *
    * Type string, versions 3+, nullable in 3+.
    *
    * @generated from CreateDelegationTokenRequest.json OwnerPrincipalType
    */
   ownerPrincipalType: string | null;
   /**
+   * The user that the token authenticates as, or null or empty for the sender. Naming another user
+   * requires the `CREATE_TOKENS` permission on that user (KIP-373).
+   *
    * Type string, versions 3+, nullable in 3+.
    *
    * @generated from CreateDelegationTokenRequest.json OwnerPrincipalName
    */
   ownerPrincipalName: string | null;
   /**
+   * The principals that may renew or expire the token in addition to its owner. It can be empty.
+   *
    * Type []CreatableRenewers, versions 0+.
    *
    * @generated from CreateDelegationTokenRequest.json Renewers
    */
   renewers: readonly CreateDelegationTokenRequestCreatableRenewers[];
   /**
+   * How long the token can be kept alive by renewals, in milliseconds. It is capped at
+   * `delegation.token.max.lifetime.ms`, and -1 or 0 selects that limit.
+   *
    * Type int64, versions 0+.
    *
    * @generated from CreateDelegationTokenRequest.json MaxLifetimeMs
@@ -172,16 +207,40 @@ export interface CreateDelegationTokenRequest {
 }
 
 /**
+ * Creates a delegation token, which is a temporary secret that lets other processes authenticate
+ * as its owner through SCRAM (KIP-48). An admin client sends it to any broker, which forwards it
+ * to the active controller. The connection must be authenticated with SASL or a TLS client
+ * certificate, and not with another token.
+ *
  * The input for encoding CreateDelegationTokenRequest. Omitted fields get their default value.
  */
 export interface CreateDelegationTokenRequestInit {
-  /** See {@linkcode CreateDelegationTokenRequest.ownerPrincipalType}. */
+  /**
+   * The type of the principal in `ownerPrincipalName`, normally `User`. It is ignored if that name
+   * is null or empty.
+   *
+   * See {@linkcode CreateDelegationTokenRequest.ownerPrincipalType}.
+   */
   ownerPrincipalType?: string | null | undefined;
-  /** See {@linkcode CreateDelegationTokenRequest.ownerPrincipalName}. */
+  /**
+   * The user that the token authenticates as, or null or empty for the sender. Naming another user
+   * requires the `CREATE_TOKENS` permission on that user (KIP-373).
+   *
+   * See {@linkcode CreateDelegationTokenRequest.ownerPrincipalName}.
+   */
   ownerPrincipalName?: string | null | undefined;
-  /** See {@linkcode CreateDelegationTokenRequest.renewers}. Default: empty. */
+  /**
+   * The principals that may renew or expire the token in addition to its owner. It can be empty.
+   *
+   * See {@linkcode CreateDelegationTokenRequest.renewers}. Default: empty.
+   */
   renewers?: readonly CreateDelegationTokenRequestCreatableRenewersInit[] | undefined;
-  /** See {@linkcode CreateDelegationTokenRequest.maxLifetimeMs}. Default: -1. */
+  /**
+   * How long the token can be kept alive by renewals, in milliseconds. It is capped at
+   * `delegation.token.max.lifetime.ms`, and -1 or 0 selects that limit.
+   *
+   * See {@linkcode CreateDelegationTokenRequest.maxLifetimeMs}. Default: -1.
+   */
   maxLifetimeMs?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -344,69 +403,107 @@ export const CreateDelegationTokenResponseCodec: MessageCodec<
   write: writeCreateDelegationTokenResponse,
 };
 
-/** A response with API key 38. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Returns the new token, including its secret. DELEGATION_TOKEN_AUTH_DISABLED (61) means that the
+ * cluster has no `delegation.token.secret.key`, and DELEGATION_TOKEN_REQUEST_NOT_ALLOWED (64)
+ * that the connection is anonymous or was authenticated with a token.
+ *
+ * A response with API key 38. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface CreateDelegationTokenResponse {
   /**
+   * 0 if the token was created. Errors include DELEGATION_TOKEN_AUTH_DISABLED (61),
+   * DELEGATION_TOKEN_REQUEST_NOT_ALLOWED (64), DELEGATION_TOKEN_AUTHORIZATION_FAILED (65) and
+   * INVALID_PRINCIPAL_TYPE (67).
+   *
    * Type int16, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The type of the token's owner, which is normally `User`.
+   *
    * Type string, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json PrincipalType
    */
   principalType: string;
   /**
+   * The name of the token's owner. A client that authenticates with the token acts as this
+   * principal and is subject to its ACLs.
+   *
    * Type string, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json PrincipalName
    */
   principalName: string;
   /**
+   * The type of the principal that sent the CreateDelegationToken request, which is normally
+   * `User`.
+   *
    * Type string, versions 3+.
    *
    * @generated from CreateDelegationTokenResponse.json TokenRequesterPrincipalType
    */
   tokenRequesterPrincipalType: string;
   /**
+   * The name of the principal that sent the CreateDelegationToken request. It differs from the
+   * owner if the token was created for another user (KIP-373).
+   *
    * Type string, versions 3+.
    *
    * @generated from CreateDelegationTokenResponse.json TokenRequesterPrincipalName
    */
   tokenRequesterPrincipalName: string;
   /**
+   * When the token was created, in milliseconds since the Unix epoch.
+   *
    * Type int64, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json IssueTimestampMs
    */
   issueTimestampMs: bigint;
   /**
+   * When the token expires unless it is renewed, in milliseconds since the Unix epoch.
+   * RenewDelegationToken can move it as far as `maxTimestampMs`.
+   *
    * Type int64, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json ExpiryTimestampMs
    */
   expiryTimestampMs: bigint;
   /**
+   * The time beyond which no renewal can extend the token, in milliseconds since the Unix epoch.
+   *
    * Type int64, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json MaxTimestampMs
    */
   maxTimestampMs: bigint;
   /**
+   * The public identifier of the token. It is the SCRAM user name when a client authenticates with
+   * the token.
+   *
    * Type string, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json TokenId
    */
   tokenId: string;
   /**
+   * The token's secret, computed from `tokenId` and `delegation.token.secret.key`. Its Base64 form
+   * is the SCRAM password, and the bytes identify the token when it is renewed or expired.
+   *
    * Type bytes, versions 0+, secret.
    *
    * @generated from CreateDelegationTokenResponse.json Hmac
    */
   hmac: Uint8Array;
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json ThrottleTimeMs
@@ -419,30 +516,88 @@ export interface CreateDelegationTokenResponse {
 }
 
 /**
+ * Returns the new token, including its secret. DELEGATION_TOKEN_AUTH_DISABLED (61) means that the
+ * cluster has no `delegation.token.secret.key`, and DELEGATION_TOKEN_REQUEST_NOT_ALLOWED (64)
+ * that the connection is anonymous or was authenticated with a token.
+ *
  * The input for encoding CreateDelegationTokenResponse. Omitted fields get their default value.
  */
 export interface CreateDelegationTokenResponseInit {
-  /** See {@linkcode CreateDelegationTokenResponse.errorCode}. */
+  /**
+   * 0 if the token was created. Errors include DELEGATION_TOKEN_AUTH_DISABLED (61),
+   * DELEGATION_TOKEN_REQUEST_NOT_ALLOWED (64), DELEGATION_TOKEN_AUTHORIZATION_FAILED (65) and
+   * INVALID_PRINCIPAL_TYPE (67).
+   *
+   * See {@linkcode CreateDelegationTokenResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode CreateDelegationTokenResponse.principalType}. */
+  /**
+   * The type of the token's owner, which is normally `User`.
+   *
+   * See {@linkcode CreateDelegationTokenResponse.principalType}.
+   */
   principalType: string;
-  /** See {@linkcode CreateDelegationTokenResponse.principalName}. */
+  /**
+   * The name of the token's owner. A client that authenticates with the token acts as this
+   * principal and is subject to its ACLs.
+   *
+   * See {@linkcode CreateDelegationTokenResponse.principalName}.
+   */
   principalName: string;
-  /** See {@linkcode CreateDelegationTokenResponse.tokenRequesterPrincipalType}. */
+  /**
+   * The type of the principal that sent the CreateDelegationToken request, which is normally
+   * `User`.
+   *
+   * See {@linkcode CreateDelegationTokenResponse.tokenRequesterPrincipalType}.
+   */
   tokenRequesterPrincipalType?: string | undefined;
-  /** See {@linkcode CreateDelegationTokenResponse.tokenRequesterPrincipalName}. */
+  /**
+   * The name of the principal that sent the CreateDelegationToken request. It differs from the
+   * owner if the token was created for another user (KIP-373).
+   *
+   * See {@linkcode CreateDelegationTokenResponse.tokenRequesterPrincipalName}.
+   */
   tokenRequesterPrincipalName?: string | undefined;
-  /** See {@linkcode CreateDelegationTokenResponse.issueTimestampMs}. */
+  /**
+   * When the token was created, in milliseconds since the Unix epoch.
+   *
+   * See {@linkcode CreateDelegationTokenResponse.issueTimestampMs}.
+   */
   issueTimestampMs: bigint;
-  /** See {@linkcode CreateDelegationTokenResponse.expiryTimestampMs}. */
+  /**
+   * When the token expires unless it is renewed, in milliseconds since the Unix epoch.
+   * RenewDelegationToken can move it as far as `maxTimestampMs`.
+   *
+   * See {@linkcode CreateDelegationTokenResponse.expiryTimestampMs}.
+   */
   expiryTimestampMs: bigint;
-  /** See {@linkcode CreateDelegationTokenResponse.maxTimestampMs}. */
+  /**
+   * The time beyond which no renewal can extend the token, in milliseconds since the Unix epoch.
+   *
+   * See {@linkcode CreateDelegationTokenResponse.maxTimestampMs}.
+   */
   maxTimestampMs: bigint;
-  /** See {@linkcode CreateDelegationTokenResponse.tokenId}. */
+  /**
+   * The public identifier of the token. It is the SCRAM user name when a client authenticates with
+   * the token.
+   *
+   * See {@linkcode CreateDelegationTokenResponse.tokenId}.
+   */
   tokenId: string;
-  /** See {@linkcode CreateDelegationTokenResponse.hmac}. */
+  /**
+   * The token's secret, computed from `tokenId` and `delegation.token.secret.key`. Its Base64 form
+   * is the SCRAM password, and the bytes identify the token when it is renewed or expired.
+   *
+   * See {@linkcode CreateDelegationTokenResponse.hmac}.
+   */
   hmac: Uint8Array;
-  /** See {@linkcode CreateDelegationTokenResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode CreateDelegationTokenResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -523,7 +678,20 @@ function writeCreateDelegationTokenResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The CreateDelegationToken API for clients: encodes requests and decodes responses. */
+/**
+ * The CreateDelegationToken API for clients: encodes requests and decodes responses.
+ *
+ * Creates a delegation token, which is a temporary secret that lets other processes authenticate
+ * as its owner through SCRAM (KIP-48). An admin client sends it to any broker, which forwards it
+ * to the active controller. The connection must be authenticated with SASL or a TLS client
+ * certificate, and not with another token.
+ *
+ * Returns the new token, including its secret. DELEGATION_TOKEN_AUTH_DISABLED (61) means that the
+ * cluster has no `delegation.token.secret.key`, and DELEGATION_TOKEN_REQUEST_NOT_ALLOWED (64)
+ * that the connection is anonymous or was authenticated with a token.
+ *
+ * See {@linkcode CreateDelegationTokenRequest} and {@linkcode CreateDelegationTokenResponse} for the fields.
+ */
 export const CreateDelegationToken: Api<
   CreateDelegationTokenRequestInit,
   CreateDelegationTokenResponse

@@ -3,6 +3,11 @@
 /**
  * The CreatePartitions API (key 37), versions 0-3.
  *
+ * Adds partitions to existing topics (KIP-195). An admin client sends it to the controller that
+ * Metadata names, which in KRaft is a broker that forwards it, and needs the `ALTER` permission
+ * on each topic. Existing records do not move, so a key can map to a different partition
+ * afterwards.
+ *
  * @module
  */
 import {
@@ -105,6 +110,10 @@ export const CreatePartitionsRequestCodec: MessageCodec<
 /** A struct in CreatePartitionsRequest, versions 0-3. */
 export interface CreatePartitionsRequestAssignment {
   /**
+   * The node IDs of the brokers for this partition, with the preferred leader first. They must be
+   * distinct, registered and as many as the topic's replication factor, or
+   * INVALID_REPLICA_ASSIGNMENT (39) follows.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from CreatePartitionsRequest.json CreatePartitionsAssignment.BrokerIds
@@ -118,7 +127,13 @@ export interface CreatePartitionsRequestAssignment {
  * The input for encoding CreatePartitionsRequestAssignment. Omitted fields get their default value.
  */
 export interface CreatePartitionsRequestAssignmentInit {
-  /** See {@linkcode CreatePartitionsRequestAssignment.brokerIds}. */
+  /**
+   * The node IDs of the brokers for this partition, with the preferred leader first. They must be
+   * distinct, registered and as many as the topic's replication factor, or
+   * INVALID_REPLICA_ASSIGNMENT (39) follows.
+   *
+   * See {@linkcode CreatePartitionsRequestAssignment.brokerIds}.
+   */
   brokerIds: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -127,18 +142,27 @@ export interface CreatePartitionsRequestAssignmentInit {
 /** A struct in CreatePartitionsRequest, versions 0-3. */
 export interface CreatePartitionsRequestTopic {
   /**
+   * The topic to add partitions to. If it does not exist, it fails with UNKNOWN_TOPIC_OR_PARTITION
+   * (3).
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from CreatePartitionsRequest.json CreatePartitionsTopic.Name
    */
   name: string;
   /**
+   * The total number of partitions that the topic should have, not the number to add. Unless it
+   * exceeds the current number, the topic fails with INVALID_PARTITIONS (37).
+   *
    * Type int32, versions 0+.
    *
    * @generated from CreatePartitionsRequest.json CreatePartitionsTopic.Count
    */
   count: number;
   /**
+   * The replicas of each new partition, in partition order, or null to let the controller place
+   * them. There must be exactly one entry for each partition that is added.
+   *
    * Type []CreatePartitionsAssignment, versions 0+, nullable in 0+.
    *
    * @generated from CreatePartitionsRequest.json CreatePartitionsTopic.Assignments
@@ -152,31 +176,61 @@ export interface CreatePartitionsRequestTopic {
  * The input for encoding CreatePartitionsRequestTopic. Omitted fields get their default value.
  */
 export interface CreatePartitionsRequestTopicInit {
-  /** See {@linkcode CreatePartitionsRequestTopic.name}. */
+  /**
+   * The topic to add partitions to. If it does not exist, it fails with UNKNOWN_TOPIC_OR_PARTITION
+   * (3).
+   *
+   * See {@linkcode CreatePartitionsRequestTopic.name}.
+   */
   name: string;
-  /** See {@linkcode CreatePartitionsRequestTopic.count}. */
+  /**
+   * The total number of partitions that the topic should have, not the number to add. Unless it
+   * exceeds the current number, the topic fails with INVALID_PARTITIONS (37).
+   *
+   * See {@linkcode CreatePartitionsRequestTopic.count}.
+   */
   count: number;
-  /** See {@linkcode CreatePartitionsRequestTopic.assignments}. Default: null. */
+  /**
+   * The replicas of each new partition, in partition order, or null to let the controller place
+   * them. There must be exactly one entry for each partition that is added.
+   *
+   * See {@linkcode CreatePartitionsRequestTopic.assignments}. Default: null.
+   */
   assignments?: readonly CreatePartitionsRequestAssignmentInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 37. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Adds partitions to existing topics (KIP-195). An admin client sends it to the controller that
+ * Metadata names, which in KRaft is a broker that forwards it, and needs the `ALTER` permission
+ * on each topic. Existing records do not move, so a key can map to a different partition
+ * afterwards.
+ *
+ * A request with API key 37. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface CreatePartitionsRequest {
   /**
+   * The topics to grow, each of which succeeds or fails separately. A topic that is listed twice
+   * fails with INVALID_REQUEST (42).
+   *
    * Type []CreatePartitionsTopic, versions 0+.
    *
    * @generated from CreatePartitionsRequest.json Topics
    */
   topics: readonly CreatePartitionsRequestTopic[];
   /**
+   * How long the controller may take, in milliseconds, before it returns REQUEST_TIMED_OUT (7). A
+   * timeout does not prove that the partitions were not created.
+   *
    * Type int32, versions 0+.
    *
    * @generated from CreatePartitionsRequest.json TimeoutMs
    */
   timeoutMs: number;
   /**
+   * Set this to true to check the request and receive any errors without creating partitions.
+   *
    * Type bool, versions 0+.
    *
    * @generated from CreatePartitionsRequest.json ValidateOnly
@@ -188,13 +242,34 @@ export interface CreatePartitionsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding CreatePartitionsRequest. Omitted fields get their default value. */
+/**
+ * Adds partitions to existing topics (KIP-195). An admin client sends it to the controller that
+ * Metadata names, which in KRaft is a broker that forwards it, and needs the `ALTER` permission
+ * on each topic. Existing records do not move, so a key can map to a different partition
+ * afterwards.
+ *
+ * The input for encoding CreatePartitionsRequest. Omitted fields get their default value.
+ */
 export interface CreatePartitionsRequestInit {
-  /** See {@linkcode CreatePartitionsRequest.topics}. */
+  /**
+   * The topics to grow, each of which succeeds or fails separately. A topic that is listed twice
+   * fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode CreatePartitionsRequest.topics}.
+   */
   topics: readonly CreatePartitionsRequestTopicInit[];
-  /** See {@linkcode CreatePartitionsRequest.timeoutMs}. Default: 60000. */
+  /**
+   * How long the controller may take, in milliseconds, before it returns REQUEST_TIMED_OUT (7). A
+   * timeout does not prove that the partitions were not created.
+   *
+   * See {@linkcode CreatePartitionsRequest.timeoutMs}. Default: 60000.
+   */
   timeoutMs?: number | undefined;
-  /** See {@linkcode CreatePartitionsRequest.validateOnly}. Default: false. */
+  /**
+   * Set this to true to check the request and receive any errors without creating partitions.
+   *
+   * See {@linkcode CreatePartitionsRequest.validateOnly}. Default: false.
+   */
   validateOnly?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -389,18 +464,27 @@ export const CreatePartitionsResponseCodec: MessageCodec<
 /** A struct in CreatePartitionsResponse, versions 0-3. */
 export interface CreatePartitionsResponseTopicResult {
   /**
+   * The topic name from the request, by which the client matches this result.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from CreatePartitionsResponse.json CreatePartitionsTopicResult.Name
    */
   name: string;
   /**
+   * 0 on success. Errors include INVALID_PARTITIONS (37), INVALID_REPLICA_ASSIGNMENT (39),
+   * UNKNOWN_TOPIC_OR_PARTITION (3), TOPIC_AUTHORIZATION_FAILED (29) and, from version 3,
+   * THROTTLING_QUOTA_EXCEEDED (89).
+   *
    * Type int16, versions 0+.
    *
    * @generated from CreatePartitionsResponse.json CreatePartitionsTopicResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from CreatePartitionsResponse.json CreatePartitionsTopicResult.ErrorMessage
@@ -414,25 +498,53 @@ export interface CreatePartitionsResponseTopicResult {
  * The input for encoding CreatePartitionsResponseTopicResult. Omitted fields get their default value.
  */
 export interface CreatePartitionsResponseTopicResultInit {
-  /** See {@linkcode CreatePartitionsResponseTopicResult.name}. */
+  /**
+   * The topic name from the request, by which the client matches this result.
+   *
+   * See {@linkcode CreatePartitionsResponseTopicResult.name}.
+   */
   name: string;
-  /** See {@linkcode CreatePartitionsResponseTopicResult.errorCode}. */
+  /**
+   * 0 on success. Errors include INVALID_PARTITIONS (37), INVALID_REPLICA_ASSIGNMENT (39),
+   * UNKNOWN_TOPIC_OR_PARTITION (3), TOPIC_AUTHORIZATION_FAILED (29) and, from version 3,
+   * THROTTLING_QUOTA_EXCEEDED (89).
+   *
+   * See {@linkcode CreatePartitionsResponseTopicResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode CreatePartitionsResponseTopicResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode CreatePartitionsResponseTopicResult.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 37. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Returns whether the partitions of each topic were created. They can take a moment to appear in
+ * Metadata. After NOT_CONTROLLER (41), refresh the metadata and retry. After
+ * THROTTLING_QUOTA_EXCEEDED (89), wait for `throttleTimeMs` and retry (KIP-599).
+ *
+ * A response with API key 37. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface CreatePartitionsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from CreatePartitionsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each requested topic, including those that failed, and not necessarily in the
+   * order of the request.
+   *
    * Type []CreatePartitionsTopicResult, versions 0+.
    *
    * @generated from CreatePartitionsResponse.json Results
@@ -445,12 +557,27 @@ export interface CreatePartitionsResponse {
 }
 
 /**
+ * Returns whether the partitions of each topic were created. They can take a moment to appear in
+ * Metadata. After NOT_CONTROLLER (41), refresh the metadata and retry. After
+ * THROTTLING_QUOTA_EXCEEDED (89), wait for `throttleTimeMs` and retry (KIP-599).
+ *
  * The input for encoding CreatePartitionsResponse. Omitted fields get their default value.
  */
 export interface CreatePartitionsResponseInit {
-  /** See {@linkcode CreatePartitionsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode CreatePartitionsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode CreatePartitionsResponse.results}. */
+  /**
+   * One entry for each requested topic, including those that failed, and not necessarily in the
+   * order of the request.
+   *
+   * See {@linkcode CreatePartitionsResponse.results}.
+   */
   results: readonly CreatePartitionsResponseTopicResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -529,7 +656,20 @@ function writeCreatePartitionsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The CreatePartitions API for clients: encodes requests and decodes responses. */
+/**
+ * The CreatePartitions API for clients: encodes requests and decodes responses.
+ *
+ * Adds partitions to existing topics (KIP-195). An admin client sends it to the controller that
+ * Metadata names, which in KRaft is a broker that forwards it, and needs the `ALTER` permission
+ * on each topic. Existing records do not move, so a key can map to a different partition
+ * afterwards.
+ *
+ * Returns whether the partitions of each topic were created. They can take a moment to appear in
+ * Metadata. After NOT_CONTROLLER (41), refresh the metadata and retry. After
+ * THROTTLING_QUOTA_EXCEEDED (89), wait for `throttleTimeMs` and retry (KIP-599).
+ *
+ * See {@linkcode CreatePartitionsRequest} and {@linkcode CreatePartitionsResponse} for the fields.
+ */
 export const CreatePartitions: Api<CreatePartitionsRequestInit, CreatePartitionsResponse> = {
   name: "CreatePartitions",
   key: 37,

@@ -3,6 +3,10 @@
 /**
  * The CreateTopics API (key 19), versions 0-7.
  *
+ * An admin client sends this to create topics (KIP-4). In KRaft, any broker forwards it to the
+ * active controller; with ZooKeeper, it must be sent to the controller. It requires CREATE
+ * permission on the cluster or on each topic. Kafka 4 removed versions 0 and 1.
+ *
  * @module
  */
 import {
@@ -111,12 +115,17 @@ export const CreateTopicsRequestCodec: MessageCodec<
 /** A struct in CreateTopicsRequest, versions 0-7. */
 export interface CreateTopicsRequestCreatableReplicaAssignment {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from CreateTopicsRequest.json CreatableReplicaAssignment.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The node IDs of the brokers that store this partition, with the preferred leader first. They
+   * must be distinct, and every partition must have the same number of them.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from CreateTopicsRequest.json CreatableReplicaAssignment.BrokerIds
@@ -130,9 +139,18 @@ export interface CreateTopicsRequestCreatableReplicaAssignment {
  * The input for encoding CreateTopicsRequestCreatableReplicaAssignment. Omitted fields get their default value.
  */
 export interface CreateTopicsRequestCreatableReplicaAssignmentInit {
-  /** See {@linkcode CreateTopicsRequestCreatableReplicaAssignment.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode CreateTopicsRequestCreatableReplicaAssignment.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode CreateTopicsRequestCreatableReplicaAssignment.brokerIds}. */
+  /**
+   * The node IDs of the brokers that store this partition, with the preferred leader first. They
+   * must be distinct, and every partition must have the same number of them.
+   *
+   * See {@linkcode CreateTopicsRequestCreatableReplicaAssignment.brokerIds}.
+   */
   brokerIds: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -141,12 +159,18 @@ export interface CreateTopicsRequestCreatableReplicaAssignmentInit {
 /** A struct in CreateTopicsRequest, versions 0-7. */
 export interface CreateTopicsRequestCreatableTopicConfig {
   /**
+   * The name of a topic config, such as `retention.ms` or `cleanup.policy`, and not of its broker
+   * equivalent, such as `log.retention.ms`.
+   *
    * Type string, versions 0+.
    *
    * @generated from CreateTopicsRequest.json CreatableTopicConfig.Name
    */
   name: string;
   /**
+   * The value as text, with commas between the items of a list. Null fails with INVALID_CONFIG
+   * (40); omit the entry to use the default.
+   *
    * Type string, versions 0+, nullable in 0+, secret.
    *
    * @generated from CreateTopicsRequest.json CreatableTopicConfig.Value
@@ -160,9 +184,19 @@ export interface CreateTopicsRequestCreatableTopicConfig {
  * The input for encoding CreateTopicsRequestCreatableTopicConfig. Omitted fields get their default value.
  */
 export interface CreateTopicsRequestCreatableTopicConfigInit {
-  /** See {@linkcode CreateTopicsRequestCreatableTopicConfig.name}. */
+  /**
+   * The name of a topic config, such as `retention.ms` or `cleanup.policy`, and not of its broker
+   * equivalent, such as `log.retention.ms`.
+   *
+   * See {@linkcode CreateTopicsRequestCreatableTopicConfig.name}.
+   */
   name: string;
-  /** See {@linkcode CreateTopicsRequestCreatableTopicConfig.value}. */
+  /**
+   * The value as text, with commas between the items of a list. Null fails with INVALID_CONFIG
+   * (40); omit the entry to use the default.
+   *
+   * See {@linkcode CreateTopicsRequestCreatableTopicConfig.value}.
+   */
   value: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -171,30 +205,46 @@ export interface CreateTopicsRequestCreatableTopicConfigInit {
 /** A struct in CreateTopicsRequest, versions 0-7. */
 export interface CreateTopicsRequestCreatableTopic {
   /**
+   * At most 249 ASCII letters, digits, dots, underscores and hyphens. An invalid name, or one that
+   * differs from an existing topic only in dots versus underscores, fails with
+   * INVALID_TOPIC_EXCEPTION (17).
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from CreateTopicsRequest.json CreatableTopic.Name
    */
   name: string;
   /**
+   * How many partitions the topic starts with. It must be -1 if `assignments` is used. Otherwise,
+   * from version 4, -1 selects the server's `num.partitions` (KIP-464).
+   *
    * Type int32, versions 0+.
    *
    * @generated from CreateTopicsRequest.json CreatableTopic.NumPartitions
    */
   numPartitions: number;
   /**
+   * How many brokers store each partition, which cannot exceed the number of brokers. It must be -1
+   * if `assignments` is used. Otherwise, from version 4, -1 selects `default.replication.factor`.
+   *
    * Type int16, versions 0+.
    *
    * @generated from CreateTopicsRequest.json CreatableTopic.ReplicationFactor
    */
   replicationFactor: number;
   /**
+   * The replicas of each partition, or empty to let the controller place them. The partitions must
+   * be numbered from 0 without gaps, or the topic fails with INVALID_REPLICA_ASSIGNMENT (39).
+   *
    * Type []CreatableReplicaAssignment, versions 0+.
    *
    * @generated from CreateTopicsRequest.json CreatableTopic.Assignments
    */
   assignments: readonly CreateTopicsRequestCreatableReplicaAssignment[];
   /**
+   * Topic configs that override the broker's defaults. An unknown name or an invalid value fails
+   * the topic with INVALID_CONFIG (40).
+   *
    * Type []CreatableTopicConfig, versions 0+.
    *
    * @generated from CreateTopicsRequest.json CreatableTopic.Configs
@@ -208,35 +258,76 @@ export interface CreateTopicsRequestCreatableTopic {
  * The input for encoding CreateTopicsRequestCreatableTopic. Omitted fields get their default value.
  */
 export interface CreateTopicsRequestCreatableTopicInit {
-  /** See {@linkcode CreateTopicsRequestCreatableTopic.name}. */
+  /**
+   * At most 249 ASCII letters, digits, dots, underscores and hyphens. An invalid name, or one that
+   * differs from an existing topic only in dots versus underscores, fails with
+   * INVALID_TOPIC_EXCEPTION (17).
+   *
+   * See {@linkcode CreateTopicsRequestCreatableTopic.name}.
+   */
   name: string;
-  /** See {@linkcode CreateTopicsRequestCreatableTopic.numPartitions}. Default: -1. */
+  /**
+   * How many partitions the topic starts with. It must be -1 if `assignments` is used. Otherwise,
+   * from version 4, -1 selects the server's `num.partitions` (KIP-464).
+   *
+   * See {@linkcode CreateTopicsRequestCreatableTopic.numPartitions}. Default: -1.
+   */
   numPartitions?: number | undefined;
-  /** See {@linkcode CreateTopicsRequestCreatableTopic.replicationFactor}. Default: -1. */
+  /**
+   * How many brokers store each partition, which cannot exceed the number of brokers. It must be -1
+   * if `assignments` is used. Otherwise, from version 4, -1 selects `default.replication.factor`.
+   *
+   * See {@linkcode CreateTopicsRequestCreatableTopic.replicationFactor}. Default: -1.
+   */
   replicationFactor?: number | undefined;
-  /** See {@linkcode CreateTopicsRequestCreatableTopic.assignments}. Default: empty. */
+  /**
+   * The replicas of each partition, or empty to let the controller place them. The partitions must
+   * be numbered from 0 without gaps, or the topic fails with INVALID_REPLICA_ASSIGNMENT (39).
+   *
+   * See {@linkcode CreateTopicsRequestCreatableTopic.assignments}. Default: empty.
+   */
   assignments?: readonly CreateTopicsRequestCreatableReplicaAssignmentInit[] | undefined;
-  /** See {@linkcode CreateTopicsRequestCreatableTopic.configs}. Default: empty. */
+  /**
+   * Topic configs that override the broker's defaults. An unknown name or an invalid value fails
+   * the topic with INVALID_CONFIG (40).
+   *
+   * See {@linkcode CreateTopicsRequestCreatableTopic.configs}. Default: empty.
+   */
   configs?: readonly CreateTopicsRequestCreatableTopicConfigInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 19. Versions: 0-7. Flexible versions: 5+. */
+/**
+ * An admin client sends this to create topics (KIP-4). In KRaft, any broker forwards it to the
+ * active controller; with ZooKeeper, it must be sent to the controller. It requires CREATE
+ * permission on the cluster or on each topic. Kafka 4 removed versions 0 and 1.
+ *
+ * A request with API key 19. Versions: 0-7. Flexible versions: 5+.
+ */
 export interface CreateTopicsRequest {
   /**
+   * The topics to create, each of which succeeds or fails independently. A name that is listed
+   * twice fails with INVALID_REQUEST (42).
+   *
    * Type []CreatableTopic, versions 0+.
    *
    * @generated from CreateTopicsRequest.json Topics
    */
   topics: readonly CreateTopicsRequestCreatableTopic[];
   /**
+   * How long the controller may take, in milliseconds, before it returns REQUEST_TIMED_OUT (7). A
+   * topic can still be created after a timeout.
+   *
    * Type int32, versions 0+, default 60000.
    *
    * @generated from CreateTopicsRequest.json timeoutMs
    */
   timeoutMs: number;
   /**
+   * If true, the controller performs its checks, including any `create.topic.policy.class.name`,
+   * and returns the results without creating anything.
+   *
    * Type bool, versions 1+, default false.
    *
    * @generated from CreateTopicsRequest.json validateOnly
@@ -248,13 +339,34 @@ export interface CreateTopicsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding CreateTopicsRequest. Omitted fields get their default value. */
+/**
+ * An admin client sends this to create topics (KIP-4). In KRaft, any broker forwards it to the
+ * active controller; with ZooKeeper, it must be sent to the controller. It requires CREATE
+ * permission on the cluster or on each topic. Kafka 4 removed versions 0 and 1.
+ *
+ * The input for encoding CreateTopicsRequest. Omitted fields get their default value.
+ */
 export interface CreateTopicsRequestInit {
-  /** See {@linkcode CreateTopicsRequest.topics}. */
+  /**
+   * The topics to create, each of which succeeds or fails independently. A name that is listed
+   * twice fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode CreateTopicsRequest.topics}.
+   */
   topics: readonly CreateTopicsRequestCreatableTopicInit[];
-  /** See {@linkcode CreateTopicsRequest.timeoutMs}. */
+  /**
+   * How long the controller may take, in milliseconds, before it returns REQUEST_TIMED_OUT (7). A
+   * topic can still be created after a timeout.
+   *
+   * See {@linkcode CreateTopicsRequest.timeoutMs}.
+   */
   timeoutMs?: number | undefined;
-  /** See {@linkcode CreateTopicsRequest.validateOnly}. */
+  /**
+   * If true, the controller performs its checks, including any `create.topic.policy.class.name`,
+   * and returns the results without creating anything.
+   *
+   * See {@linkcode CreateTopicsRequest.validateOnly}.
+   */
   validateOnly?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -493,30 +605,41 @@ export const CreateTopicsResponseCodec: MessageCodec<
 /** A struct in CreateTopicsResponse, versions 5-7. */
 export interface CreateTopicsResponseCreatableTopicConfigs {
   /**
+   * The name of a topic config, such as `retention.ms`, whether or not the request set it.
+   *
    * Type string, versions 5+.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicConfigs.Name
    */
   name: string;
   /**
+   * The value in effect, as text. It is null if the config is sensitive or has no value.
+   *
    * Type string, versions 5+, nullable in 5+, secret.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicConfigs.Value
    */
   value: string | null;
   /**
+   * Whether the config is fixed, so that AlterConfigs and IncrementalAlterConfigs cannot change it.
+   *
    * Type bool, versions 5+.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicConfigs.ReadOnly
    */
   readOnly: boolean;
   /**
+   * Where the value comes from, as a `ConfigSource`: TOPIC_CONFIG (1) if the request set it, a
+   * dynamic (2, 3) or static (4) broker config, or DEFAULT_CONFIG (5).
+   *
    * Type int8, versions 5+, default -1, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicConfigs.ConfigSource
    */
   configSource: number;
   /**
+   * Whether the config is a secret, such as a password, in which case `value` is null.
+   *
    * Type bool, versions 5+.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicConfigs.IsSensitive
@@ -530,15 +653,36 @@ export interface CreateTopicsResponseCreatableTopicConfigs {
  * The input for encoding CreateTopicsResponseCreatableTopicConfigs. Omitted fields get their default value.
  */
 export interface CreateTopicsResponseCreatableTopicConfigsInit {
-  /** See {@linkcode CreateTopicsResponseCreatableTopicConfigs.name}. */
+  /**
+   * The name of a topic config, such as `retention.ms`, whether or not the request set it.
+   *
+   * See {@linkcode CreateTopicsResponseCreatableTopicConfigs.name}.
+   */
   name: string;
-  /** See {@linkcode CreateTopicsResponseCreatableTopicConfigs.value}. */
+  /**
+   * The value in effect, as text. It is null if the config is sensitive or has no value.
+   *
+   * See {@linkcode CreateTopicsResponseCreatableTopicConfigs.value}.
+   */
   value: string | null;
-  /** See {@linkcode CreateTopicsResponseCreatableTopicConfigs.readOnly}. */
+  /**
+   * Whether the config is fixed, so that AlterConfigs and IncrementalAlterConfigs cannot change it.
+   *
+   * See {@linkcode CreateTopicsResponseCreatableTopicConfigs.readOnly}.
+   */
   readOnly: boolean;
-  /** See {@linkcode CreateTopicsResponseCreatableTopicConfigs.configSource}. */
+  /**
+   * Where the value comes from, as a `ConfigSource`: TOPIC_CONFIG (1) if the request set it, a
+   * dynamic (2, 3) or static (4) broker config, or DEFAULT_CONFIG (5).
+   *
+   * See {@linkcode CreateTopicsResponseCreatableTopicConfigs.configSource}.
+   */
   configSource?: number | undefined;
-  /** See {@linkcode CreateTopicsResponseCreatableTopicConfigs.isSensitive}. */
+  /**
+   * Whether the config is a secret, such as a password, in which case `value` is null.
+   *
+   * See {@linkcode CreateTopicsResponseCreatableTopicConfigs.isSensitive}.
+   */
   isSensitive: boolean;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -547,48 +691,74 @@ export interface CreateTopicsResponseCreatableTopicConfigsInit {
 /** A struct in CreateTopicsResponse, versions 0-7. */
 export interface CreateTopicsResponseCreatableTopicResult {
   /**
+   * The topic as it was named in the request. Match results to the request by this name, and not by
+   * position.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.Name
    */
   name: string;
   /**
+   * The UUID that the controller assigned to the new topic (KIP-516), or the zero UUID if it
+   * failed. With `validateOnly`, it does not identify any topic.
+   *
    * Type uuid, versions 7+, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.TopicId
    */
   topicId: string;
   /**
+   * 0 on success. Errors include TOPIC_AUTHORIZATION_FAILED (29), TOPIC_ALREADY_EXISTS (36),
+   * INVALID_PARTITIONS (37), INVALID_REPLICATION_FACTOR (38), INVALID_CONFIG (40) and
+   * POLICY_VIOLATION (44).
+   *
    * Type int16, versions 0+.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 1+, nullable in 0+, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * TOPIC_AUTHORIZATION_FAILED (29) if the client lacks DESCRIBE_CONFIGS permission on the topic,
+   * and otherwise 0. It does not prevent creation, but withholds `configs`, `numPartitions` and
+   * `replicationFactor`.
+   *
    * Type int16, versions 5+, tag 0 in 5+, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.TopicConfigErrorCode
    */
   topicConfigErrorCode: number;
   /**
+   * How many partitions the topic has after defaults were applied, or -1 if `errorCode` or
+   * `topicConfigErrorCode` is set.
+   *
    * Type int32, versions 5+, default -1, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.NumPartitions
    */
   numPartitions: number;
   /**
+   * How many replicas each partition has after defaults were applied, or -1 if `errorCode` or
+   * `topicConfigErrorCode` is set.
+   *
    * Type int16, versions 5+, default -1, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.ReplicationFactor
    */
   replicationFactor: number;
   /**
+   * The effective configs of the new topic, including inherited defaults. It is empty or null if
+   * `errorCode` or `topicConfigErrorCode` is set.
+   *
    * Type []CreatableTopicConfigs, versions 5+, nullable in 5+, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.Configs
@@ -602,35 +772,91 @@ export interface CreateTopicsResponseCreatableTopicResult {
  * The input for encoding CreateTopicsResponseCreatableTopicResult. Omitted fields get their default value.
  */
 export interface CreateTopicsResponseCreatableTopicResultInit {
-  /** See {@linkcode CreateTopicsResponseCreatableTopicResult.name}. */
+  /**
+   * The topic as it was named in the request. Match results to the request by this name, and not by
+   * position.
+   *
+   * See {@linkcode CreateTopicsResponseCreatableTopicResult.name}.
+   */
   name: string;
-  /** See {@linkcode CreateTopicsResponseCreatableTopicResult.topicId}. */
+  /**
+   * The UUID that the controller assigned to the new topic (KIP-516), or the zero UUID if it
+   * failed. With `validateOnly`, it does not identify any topic.
+   *
+   * See {@linkcode CreateTopicsResponseCreatableTopicResult.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode CreateTopicsResponseCreatableTopicResult.errorCode}. */
+  /**
+   * 0 on success. Errors include TOPIC_AUTHORIZATION_FAILED (29), TOPIC_ALREADY_EXISTS (36),
+   * INVALID_PARTITIONS (37), INVALID_REPLICATION_FACTOR (38), INVALID_CONFIG (40) and
+   * POLICY_VIOLATION (44).
+   *
+   * See {@linkcode CreateTopicsResponseCreatableTopicResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode CreateTopicsResponseCreatableTopicResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode CreateTopicsResponseCreatableTopicResult.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode CreateTopicsResponseCreatableTopicResult.topicConfigErrorCode}. */
+  /**
+   * TOPIC_AUTHORIZATION_FAILED (29) if the client lacks DESCRIBE_CONFIGS permission on the topic,
+   * and otherwise 0. It does not prevent creation, but withholds `configs`, `numPartitions` and
+   * `replicationFactor`.
+   *
+   * See {@linkcode CreateTopicsResponseCreatableTopicResult.topicConfigErrorCode}.
+   */
   topicConfigErrorCode?: number | undefined;
-  /** See {@linkcode CreateTopicsResponseCreatableTopicResult.numPartitions}. */
+  /**
+   * How many partitions the topic has after defaults were applied, or -1 if `errorCode` or
+   * `topicConfigErrorCode` is set.
+   *
+   * See {@linkcode CreateTopicsResponseCreatableTopicResult.numPartitions}.
+   */
   numPartitions?: number | undefined;
-  /** See {@linkcode CreateTopicsResponseCreatableTopicResult.replicationFactor}. */
+  /**
+   * How many replicas each partition has after defaults were applied, or -1 if `errorCode` or
+   * `topicConfigErrorCode` is set.
+   *
+   * See {@linkcode CreateTopicsResponseCreatableTopicResult.replicationFactor}.
+   */
   replicationFactor?: number | undefined;
-  /** See {@linkcode CreateTopicsResponseCreatableTopicResult.configs}. */
+  /**
+   * The effective configs of the new topic, including inherited defaults. It is empty or null if
+   * `errorCode` or `topicConfigErrorCode` is set.
+   *
+   * See {@linkcode CreateTopicsResponseCreatableTopicResult.configs}.
+   */
   configs?: readonly CreateTopicsResponseCreatableTopicConfigsInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 19. Versions: 0-7. Flexible versions: 5+. */
+/**
+ * Returns the outcome for each topic and, from version 5, its effective settings (KIP-525). A new
+ * topic can take a moment to appear in every broker's metadata. The client finds the controller
+ * again after NOT_CONTROLLER (41), and retries THROTTLING_QUOTA_EXCEEDED (89) after
+ * `throttleTimeMs` (KIP-599).
+ *
+ * A response with API key 19. Versions: 0-7. Flexible versions: 5+.
+ */
 export interface CreateTopicsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 2+, ignorable.
    *
    * @generated from CreateTopicsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
    * Type []CreatableTopicResult, versions 0+.
    *
    * @generated from CreateTopicsResponse.json Topics
@@ -642,11 +868,29 @@ export interface CreateTopicsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding CreateTopicsResponse. Omitted fields get their default value. */
+/**
+ * Returns the outcome for each topic and, from version 5, its effective settings (KIP-525). A new
+ * topic can take a moment to appear in every broker's metadata. The client finds the controller
+ * again after NOT_CONTROLLER (41), and retries THROTTLING_QUOTA_EXCEEDED (89) after
+ * `throttleTimeMs` (KIP-599).
+ *
+ * The input for encoding CreateTopicsResponse. Omitted fields get their default value.
+ */
 export interface CreateTopicsResponseInit {
-  /** See {@linkcode CreateTopicsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode CreateTopicsResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode CreateTopicsResponse.topics}. */
+  /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
+   * See {@linkcode CreateTopicsResponse.topics}.
+   */
   topics: readonly CreateTopicsResponseCreatableTopicResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -818,7 +1062,20 @@ function writeCreateTopicsResponse(w: Writer, m: CreateTopicsResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The CreateTopics API for clients: encodes requests and decodes responses. */
+/**
+ * The CreateTopics API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to create topics (KIP-4). In KRaft, any broker forwards it to the
+ * active controller; with ZooKeeper, it must be sent to the controller. It requires CREATE
+ * permission on the cluster or on each topic. Kafka 4 removed versions 0 and 1.
+ *
+ * Returns the outcome for each topic and, from version 5, its effective settings (KIP-525). A new
+ * topic can take a moment to appear in every broker's metadata. The client finds the controller
+ * again after NOT_CONTROLLER (41), and retries THROTTLING_QUOTA_EXCEEDED (89) after
+ * `throttleTimeMs` (KIP-599).
+ *
+ * See {@linkcode CreateTopicsRequest} and {@linkcode CreateTopicsResponse} for the fields.
+ */
 export const CreateTopics: Api<CreateTopicsRequestInit, CreateTopicsResponse> = {
   name: "CreateTopics",
   key: 19,

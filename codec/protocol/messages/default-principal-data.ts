@@ -3,6 +3,10 @@
 /**
  * The DefaultPrincipalData message, versions 0.
  *
+ * A client's identity, as Kafka's default principal builder serializes it after an int16 version.
+ * A broker puts it in an Envelope request, so that the controller can authorize a forwarded
+ * request as the original client (KIP-590).
+ *
  * @module
  */
 import {
@@ -75,21 +79,35 @@ export const DefaultPrincipalDataCodec: MessageCodec<
   write: writeDefaultPrincipalData,
 };
 
-/** A message without an API key. Versions: 0. Flexible versions: 0+. */
+/**
+ * A client's identity, as Kafka's default principal builder serializes it after an int16 version.
+ * A broker puts it in an Envelope request, so that the controller can authorize a forwarded
+ * request as the original client (KIP-590).
+ *
+ * A message without an API key. Versions: 0. Flexible versions: 0+.
+ */
 export interface DefaultPrincipalData {
   /**
+   * The part of the principal before the colon, which is `User` for the default principal builder.
+   *
    * Type string, versions 0+.
    *
    * @generated from DefaultPrincipalData.json Type
    */
   type: string;
   /**
+   * The part of the principal after the colon, such as a SASL user name, the distinguished name of
+   * a TLS certificate, or `ANONYMOUS`.
+   *
    * Type string, versions 0+.
    *
    * @generated from DefaultPrincipalData.json Name
    */
   name: string;
   /**
+   * Whether the client authenticated with a delegation token. Such a client is not allowed to
+   * create, renew or expire tokens.
+   *
    * Type bool, versions 0+.
    *
    * @generated from DefaultPrincipalData.json TokenAuthenticated
@@ -101,13 +119,33 @@ export interface DefaultPrincipalData {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DefaultPrincipalData. Omitted fields get their default value. */
+/**
+ * A client's identity, as Kafka's default principal builder serializes it after an int16 version.
+ * A broker puts it in an Envelope request, so that the controller can authorize a forwarded
+ * request as the original client (KIP-590).
+ *
+ * The input for encoding DefaultPrincipalData. Omitted fields get their default value.
+ */
 export interface DefaultPrincipalDataInit {
-  /** See {@linkcode DefaultPrincipalData.type}. */
+  /**
+   * The part of the principal before the colon, which is `User` for the default principal builder.
+   *
+   * See {@linkcode DefaultPrincipalData.type}.
+   */
   type: string;
-  /** See {@linkcode DefaultPrincipalData.name}. */
+  /**
+   * The part of the principal after the colon, such as a SASL user name, the distinguished name of
+   * a TLS certificate, or `ANONYMOUS`.
+   *
+   * See {@linkcode DefaultPrincipalData.name}.
+   */
   name: string;
-  /** See {@linkcode DefaultPrincipalData.tokenAuthenticated}. */
+  /**
+   * Whether the client authenticated with a delegation token. Such a client is not allowed to
+   * create, renew or expire tokens.
+   *
+   * See {@linkcode DefaultPrincipalData.tokenAuthenticated}.
+   */
   tokenAuthenticated: boolean;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The DelegationTokenRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that creates a delegation token or changes its expiry
+ * (KIP-48). It does not contain the token's HMAC, which each node computes from `tokenId` and its
+ * `delegation.token.secret.key` config.
+ *
  * @module
  */
 import {
@@ -87,45 +91,71 @@ export const DelegationTokenRecordCodec: MessageCodec<
   write: writeDelegationTokenRecord,
 };
 
-/** A metadata record of type 10. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that creates a delegation token or changes its expiry
+ * (KIP-48). It does not contain the token's HMAC, which each node computes from `tokenId` and its
+ * `delegation.token.secret.key` config.
+ *
+ * A metadata record of type 10. Versions: 0. Flexible versions: 0+.
+ */
 export interface DelegationTokenRecord {
   /**
+   * The principal that a client acts as when it authenticates with the token, such as `User:alice`.
+   *
    * Type string, versions 0+.
    *
    * @generated from DelegationTokenRecord.json Owner
    */
   owner: string;
   /**
+   * The principal that sent CreateDelegationToken. It differs from `owner` if the token was created
+   * for another user (KIP-373).
+   *
    * Type string, versions 0+.
    *
    * @generated from DelegationTokenRecord.json Requester
    */
   requester: string;
   /**
+   * The principals, such as `User:bob`, that may renew or expire the token in addition to its
+   * owner.
+   *
    * Type []string, versions 0+.
    *
    * @generated from DelegationTokenRecord.json Renewers
    */
   renewers: readonly string[];
   /**
+   * When the controller created the token, in milliseconds since the Unix epoch. Renewal does not
+   * change it.
+   *
    * Type int64, versions 0+.
    *
    * @generated from DelegationTokenRecord.json IssueTimestamp
    */
   issueTimestamp: bigint;
   /**
+   * The time beyond which the token cannot be renewed, in milliseconds since the Unix epoch.
+   * `delegation.token.max.lifetime.ms` limits it.
+   *
    * Type int64, versions 0+.
    *
    * @generated from DelegationTokenRecord.json MaxTimestamp
    */
   maxTimestamp: bigint;
   /**
+   * When the token expires unless it is renewed, in milliseconds since the Unix epoch. It is never
+   * later than `maxTimestamp`.
+   *
    * Type int64, versions 0+.
    *
    * @generated from DelegationTokenRecord.json ExpirationTimestamp
    */
   expirationTimestamp: bigint;
   /**
+   * The token's random identifier, which a client uses as its SCRAM user name. A later record with
+   * the same ID replaces this one.
+   *
    * Type string, versions 0+.
    *
    * @generated from DelegationTokenRecord.json TokenId
@@ -137,21 +167,61 @@ export interface DelegationTokenRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DelegationTokenRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that creates a delegation token or changes its expiry
+ * (KIP-48). It does not contain the token's HMAC, which each node computes from `tokenId` and its
+ * `delegation.token.secret.key` config.
+ *
+ * The input for encoding DelegationTokenRecord. Omitted fields get their default value.
+ */
 export interface DelegationTokenRecordInit {
-  /** See {@linkcode DelegationTokenRecord.owner}. */
+  /**
+   * The principal that a client acts as when it authenticates with the token, such as `User:alice`.
+   *
+   * See {@linkcode DelegationTokenRecord.owner}.
+   */
   owner: string;
-  /** See {@linkcode DelegationTokenRecord.requester}. */
+  /**
+   * The principal that sent CreateDelegationToken. It differs from `owner` if the token was created
+   * for another user (KIP-373).
+   *
+   * See {@linkcode DelegationTokenRecord.requester}.
+   */
   requester: string;
-  /** See {@linkcode DelegationTokenRecord.renewers}. */
+  /**
+   * The principals, such as `User:bob`, that may renew or expire the token in addition to its
+   * owner.
+   *
+   * See {@linkcode DelegationTokenRecord.renewers}.
+   */
   renewers: readonly string[];
-  /** See {@linkcode DelegationTokenRecord.issueTimestamp}. */
+  /**
+   * When the controller created the token, in milliseconds since the Unix epoch. Renewal does not
+   * change it.
+   *
+   * See {@linkcode DelegationTokenRecord.issueTimestamp}.
+   */
   issueTimestamp: bigint;
-  /** See {@linkcode DelegationTokenRecord.maxTimestamp}. */
+  /**
+   * The time beyond which the token cannot be renewed, in milliseconds since the Unix epoch.
+   * `delegation.token.max.lifetime.ms` limits it.
+   *
+   * See {@linkcode DelegationTokenRecord.maxTimestamp}.
+   */
   maxTimestamp: bigint;
-  /** See {@linkcode DelegationTokenRecord.expirationTimestamp}. */
+  /**
+   * When the token expires unless it is renewed, in milliseconds since the Unix epoch. It is never
+   * later than `maxTimestamp`.
+   *
+   * See {@linkcode DelegationTokenRecord.expirationTimestamp}.
+   */
   expirationTimestamp: bigint;
-  /** See {@linkcode DelegationTokenRecord.tokenId}. */
+  /**
+   * The token's random identifier, which a client uses as its SCRAM user name. A later record with
+   * the same ID replaces this one.
+   *
+   * See {@linkcode DelegationTokenRecord.tokenId}.
+   */
   tokenId: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

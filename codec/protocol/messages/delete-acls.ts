@@ -3,6 +3,10 @@
 /**
  * The DeleteAcls API (key 31), versions 0-3.
  *
+ * Deletes all ACLs that match any of the filters (KIP-140). An admin client sends it to any
+ * broker, which forwards it to the active controller, and needs the `ALTER` permission on the
+ * cluster. To see what a filter would delete, send it in DescribeAcls first.
+ *
  * @module
  */
 import {
@@ -87,42 +91,64 @@ export const DeleteAclsRequestCodec: MessageCodec<DeleteAclsRequest, DeleteAclsR
 /** A struct in DeleteAclsRequest, versions 0-3. */
 export interface DeleteAclsRequestFilter {
   /**
+   * Matches ACLs on one `AclResourceType`: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
+   * delegation token or, from version 3, 7 user. `ANY` (1) matches all types.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.ResourceTypeFilter
    */
   resourceTypeFilter: number;
   /**
+   * The resource name to match, compared as `patternTypeFilter` specifies, or null for all names.
+   * `*` is not a wildcard here: it matches the ACLs that are stored with that name.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.ResourceNameFilter
    */
   resourceNameFilter: string | null;
   /**
+   * An `AclPatternType`. `LITERAL` (3) and `PREFIXED` (4) match ACLs of that type with exactly the
+   * given name, and `ANY` (1) those of both types. `MATCH` (2) matches every ACL that applies to
+   * the name, including prefixed and wildcard ACLs.
+   *
    * Type int8, versions 1+, default 3.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.PatternTypeFilter
    */
   patternTypeFilter: number;
   /**
+   * Matches ACLs with exactly this principal, such as `User:alice`, or null for all principals. A
+   * filter for one user does not match ACLs for `User:*`.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.PrincipalFilter
    */
   principalFilter: string | null;
   /**
+   * Matches ACLs whose host is exactly this string, or null for all hosts. `*` matches only the
+   * ACLs that are stored with the wildcard host.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.HostFilter
    */
   hostFilter: string | null;
   /**
+   * Matches ACLs with exactly this `AclOperation`. `ANY` (1) matches every operation, whereas `ALL`
+   * (2) matches only ACLs that were created with `ALL`.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.Operation
    */
   operation: number;
   /**
+   * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3) to match only that kind of ACL, or `ANY` (1)
+   * to match both.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.PermissionType
@@ -134,27 +160,72 @@ export interface DeleteAclsRequestFilter {
 
 /** The input for encoding DeleteAclsRequestFilter. Omitted fields get their default value. */
 export interface DeleteAclsRequestFilterInit {
-  /** See {@linkcode DeleteAclsRequestFilter.resourceTypeFilter}. */
+  /**
+   * Matches ACLs on one `AclResourceType`: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
+   * delegation token or, from version 3, 7 user. `ANY` (1) matches all types.
+   *
+   * See {@linkcode DeleteAclsRequestFilter.resourceTypeFilter}.
+   */
   resourceTypeFilter: number;
-  /** See {@linkcode DeleteAclsRequestFilter.resourceNameFilter}. */
+  /**
+   * The resource name to match, compared as `patternTypeFilter` specifies, or null for all names.
+   * `*` is not a wildcard here: it matches the ACLs that are stored with that name.
+   *
+   * See {@linkcode DeleteAclsRequestFilter.resourceNameFilter}.
+   */
   resourceNameFilter: string | null;
-  /** See {@linkcode DeleteAclsRequestFilter.patternTypeFilter}. */
+  /**
+   * An `AclPatternType`. `LITERAL` (3) and `PREFIXED` (4) match ACLs of that type with exactly the
+   * given name, and `ANY` (1) those of both types. `MATCH` (2) matches every ACL that applies to
+   * the name, including prefixed and wildcard ACLs.
+   *
+   * See {@linkcode DeleteAclsRequestFilter.patternTypeFilter}.
+   */
   patternTypeFilter?: number | undefined;
-  /** See {@linkcode DeleteAclsRequestFilter.principalFilter}. */
+  /**
+   * Matches ACLs with exactly this principal, such as `User:alice`, or null for all principals. A
+   * filter for one user does not match ACLs for `User:*`.
+   *
+   * See {@linkcode DeleteAclsRequestFilter.principalFilter}.
+   */
   principalFilter: string | null;
-  /** See {@linkcode DeleteAclsRequestFilter.hostFilter}. */
+  /**
+   * Matches ACLs whose host is exactly this string, or null for all hosts. `*` matches only the
+   * ACLs that are stored with the wildcard host.
+   *
+   * See {@linkcode DeleteAclsRequestFilter.hostFilter}.
+   */
   hostFilter: string | null;
-  /** See {@linkcode DeleteAclsRequestFilter.operation}. */
+  /**
+   * Matches ACLs with exactly this `AclOperation`. `ANY` (1) matches every operation, whereas `ALL`
+   * (2) matches only ACLs that were created with `ALL`.
+   *
+   * See {@linkcode DeleteAclsRequestFilter.operation}.
+   */
   operation: number;
-  /** See {@linkcode DeleteAclsRequestFilter.permissionType}. */
+  /**
+   * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3) to match only that kind of ACL, or `ANY` (1)
+   * to match both.
+   *
+   * See {@linkcode DeleteAclsRequestFilter.permissionType}.
+   */
   permissionType: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 31. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Deletes all ACLs that match any of the filters (KIP-140). An admin client sends it to any
+ * broker, which forwards it to the active controller, and needs the `ALTER` permission on the
+ * cluster. To see what a filter would delete, send it in DescribeAcls first.
+ *
+ * A request with API key 31. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface DeleteAclsRequest {
   /**
+   * An ACL is deleted if it matches every field of at least one filter. A filter with only nulls
+   * and `ANY` values matches all ACLs of the cluster.
+   *
    * Type []DeleteAclsFilter, versions 0+.
    *
    * @generated from DeleteAclsRequest.json Filters
@@ -166,9 +237,20 @@ export interface DeleteAclsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DeleteAclsRequest. Omitted fields get their default value. */
+/**
+ * Deletes all ACLs that match any of the filters (KIP-140). An admin client sends it to any
+ * broker, which forwards it to the active controller, and needs the `ALTER` permission on the
+ * cluster. To see what a filter would delete, send it in DescribeAcls first.
+ *
+ * The input for encoding DeleteAclsRequest. Omitted fields get their default value.
+ */
 export interface DeleteAclsRequestInit {
-  /** See {@linkcode DeleteAclsRequest.filters}. */
+  /**
+   * An ACL is deleted if it matches every field of at least one filter. A filter with only nulls
+   * and `ANY` values matches all ACLs of the cluster.
+   *
+   * See {@linkcode DeleteAclsRequest.filters}.
+   */
   filters: readonly DeleteAclsRequestFilterInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -307,54 +389,81 @@ export const DeleteAclsResponseCodec: MessageCodec<DeleteAclsResponse, DeleteAcl
 /** A struct in DeleteAclsResponse, versions 0-3. */
 export interface DeleteAclsResponseMatchingAcl {
   /**
+   * 0 if this ACL was deleted. Any other value means that the authorizer found the ACL but failed
+   * to delete it.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The kind of resource that is protected, as an `AclResourceType`: 2 topic, 3 group, 4 cluster, 5
+   * transactional ID, 6 delegation token or, from version 3, 7 user.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.ResourceType
    */
   resourceType: number;
   /**
+   * The name of the resource, or a prefix of names, depending on `patternType`. The literal name
+   * `*` stands for all resources of the type, and the cluster is named `kafka-cluster`.
+   *
    * Type string, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.ResourceName
    */
   resourceName: string;
   /**
+   * How `resourceName` is compared, as an `AclPatternType`: `LITERAL` (3) for the whole name or
+   * `PREFIXED` (4) for its start (KIP-290).
+   *
    * Type int8, versions 1+, default 3.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.PatternType
    */
   patternType: number;
   /**
+   * Whom the ACL applies to, as a type and a name, such as `User:alice`. `User:*` stands for all
+   * users.
+   *
    * Type string, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.Principal
    */
   principal: string;
   /**
+   * The clients that the ACL applies to: an IP address, `*` for all addresses or, from Kafka 4.4, a
+   * CIDR range.
+   *
    * Type string, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.Host
    */
   host: string;
   /**
+   * The `AclOperation` that is allowed or denied, such as `READ` (3) or `WRITE` (4). `ALL` (2)
+   * covers every operation.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.Operation
    */
   operation: number;
   /**
+   * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3). If ACLs of both kinds apply to a request, it
+   * is denied.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.PermissionType
@@ -368,23 +477,68 @@ export interface DeleteAclsResponseMatchingAcl {
  * The input for encoding DeleteAclsResponseMatchingAcl. Omitted fields get their default value.
  */
 export interface DeleteAclsResponseMatchingAclInit {
-  /** See {@linkcode DeleteAclsResponseMatchingAcl.errorCode}. */
+  /**
+   * 0 if this ACL was deleted. Any other value means that the authorizer found the ACL but failed
+   * to delete it.
+   *
+   * See {@linkcode DeleteAclsResponseMatchingAcl.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DeleteAclsResponseMatchingAcl.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DeleteAclsResponseMatchingAcl.errorMessage}.
+   */
   errorMessage: string | null;
-  /** See {@linkcode DeleteAclsResponseMatchingAcl.resourceType}. */
+  /**
+   * The kind of resource that is protected, as an `AclResourceType`: 2 topic, 3 group, 4 cluster, 5
+   * transactional ID, 6 delegation token or, from version 3, 7 user.
+   *
+   * See {@linkcode DeleteAclsResponseMatchingAcl.resourceType}.
+   */
   resourceType: number;
-  /** See {@linkcode DeleteAclsResponseMatchingAcl.resourceName}. */
+  /**
+   * The name of the resource, or a prefix of names, depending on `patternType`. The literal name
+   * `*` stands for all resources of the type, and the cluster is named `kafka-cluster`.
+   *
+   * See {@linkcode DeleteAclsResponseMatchingAcl.resourceName}.
+   */
   resourceName: string;
-  /** See {@linkcode DeleteAclsResponseMatchingAcl.patternType}. */
+  /**
+   * How `resourceName` is compared, as an `AclPatternType`: `LITERAL` (3) for the whole name or
+   * `PREFIXED` (4) for its start (KIP-290).
+   *
+   * See {@linkcode DeleteAclsResponseMatchingAcl.patternType}.
+   */
   patternType?: number | undefined;
-  /** See {@linkcode DeleteAclsResponseMatchingAcl.principal}. */
+  /**
+   * Whom the ACL applies to, as a type and a name, such as `User:alice`. `User:*` stands for all
+   * users.
+   *
+   * See {@linkcode DeleteAclsResponseMatchingAcl.principal}.
+   */
   principal: string;
-  /** See {@linkcode DeleteAclsResponseMatchingAcl.host}. */
+  /**
+   * The clients that the ACL applies to: an IP address, `*` for all addresses or, from Kafka 4.4, a
+   * CIDR range.
+   *
+   * See {@linkcode DeleteAclsResponseMatchingAcl.host}.
+   */
   host: string;
-  /** See {@linkcode DeleteAclsResponseMatchingAcl.operation}. */
+  /**
+   * The `AclOperation` that is allowed or denied, such as `READ` (3) or `WRITE` (4). `ALL` (2)
+   * covers every operation.
+   *
+   * See {@linkcode DeleteAclsResponseMatchingAcl.operation}.
+   */
   operation: number;
-  /** See {@linkcode DeleteAclsResponseMatchingAcl.permissionType}. */
+  /**
+   * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3). If ACLs of both kinds apply to a request, it
+   * is denied.
+   *
+   * See {@linkcode DeleteAclsResponseMatchingAcl.permissionType}.
+   */
   permissionType: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -393,18 +547,27 @@ export interface DeleteAclsResponseMatchingAclInit {
 /** A struct in DeleteAclsResponse, versions 0-3. */
 export interface DeleteAclsResponseFilterResult {
   /**
+   * 0 if the filter was applied, even if it matched nothing. Errors include
+   * CLUSTER_AUTHORIZATION_FAILED (31), SECURITY_DISABLED (54) and INVALID_REQUEST (42).
+   *
    * Type int16, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsFilterResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsFilterResult.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The ACLs that this filter selected for deletion, each with its own result. It is empty if none
+   * matched or the filter failed.
+   *
    * Type []DeleteAclsMatchingAcl, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsFilterResult.MatchingAcls
@@ -418,25 +581,52 @@ export interface DeleteAclsResponseFilterResult {
  * The input for encoding DeleteAclsResponseFilterResult. Omitted fields get their default value.
  */
 export interface DeleteAclsResponseFilterResultInit {
-  /** See {@linkcode DeleteAclsResponseFilterResult.errorCode}. */
+  /**
+   * 0 if the filter was applied, even if it matched nothing. Errors include
+   * CLUSTER_AUTHORIZATION_FAILED (31), SECURITY_DISABLED (54) and INVALID_REQUEST (42).
+   *
+   * See {@linkcode DeleteAclsResponseFilterResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DeleteAclsResponseFilterResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DeleteAclsResponseFilterResult.errorMessage}.
+   */
   errorMessage: string | null;
-  /** See {@linkcode DeleteAclsResponseFilterResult.matchingAcls}. */
+  /**
+   * The ACLs that this filter selected for deletion, each with its own result. It is empty if none
+   * matched or the filter failed.
+   *
+   * See {@linkcode DeleteAclsResponseFilterResult.matchingAcls}.
+   */
   matchingAcls: readonly DeleteAclsResponseMatchingAclInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 31. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Returns the ACLs that each filter deleted. Check the error code of each filter and of each ACL.
+ * SECURITY_DISABLED (54) means that no authorizer is configured, so retrying does not help.
+ *
+ * A response with API key 31. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface DeleteAclsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DeleteAclsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One result for each entry of `filters`, in the same order. Only its position identifies the
+   * filter.
+   *
    * Type []DeleteAclsFilterResult, versions 0+.
    *
    * @generated from DeleteAclsResponse.json FilterResults
@@ -448,11 +638,27 @@ export interface DeleteAclsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DeleteAclsResponse. Omitted fields get their default value. */
+/**
+ * Returns the ACLs that each filter deleted. Check the error code of each filter and of each ACL.
+ * SECURITY_DISABLED (54) means that no authorizer is configured, so retrying does not help.
+ *
+ * The input for encoding DeleteAclsResponse. Omitted fields get their default value.
+ */
 export interface DeleteAclsResponseInit {
-  /** See {@linkcode DeleteAclsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DeleteAclsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DeleteAclsResponse.filterResults}. */
+  /**
+   * One result for each entry of `filters`, in the same order. Only its position identifies the
+   * filter.
+   *
+   * See {@linkcode DeleteAclsResponse.filterResults}.
+   */
   filterResults: readonly DeleteAclsResponseFilterResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -602,7 +808,18 @@ function writeDeleteAclsResponse(w: Writer, m: DeleteAclsResponseInit, version: 
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The DeleteAcls API for clients: encodes requests and decodes responses. */
+/**
+ * The DeleteAcls API for clients: encodes requests and decodes responses.
+ *
+ * Deletes all ACLs that match any of the filters (KIP-140). An admin client sends it to any
+ * broker, which forwards it to the active controller, and needs the `ALTER` permission on the
+ * cluster. To see what a filter would delete, send it in DescribeAcls first.
+ *
+ * Returns the ACLs that each filter deleted. Check the error code of each filter and of each ACL.
+ * SECURITY_DISABLED (54) means that no authorizer is configured, so retrying does not help.
+ *
+ * See {@linkcode DeleteAclsRequest} and {@linkcode DeleteAclsResponse} for the fields.
+ */
 export const DeleteAcls: Api<DeleteAclsRequestInit, DeleteAclsResponse> = {
   name: "DeleteAcls",
   key: 31,

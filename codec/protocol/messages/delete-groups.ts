@@ -3,6 +3,9 @@
 /**
  * The DeleteGroups API (key 42), versions 0-3.
  *
+ * Deletes groups that have no members, together with their committed offsets (KIP-229). An admin
+ * client sends it to the coordinator of the groups, and needs the `DELETE` permission on each.
+ *
  * @module
  */
 import {
@@ -88,9 +91,17 @@ export const DeleteGroupsRequestCodec: MessageCodec<
   write: writeDeleteGroupsRequest,
 };
 
-/** A request with API key 42. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Deletes groups that have no members, together with their committed offsets (KIP-229). An admin
+ * client sends it to the coordinator of the groups, and needs the `DELETE` permission on each.
+ *
+ * A request with API key 42. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface DeleteGroupsRequest {
   /**
+   * The IDs of the groups to delete. Any group that has a different coordinator fails with
+   * NOT_COORDINATOR (16), and duplicates are ignored.
+   *
    * Type []string, versions 0+, entity type groupId.
    *
    * @generated from DeleteGroupsRequest.json GroupsNames
@@ -102,9 +113,19 @@ export interface DeleteGroupsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DeleteGroupsRequest. Omitted fields get their default value. */
+/**
+ * Deletes groups that have no members, together with their committed offsets (KIP-229). An admin
+ * client sends it to the coordinator of the groups, and needs the `DELETE` permission on each.
+ *
+ * The input for encoding DeleteGroupsRequest. Omitted fields get their default value.
+ */
 export interface DeleteGroupsRequestInit {
-  /** See {@linkcode DeleteGroupsRequest.groupsNames}. */
+  /**
+   * The IDs of the groups to delete. Any group that has a different coordinator fails with
+   * NOT_COORDINATOR (16), and duplicates are ignored.
+   *
+   * See {@linkcode DeleteGroupsRequest.groupsNames}.
+   */
   groupsNames: readonly string[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -189,18 +210,27 @@ export const DeleteGroupsResponseCodec: MessageCodec<
 /** A struct in DeleteGroupsResponse, versions 0-3. */
 export interface DeleteGroupsResponseDeletableGroupResult {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from DeleteGroupsResponse.json DeletableGroupResult.GroupId
    */
   groupId: string;
   /**
+   * 0 if the group was deleted. Errors include NON_EMPTY_GROUP (68), GROUP_ID_NOT_FOUND (69),
+   * NOT_COORDINATOR (16) and, from version 3, GROUP_DELETION_FAILED (134) if a streams group's
+   * topology description could not be deleted (KIP-1331).
+   *
    * Type int16, versions 0+.
    *
    * @generated from DeleteGroupsResponse.json DeletableGroupResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 3+, nullable in 3+, default null, ignorable.
    *
    * @generated from DeleteGroupsResponse.json DeletableGroupResult.ErrorMessage
@@ -214,25 +244,52 @@ export interface DeleteGroupsResponseDeletableGroupResult {
  * The input for encoding DeleteGroupsResponseDeletableGroupResult. Omitted fields get their default value.
  */
 export interface DeleteGroupsResponseDeletableGroupResultInit {
-  /** See {@linkcode DeleteGroupsResponseDeletableGroupResult.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode DeleteGroupsResponseDeletableGroupResult.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode DeleteGroupsResponseDeletableGroupResult.errorCode}. */
+  /**
+   * 0 if the group was deleted. Errors include NON_EMPTY_GROUP (68), GROUP_ID_NOT_FOUND (69),
+   * NOT_COORDINATOR (16) and, from version 3, GROUP_DELETION_FAILED (134) if a streams group's
+   * topology description could not be deleted (KIP-1331).
+   *
+   * See {@linkcode DeleteGroupsResponseDeletableGroupResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DeleteGroupsResponseDeletableGroupResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DeleteGroupsResponseDeletableGroupResult.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 42. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Returns whether each group was deleted. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE
+ * (15), find the coordinator again and retry. After NON_EMPTY_GROUP (68), stop the members first.
+ *
+ * A response with API key 42. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface DeleteGroupsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DeleteGroupsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each distinct requested group, including those that failed, and not necessarily
+   * in the order of the request.
+   *
    * Type []DeletableGroupResult, versions 0+.
    *
    * @generated from DeleteGroupsResponse.json Results
@@ -244,11 +301,27 @@ export interface DeleteGroupsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DeleteGroupsResponse. Omitted fields get their default value. */
+/**
+ * Returns whether each group was deleted. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE
+ * (15), find the coordinator again and retry. After NON_EMPTY_GROUP (68), stop the members first.
+ *
+ * The input for encoding DeleteGroupsResponse. Omitted fields get their default value.
+ */
 export interface DeleteGroupsResponseInit {
-  /** See {@linkcode DeleteGroupsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DeleteGroupsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DeleteGroupsResponse.results}. */
+  /**
+   * One entry for each distinct requested group, including those that failed, and not necessarily
+   * in the order of the request.
+   *
+   * See {@linkcode DeleteGroupsResponse.results}.
+   */
   results: readonly DeleteGroupsResponseDeletableGroupResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -323,7 +396,17 @@ function writeDeleteGroupsResponse(w: Writer, m: DeleteGroupsResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The DeleteGroups API for clients: encodes requests and decodes responses. */
+/**
+ * The DeleteGroups API for clients: encodes requests and decodes responses.
+ *
+ * Deletes groups that have no members, together with their committed offsets (KIP-229). An admin
+ * client sends it to the coordinator of the groups, and needs the `DELETE` permission on each.
+ *
+ * Returns whether each group was deleted. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE
+ * (15), find the coordinator again and retry. After NON_EMPTY_GROUP (68), stop the members first.
+ *
+ * See {@linkcode DeleteGroupsRequest} and {@linkcode DeleteGroupsResponse} for the fields.
+ */
 export const DeleteGroups: Api<DeleteGroupsRequestInit, DeleteGroupsResponse> = {
   name: "DeleteGroups",
   key: 42,

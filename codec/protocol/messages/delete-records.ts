@@ -3,6 +3,10 @@
 /**
  * The DeleteRecords API (key 21), versions 0-2.
  *
+ * An admin client sends this to the leader of each partition to delete all records below an
+ * offset, by advancing the log start offset (KIP-107). The records become unreadable, and their
+ * segments are removed from disk later. It requires DELETE permission on the topic.
+ *
  * @module
  */
 import {
@@ -90,12 +94,17 @@ export const DeleteRecordsRequestCodec: MessageCodec<
 /** A struct in DeleteRecordsRequest, versions 0-2. */
 export interface DeleteRecordsRequestPartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DeleteRecordsRequest.json DeleteRecordsPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The first offset to keep, or -1 to delete everything below the high watermark. An offset above
+   * the high watermark fails with OFFSET_OUT_OF_RANGE (1).
+   *
    * Type int64, versions 0+.
    *
    * @generated from DeleteRecordsRequest.json DeleteRecordsPartition.Offset
@@ -109,9 +118,18 @@ export interface DeleteRecordsRequestPartition {
  * The input for encoding DeleteRecordsRequestPartition. Omitted fields get their default value.
  */
 export interface DeleteRecordsRequestPartitionInit {
-  /** See {@linkcode DeleteRecordsRequestPartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode DeleteRecordsRequestPartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode DeleteRecordsRequestPartition.offset}. */
+  /**
+   * The first offset to keep, or -1 to delete everything below the high watermark. An offset above
+   * the high watermark fails with OFFSET_OUT_OF_RANGE (1).
+   *
+   * See {@linkcode DeleteRecordsRequestPartition.offset}.
+   */
   offset: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -120,12 +138,17 @@ export interface DeleteRecordsRequestPartitionInit {
 /** A struct in DeleteRecordsRequest, versions 0-2. */
 export interface DeleteRecordsRequestTopic {
   /**
+   * The topic to delete records from. If its `cleanup.policy` is only `compact`, its partitions
+   * fail with POLICY_VIOLATION (44).
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DeleteRecordsRequest.json DeleteRecordsTopic.Name
    */
   name: string;
   /**
+   * The new start of each partition's log. The receiving broker must be the leader of each.
+   *
    * Type []DeleteRecordsPartition, versions 0+.
    *
    * @generated from DeleteRecordsRequest.json DeleteRecordsTopic.Partitions
@@ -139,23 +162,44 @@ export interface DeleteRecordsRequestTopic {
  * The input for encoding DeleteRecordsRequestTopic. Omitted fields get their default value.
  */
 export interface DeleteRecordsRequestTopicInit {
-  /** See {@linkcode DeleteRecordsRequestTopic.name}. */
+  /**
+   * The topic to delete records from. If its `cleanup.policy` is only `compact`, its partitions
+   * fail with POLICY_VIOLATION (44).
+   *
+   * See {@linkcode DeleteRecordsRequestTopic.name}.
+   */
   name: string;
-  /** See {@linkcode DeleteRecordsRequestTopic.partitions}. */
+  /**
+   * The new start of each partition's log. The receiving broker must be the leader of each.
+   *
+   * See {@linkcode DeleteRecordsRequestTopic.partitions}.
+   */
   partitions: readonly DeleteRecordsRequestPartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 21. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * An admin client sends this to the leader of each partition to delete all records below an
+ * offset, by advancing the log start offset (KIP-107). The records become unreadable, and their
+ * segments are removed from disk later. It requires DELETE permission on the topic.
+ *
+ * A request with API key 21. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface DeleteRecordsRequest {
   /**
+   * The partitions to delete records from, grouped by topic. Each partition succeeds or fails
+   * independently.
+   *
    * Type []DeleteRecordsTopic, versions 0+.
    *
    * @generated from DeleteRecordsRequest.json Topics
    */
   topics: readonly DeleteRecordsRequestTopic[];
   /**
+   * How long the leader waits for all live replicas to advance their log start offsets, in
+   * milliseconds. It then returns REQUEST_TIMED_OUT (7), but the deletion is not undone.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DeleteRecordsRequest.json TimeoutMs
@@ -167,11 +211,27 @@ export interface DeleteRecordsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DeleteRecordsRequest. Omitted fields get their default value. */
+/**
+ * An admin client sends this to the leader of each partition to delete all records below an
+ * offset, by advancing the log start offset (KIP-107). The records become unreadable, and their
+ * segments are removed from disk later. It requires DELETE permission on the topic.
+ *
+ * The input for encoding DeleteRecordsRequest. Omitted fields get their default value.
+ */
 export interface DeleteRecordsRequestInit {
-  /** See {@linkcode DeleteRecordsRequest.topics}. */
+  /**
+   * The partitions to delete records from, grouped by topic. Each partition succeeds or fails
+   * independently.
+   *
+   * See {@linkcode DeleteRecordsRequest.topics}.
+   */
   topics: readonly DeleteRecordsRequestTopicInit[];
-  /** See {@linkcode DeleteRecordsRequest.timeoutMs}. Default: 60000. */
+  /**
+   * How long the leader waits for all live replicas to advance their log start offsets, in
+   * milliseconds. It then returns REQUEST_TIMED_OUT (7), but the deletion is not undone.
+   *
+   * See {@linkcode DeleteRecordsRequest.timeoutMs}. Default: 60000.
+   */
   timeoutMs?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -349,18 +409,27 @@ export const DeleteRecordsResponseCodec: MessageCodec<
 /** A struct in DeleteRecordsResponse, versions 0-2. */
 export interface DeleteRecordsResponsePartitionResult {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DeleteRecordsResponse.json DeleteRecordsPartitionResult.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The smallest log start offset among the partition's live replicas, below which none of them
+   * serves records. It is -1 if the deletion was rejected.
+   *
    * Type int64, versions 0+.
    *
    * @generated from DeleteRecordsResponse.json DeleteRecordsPartitionResult.LowWatermark
    */
   lowWatermark: bigint;
   /**
+   * 0 on success. Errors include OFFSET_OUT_OF_RANGE (1), NOT_LEADER_OR_FOLLOWER (6),
+   * REQUEST_TIMED_OUT (7), TOPIC_AUTHORIZATION_FAILED (29), and POLICY_VIOLATION (44) for a
+   * compacted topic.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DeleteRecordsResponse.json DeleteRecordsPartitionResult.ErrorCode
@@ -374,11 +443,26 @@ export interface DeleteRecordsResponsePartitionResult {
  * The input for encoding DeleteRecordsResponsePartitionResult. Omitted fields get their default value.
  */
 export interface DeleteRecordsResponsePartitionResultInit {
-  /** See {@linkcode DeleteRecordsResponsePartitionResult.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode DeleteRecordsResponsePartitionResult.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode DeleteRecordsResponsePartitionResult.lowWatermark}. */
+  /**
+   * The smallest log start offset among the partition's live replicas, below which none of them
+   * serves records. It is -1 if the deletion was rejected.
+   *
+   * See {@linkcode DeleteRecordsResponsePartitionResult.lowWatermark}.
+   */
   lowWatermark: bigint;
-  /** See {@linkcode DeleteRecordsResponsePartitionResult.errorCode}. */
+  /**
+   * 0 on success. Errors include OFFSET_OUT_OF_RANGE (1), NOT_LEADER_OR_FOLLOWER (6),
+   * REQUEST_TIMED_OUT (7), TOPIC_AUTHORIZATION_FAILED (29), and POLICY_VIOLATION (44) for a
+   * compacted topic.
+   *
+   * See {@linkcode DeleteRecordsResponsePartitionResult.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -387,12 +471,17 @@ export interface DeleteRecordsResponsePartitionResultInit {
 /** A struct in DeleteRecordsResponse, versions 0-2. */
 export interface DeleteRecordsResponseTopicResult {
   /**
+   * The topic as it was named in the request. Match results to the request by this name, and not by
+   * position.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DeleteRecordsResponse.json DeleteRecordsTopicResult.Name
    */
   name: string;
   /**
+   * The outcome for each requested partition of this topic, including those that failed.
+   *
    * Type []DeleteRecordsPartitionResult, versions 0+.
    *
    * @generated from DeleteRecordsResponse.json DeleteRecordsTopicResult.Partitions
@@ -406,23 +495,45 @@ export interface DeleteRecordsResponseTopicResult {
  * The input for encoding DeleteRecordsResponseTopicResult. Omitted fields get their default value.
  */
 export interface DeleteRecordsResponseTopicResultInit {
-  /** See {@linkcode DeleteRecordsResponseTopicResult.name}. */
+  /**
+   * The topic as it was named in the request. Match results to the request by this name, and not by
+   * position.
+   *
+   * See {@linkcode DeleteRecordsResponseTopicResult.name}.
+   */
   name: string;
-  /** See {@linkcode DeleteRecordsResponseTopicResult.partitions}. */
+  /**
+   * The outcome for each requested partition of this topic, including those that failed.
+   *
+   * See {@linkcode DeleteRecordsResponseTopicResult.partitions}.
+   */
   partitions: readonly DeleteRecordsResponsePartitionResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 21. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Returns the new low watermark of each partition once its live replicas have applied the
+ * deletion. After NOT_LEADER_OR_FOLLOWER (6), the client refreshes its metadata and retries,
+ * which is safe for an explicit offset.
+ *
+ * A response with API key 21. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface DeleteRecordsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DeleteRecordsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
    * Type []DeleteRecordsTopicResult, versions 0+.
    *
    * @generated from DeleteRecordsResponse.json Topics
@@ -434,11 +545,28 @@ export interface DeleteRecordsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DeleteRecordsResponse. Omitted fields get their default value. */
+/**
+ * Returns the new low watermark of each partition once its live replicas have applied the
+ * deletion. After NOT_LEADER_OR_FOLLOWER (6), the client refreshes its metadata and retries,
+ * which is safe for an explicit offset.
+ *
+ * The input for encoding DeleteRecordsResponse. Omitted fields get their default value.
+ */
 export interface DeleteRecordsResponseInit {
-  /** See {@linkcode DeleteRecordsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DeleteRecordsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DeleteRecordsResponse.topics}. */
+  /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
+   * See {@linkcode DeleteRecordsResponse.topics}.
+   */
   topics: readonly DeleteRecordsResponseTopicResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -566,7 +694,19 @@ function writeDeleteRecordsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The DeleteRecords API for clients: encodes requests and decodes responses. */
+/**
+ * The DeleteRecords API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to the leader of each partition to delete all records below an
+ * offset, by advancing the log start offset (KIP-107). The records become unreadable, and their
+ * segments are removed from disk later. It requires DELETE permission on the topic.
+ *
+ * Returns the new low watermark of each partition once its live replicas have applied the
+ * deletion. After NOT_LEADER_OR_FOLLOWER (6), the client refreshes its metadata and retries,
+ * which is safe for an explicit offset.
+ *
+ * See {@linkcode DeleteRecordsRequest} and {@linkcode DeleteRecordsResponse} for the fields.
+ */
 export const DeleteRecords: Api<DeleteRecordsRequestInit, DeleteRecordsResponse> = {
   name: "DeleteRecords",
   key: 21,

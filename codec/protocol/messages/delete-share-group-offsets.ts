@@ -3,6 +3,11 @@
 /**
  * The DeleteShareGroupOffsets API (key 92), versions 0.
  *
+ * An admin client sends this to the group coordinator to delete a share group's offsets and
+ * delivery state for whole topics (KIP-932). The group must have no members. If it consumes the
+ * topics again, it starts according to `share.auto.offset.reset`. It requires `DELETE` on the
+ * group and `READ` on each topic.
+ *
  * @module
  */
 import {
@@ -106,6 +111,9 @@ export const DeleteShareGroupOffsetsRequestCodec: MessageCodec<
 /** A struct in DeleteShareGroupOffsetsRequest, versions 0. */
 export interface DeleteShareGroupOffsetsRequestTopic {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DeleteShareGroupOffsetsRequest.json DeleteShareGroupOffsetsRequestTopic.TopicName
@@ -119,21 +127,38 @@ export interface DeleteShareGroupOffsetsRequestTopic {
  * The input for encoding DeleteShareGroupOffsetsRequestTopic. Omitted fields get their default value.
  */
 export interface DeleteShareGroupOffsetsRequestTopicInit {
-  /** See {@linkcode DeleteShareGroupOffsetsRequestTopic.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode DeleteShareGroupOffsetsRequestTopic.topicName}.
+   */
   topicName: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 92. Versions: 0. Flexible versions: 0+. */
+/**
+ * An admin client sends this to the group coordinator to delete a share group's offsets and
+ * delivery state for whole topics (KIP-932). The group must have no members. If it consumes the
+ * topics again, it starts according to `share.auto.offset.reset`. It requires `DELETE` on the
+ * group and `READ` on each topic.
+ *
+ * A request with API key 92. Versions: 0. Flexible versions: 0+.
+ */
 export interface DeleteShareGroupOffsetsRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from DeleteShareGroupOffsetsRequest.json GroupId
    */
   groupId: string;
   /**
+   * The topics whose state to delete, in all of their partitions. Single partitions cannot be
+   * selected.
+   *
    * Type []DeleteShareGroupOffsetsRequestTopic, versions 0+.
    *
    * @generated from DeleteShareGroupOffsetsRequest.json Topics
@@ -146,12 +171,26 @@ export interface DeleteShareGroupOffsetsRequest {
 }
 
 /**
+ * An admin client sends this to the group coordinator to delete a share group's offsets and
+ * delivery state for whole topics (KIP-932). The group must have no members. If it consumes the
+ * topics again, it starts according to `share.auto.offset.reset`. It requires `DELETE` on the
+ * group and `READ` on each topic.
+ *
  * The input for encoding DeleteShareGroupOffsetsRequest. Omitted fields get their default value.
  */
 export interface DeleteShareGroupOffsetsRequestInit {
-  /** See {@linkcode DeleteShareGroupOffsetsRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode DeleteShareGroupOffsetsRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode DeleteShareGroupOffsetsRequest.topics}. */
+  /**
+   * The topics whose state to delete, in all of their partitions. Single partitions cannot be
+   * selected.
+   *
+   * See {@linkcode DeleteShareGroupOffsetsRequest.topics}.
+   */
   topics: readonly DeleteShareGroupOffsetsRequestTopicInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -276,24 +315,36 @@ export const DeleteShareGroupOffsetsResponseCodec: MessageCodec<
 /** A struct in DeleteShareGroupOffsetsResponse, versions 0. */
 export interface DeleteShareGroupOffsetsResponseTopic {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json DeleteShareGroupOffsetsResponseTopic.TopicName
    */
   topicName: string;
   /**
+   * The UUID of the topic whose state was deleted (KIP-516). It can be the zero UUID if the topic
+   * has an error.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json DeleteShareGroupOffsetsResponseTopic.TopicId
    */
   topicId: string;
   /**
+   * 0 if the offsets were deleted. Errors include TOPIC_AUTHORIZATION_FAILED (29), and
+   * UNKNOWN_TOPIC_OR_PARTITION (3) if the topic does not exist or the group has no state for it.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json DeleteShareGroupOffsetsResponseTopic.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json DeleteShareGroupOffsetsResponseTopic.ErrorMessage
@@ -307,39 +358,79 @@ export interface DeleteShareGroupOffsetsResponseTopic {
  * The input for encoding DeleteShareGroupOffsetsResponseTopic. Omitted fields get their default value.
  */
 export interface DeleteShareGroupOffsetsResponseTopicInit {
-  /** See {@linkcode DeleteShareGroupOffsetsResponseTopic.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode DeleteShareGroupOffsetsResponseTopic.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode DeleteShareGroupOffsetsResponseTopic.topicId}. */
+  /**
+   * The UUID of the topic whose state was deleted (KIP-516). It can be the zero UUID if the topic
+   * has an error.
+   *
+   * See {@linkcode DeleteShareGroupOffsetsResponseTopic.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode DeleteShareGroupOffsetsResponseTopic.errorCode}. */
+  /**
+   * 0 if the offsets were deleted. Errors include TOPIC_AUTHORIZATION_FAILED (29), and
+   * UNKNOWN_TOPIC_OR_PARTITION (3) if the topic does not exist or the group has no state for it.
+   *
+   * See {@linkcode DeleteShareGroupOffsetsResponseTopic.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DeleteShareGroupOffsetsResponseTopic.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DeleteShareGroupOffsetsResponseTopic.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 92. Versions: 0. Flexible versions: 0+. */
+/**
+ * Reports for each topic whether the group's offsets were deleted. After NON_EMPTY_GROUP (68),
+ * stop the group's consumers and try again. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * A response with API key 92. Versions: 0. Flexible versions: 0+.
+ */
 export interface DeleteShareGroupOffsetsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error that applies to the whole request, or 0. Errors include NOT_COORDINATOR (16),
+   * GROUP_AUTHORIZATION_FAILED (30), NON_EMPTY_GROUP (68) and GROUP_ID_NOT_FOUND (69).
+   *
    * Type int16, versions 0+.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The outcome for each topic, including those that failed, in no particular order. It is empty if
+   * the whole request failed.
+   *
    * Type []DeleteShareGroupOffsetsResponseTopic, versions 0+.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json Responses
@@ -352,16 +443,42 @@ export interface DeleteShareGroupOffsetsResponse {
 }
 
 /**
+ * Reports for each topic whether the group's offsets were deleted. After NON_EMPTY_GROUP (68),
+ * stop the group's consumers and try again. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
  * The input for encoding DeleteShareGroupOffsetsResponse. Omitted fields get their default value.
  */
 export interface DeleteShareGroupOffsetsResponseInit {
-  /** See {@linkcode DeleteShareGroupOffsetsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DeleteShareGroupOffsetsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DeleteShareGroupOffsetsResponse.errorCode}. */
+  /**
+   * An error that applies to the whole request, or 0. Errors include NOT_COORDINATOR (16),
+   * GROUP_AUTHORIZATION_FAILED (30), NON_EMPTY_GROUP (68) and GROUP_ID_NOT_FOUND (69).
+   *
+   * See {@linkcode DeleteShareGroupOffsetsResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DeleteShareGroupOffsetsResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DeleteShareGroupOffsetsResponse.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode DeleteShareGroupOffsetsResponse.responses}. */
+  /**
+   * The outcome for each topic, including those that failed, in no particular order. It is empty if
+   * the whole request failed.
+   *
+   * See {@linkcode DeleteShareGroupOffsetsResponse.responses}.
+   */
   responses: readonly DeleteShareGroupOffsetsResponseTopicInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -437,7 +554,21 @@ function writeDeleteShareGroupOffsetsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The DeleteShareGroupOffsets API for clients: encodes requests and decodes responses. */
+/**
+ * The DeleteShareGroupOffsets API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to the group coordinator to delete a share group's offsets and
+ * delivery state for whole topics (KIP-932). The group must have no members. If it consumes the
+ * topics again, it starts according to `share.auto.offset.reset`. It requires `DELETE` on the
+ * group and `READ` on each topic.
+ *
+ * Reports for each topic whether the group's offsets were deleted. After NON_EMPTY_GROUP (68),
+ * stop the group's consumers and try again. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * See {@linkcode DeleteShareGroupOffsetsRequest} and {@linkcode DeleteShareGroupOffsetsResponse} for the fields.
+ */
 export const DeleteShareGroupOffsets: Api<
   DeleteShareGroupOffsetsRequestInit,
   DeleteShareGroupOffsetsResponse

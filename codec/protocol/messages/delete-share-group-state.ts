@@ -3,6 +3,11 @@
 /**
  * The DeleteShareGroupState API (key 86), versions 0.
  *
+ * A group coordinator sends this to a share coordinator to delete a share group's state for
+ * partitions, when it handles DeleteGroups or DeleteShareGroupOffsets (KIP-932). The share
+ * coordinator writes tombstones to `__share_group_state`. It requires `CLUSTER_ACTION` on the
+ * cluster.
+ *
  * @module
  */
 import {
@@ -107,6 +112,8 @@ export const DeleteShareGroupStateRequestCodec: MessageCodec<
 /** A struct in DeleteShareGroupStateRequest, versions 0. */
 export interface DeleteShareGroupStateRequestPartitionData {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DeleteShareGroupStateRequest.json PartitionData.Partition
@@ -120,7 +127,11 @@ export interface DeleteShareGroupStateRequestPartitionData {
  * The input for encoding DeleteShareGroupStateRequestPartitionData. Omitted fields get their default value.
  */
 export interface DeleteShareGroupStateRequestPartitionDataInit {
-  /** See {@linkcode DeleteShareGroupStateRequestPartitionData.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode DeleteShareGroupStateRequestPartitionData.partition}.
+   */
   partition: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -129,12 +140,18 @@ export interface DeleteShareGroupStateRequestPartitionDataInit {
 /** A struct in DeleteShareGroupStateRequest, versions 0. */
 export interface DeleteShareGroupStateRequestDeleteStateData {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from DeleteShareGroupStateRequest.json DeleteStateData.TopicId
    */
   topicId: string;
   /**
+   * The partitions of this topic whose start offset and record states to delete. The records
+   * themselves are not affected.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from DeleteShareGroupStateRequest.json DeleteStateData.Partitions
@@ -148,23 +165,45 @@ export interface DeleteShareGroupStateRequestDeleteStateData {
  * The input for encoding DeleteShareGroupStateRequestDeleteStateData. Omitted fields get their default value.
  */
 export interface DeleteShareGroupStateRequestDeleteStateDataInit {
-  /** See {@linkcode DeleteShareGroupStateRequestDeleteStateData.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode DeleteShareGroupStateRequestDeleteStateData.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode DeleteShareGroupStateRequestDeleteStateData.partitions}. */
+  /**
+   * The partitions of this topic whose start offset and record states to delete. The records
+   * themselves are not affected.
+   *
+   * See {@linkcode DeleteShareGroupStateRequestDeleteStateData.partitions}.
+   */
   partitions: readonly DeleteShareGroupStateRequestPartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 86. Versions: 0. Flexible versions: 0+. */
+/**
+ * A group coordinator sends this to a share coordinator to delete a share group's state for
+ * partitions, when it handles DeleteGroups or DeleteShareGroupOffsets (KIP-932). The share
+ * coordinator writes tombstones to `__share_group_state`. It requires `CLUSTER_ACTION` on the
+ * cluster.
+ *
+ * A request with API key 86. Versions: 0. Flexible versions: 0+.
+ */
 export interface DeleteShareGroupStateRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+.
    *
    * @generated from DeleteShareGroupStateRequest.json GroupId
    */
   groupId: string;
   /**
+   * The partitions whose state to delete, grouped by topic ID. The receiver must be the share
+   * coordinator of each one.
+   *
    * Type []DeleteStateData, versions 0+.
    *
    * @generated from DeleteShareGroupStateRequest.json Topics
@@ -177,12 +216,26 @@ export interface DeleteShareGroupStateRequest {
 }
 
 /**
+ * A group coordinator sends this to a share coordinator to delete a share group's state for
+ * partitions, when it handles DeleteGroups or DeleteShareGroupOffsets (KIP-932). The share
+ * coordinator writes tombstones to `__share_group_state`. It requires `CLUSTER_ACTION` on the
+ * cluster.
+ *
  * The input for encoding DeleteShareGroupStateRequest. Omitted fields get their default value.
  */
 export interface DeleteShareGroupStateRequestInit {
-  /** See {@linkcode DeleteShareGroupStateRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode DeleteShareGroupStateRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode DeleteShareGroupStateRequest.topics}. */
+  /**
+   * The partitions whose state to delete, grouped by topic ID. The receiver must be the share
+   * coordinator of each one.
+   *
+   * See {@linkcode DeleteShareGroupStateRequest.topics}.
+   */
   topics: readonly DeleteShareGroupStateRequestDeleteStateDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -352,18 +405,26 @@ export const DeleteShareGroupStateResponseCodec: MessageCodec<
 /** A struct in DeleteShareGroupStateResponse, versions 0. */
 export interface DeleteShareGroupStateResponsePartitionResult {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DeleteShareGroupStateResponse.json PartitionResult.Partition
    */
   partition: number;
   /**
+   * 0 if the state was deleted or there was none. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
+   * NOT_COORDINATOR (16) and CLUSTER_AUTHORIZATION_FAILED (31).
+   *
    * Type int16, versions 0+.
    *
    * @generated from DeleteShareGroupStateResponse.json PartitionResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DeleteShareGroupStateResponse.json PartitionResult.ErrorMessage
@@ -377,11 +438,25 @@ export interface DeleteShareGroupStateResponsePartitionResult {
  * The input for encoding DeleteShareGroupStateResponsePartitionResult. Omitted fields get their default value.
  */
 export interface DeleteShareGroupStateResponsePartitionResultInit {
-  /** See {@linkcode DeleteShareGroupStateResponsePartitionResult.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode DeleteShareGroupStateResponsePartitionResult.partition}.
+   */
   partition: number;
-  /** See {@linkcode DeleteShareGroupStateResponsePartitionResult.errorCode}. */
+  /**
+   * 0 if the state was deleted or there was none. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
+   * NOT_COORDINATOR (16) and CLUSTER_AUTHORIZATION_FAILED (31).
+   *
+   * See {@linkcode DeleteShareGroupStateResponsePartitionResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DeleteShareGroupStateResponsePartitionResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DeleteShareGroupStateResponsePartitionResult.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -390,12 +465,17 @@ export interface DeleteShareGroupStateResponsePartitionResultInit {
 /** A struct in DeleteShareGroupStateResponse, versions 0. */
 export interface DeleteShareGroupStateResponseDeleteStateResult {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from DeleteShareGroupStateResponse.json DeleteStateResult.TopicId
    */
   topicId: string;
   /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
    * Type []PartitionResult, versions 0+.
    *
    * @generated from DeleteShareGroupStateResponse.json DeleteStateResult.Partitions
@@ -409,17 +489,35 @@ export interface DeleteShareGroupStateResponseDeleteStateResult {
  * The input for encoding DeleteShareGroupStateResponseDeleteStateResult. Omitted fields get their default value.
  */
 export interface DeleteShareGroupStateResponseDeleteStateResultInit {
-  /** See {@linkcode DeleteShareGroupStateResponseDeleteStateResult.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode DeleteShareGroupStateResponseDeleteStateResult.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode DeleteShareGroupStateResponseDeleteStateResult.partitions}. */
+  /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
+   * See {@linkcode DeleteShareGroupStateResponseDeleteStateResult.partitions}.
+   */
   partitions: readonly DeleteShareGroupStateResponsePartitionResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 86. Versions: 0. Flexible versions: 0+. */
+/**
+ * Reports for each partition whether its share state was deleted. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), the sender finds the share coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), it retries.
+ *
+ * A response with API key 86. Versions: 0. Flexible versions: 0+.
+ */
 export interface DeleteShareGroupStateResponse {
   /**
+   * The outcome for each requested topic. It is empty if the request had an empty group ID, no
+   * topics, or a topic without partitions.
+   *
    * Type []DeleteStateResult, versions 0+.
    *
    * @generated from DeleteShareGroupStateResponse.json Results
@@ -432,10 +530,19 @@ export interface DeleteShareGroupStateResponse {
 }
 
 /**
+ * Reports for each partition whether its share state was deleted. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), the sender finds the share coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), it retries.
+ *
  * The input for encoding DeleteShareGroupStateResponse. Omitted fields get their default value.
  */
 export interface DeleteShareGroupStateResponseInit {
-  /** See {@linkcode DeleteShareGroupStateResponse.results}. */
+  /**
+   * The outcome for each requested topic. It is empty if the request had an empty group ID, no
+   * topics, or a topic without partitions.
+   *
+   * See {@linkcode DeleteShareGroupStateResponse.results}.
+   */
   results: readonly DeleteShareGroupStateResponseDeleteStateResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -540,7 +647,20 @@ function writeDeleteShareGroupStateResponse(w: Writer, m: DeleteShareGroupStateR
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The DeleteShareGroupState API for clients: encodes requests and decodes responses. */
+/**
+ * The DeleteShareGroupState API for clients: encodes requests and decodes responses.
+ *
+ * A group coordinator sends this to a share coordinator to delete a share group's state for
+ * partitions, when it handles DeleteGroups or DeleteShareGroupOffsets (KIP-932). The share
+ * coordinator writes tombstones to `__share_group_state`. It requires `CLUSTER_ACTION` on the
+ * cluster.
+ *
+ * Reports for each partition whether its share state was deleted. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), the sender finds the share coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), it retries.
+ *
+ * See {@linkcode DeleteShareGroupStateRequest} and {@linkcode DeleteShareGroupStateResponse} for the fields.
+ */
 export const DeleteShareGroupState: Api<
   DeleteShareGroupStateRequestInit,
   DeleteShareGroupStateResponse

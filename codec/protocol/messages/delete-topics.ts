@@ -3,6 +3,11 @@
 /**
  * The DeleteTopics API (key 20), versions 0-6.
  *
+ * An admin client sends this to delete topics and all of their records, by name or, from version
+ * 6, by ID (KIP-516). In KRaft, any broker forwards it to the active controller; with ZooKeeper,
+ * it must be sent to the controller. It requires `delete.topic.enable`. Kafka 4 removed version
+ * 0.
+ *
  * @module
  */
 import {
@@ -98,12 +103,17 @@ export const DeleteTopicsRequestCodec: MessageCodec<
 /** A struct in DeleteTopicsRequest, versions 6. */
 export interface DeleteTopicsRequestDeleteTopicState {
   /**
+   * Selects the topic by name. Use null to select it by `topicId`.
+   *
    * Type string, versions 6+, nullable in 6+, default null, entity type topicName.
    *
    * @generated from DeleteTopicsRequest.json DeleteTopicState.Name
    */
   name: string | null;
   /**
+   * Selects the topic by ID, which cannot match a newer topic of the same name. Use the zero UUID
+   * to select it by `name`.
+   *
    * Type uuid, versions 6+.
    *
    * @generated from DeleteTopicsRequest.json DeleteTopicState.TopicId
@@ -117,9 +127,16 @@ export interface DeleteTopicsRequestDeleteTopicState {
  * The input for encoding DeleteTopicsRequestDeleteTopicState. Omitted fields get their default value.
  */
 export interface DeleteTopicsRequestDeleteTopicStateInit {
-  /** See {@linkcode DeleteTopicsRequestDeleteTopicState.name}. */
+  /**
+   * Selects the topic by name. Use null to select it by `topicId`.
+   *
+   * See {@linkcode DeleteTopicsRequestDeleteTopicState.name}.
+   */
   name?: string | null | undefined;
   /**
+   * Selects the topic by ID, which cannot match a newer topic of the same name. Use the zero UUID
+   * to select it by `name`.
+   *
    * See {@linkcode DeleteTopicsRequestDeleteTopicState.topicId}. Default: "AAAAAAAAAAAAAAAAAAAAAA".
    */
   topicId?: string | undefined;
@@ -127,21 +144,36 @@ export interface DeleteTopicsRequestDeleteTopicStateInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 20. Versions: 0-6. Flexible versions: 4+. */
+/**
+ * An admin client sends this to delete topics and all of their records, by name or, from version
+ * 6, by ID (KIP-516). In KRaft, any broker forwards it to the active controller; with ZooKeeper,
+ * it must be sent to the controller. It requires `delete.topic.enable`. Kafka 4 removed version
+ * 0.
+ *
+ * A request with API key 20. Versions: 0-6. Flexible versions: 4+.
+ */
 export interface DeleteTopicsRequest {
   /**
+   * The topics to delete, each selected by either name or ID. An entry with both or neither fails
+   * with INVALID_REQUEST (42).
+   *
    * Type []DeleteTopicState, versions 6+.
    *
    * @generated from DeleteTopicsRequest.json Topics
    */
   topics: readonly DeleteTopicsRequestDeleteTopicState[];
   /**
+   * The topics to delete, as exact names and not patterns. From version 6, `topics` replaces it.
+   *
    * Type []string, versions 0-5, ignorable, entity type topicName.
    *
    * @generated from DeleteTopicsRequest.json TopicNames
    */
   topicNames: readonly string[];
   /**
+   * How long the controller may take, in milliseconds, before it returns REQUEST_TIMED_OUT (7). A
+   * topic can still be deleted after a timeout.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DeleteTopicsRequest.json TimeoutMs
@@ -153,13 +185,34 @@ export interface DeleteTopicsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DeleteTopicsRequest. Omitted fields get their default value. */
+/**
+ * An admin client sends this to delete topics and all of their records, by name or, from version
+ * 6, by ID (KIP-516). In KRaft, any broker forwards it to the active controller; with ZooKeeper,
+ * it must be sent to the controller. It requires `delete.topic.enable`. Kafka 4 removed version
+ * 0.
+ *
+ * The input for encoding DeleteTopicsRequest. Omitted fields get their default value.
+ */
 export interface DeleteTopicsRequestInit {
-  /** See {@linkcode DeleteTopicsRequest.topics}. */
+  /**
+   * The topics to delete, each selected by either name or ID. An entry with both or neither fails
+   * with INVALID_REQUEST (42).
+   *
+   * See {@linkcode DeleteTopicsRequest.topics}.
+   */
   topics?: readonly DeleteTopicsRequestDeleteTopicStateInit[] | undefined;
-  /** See {@linkcode DeleteTopicsRequest.topicNames}. */
+  /**
+   * The topics to delete, as exact names and not patterns. From version 6, `topics` replaces it.
+   *
+   * See {@linkcode DeleteTopicsRequest.topicNames}.
+   */
   topicNames?: readonly string[] | undefined;
-  /** See {@linkcode DeleteTopicsRequest.timeoutMs}. Default: 60000. */
+  /**
+   * How long the controller may take, in milliseconds, before it returns REQUEST_TIMED_OUT (7). A
+   * topic can still be deleted after a timeout.
+   *
+   * See {@linkcode DeleteTopicsRequest.timeoutMs}. Default: 60000.
+   */
   timeoutMs?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -296,24 +349,36 @@ export const DeleteTopicsResponseCodec: MessageCodec<
 /** A struct in DeleteTopicsResponse, versions 0-6. */
 export interface DeleteTopicsResponseDeletableTopicResult {
   /**
+   * The topic that this result belongs to. It can be null if the topic was selected by ID and was
+   * not deleted, for example because it is unknown or the client may not describe it.
+   *
    * Type string, versions 0+, nullable in 6+, entity type topicName.
    *
    * @generated from DeleteTopicsResponse.json DeletableTopicResult.Name
    */
   name: string | null;
   /**
+   * The ID of the topic that this result belongs to. It can be the zero UUID if the topic was
+   * selected by name, especially after an error.
+   *
    * Type uuid, versions 6+, ignorable.
    *
    * @generated from DeleteTopicsResponse.json DeletableTopicResult.TopicId
    */
   topicId: string;
   /**
+   * 0 if the topic was deleted. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
+   * TOPIC_AUTHORIZATION_FAILED (29), TOPIC_DELETION_DISABLED (73) and UNKNOWN_TOPIC_ID (100).
+   *
    * Type int16, versions 0+.
    *
    * @generated from DeleteTopicsResponse.json DeletableTopicResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from DeleteTopicsResponse.json DeletableTopicResult.ErrorMessage
@@ -327,27 +392,60 @@ export interface DeleteTopicsResponseDeletableTopicResult {
  * The input for encoding DeleteTopicsResponseDeletableTopicResult. Omitted fields get their default value.
  */
 export interface DeleteTopicsResponseDeletableTopicResultInit {
-  /** See {@linkcode DeleteTopicsResponseDeletableTopicResult.name}. */
+  /**
+   * The topic that this result belongs to. It can be null if the topic was selected by ID and was
+   * not deleted, for example because it is unknown or the client may not describe it.
+   *
+   * See {@linkcode DeleteTopicsResponseDeletableTopicResult.name}.
+   */
   name: string | null;
-  /** See {@linkcode DeleteTopicsResponseDeletableTopicResult.topicId}. */
+  /**
+   * The ID of the topic that this result belongs to. It can be the zero UUID if the topic was
+   * selected by name, especially after an error.
+   *
+   * See {@linkcode DeleteTopicsResponseDeletableTopicResult.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode DeleteTopicsResponseDeletableTopicResult.errorCode}. */
+  /**
+   * 0 if the topic was deleted. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
+   * TOPIC_AUTHORIZATION_FAILED (29), TOPIC_DELETION_DISABLED (73) and UNKNOWN_TOPIC_ID (100).
+   *
+   * See {@linkcode DeleteTopicsResponseDeletableTopicResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DeleteTopicsResponseDeletableTopicResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DeleteTopicsResponseDeletableTopicResult.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 20. Versions: 0-6. Flexible versions: 4+. */
+/**
+ * Returns the outcome for each topic. Brokers remove the data asynchronously, and can still list
+ * a deleted topic for a moment. The client finds the controller again after NOT_CONTROLLER (41),
+ * and retries THROTTLING_QUOTA_EXCEEDED (89) after `throttleTimeMs` (KIP-599).
+ *
+ * A response with API key 20. Versions: 0-6. Flexible versions: 4+.
+ */
 export interface DeleteTopicsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 1+, ignorable.
    *
    * @generated from DeleteTopicsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each topic, including those that failed. A KRaft controller shuffles them, so
+   * match them by name or ID.
+   *
    * Type []DeletableTopicResult, versions 0+.
    *
    * @generated from DeleteTopicsResponse.json Responses
@@ -359,11 +457,28 @@ export interface DeleteTopicsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DeleteTopicsResponse. Omitted fields get their default value. */
+/**
+ * Returns the outcome for each topic. Brokers remove the data asynchronously, and can still list
+ * a deleted topic for a moment. The client finds the controller again after NOT_CONTROLLER (41),
+ * and retries THROTTLING_QUOTA_EXCEEDED (89) after `throttleTimeMs` (KIP-599).
+ *
+ * The input for encoding DeleteTopicsResponse. Omitted fields get their default value.
+ */
 export interface DeleteTopicsResponseInit {
-  /** See {@linkcode DeleteTopicsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DeleteTopicsResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode DeleteTopicsResponse.responses}. */
+  /**
+   * One entry for each topic, including those that failed. A KRaft controller shuffles them, so
+   * match them by name or ID.
+   *
+   * See {@linkcode DeleteTopicsResponse.responses}.
+   */
   responses: readonly DeleteTopicsResponseDeletableTopicResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -442,7 +557,20 @@ function writeDeleteTopicsResponse(w: Writer, m: DeleteTopicsResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The DeleteTopics API for clients: encodes requests and decodes responses. */
+/**
+ * The DeleteTopics API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to delete topics and all of their records, by name or, from version
+ * 6, by ID (KIP-516). In KRaft, any broker forwards it to the active controller; with ZooKeeper,
+ * it must be sent to the controller. It requires `delete.topic.enable`. Kafka 4 removed version
+ * 0.
+ *
+ * Returns the outcome for each topic. Brokers remove the data asynchronously, and can still list
+ * a deleted topic for a moment. The client finds the controller again after NOT_CONTROLLER (41),
+ * and retries THROTTLING_QUOTA_EXCEEDED (89) after `throttleTimeMs` (KIP-599).
+ *
+ * See {@linkcode DeleteTopicsRequest} and {@linkcode DeleteTopicsResponse} for the fields.
+ */
 export const DeleteTopics: Api<DeleteTopicsRequestInit, DeleteTopicsResponse> = {
   name: "DeleteTopics",
   key: 20,

@@ -3,6 +3,10 @@
 /**
  * The DescribeAcls API (key 29), versions 0-3.
  *
+ * Lists the ACLs that match a filter (KIP-140). An admin client sends it to any broker or
+ * controller, and needs the `DESCRIBE` permission on the cluster. An ACL is returned only if it
+ * matches every field.
+ *
  * @module
  */
 import {
@@ -90,45 +94,73 @@ export const DescribeAclsRequestCodec: MessageCodec<
   write: writeDescribeAclsRequest,
 };
 
-/** A request with API key 29. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Lists the ACLs that match a filter (KIP-140). An admin client sends it to any broker or
+ * controller, and needs the `DESCRIBE` permission on the cluster. An ACL is returned only if it
+ * matches every field.
+ *
+ * A request with API key 29. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface DescribeAclsRequest {
   /**
+   * Matches ACLs on one `AclResourceType`: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
+   * delegation token or, from version 3, 7 user. `ANY` (1) matches all types.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DescribeAclsRequest.json ResourceTypeFilter
    */
   resourceTypeFilter: number;
   /**
+   * The resource name to match, compared as `patternTypeFilter` specifies, or null for all names.
+   * `*` is not a wildcard here: it matches the ACLs that are stored with that name.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeAclsRequest.json ResourceNameFilter
    */
   resourceNameFilter: string | null;
   /**
+   * An `AclPatternType`. `LITERAL` (3) and `PREFIXED` (4) match ACLs of that type with exactly the
+   * given name, and `ANY` (1) those of both types. `MATCH` (2) matches every ACL that applies to
+   * the name, including prefixed and wildcard ACLs.
+   *
    * Type int8, versions 1+, default 3.
    *
    * @generated from DescribeAclsRequest.json PatternTypeFilter
    */
   patternTypeFilter: number;
   /**
+   * Matches ACLs with exactly this principal, such as `User:alice`, or null for all principals. A
+   * filter for one user does not match ACLs for `User:*`.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeAclsRequest.json PrincipalFilter
    */
   principalFilter: string | null;
   /**
+   * Matches ACLs whose host is exactly this string, or null for all hosts. `*` matches only the
+   * ACLs that are stored with the wildcard host.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeAclsRequest.json HostFilter
    */
   hostFilter: string | null;
   /**
+   * Matches ACLs with exactly this `AclOperation`. `ANY` (1) matches every operation, whereas `ALL`
+   * (2) matches only ACLs that were created with `ALL`.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DescribeAclsRequest.json Operation
    */
   operation: number;
   /**
+   * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3) to match only that kind of ACL, or `ANY` (1)
+   * to match both.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DescribeAclsRequest.json PermissionType
@@ -140,21 +172,63 @@ export interface DescribeAclsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DescribeAclsRequest. Omitted fields get their default value. */
+/**
+ * Lists the ACLs that match a filter (KIP-140). An admin client sends it to any broker or
+ * controller, and needs the `DESCRIBE` permission on the cluster. An ACL is returned only if it
+ * matches every field.
+ *
+ * The input for encoding DescribeAclsRequest. Omitted fields get their default value.
+ */
 export interface DescribeAclsRequestInit {
-  /** See {@linkcode DescribeAclsRequest.resourceTypeFilter}. */
+  /**
+   * Matches ACLs on one `AclResourceType`: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
+   * delegation token or, from version 3, 7 user. `ANY` (1) matches all types.
+   *
+   * See {@linkcode DescribeAclsRequest.resourceTypeFilter}.
+   */
   resourceTypeFilter: number;
-  /** See {@linkcode DescribeAclsRequest.resourceNameFilter}. Default: null. */
+  /**
+   * The resource name to match, compared as `patternTypeFilter` specifies, or null for all names.
+   * `*` is not a wildcard here: it matches the ACLs that are stored with that name.
+   *
+   * See {@linkcode DescribeAclsRequest.resourceNameFilter}. Default: null.
+   */
   resourceNameFilter?: string | null | undefined;
-  /** See {@linkcode DescribeAclsRequest.patternTypeFilter}. */
+  /**
+   * An `AclPatternType`. `LITERAL` (3) and `PREFIXED` (4) match ACLs of that type with exactly the
+   * given name, and `ANY` (1) those of both types. `MATCH` (2) matches every ACL that applies to
+   * the name, including prefixed and wildcard ACLs.
+   *
+   * See {@linkcode DescribeAclsRequest.patternTypeFilter}.
+   */
   patternTypeFilter?: number | undefined;
-  /** See {@linkcode DescribeAclsRequest.principalFilter}. Default: null. */
+  /**
+   * Matches ACLs with exactly this principal, such as `User:alice`, or null for all principals. A
+   * filter for one user does not match ACLs for `User:*`.
+   *
+   * See {@linkcode DescribeAclsRequest.principalFilter}. Default: null.
+   */
   principalFilter?: string | null | undefined;
-  /** See {@linkcode DescribeAclsRequest.hostFilter}. Default: null. */
+  /**
+   * Matches ACLs whose host is exactly this string, or null for all hosts. `*` matches only the
+   * ACLs that are stored with the wildcard host.
+   *
+   * See {@linkcode DescribeAclsRequest.hostFilter}. Default: null.
+   */
   hostFilter?: string | null | undefined;
-  /** See {@linkcode DescribeAclsRequest.operation}. */
+  /**
+   * Matches ACLs with exactly this `AclOperation`. `ANY` (1) matches every operation, whereas `ALL`
+   * (2) matches only ACLs that were created with `ALL`.
+   *
+   * See {@linkcode DescribeAclsRequest.operation}.
+   */
   operation: number;
-  /** See {@linkcode DescribeAclsRequest.permissionType}. */
+  /**
+   * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3) to match only that kind of ACL, or `ANY` (1)
+   * to match both.
+   *
+   * See {@linkcode DescribeAclsRequest.permissionType}.
+   */
   permissionType: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -253,24 +327,36 @@ export const DescribeAclsResponseCodec: MessageCodec<
 /** A struct in DescribeAclsResponse, versions 0-3. */
 export interface DescribeAclsResponseAclDescription {
   /**
+   * Whom the ACL applies to, as a type and a name, such as `User:alice`. `User:*` stands for all
+   * users.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeAclsResponse.json AclDescription.Principal
    */
   principal: string;
   /**
+   * The clients that the ACL applies to: an IP address, `*` for all addresses or, from Kafka 4.4, a
+   * CIDR range.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeAclsResponse.json AclDescription.Host
    */
   host: string;
   /**
+   * The `AclOperation` that is allowed or denied, such as `READ` (3) or `WRITE` (4). `ALL` (2)
+   * covers every operation.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DescribeAclsResponse.json AclDescription.Operation
    */
   operation: number;
   /**
+   * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3). If ACLs of both kinds apply to a request, it
+   * is denied.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DescribeAclsResponse.json AclDescription.PermissionType
@@ -284,13 +370,33 @@ export interface DescribeAclsResponseAclDescription {
  * The input for encoding DescribeAclsResponseAclDescription. Omitted fields get their default value.
  */
 export interface DescribeAclsResponseAclDescriptionInit {
-  /** See {@linkcode DescribeAclsResponseAclDescription.principal}. */
+  /**
+   * Whom the ACL applies to, as a type and a name, such as `User:alice`. `User:*` stands for all
+   * users.
+   *
+   * See {@linkcode DescribeAclsResponseAclDescription.principal}.
+   */
   principal: string;
-  /** See {@linkcode DescribeAclsResponseAclDescription.host}. */
+  /**
+   * The clients that the ACL applies to: an IP address, `*` for all addresses or, from Kafka 4.4, a
+   * CIDR range.
+   *
+   * See {@linkcode DescribeAclsResponseAclDescription.host}.
+   */
   host: string;
-  /** See {@linkcode DescribeAclsResponseAclDescription.operation}. */
+  /**
+   * The `AclOperation` that is allowed or denied, such as `READ` (3) or `WRITE` (4). `ALL` (2)
+   * covers every operation.
+   *
+   * See {@linkcode DescribeAclsResponseAclDescription.operation}.
+   */
   operation: number;
-  /** See {@linkcode DescribeAclsResponseAclDescription.permissionType}. */
+  /**
+   * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3). If ACLs of both kinds apply to a request, it
+   * is denied.
+   *
+   * See {@linkcode DescribeAclsResponseAclDescription.permissionType}.
+   */
   permissionType: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -299,24 +405,36 @@ export interface DescribeAclsResponseAclDescriptionInit {
 /** A struct in DescribeAclsResponse, versions 0-3. */
 export interface DescribeAclsResponseResource {
   /**
+   * The kind of resource that is protected, as an `AclResourceType`: 2 topic, 3 group, 4 cluster, 5
+   * transactional ID, 6 delegation token or, from version 3, 7 user.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DescribeAclsResponse.json DescribeAclsResource.ResourceType
    */
   resourceType: number;
   /**
+   * The name of the resource, or a prefix of names, depending on `patternType`. The literal name
+   * `*` stands for all resources of the type, and the cluster is named `kafka-cluster`.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeAclsResponse.json DescribeAclsResource.ResourceName
    */
   resourceName: string;
   /**
+   * How `resourceName` is compared, as an `AclPatternType`: `LITERAL` (3) for the whole name or
+   * `PREFIXED` (4) for its start (KIP-290).
+   *
    * Type int8, versions 1+, default 3.
    *
    * @generated from DescribeAclsResponse.json DescribeAclsResource.PatternType
    */
   patternType: number;
   /**
+   * The ACLs of this resource pattern that match the filter. The pattern can have others that are
+   * not listed.
+   *
    * Type []AclDescription, versions 0+.
    *
    * @generated from DescribeAclsResponse.json DescribeAclsResource.Acls
@@ -330,39 +448,77 @@ export interface DescribeAclsResponseResource {
  * The input for encoding DescribeAclsResponseResource. Omitted fields get their default value.
  */
 export interface DescribeAclsResponseResourceInit {
-  /** See {@linkcode DescribeAclsResponseResource.resourceType}. */
+  /**
+   * The kind of resource that is protected, as an `AclResourceType`: 2 topic, 3 group, 4 cluster, 5
+   * transactional ID, 6 delegation token or, from version 3, 7 user.
+   *
+   * See {@linkcode DescribeAclsResponseResource.resourceType}.
+   */
   resourceType: number;
-  /** See {@linkcode DescribeAclsResponseResource.resourceName}. */
+  /**
+   * The name of the resource, or a prefix of names, depending on `patternType`. The literal name
+   * `*` stands for all resources of the type, and the cluster is named `kafka-cluster`.
+   *
+   * See {@linkcode DescribeAclsResponseResource.resourceName}.
+   */
   resourceName: string;
-  /** See {@linkcode DescribeAclsResponseResource.patternType}. */
+  /**
+   * How `resourceName` is compared, as an `AclPatternType`: `LITERAL` (3) for the whole name or
+   * `PREFIXED` (4) for its start (KIP-290).
+   *
+   * See {@linkcode DescribeAclsResponseResource.patternType}.
+   */
   patternType?: number | undefined;
-  /** See {@linkcode DescribeAclsResponseResource.acls}. */
+  /**
+   * The ACLs of this resource pattern that match the filter. The pattern can have others that are
+   * not listed.
+   *
+   * See {@linkcode DescribeAclsResponseResource.acls}.
+   */
   acls: readonly DescribeAclsResponseAclDescriptionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 29. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Returns the matching ACLs, grouped by resource pattern. SECURITY_DISABLED (54) means that the
+ * node has no authorizer, so retrying does not help.
+ *
+ * A response with API key 29. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface DescribeAclsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeAclsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 on success, even if nothing matched. Errors include CLUSTER_AUTHORIZATION_FAILED (31), and
+   * SECURITY_DISABLED (54) if `authorizer.class.name` is not set.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeAclsResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeAclsResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * One entry for each combination of resource type, name and pattern type that has a matching ACL,
+   * in no particular order.
+   *
    * Type []DescribeAclsResource, versions 0+.
    *
    * @generated from DescribeAclsResponse.json Resources
@@ -374,15 +530,41 @@ export interface DescribeAclsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DescribeAclsResponse. Omitted fields get their default value. */
+/**
+ * Returns the matching ACLs, grouped by resource pattern. SECURITY_DISABLED (54) means that the
+ * node has no authorizer, so retrying does not help.
+ *
+ * The input for encoding DescribeAclsResponse. Omitted fields get their default value.
+ */
 export interface DescribeAclsResponseInit {
-  /** See {@linkcode DescribeAclsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DescribeAclsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DescribeAclsResponse.errorCode}. */
+  /**
+   * 0 on success, even if nothing matched. Errors include CLUSTER_AUTHORIZATION_FAILED (31), and
+   * SECURITY_DISABLED (54) if `authorizer.class.name` is not set.
+   *
+   * See {@linkcode DescribeAclsResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeAclsResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DescribeAclsResponse.errorMessage}.
+   */
   errorMessage: string | null;
-  /** See {@linkcode DescribeAclsResponse.resources}. */
+  /**
+   * One entry for each combination of resource type, name and pattern type that has a matching ACL,
+   * in no particular order.
+   *
+   * See {@linkcode DescribeAclsResponse.resources}.
+   */
   resources: readonly DescribeAclsResponseResourceInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -518,7 +700,18 @@ function writeDescribeAclsResponse(w: Writer, m: DescribeAclsResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The DescribeAcls API for clients: encodes requests and decodes responses. */
+/**
+ * The DescribeAcls API for clients: encodes requests and decodes responses.
+ *
+ * Lists the ACLs that match a filter (KIP-140). An admin client sends it to any broker or
+ * controller, and needs the `DESCRIBE` permission on the cluster. An ACL is returned only if it
+ * matches every field.
+ *
+ * Returns the matching ACLs, grouped by resource pattern. SECURITY_DISABLED (54) means that the
+ * node has no authorizer, so retrying does not help.
+ *
+ * See {@linkcode DescribeAclsRequest} and {@linkcode DescribeAclsResponse} for the fields.
+ */
 export const DescribeAcls: Api<DescribeAclsRequestInit, DescribeAclsResponse> = {
   name: "DescribeAcls",
   key: 29,

@@ -3,6 +3,10 @@
 /**
  * The DescribeClientQuotas API (key 48), versions 0-1.
  *
+ * Lists the quotas that are configured for users, client IDs or IP addresses (KIP-546). An admin
+ * client sends it to any broker, and needs the `DESCRIBE_CONFIGS` permission on the cluster. It
+ * reports what is stored, and does not resolve which quota applies to a particular client.
+ *
  * @module
  */
 import {
@@ -114,18 +118,27 @@ export const DescribeClientQuotasRequestCodec: MessageCodec<
 /** A struct in DescribeClientQuotasRequest, versions 0-1. */
 export interface DescribeClientQuotasRequestComponentData {
   /**
+   * The part of the entity to test: `user`, `client-id` or `ip`. Combining `ip` with either of the
+   * others fails with INVALID_REQUEST (42).
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeClientQuotasRequest.json ComponentData.EntityType
    */
   entityType: string;
   /**
+   * Which names of this type match: 0 for exactly the name in `match`, 1 for only the default
+   * entity, or 2 for any name, including the default.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DescribeClientQuotasRequest.json ComponentData.MatchType
    */
   matchType: number;
   /**
+   * The user name, client ID or IP address to look for if `matchType` is 0. It must be null for the
+   * other match types.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeClientQuotasRequest.json ComponentData.Match
@@ -139,25 +152,52 @@ export interface DescribeClientQuotasRequestComponentData {
  * The input for encoding DescribeClientQuotasRequestComponentData. Omitted fields get their default value.
  */
 export interface DescribeClientQuotasRequestComponentDataInit {
-  /** See {@linkcode DescribeClientQuotasRequestComponentData.entityType}. */
+  /**
+   * The part of the entity to test: `user`, `client-id` or `ip`. Combining `ip` with either of the
+   * others fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode DescribeClientQuotasRequestComponentData.entityType}.
+   */
   entityType: string;
-  /** See {@linkcode DescribeClientQuotasRequestComponentData.matchType}. */
+  /**
+   * Which names of this type match: 0 for exactly the name in `match`, 1 for only the default
+   * entity, or 2 for any name, including the default.
+   *
+   * See {@linkcode DescribeClientQuotasRequestComponentData.matchType}.
+   */
   matchType: number;
-  /** See {@linkcode DescribeClientQuotasRequestComponentData.match}. Default: null. */
+  /**
+   * The user name, client ID or IP address to look for if `matchType` is 0. It must be null for the
+   * other match types.
+   *
+   * See {@linkcode DescribeClientQuotasRequestComponentData.match}. Default: null.
+   */
   match?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 48. Versions: 0-1. Flexible versions: 1+. */
+/**
+ * Lists the quotas that are configured for users, client IDs or IP addresses (KIP-546). An admin
+ * client sends it to any broker, and needs the `DESCRIBE_CONFIGS` permission on the cluster. It
+ * reports what is stored, and does not resolve which quota applies to a particular client.
+ *
+ * A request with API key 48. Versions: 0-1. Flexible versions: 1+.
+ */
 export interface DescribeClientQuotasRequest {
   /**
+   * The conditions that an entity must all meet, with at most one for each entity type. An empty
+   * list matches all entities unless `strict` is true.
+   *
    * Type []ComponentData, versions 0+.
    *
    * @generated from DescribeClientQuotasRequest.json Components
    */
   components: readonly DescribeClientQuotasRequestComponentData[];
   /**
+   * Set this to true to match only entities that have no parts besides those in `components`. If it
+   * is false, a filter on a user also matches that user combined with any client ID.
+   *
    * Type bool, versions 0+.
    *
    * @generated from DescribeClientQuotasRequest.json Strict
@@ -170,12 +210,26 @@ export interface DescribeClientQuotasRequest {
 }
 
 /**
+ * Lists the quotas that are configured for users, client IDs or IP addresses (KIP-546). An admin
+ * client sends it to any broker, and needs the `DESCRIBE_CONFIGS` permission on the cluster. It
+ * reports what is stored, and does not resolve which quota applies to a particular client.
+ *
  * The input for encoding DescribeClientQuotasRequest. Omitted fields get their default value.
  */
 export interface DescribeClientQuotasRequestInit {
-  /** See {@linkcode DescribeClientQuotasRequest.components}. Default: empty. */
+  /**
+   * The conditions that an entity must all meet, with at most one for each entity type. An empty
+   * list matches all entities unless `strict` is true.
+   *
+   * See {@linkcode DescribeClientQuotasRequest.components}. Default: empty.
+   */
   components?: readonly DescribeClientQuotasRequestComponentDataInit[] | undefined;
-  /** See {@linkcode DescribeClientQuotasRequest.strict}. Default: false. */
+  /**
+   * Set this to true to match only entities that have no parts besides those in `components`. If it
+   * is false, a filter on a user also matches that user combined with any client ID.
+   *
+   * See {@linkcode DescribeClientQuotasRequest.strict}. Default: false.
+   */
   strict?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -322,12 +376,17 @@ export const DescribeClientQuotasResponseCodec: MessageCodec<
 /** A struct in DescribeClientQuotasResponse, versions 0-1. */
 export interface DescribeClientQuotasResponseEntityData {
   /**
+   * What `entityName` refers to: `user`, `client-id` or `ip`.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json EntityData.EntityType
    */
   entityType: string;
   /**
+   * The user name, client ID or IP address. Null is the default entity, whose quotas apply where no
+   * more specific one is set.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeClientQuotasResponse.json EntityData.EntityName
@@ -341,9 +400,18 @@ export interface DescribeClientQuotasResponseEntityData {
  * The input for encoding DescribeClientQuotasResponseEntityData. Omitted fields get their default value.
  */
 export interface DescribeClientQuotasResponseEntityDataInit {
-  /** See {@linkcode DescribeClientQuotasResponseEntityData.entityType}. */
+  /**
+   * What `entityName` refers to: `user`, `client-id` or `ip`.
+   *
+   * See {@linkcode DescribeClientQuotasResponseEntityData.entityType}.
+   */
   entityType: string;
-  /** See {@linkcode DescribeClientQuotasResponseEntityData.entityName}. */
+  /**
+   * The user name, client ID or IP address. Null is the default entity, whose quotas apply where no
+   * more specific one is set.
+   *
+   * See {@linkcode DescribeClientQuotasResponseEntityData.entityName}.
+   */
   entityName: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -352,12 +420,18 @@ export interface DescribeClientQuotasResponseEntityDataInit {
 /** A struct in DescribeClientQuotasResponse, versions 0-1. */
 export interface DescribeClientQuotasResponseValueData {
   /**
+   * The kind of quota: `producer_byte_rate`, `consumer_byte_rate`, `request_percentage`,
+   * `controller_mutation_rate` or, for an IP address, `connection_creation_rate`.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json ValueData.Key
    */
   key: string;
   /**
+   * The limit, which each broker enforces separately. Depending on `key`, it is in bytes, partition
+   * mutations or connections per second, or a percentage of one thread's time.
+   *
    * Type float64, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json ValueData.Value
@@ -371,9 +445,19 @@ export interface DescribeClientQuotasResponseValueData {
  * The input for encoding DescribeClientQuotasResponseValueData. Omitted fields get their default value.
  */
 export interface DescribeClientQuotasResponseValueDataInit {
-  /** See {@linkcode DescribeClientQuotasResponseValueData.key}. */
+  /**
+   * The kind of quota: `producer_byte_rate`, `consumer_byte_rate`, `request_percentage`,
+   * `controller_mutation_rate` or, for an IP address, `connection_creation_rate`.
+   *
+   * See {@linkcode DescribeClientQuotasResponseValueData.key}.
+   */
   key: string;
-  /** See {@linkcode DescribeClientQuotasResponseValueData.value}. */
+  /**
+   * The limit, which each broker enforces separately. Depending on `key`, it is in bytes, partition
+   * mutations or connections per second, or a percentage of one thread's time.
+   *
+   * See {@linkcode DescribeClientQuotasResponseValueData.value}.
+   */
   value: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -382,12 +466,18 @@ export interface DescribeClientQuotasResponseValueDataInit {
 /** A struct in DescribeClientQuotasResponse, versions 0-1. */
 export interface DescribeClientQuotasResponseEntryData {
   /**
+   * Whom the quotas apply to: one part for a user, a client ID or an IP address, or two for a user
+   * combined with a client ID.
+   *
    * Type []EntityData, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json EntryData.Entity
    */
   entity: readonly DescribeClientQuotasResponseEntityData[];
   /**
+   * The quotas that are set directly on this entity. Those that it inherits from a default are not
+   * included.
+   *
    * Type []ValueData, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json EntryData.Values
@@ -401,35 +491,63 @@ export interface DescribeClientQuotasResponseEntryData {
  * The input for encoding DescribeClientQuotasResponseEntryData. Omitted fields get their default value.
  */
 export interface DescribeClientQuotasResponseEntryDataInit {
-  /** See {@linkcode DescribeClientQuotasResponseEntryData.entity}. */
+  /**
+   * Whom the quotas apply to: one part for a user, a client ID or an IP address, or two for a user
+   * combined with a client ID.
+   *
+   * See {@linkcode DescribeClientQuotasResponseEntryData.entity}.
+   */
   entity: readonly DescribeClientQuotasResponseEntityDataInit[];
-  /** See {@linkcode DescribeClientQuotasResponseEntryData.values}. */
+  /**
+   * The quotas that are set directly on this entity. Those that it inherits from a default are not
+   * included.
+   *
+   * See {@linkcode DescribeClientQuotasResponseEntryData.values}.
+   */
   values: readonly DescribeClientQuotasResponseValueDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 48. Versions: 0-1. Flexible versions: 1+. */
+/**
+ * Returns each matching entity with the quotas that are set on it. INVALID_REQUEST (42) means
+ * that the filter is malformed, so retrying does not help.
+ *
+ * A response with API key 48. Versions: 0-1. Flexible versions: 1+.
+ */
 export interface DescribeClientQuotasResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 on success, even if nothing matched. Errors include CLUSTER_AUTHORIZATION_FAILED (31),
+   * INVALID_REQUEST (42), and UNSUPPORTED_VERSION (35) for an unknown entity type.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeClientQuotasResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * One entry for each matching entity that has a quota, in no particular order. It is null on an
+   * error.
+   *
    * Type []EntryData, versions 0+, nullable in 0+.
    *
    * @generated from DescribeClientQuotasResponse.json Entries
@@ -442,16 +560,40 @@ export interface DescribeClientQuotasResponse {
 }
 
 /**
+ * Returns each matching entity with the quotas that are set on it. INVALID_REQUEST (42) means
+ * that the filter is malformed, so retrying does not help.
+ *
  * The input for encoding DescribeClientQuotasResponse. Omitted fields get their default value.
  */
 export interface DescribeClientQuotasResponseInit {
-  /** See {@linkcode DescribeClientQuotasResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DescribeClientQuotasResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DescribeClientQuotasResponse.errorCode}. */
+  /**
+   * 0 on success, even if nothing matched. Errors include CLUSTER_AUTHORIZATION_FAILED (31),
+   * INVALID_REQUEST (42), and UNSUPPORTED_VERSION (35) for an unknown entity type.
+   *
+   * See {@linkcode DescribeClientQuotasResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeClientQuotasResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DescribeClientQuotasResponse.errorMessage}.
+   */
   errorMessage: string | null;
-  /** See {@linkcode DescribeClientQuotasResponse.entries}. */
+  /**
+   * One entry for each matching entity that has a quota, in no particular order. It is null on an
+   * error.
+   *
+   * See {@linkcode DescribeClientQuotasResponse.entries}.
+   */
   entries: readonly DescribeClientQuotasResponseEntryDataInit[] | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -631,7 +773,18 @@ function writeDescribeClientQuotasResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The DescribeClientQuotas API for clients: encodes requests and decodes responses. */
+/**
+ * The DescribeClientQuotas API for clients: encodes requests and decodes responses.
+ *
+ * Lists the quotas that are configured for users, client IDs or IP addresses (KIP-546). An admin
+ * client sends it to any broker, and needs the `DESCRIBE_CONFIGS` permission on the cluster. It
+ * reports what is stored, and does not resolve which quota applies to a particular client.
+ *
+ * Returns each matching entity with the quotas that are set on it. INVALID_REQUEST (42) means
+ * that the filter is malformed, so retrying does not help.
+ *
+ * See {@linkcode DescribeClientQuotasRequest} and {@linkcode DescribeClientQuotasResponse} for the fields.
+ */
 export const DescribeClientQuotas: Api<
   DescribeClientQuotasRequestInit,
   DescribeClientQuotasResponse

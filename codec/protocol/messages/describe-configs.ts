@@ -3,6 +3,10 @@
 /**
  * The DescribeConfigs API (key 32), versions 0-4.
  *
+ * Reads the configs of topics, brokers, broker loggers, client metrics subscriptions or groups
+ * (KIP-133, KIP-226). An admin client sends it to any broker, except that the configs and loggers
+ * of one broker must be requested from that broker. It needs the `DESCRIBE_CONFIGS` permission.
+ *
  * @module
  */
 import {
@@ -142,17 +146,38 @@ export interface DescribeConfigsRequestResource {
  * The input for encoding DescribeConfigsRequestResource. Omitted fields get their default value.
  */
 export interface DescribeConfigsRequestResourceInit {
-  /** See {@linkcode DescribeConfigsRequestResource.resourceType}. */
+  /**
+   * The kind of resource to describe: 2 for a topic, 4 for a broker, 8 for a broker's loggers, 16
+   * for a client metrics subscription or 32 for a group.
+   *
+   * See {@linkcode DescribeConfigsRequestResource.resourceType}.
+   */
   resourceType: number;
-  /** See {@linkcode DescribeConfigsRequestResource.resourceName}. */
+  /**
+   * The name of the topic, group or metrics subscription, or the broker ID in decimal. For resource
+   * type 4, an empty string selects the defaults of all brokers.
+   *
+   * See {@linkcode DescribeConfigsRequestResource.resourceName}.
+   */
   resourceName: string;
-  /** See {@linkcode DescribeConfigsRequestResource.configurationKeys}. Default: null. */
+  /**
+   * The names of the settings to return. Null or an empty list returns all settings. Unknown names
+   * are ignored.
+   *
+   * See {@linkcode DescribeConfigsRequestResource.configurationKeys}. Default: null.
+   */
   configurationKeys?: readonly string[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 32. Versions: 0-4. Flexible versions: 4+. */
+/**
+ * Reads the configs of topics, brokers, broker loggers, client metrics subscriptions or groups
+ * (KIP-133, KIP-226). An admin client sends it to any broker, except that the configs and loggers
+ * of one broker must be requested from that broker. It needs the `DESCRIBE_CONFIGS` permission.
+ *
+ * A request with API key 32. Versions: 0-4. Flexible versions: 4+.
+ */
 export interface DescribeConfigsRequest {
   /**
    * The resources to return settings for. An empty list produces an empty response.
@@ -184,13 +209,31 @@ export interface DescribeConfigsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DescribeConfigsRequest. Omitted fields get their default value. */
+/**
+ * Reads the configs of topics, brokers, broker loggers, client metrics subscriptions or groups
+ * (KIP-133, KIP-226). An admin client sends it to any broker, except that the configs and loggers
+ * of one broker must be requested from that broker. It needs the `DESCRIBE_CONFIGS` permission.
+ *
+ * The input for encoding DescribeConfigsRequest. Omitted fields get their default value.
+ */
 export interface DescribeConfigsRequestInit {
-  /** See {@linkcode DescribeConfigsRequest.resources}. */
+  /**
+   * The resources to return settings for. An empty list produces an empty response.
+   *
+   * See {@linkcode DescribeConfigsRequest.resources}.
+   */
   resources: readonly DescribeConfigsRequestResourceInit[];
-  /** See {@linkcode DescribeConfigsRequest.includeSynonyms}. */
+  /**
+   * Set this to true to receive the `synonyms` of each setting. Otherwise those lists are empty.
+   *
+   * See {@linkcode DescribeConfigsRequest.includeSynonyms}.
+   */
   includeSynonyms?: boolean | undefined;
-  /** See {@linkcode DescribeConfigsRequest.includeDocumentation}. */
+  /**
+   * Set this to true to receive the help text of each setting. This makes the response much larger.
+   *
+   * See {@linkcode DescribeConfigsRequest.includeDocumentation}.
+   */
   includeDocumentation?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -380,11 +423,25 @@ export interface DescribeConfigsResponseSynonym {
  * The input for encoding DescribeConfigsResponseSynonym. Omitted fields get their default value.
  */
 export interface DescribeConfigsResponseSynonymInit {
-  /** See {@linkcode DescribeConfigsResponseSynonym.name}. */
+  /**
+   * The key of the setting in this source. It can differ from the requested key, for example
+   * `log.retention.ms` for `retention.ms`.
+   *
+   * See {@linkcode DescribeConfigsResponseSynonym.name}.
+   */
   name: string;
-  /** See {@linkcode DescribeConfigsResponseSynonym.value}. */
+  /**
+   * The value in this source, as a string. It is null if there is no value or the setting is
+   * sensitive.
+   *
+   * See {@linkcode DescribeConfigsResponseSynonym.value}.
+   */
   value: string | null;
-  /** See {@linkcode DescribeConfigsResponseSynonym.source}. */
+  /**
+   * Where this value comes from, with the same codes as `configSource`.
+   *
+   * See {@linkcode DescribeConfigsResponseSynonym.source}.
+   */
   source: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -479,23 +536,66 @@ export interface DescribeConfigsResponseResourceResult {
  * The input for encoding DescribeConfigsResponseResourceResult. Omitted fields get their default value.
  */
 export interface DescribeConfigsResponseResourceResultInit {
-  /** See {@linkcode DescribeConfigsResponseResourceResult.name}. */
+  /**
+   * The key of the setting, such as `retention.ms`.
+   *
+   * See {@linkcode DescribeConfigsResponseResourceResult.name}.
+   */
   name: string;
-  /** See {@linkcode DescribeConfigsResponseResourceResult.value}. */
+  /**
+   * The value in effect, as a string. It is null if the setting has no value or `isSensitive` is
+   * true.
+   *
+   * See {@linkcode DescribeConfigsResponseResourceResult.value}.
+   */
   value: string | null;
-  /** See {@linkcode DescribeConfigsResponseResourceResult.readOnly}. */
+  /**
+   * Whether the setting is fixed for as long as the broker runs.
+   *
+   * See {@linkcode DescribeConfigsResponseResourceResult.readOnly}.
+   */
   readOnly: boolean;
-  /** See {@linkcode DescribeConfigsResponseResourceResult.isDefault}. */
+  /**
+   * Whether the setting has its default value because none was configured. From version 1,
+   * `configSource` replaces this field.
+   *
+   * See {@linkcode DescribeConfigsResponseResourceResult.isDefault}.
+   */
   isDefault?: boolean | undefined;
-  /** See {@linkcode DescribeConfigsResponseResourceResult.configSource}. */
+  /**
+   * Where the value comes from, such as 1 for the topic's configuration, 4 for the broker's
+   * properties file or 5 for the built-in default. It is -1 in version 0.
+   *
+   * See {@linkcode DescribeConfigsResponseResourceResult.configSource}.
+   */
   configSource?: number | undefined;
-  /** See {@linkcode DescribeConfigsResponseResourceResult.isSensitive}. */
+  /**
+   * Whether the setting is a secret, such as a password. The broker does not return the values of
+   * secrets.
+   *
+   * See {@linkcode DescribeConfigsResponseResourceResult.isSensitive}.
+   */
   isSensitive: boolean;
-  /** See {@linkcode DescribeConfigsResponseResourceResult.synonyms}. */
+  /**
+   * The setting's value in each source that defines it, highest precedence first. It is empty
+   * unless the request sets `includeSynonyms`.
+   *
+   * See {@linkcode DescribeConfigsResponseResourceResult.synonyms}.
+   */
   synonyms?: readonly DescribeConfigsResponseSynonymInit[] | undefined;
-  /** See {@linkcode DescribeConfigsResponseResourceResult.configType}. */
+  /**
+   * How to interpret `value`: 1 boolean, 2 string, 3 int, 4 short, 5 long, 6 double, 7 list, 8
+   * class or 9 password.
+   *
+   * See {@linkcode DescribeConfigsResponseResourceResult.configType}.
+   */
   configType?: number | undefined;
-  /** See {@linkcode DescribeConfigsResponseResourceResult.documentation}. */
+  /**
+   * The help text of the setting, which may contain HTML. It is null or empty if it was not
+   * requested or does not exist.
+   *
+   * See {@linkcode DescribeConfigsResponseResourceResult.documentation}.
+   */
   documentation?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -553,21 +653,49 @@ export interface DescribeConfigsResponseResult {
  * The input for encoding DescribeConfigsResponseResult. Omitted fields get their default value.
  */
 export interface DescribeConfigsResponseResultInit {
-  /** See {@linkcode DescribeConfigsResponseResult.errorCode}. */
+  /**
+   * 0 if this resource was described. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), and
+   * INVALID_REQUEST (42) for an invalid resource type or name.
+   *
+   * See {@linkcode DescribeConfigsResponseResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeConfigsResponseResult.errorMessage}. */
+  /**
+   * A human-readable explanation of `errorCode`. It is null or empty if there is none.
+   *
+   * See {@linkcode DescribeConfigsResponseResult.errorMessage}.
+   */
   errorMessage: string | null;
-  /** See {@linkcode DescribeConfigsResponseResult.resourceType}. */
+  /**
+   * The kind of resource, copied from the request: 2 for a topic, 4 for a broker, 8 for a broker's
+   * loggers, 16 for a client metrics subscription or 32 for a group.
+   *
+   * See {@linkcode DescribeConfigsResponseResult.resourceType}.
+   */
   resourceType: number;
-  /** See {@linkcode DescribeConfigsResponseResult.resourceName}. */
+  /**
+   * The name from the request. Together with `resourceType`, it identifies the resource.
+   *
+   * See {@linkcode DescribeConfigsResponseResult.resourceName}.
+   */
   resourceName: string;
-  /** See {@linkcode DescribeConfigsResponseResult.configs}. */
+  /**
+   * The resource's settings with their current values. It is empty on an error.
+   *
+   * See {@linkcode DescribeConfigsResponseResult.configs}.
+   */
   configs: readonly DescribeConfigsResponseResourceResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 32. Versions: 0-4. Flexible versions: 4+. */
+/**
+ * Returns the configs of each resource, with their values and sources. Each resource has its own
+ * error, such as TOPIC_AUTHORIZATION_FAILED (29), or UNKNOWN_TOPIC_OR_PARTITION (3), which can be
+ * temporary just after a topic was created.
+ *
+ * A response with API key 32. Versions: 0-4. Flexible versions: 4+.
+ */
 export interface DescribeConfigsResponse {
   /**
    * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 2,
@@ -592,11 +720,26 @@ export interface DescribeConfigsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DescribeConfigsResponse. Omitted fields get their default value. */
+/**
+ * Returns the configs of each resource, with their values and sources. Each resource has its own
+ * error, such as TOPIC_AUTHORIZATION_FAILED (29), or UNKNOWN_TOPIC_OR_PARTITION (3), which can be
+ * temporary just after a topic was created.
+ *
+ * The input for encoding DescribeConfigsResponse. Omitted fields get their default value.
+ */
 export interface DescribeConfigsResponseInit {
-  /** See {@linkcode DescribeConfigsResponse.throttleTimeMs}. */
+  /**
+   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 2,
+   * the broker responds at once and the client must wait before its next request.
+   *
+   * See {@linkcode DescribeConfigsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DescribeConfigsResponse.results}. */
+  /**
+   * One entry for each requested resource, including those that failed.
+   *
+   * See {@linkcode DescribeConfigsResponse.results}.
+   */
   results: readonly DescribeConfigsResponseResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -811,7 +954,19 @@ function writeDescribeConfigsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The DescribeConfigs API for clients: encodes requests and decodes responses. */
+/**
+ * The DescribeConfigs API for clients: encodes requests and decodes responses.
+ *
+ * Reads the configs of topics, brokers, broker loggers, client metrics subscriptions or groups
+ * (KIP-133, KIP-226). An admin client sends it to any broker, except that the configs and loggers
+ * of one broker must be requested from that broker. It needs the `DESCRIBE_CONFIGS` permission.
+ *
+ * Returns the configs of each resource, with their values and sources. Each resource has its own
+ * error, such as TOPIC_AUTHORIZATION_FAILED (29), or UNKNOWN_TOPIC_OR_PARTITION (3), which can be
+ * temporary just after a topic was created.
+ *
+ * See {@linkcode DescribeConfigsRequest} and {@linkcode DescribeConfigsResponse} for the fields.
+ */
 export const DescribeConfigs: Api<DescribeConfigsRequestInit, DescribeConfigsResponse> = {
   name: "DescribeConfigs",
   key: 32,

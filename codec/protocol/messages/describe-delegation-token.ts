@@ -3,6 +3,10 @@
 /**
  * The DescribeDelegationToken API (key 41), versions 0-3.
  *
+ * Lists delegation tokens, including their secrets (KIP-48). An admin client sends it to any
+ * broker. It sees the tokens that it owns, requested or may renew, and those for which it has the
+ * `DESCRIBE` permission on the token or `DESCRIBE_TOKENS` on the owner.
+ *
  * @module
  */
 import {
@@ -110,12 +114,16 @@ export const DescribeDelegationTokenRequestCodec: MessageCodec<
 /** A struct in DescribeDelegationTokenRequest, versions 0-3. */
 export interface DescribeDelegationTokenRequestOwner {
   /**
+   * The type of the principal to match, which is normally `User`.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenRequest.json DescribeDelegationTokenOwner.PrincipalType
    */
   principalType: string;
   /**
+   * The exact name of the principal to match, without the `User:` prefix.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenRequest.json DescribeDelegationTokenOwner.PrincipalName
@@ -129,17 +137,34 @@ export interface DescribeDelegationTokenRequestOwner {
  * The input for encoding DescribeDelegationTokenRequestOwner. Omitted fields get their default value.
  */
 export interface DescribeDelegationTokenRequestOwnerInit {
-  /** See {@linkcode DescribeDelegationTokenRequestOwner.principalType}. */
+  /**
+   * The type of the principal to match, which is normally `User`.
+   *
+   * See {@linkcode DescribeDelegationTokenRequestOwner.principalType}.
+   */
   principalType: string;
-  /** See {@linkcode DescribeDelegationTokenRequestOwner.principalName}. */
+  /**
+   * The exact name of the principal to match, without the `User:` prefix.
+   *
+   * See {@linkcode DescribeDelegationTokenRequestOwner.principalName}.
+   */
   principalName: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 41. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Lists delegation tokens, including their secrets (KIP-48). An admin client sends it to any
+ * broker. It sees the tokens that it owns, requested or may renew, and those for which it has the
+ * `DESCRIBE` permission on the token or `DESCRIBE_TOKENS` on the owner.
+ *
+ * A request with API key 41. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface DescribeDelegationTokenRequest {
   /**
+   * Selects the tokens that any of these principals owns, requested or may renew. Null selects all
+   * tokens that the client may see, and an empty list selects none.
+   *
    * Type []DescribeDelegationTokenOwner, versions 0+, nullable in 0+.
    *
    * @generated from DescribeDelegationTokenRequest.json Owners
@@ -152,10 +177,19 @@ export interface DescribeDelegationTokenRequest {
 }
 
 /**
+ * Lists delegation tokens, including their secrets (KIP-48). An admin client sends it to any
+ * broker. It sees the tokens that it owns, requested or may renew, and those for which it has the
+ * `DESCRIBE` permission on the token or `DESCRIBE_TOKENS` on the owner.
+ *
  * The input for encoding DescribeDelegationTokenRequest. Omitted fields get their default value.
  */
 export interface DescribeDelegationTokenRequestInit {
-  /** See {@linkcode DescribeDelegationTokenRequest.owners}. Default: null. */
+  /**
+   * Selects the tokens that any of these principals owns, requested or may renew. Null selects all
+   * tokens that the client may see, and an empty list selects none.
+   *
+   * See {@linkcode DescribeDelegationTokenRequest.owners}. Default: null.
+   */
   owners?: readonly DescribeDelegationTokenRequestOwnerInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -300,12 +334,16 @@ export const DescribeDelegationTokenResponseCodec: MessageCodec<
 /** A struct in DescribeDelegationTokenResponse, versions 0-3. */
 export interface DescribeDelegationTokenResponseDescribedDelegationTokenRenewer {
   /**
+   * The type of the renewer, which is always `User` because no other type is accepted.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationTokenRenewer.PrincipalType
    */
   principalType: string;
   /**
+   * The user name of the renewer, without the `User:` prefix.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationTokenRenewer.PrincipalName
@@ -320,10 +358,14 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenRenewer 
  */
 export interface DescribeDelegationTokenResponseDescribedDelegationTokenRenewerInit {
   /**
+   * The type of the renewer, which is always `User` because no other type is accepted.
+   *
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationTokenRenewer.principalType}.
    */
   principalType: string;
   /**
+   * The user name of the renewer, without the `User:` prefix.
+   *
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationTokenRenewer.principalName}.
    */
   principalName: string;
@@ -334,60 +376,87 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenRenewerI
 /** A struct in DescribeDelegationTokenResponse, versions 0-3. */
 export interface DescribeDelegationTokenResponseDescribedDelegationToken {
   /**
+   * The type of the token's owner, which is normally `User`.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.PrincipalType
    */
   principalType: string;
   /**
+   * The name of the token's owner. A client that authenticates with the token acts as this
+   * principal and is subject to its ACLs.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.PrincipalName
    */
   principalName: string;
   /**
+   * The type of the principal that sent the CreateDelegationToken request, which is normally
+   * `User`.
+   *
    * Type string, versions 3+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.TokenRequesterPrincipalType
    */
   tokenRequesterPrincipalType: string;
   /**
+   * The name of the principal that sent the CreateDelegationToken request. It differs from the
+   * owner if the token was created for another user (KIP-373).
+   *
    * Type string, versions 3+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.TokenRequesterPrincipalName
    */
   tokenRequesterPrincipalName: string;
   /**
+   * When the token was created, in milliseconds since the Unix epoch.
+   *
    * Type int64, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.IssueTimestamp
    */
   issueTimestamp: bigint;
   /**
+   * When the token expires unless it is renewed, in milliseconds since the Unix epoch.
+   * RenewDelegationToken can move it as far as `maxTimestamp`.
+   *
    * Type int64, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.ExpiryTimestamp
    */
   expiryTimestamp: bigint;
   /**
+   * The time beyond which no renewal can extend the token, in milliseconds since the Unix epoch.
+   *
    * Type int64, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.MaxTimestamp
    */
   maxTimestamp: bigint;
   /**
+   * The public identifier of the token. It is the SCRAM user name when a client authenticates with
+   * the token.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.TokenId
    */
   tokenId: string;
   /**
+   * The token's secret, computed from `tokenId` and `delegation.token.secret.key`. Its Base64 form
+   * is the SCRAM password, and the bytes identify the token when it is renewed or expired.
+   *
    * Type bytes, versions 0+, secret.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.Hmac
    */
   hmac: Uint8Array;
   /**
+   * The principals that were named at creation as allowed to renew or expire the token. The owner
+   * may do so without being listed.
+   *
    * Type []DescribedDelegationTokenRenewer, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.Renewers
@@ -401,51 +470,109 @@ export interface DescribeDelegationTokenResponseDescribedDelegationToken {
  * The input for encoding DescribeDelegationTokenResponseDescribedDelegationToken. Omitted fields get their default value.
  */
 export interface DescribeDelegationTokenResponseDescribedDelegationTokenInit {
-  /** See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.principalType}. */
+  /**
+   * The type of the token's owner, which is normally `User`.
+   *
+   * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.principalType}.
+   */
   principalType: string;
-  /** See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.principalName}. */
+  /**
+   * The name of the token's owner. A client that authenticates with the token acts as this
+   * principal and is subject to its ACLs.
+   *
+   * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.principalName}.
+   */
   principalName: string;
   /**
+   * The type of the principal that sent the CreateDelegationToken request, which is normally
+   * `User`.
+   *
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.tokenRequesterPrincipalType}.
    */
   tokenRequesterPrincipalType?: string | undefined;
   /**
+   * The name of the principal that sent the CreateDelegationToken request. It differs from the
+   * owner if the token was created for another user (KIP-373).
+   *
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.tokenRequesterPrincipalName}.
    */
   tokenRequesterPrincipalName?: string | undefined;
-  /** See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.issueTimestamp}. */
+  /**
+   * When the token was created, in milliseconds since the Unix epoch.
+   *
+   * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.issueTimestamp}.
+   */
   issueTimestamp: bigint;
   /**
+   * When the token expires unless it is renewed, in milliseconds since the Unix epoch.
+   * RenewDelegationToken can move it as far as `maxTimestamp`.
+   *
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.expiryTimestamp}.
    */
   expiryTimestamp: bigint;
-  /** See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.maxTimestamp}. */
+  /**
+   * The time beyond which no renewal can extend the token, in milliseconds since the Unix epoch.
+   *
+   * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.maxTimestamp}.
+   */
   maxTimestamp: bigint;
-  /** See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.tokenId}. */
+  /**
+   * The public identifier of the token. It is the SCRAM user name when a client authenticates with
+   * the token.
+   *
+   * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.tokenId}.
+   */
   tokenId: string;
-  /** See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.hmac}. */
+  /**
+   * The token's secret, computed from `tokenId` and `delegation.token.secret.key`. Its Base64 form
+   * is the SCRAM password, and the bytes identify the token when it is renewed or expired.
+   *
+   * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.hmac}.
+   */
   hmac: Uint8Array;
-  /** See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.renewers}. */
+  /**
+   * The principals that were named at creation as allowed to renew or expire the token. The owner
+   * may do so without being listed.
+   *
+   * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.renewers}.
+   */
   renewers: readonly DescribeDelegationTokenResponseDescribedDelegationTokenRenewerInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 41. Versions: 0-3. Flexible versions: 2+. */
+/**
+ * Returns the matching tokens with their secrets, so it should not be logged. Its usual errors
+ * mean that tokens are disabled or that the connection may not manage them, and retrying does not
+ * help.
+ *
+ * A response with API key 41. Versions: 0-3. Flexible versions: 2+.
+ */
 export interface DescribeDelegationTokenResponse {
   /**
+   * 0 on success. It is DELEGATION_TOKEN_AUTH_DISABLED (61) if `delegation.token.secret.key` is not
+   * set, and DELEGATION_TOKEN_REQUEST_NOT_ALLOWED (64) if the connection is anonymous or was
+   * authenticated with a token.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The matching tokens, in no particular order. Those that the client may not see are left out
+   * without an error.
+   *
    * Type []DescribedDelegationToken, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json Tokens
    */
   tokens: readonly DescribeDelegationTokenResponseDescribedDelegationToken[];
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json ThrottleTimeMs
@@ -458,14 +585,35 @@ export interface DescribeDelegationTokenResponse {
 }
 
 /**
+ * Returns the matching tokens with their secrets, so it should not be logged. Its usual errors
+ * mean that tokens are disabled or that the connection may not manage them, and retrying does not
+ * help.
+ *
  * The input for encoding DescribeDelegationTokenResponse. Omitted fields get their default value.
  */
 export interface DescribeDelegationTokenResponseInit {
-  /** See {@linkcode DescribeDelegationTokenResponse.errorCode}. */
+  /**
+   * 0 on success. It is DELEGATION_TOKEN_AUTH_DISABLED (61) if `delegation.token.secret.key` is not
+   * set, and DELEGATION_TOKEN_REQUEST_NOT_ALLOWED (64) if the connection is anonymous or was
+   * authenticated with a token.
+   *
+   * See {@linkcode DescribeDelegationTokenResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeDelegationTokenResponse.tokens}. */
+  /**
+   * The matching tokens, in no particular order. Those that the client may not see are left out
+   * without an error.
+   *
+   * See {@linkcode DescribeDelegationTokenResponse.tokens}.
+   */
   tokens: readonly DescribeDelegationTokenResponseDescribedDelegationTokenInit[];
-  /** See {@linkcode DescribeDelegationTokenResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DescribeDelegationTokenResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -641,7 +789,19 @@ function writeDescribeDelegationTokenResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The DescribeDelegationToken API for clients: encodes requests and decodes responses. */
+/**
+ * The DescribeDelegationToken API for clients: encodes requests and decodes responses.
+ *
+ * Lists delegation tokens, including their secrets (KIP-48). An admin client sends it to any
+ * broker. It sees the tokens that it owns, requested or may renew, and those for which it has the
+ * `DESCRIBE` permission on the token or `DESCRIBE_TOKENS` on the owner.
+ *
+ * Returns the matching tokens with their secrets, so it should not be logged. Its usual errors
+ * mean that tokens are disabled or that the connection may not manage them, and retrying does not
+ * help.
+ *
+ * See {@linkcode DescribeDelegationTokenRequest} and {@linkcode DescribeDelegationTokenResponse} for the fields.
+ */
 export const DescribeDelegationToken: Api<
   DescribeDelegationTokenRequestInit,
   DescribeDelegationTokenResponse

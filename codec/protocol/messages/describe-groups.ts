@@ -3,6 +3,10 @@
 /**
  * The DescribeGroups API (key 15), versions 0-6.
  *
+ * An admin client sends this to the group coordinator to read the state, members and assignments
+ * of classic groups. For groups that use the consumer protocol (KIP-848), use
+ * ConsumerGroupDescribe; this API treats them as not found.
+ *
  * @module
  */
 import {
@@ -101,15 +105,26 @@ export const DescribeGroupsRequestCodec: MessageCodec<
   write: writeDescribeGroupsRequest,
 };
 
-/** A request with API key 15. Versions: 0-6. Flexible versions: 5+. */
+/**
+ * An admin client sends this to the group coordinator to read the state, members and assignments
+ * of classic groups. For groups that use the consumer protocol (KIP-848), use
+ * ConsumerGroupDescribe; this API treats them as not found.
+ *
+ * A request with API key 15. Versions: 0-6. Flexible versions: 5+.
+ */
 export interface DescribeGroupsRequest {
   /**
+   * One group ID for each lookup. Each group requires DESCRIBE permission, and fails with
+   * NOT_COORDINATOR (16) unless the receiving broker coordinates it.
+   *
    * Type []string, versions 0+, entity type groupId.
    *
    * @generated from DescribeGroupsRequest.json Groups
    */
   groups: readonly string[];
   /**
+   * Set this to true to receive `authorizedOperations` for each group (KIP-430).
+   *
    * Type bool, versions 3+.
    *
    * @generated from DescribeGroupsRequest.json IncludeAuthorizedOperations
@@ -121,11 +136,26 @@ export interface DescribeGroupsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DescribeGroupsRequest. Omitted fields get their default value. */
+/**
+ * An admin client sends this to the group coordinator to read the state, members and assignments
+ * of classic groups. For groups that use the consumer protocol (KIP-848), use
+ * ConsumerGroupDescribe; this API treats them as not found.
+ *
+ * The input for encoding DescribeGroupsRequest. Omitted fields get their default value.
+ */
 export interface DescribeGroupsRequestInit {
-  /** See {@linkcode DescribeGroupsRequest.groups}. */
+  /**
+   * One group ID for each lookup. Each group requires DESCRIBE permission, and fails with
+   * NOT_COORDINATOR (16) unless the receiving broker coordinates it.
+   *
+   * See {@linkcode DescribeGroupsRequest.groups}.
+   */
   groups: readonly string[];
-  /** See {@linkcode DescribeGroupsRequest.includeAuthorizedOperations}. */
+  /**
+   * Set this to true to receive `authorizedOperations` for each group (KIP-430).
+   *
+   * See {@linkcode DescribeGroupsRequest.includeAuthorizedOperations}.
+   */
   includeAuthorizedOperations?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -227,36 +257,54 @@ export const DescribeGroupsResponseCodec: MessageCodec<
 /** A struct in DescribeGroupsResponse, versions 0-6. */
 export interface DescribeGroupsResponseDescribedGroupMember {
   /**
+   * The ID that the coordinator generated when the member joined: its client ID or group instance
+   * ID, followed by a UUID.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroupMember.MemberId
    */
   memberId: string;
   /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
    * Type string, versions 4+, nullable in 4+, default null, ignorable.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroupMember.GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
+   * The member's `client.id` config, taken from the header of its JoinGroup request. It need not be
+   * unique.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroupMember.ClientId
    */
   clientId: string;
   /**
+   * The IP address from which the member connected, as the coordinator sees it, usually with a
+   * leading slash, as in `/10.0.0.1`.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroupMember.ClientHost
    */
   clientHost: string;
   /**
+   * What the member sent in JoinGroup for the selected protocol: for a consumer, a version-prefixed
+   * ConsumerProtocolSubscription. It is empty unless the group is `Stable`.
+   *
    * Type bytes, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroupMember.MemberMetadata
    */
   memberMetadata: Uint8Array;
   /**
+   * What the leader assigned to the member in SyncGroup: for a consumer, a version-prefixed
+   * ConsumerProtocolAssignment. It is empty unless the group is `Stable`.
+   *
    * Type bytes, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroupMember.MemberAssignment
@@ -270,17 +318,47 @@ export interface DescribeGroupsResponseDescribedGroupMember {
  * The input for encoding DescribeGroupsResponseDescribedGroupMember. Omitted fields get their default value.
  */
 export interface DescribeGroupsResponseDescribedGroupMemberInit {
-  /** See {@linkcode DescribeGroupsResponseDescribedGroupMember.memberId}. */
+  /**
+   * The ID that the coordinator generated when the member joined: its client ID or group instance
+   * ID, followed by a UUID.
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroupMember.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode DescribeGroupsResponseDescribedGroupMember.groupInstanceId}. */
+  /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroupMember.groupInstanceId}.
+   */
   groupInstanceId?: string | null | undefined;
-  /** See {@linkcode DescribeGroupsResponseDescribedGroupMember.clientId}. */
+  /**
+   * The member's `client.id` config, taken from the header of its JoinGroup request. It need not be
+   * unique.
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroupMember.clientId}.
+   */
   clientId: string;
-  /** See {@linkcode DescribeGroupsResponseDescribedGroupMember.clientHost}. */
+  /**
+   * The IP address from which the member connected, as the coordinator sees it, usually with a
+   * leading slash, as in `/10.0.0.1`.
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroupMember.clientHost}.
+   */
   clientHost: string;
-  /** See {@linkcode DescribeGroupsResponseDescribedGroupMember.memberMetadata}. */
+  /**
+   * What the member sent in JoinGroup for the selected protocol: for a consumer, a version-prefixed
+   * ConsumerProtocolSubscription. It is empty unless the group is `Stable`.
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroupMember.memberMetadata}.
+   */
   memberMetadata: Uint8Array;
-  /** See {@linkcode DescribeGroupsResponseDescribedGroupMember.memberAssignment}. */
+  /**
+   * What the leader assigned to the member in SyncGroup: for a consumer, a version-prefixed
+   * ConsumerProtocolAssignment. It is empty unless the group is `Stable`.
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroupMember.memberAssignment}.
+   */
   memberAssignment: Uint8Array;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -289,48 +367,71 @@ export interface DescribeGroupsResponseDescribedGroupMemberInit {
 /** A struct in DescribeGroupsResponse, versions 0-6. */
 export interface DescribeGroupsResponseDescribedGroup {
   /**
+   * 0 on success. Errors include COORDINATOR_LOAD_IN_PROGRESS (14), NOT_COORDINATOR (16),
+   * GROUP_AUTHORIZATION_FAILED (30) and, from version 6, GROUP_ID_NOT_FOUND (69).
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 6+, nullable in 6+, default null.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.GroupId
    */
   groupId: string;
   /**
+   * `Empty` (no members), `PreparingRebalance` (waiting for joins), `CompletingRebalance` (waiting
+   * for the assignment), `Stable`, or `Dead` (not found). It is an empty string after most errors.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.GroupState
    */
   groupState: string;
   /**
+   * The kind of group, such as `consumer` or `connect`, which determines how to decode the members'
+   * bytes. It is empty for a group that is only used to store offsets.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.ProtocolType
    */
   protocolType: string;
   /**
+   * Despite its name, the name of the selected protocol, such as the assignor `range`. It is empty
+   * unless the group is `Stable`.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.ProtocolData
    */
   protocolData: string;
   /**
+   * The current members, in no particular order. During a rebalance, they are listed without their
+   * metadata and assignments.
+   *
    * Type []DescribedGroupMember, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.Members
    */
   members: readonly DescribeGroupsResponseDescribedGroupMember[];
   /**
+   * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is -2147483648 if it was not requested.
+   *
    * Type int32, versions 3+, default -2147483648.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.AuthorizedOperations
@@ -344,35 +445,87 @@ export interface DescribeGroupsResponseDescribedGroup {
  * The input for encoding DescribeGroupsResponseDescribedGroup. Omitted fields get their default value.
  */
 export interface DescribeGroupsResponseDescribedGroupInit {
-  /** See {@linkcode DescribeGroupsResponseDescribedGroup.errorCode}. */
+  /**
+   * 0 on success. Errors include COORDINATOR_LOAD_IN_PROGRESS (14), NOT_COORDINATOR (16),
+   * GROUP_AUTHORIZATION_FAILED (30) and, from version 6, GROUP_ID_NOT_FOUND (69).
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroup.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeGroupsResponseDescribedGroup.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroup.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode DescribeGroupsResponseDescribedGroup.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroup.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode DescribeGroupsResponseDescribedGroup.groupState}. */
+  /**
+   * `Empty` (no members), `PreparingRebalance` (waiting for joins), `CompletingRebalance` (waiting
+   * for the assignment), `Stable`, or `Dead` (not found). It is an empty string after most errors.
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroup.groupState}.
+   */
   groupState: string;
-  /** See {@linkcode DescribeGroupsResponseDescribedGroup.protocolType}. */
+  /**
+   * The kind of group, such as `consumer` or `connect`, which determines how to decode the members'
+   * bytes. It is empty for a group that is only used to store offsets.
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroup.protocolType}.
+   */
   protocolType: string;
-  /** See {@linkcode DescribeGroupsResponseDescribedGroup.protocolData}. */
+  /**
+   * Despite its name, the name of the selected protocol, such as the assignor `range`. It is empty
+   * unless the group is `Stable`.
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroup.protocolData}.
+   */
   protocolData: string;
-  /** See {@linkcode DescribeGroupsResponseDescribedGroup.members}. */
+  /**
+   * The current members, in no particular order. During a rebalance, they are listed without their
+   * metadata and assignments.
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroup.members}.
+   */
   members: readonly DescribeGroupsResponseDescribedGroupMemberInit[];
-  /** See {@linkcode DescribeGroupsResponseDescribedGroup.authorizedOperations}. */
+  /**
+   * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is -2147483648 if it was not requested.
+   *
+   * See {@linkcode DescribeGroupsResponseDescribedGroup.authorizedOperations}.
+   */
   authorizedOperations?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 15. Versions: 0-6. Flexible versions: 5+. */
+/**
+ * Returns the state and members of each group. An unknown group has the state `Dead` and, from
+ * version 6, the error GROUP_ID_NOT_FOUND (69), as specified in KIP-1043. After NOT_COORDINATOR
+ * (16), the client finds the coordinator again and retries.
+ *
+ * A response with API key 15. Versions: 0-6. Flexible versions: 5+.
+ */
 export interface DescribeGroupsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 1+, ignorable.
    *
    * @generated from DescribeGroupsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each requested group, including those that failed or do not exist. The order can
+   * differ from that of the request.
+   *
    * Type []DescribedGroup, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json Groups
@@ -384,11 +537,28 @@ export interface DescribeGroupsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DescribeGroupsResponse. Omitted fields get their default value. */
+/**
+ * Returns the state and members of each group. An unknown group has the state `Dead` and, from
+ * version 6, the error GROUP_ID_NOT_FOUND (69), as specified in KIP-1043. After NOT_COORDINATOR
+ * (16), the client finds the coordinator again and retries.
+ *
+ * The input for encoding DescribeGroupsResponse. Omitted fields get their default value.
+ */
 export interface DescribeGroupsResponseInit {
-  /** See {@linkcode DescribeGroupsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DescribeGroupsResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode DescribeGroupsResponse.groups}. */
+  /**
+   * One entry for each requested group, including those that failed or do not exist. The order can
+   * differ from that of the request.
+   *
+   * See {@linkcode DescribeGroupsResponse.groups}.
+   */
   groups: readonly DescribeGroupsResponseDescribedGroupInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -558,7 +728,19 @@ function writeDescribeGroupsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The DescribeGroups API for clients: encodes requests and decodes responses. */
+/**
+ * The DescribeGroups API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to the group coordinator to read the state, members and assignments
+ * of classic groups. For groups that use the consumer protocol (KIP-848), use
+ * ConsumerGroupDescribe; this API treats them as not found.
+ *
+ * Returns the state and members of each group. An unknown group has the state `Dead` and, from
+ * version 6, the error GROUP_ID_NOT_FOUND (69), as specified in KIP-1043. After NOT_COORDINATOR
+ * (16), the client finds the coordinator again and retries.
+ *
+ * See {@linkcode DescribeGroupsRequest} and {@linkcode DescribeGroupsResponse} for the fields.
+ */
 export const DescribeGroups: Api<DescribeGroupsRequestInit, DescribeGroupsResponse> = {
   name: "DescribeGroups",
   key: 15,

@@ -3,6 +3,10 @@
 /**
  * The DescribeLogDirs API (key 35), versions 0-5.
  *
+ * Lists the log directories of one broker, with the replicas in them and their sizes (KIP-113).
+ * An admin client sends it to each broker of interest, and needs the `DESCRIBE` permission on the
+ * cluster.
+ *
  * @module
  */
 import {
@@ -108,12 +112,18 @@ export const DescribeLogDirsRequestCodec: MessageCodec<
 /** A struct in DescribeLogDirsRequest, versions 0-5. */
 export interface DescribeLogDirsRequestDescribableLogDirTopic {
   /**
+   * The name of a topic to report. If the broker hosts none of its replicas, it is left out of the
+   * response without an error.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeLogDirsRequest.json DescribableLogDirTopic.Topic
    */
   topic: string;
   /**
+   * The numbers of the partitions to report. Those that the broker does not host are ignored, and
+   * an empty list selects none.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from DescribeLogDirsRequest.json DescribableLogDirTopic.Partitions
@@ -127,17 +137,36 @@ export interface DescribeLogDirsRequestDescribableLogDirTopic {
  * The input for encoding DescribeLogDirsRequestDescribableLogDirTopic. Omitted fields get their default value.
  */
 export interface DescribeLogDirsRequestDescribableLogDirTopicInit {
-  /** See {@linkcode DescribeLogDirsRequestDescribableLogDirTopic.topic}. */
+  /**
+   * The name of a topic to report. If the broker hosts none of its replicas, it is left out of the
+   * response without an error.
+   *
+   * See {@linkcode DescribeLogDirsRequestDescribableLogDirTopic.topic}.
+   */
   topic: string;
-  /** See {@linkcode DescribeLogDirsRequestDescribableLogDirTopic.partitions}. */
+  /**
+   * The numbers of the partitions to report. Those that the broker does not host are ignored, and
+   * an empty list selects none.
+   *
+   * See {@linkcode DescribeLogDirsRequestDescribableLogDirTopic.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 35. Versions: 0-5. Flexible versions: 2+. */
+/**
+ * Lists the log directories of one broker, with the replicas in them and their sizes (KIP-113).
+ * An admin client sends it to each broker of interest, and needs the `DESCRIBE` permission on the
+ * cluster.
+ *
+ * A request with API key 35. Versions: 0-5. Flexible versions: 2+.
+ */
 export interface DescribeLogDirsRequest {
   /**
+   * The partitions to report, or null for all that the broker hosts. An empty list returns the
+   * directories without any replicas.
+   *
    * Type []DescribableLogDirTopic, versions 0+, nullable in 0+.
    *
    * @generated from DescribeLogDirsRequest.json Topics
@@ -149,9 +178,20 @@ export interface DescribeLogDirsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DescribeLogDirsRequest. Omitted fields get their default value. */
+/**
+ * Lists the log directories of one broker, with the replicas in them and their sizes (KIP-113).
+ * An admin client sends it to each broker of interest, and needs the `DESCRIBE` permission on the
+ * cluster.
+ *
+ * The input for encoding DescribeLogDirsRequest. Omitted fields get their default value.
+ */
 export interface DescribeLogDirsRequestInit {
-  /** See {@linkcode DescribeLogDirsRequest.topics}. Default: null. */
+  /**
+   * The partitions to report, or null for all that the broker hosts. An empty list returns the
+   * directories without any replicas.
+   *
+   * See {@linkcode DescribeLogDirsRequest.topics}. Default: null.
+   */
   topics?: readonly DescribeLogDirsRequestDescribableLogDirTopicInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -286,24 +326,35 @@ export const DescribeLogDirsResponseCodec: MessageCodec<
 /** A struct in DescribeLogDirsResponse, versions 0-5. */
 export interface DescribeLogDirsResponsePartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The total size of the replica's local log segments, in bytes. Indexes and segments that exist
+   * only in remote storage are not counted.
+   *
    * Type int64, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsPartition.PartitionSize
    */
   partitionSize: bigint;
   /**
+   * How many offsets the end of this log is behind the high watermark or, if `isFutureKey` is true,
+   * behind the end of the current log. It is -1 if the replica is not available.
+   *
    * Type int64, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsPartition.OffsetLag
    */
   offsetLag: bigint;
   /**
+   * Whether this is the copy that AlterReplicaLogDirs is building, which replaces the current log
+   * when it has caught up.
+   *
    * Type bool, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsPartition.IsFutureKey
@@ -317,13 +368,32 @@ export interface DescribeLogDirsResponsePartition {
  * The input for encoding DescribeLogDirsResponsePartition. Omitted fields get their default value.
  */
 export interface DescribeLogDirsResponsePartitionInit {
-  /** See {@linkcode DescribeLogDirsResponsePartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode DescribeLogDirsResponsePartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode DescribeLogDirsResponsePartition.partitionSize}. */
+  /**
+   * The total size of the replica's local log segments, in bytes. Indexes and segments that exist
+   * only in remote storage are not counted.
+   *
+   * See {@linkcode DescribeLogDirsResponsePartition.partitionSize}.
+   */
   partitionSize: bigint;
-  /** See {@linkcode DescribeLogDirsResponsePartition.offsetLag}. */
+  /**
+   * How many offsets the end of this log is behind the high watermark or, if `isFutureKey` is true,
+   * behind the end of the current log. It is -1 if the replica is not available.
+   *
+   * See {@linkcode DescribeLogDirsResponsePartition.offsetLag}.
+   */
   offsetLag: bigint;
-  /** See {@linkcode DescribeLogDirsResponsePartition.isFutureKey}. */
+  /**
+   * Whether this is the copy that AlterReplicaLogDirs is building, which replaces the current log
+   * when it has caught up.
+   *
+   * See {@linkcode DescribeLogDirsResponsePartition.isFutureKey}.
+   */
   isFutureKey: boolean;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -332,12 +402,17 @@ export interface DescribeLogDirsResponsePartitionInit {
 /** A struct in DescribeLogDirsResponse, versions 0-5. */
 export interface DescribeLogDirsResponseTopic {
   /**
+   * The topic that these replicas belong to. A topic can appear under several directories.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsTopic.Name
    */
   name: string;
   /**
+   * One entry for each log in this directory. A replica that is being moved appears under both
+   * directories, and `isFutureKey` distinguishes them.
+   *
    * Type []DescribeLogDirsPartition, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsTopic.Partitions
@@ -351,9 +426,18 @@ export interface DescribeLogDirsResponseTopic {
  * The input for encoding DescribeLogDirsResponseTopic. Omitted fields get their default value.
  */
 export interface DescribeLogDirsResponseTopicInit {
-  /** See {@linkcode DescribeLogDirsResponseTopic.name}. */
+  /**
+   * The topic that these replicas belong to. A topic can appear under several directories.
+   *
+   * See {@linkcode DescribeLogDirsResponseTopic.name}.
+   */
   name: string;
-  /** See {@linkcode DescribeLogDirsResponseTopic.partitions}. */
+  /**
+   * One entry for each log in this directory. A replica that is being moved appears under both
+   * directories, and `isFutureKey` distinguishes them.
+   *
+   * See {@linkcode DescribeLogDirsResponseTopic.partitions}.
+   */
   partitions: readonly DescribeLogDirsResponsePartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -362,36 +446,53 @@ export interface DescribeLogDirsResponseTopicInit {
 /** A struct in DescribeLogDirsResponse, versions 0-5. */
 export interface DescribeLogDirsResponseResult {
   /**
+   * 0 if the directory is online, or KAFKA_STORAGE_ERROR (56) if it is offline, as after a disk
+   * failure.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsResult.ErrorCode
    */
   errorCode: number;
   /**
+   * The absolute path of the directory on the broker, in the form that AlterReplicaLogDirs accepts.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsResult.LogDir
    */
   logDir: string;
   /**
+   * The requested replicas that are stored in this directory, grouped by topic. It is empty if the
+   * directory has an error.
+   *
    * Type []DescribeLogDirsTopic, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsResult.Topics
    */
   topics: readonly DescribeLogDirsResponseTopic[];
   /**
+   * The capacity of the file system that contains the directory, in bytes, or -1 on an error
+   * (KIP-827). Directories on one file system report the same capacity.
+   *
    * Type int64, versions 4+, default -1, ignorable.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsResult.TotalBytes
    */
   totalBytes: bigint;
   /**
+   * The free space that the broker can use on the directory's file system, in bytes, or -1 on an
+   * error (KIP-827).
+   *
    * Type int64, versions 4+, default -1, ignorable.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsResult.UsableBytes
    */
   usableBytes: bigint;
   /**
+   * Whether the broker's `cordoned.log.dirs` config covers the directory, so that it keeps its
+   * replicas but receives no new ones (KIP-1066).
+   *
    * Type bool, versions 5+, default false, ignorable.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsResult.IsCordoned
@@ -405,37 +506,82 @@ export interface DescribeLogDirsResponseResult {
  * The input for encoding DescribeLogDirsResponseResult. Omitted fields get their default value.
  */
 export interface DescribeLogDirsResponseResultInit {
-  /** See {@linkcode DescribeLogDirsResponseResult.errorCode}. */
+  /**
+   * 0 if the directory is online, or KAFKA_STORAGE_ERROR (56) if it is offline, as after a disk
+   * failure.
+   *
+   * See {@linkcode DescribeLogDirsResponseResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeLogDirsResponseResult.logDir}. */
+  /**
+   * The absolute path of the directory on the broker, in the form that AlterReplicaLogDirs accepts.
+   *
+   * See {@linkcode DescribeLogDirsResponseResult.logDir}.
+   */
   logDir: string;
-  /** See {@linkcode DescribeLogDirsResponseResult.topics}. */
+  /**
+   * The requested replicas that are stored in this directory, grouped by topic. It is empty if the
+   * directory has an error.
+   *
+   * See {@linkcode DescribeLogDirsResponseResult.topics}.
+   */
   topics: readonly DescribeLogDirsResponseTopicInit[];
-  /** See {@linkcode DescribeLogDirsResponseResult.totalBytes}. */
+  /**
+   * The capacity of the file system that contains the directory, in bytes, or -1 on an error
+   * (KIP-827). Directories on one file system report the same capacity.
+   *
+   * See {@linkcode DescribeLogDirsResponseResult.totalBytes}.
+   */
   totalBytes?: bigint | undefined;
-  /** See {@linkcode DescribeLogDirsResponseResult.usableBytes}. */
+  /**
+   * The free space that the broker can use on the directory's file system, in bytes, or -1 on an
+   * error (KIP-827).
+   *
+   * See {@linkcode DescribeLogDirsResponseResult.usableBytes}.
+   */
   usableBytes?: bigint | undefined;
-  /** See {@linkcode DescribeLogDirsResponseResult.isCordoned}. */
+  /**
+   * Whether the broker's `cordoned.log.dirs` config covers the directory, so that it keeps its
+   * replicas but receives no new ones (KIP-1066).
+   *
+   * See {@linkcode DescribeLogDirsResponseResult.isCordoned}.
+   */
   isCordoned?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 35. Versions: 0-5. Flexible versions: 2+. */
+/**
+ * Returns the state and disk usage of each log directory of the broker. An offline directory has
+ * KAFKA_STORAGE_ERROR (56). Before version 3, a client without permission receives empty
+ * `results` and no error.
+ *
+ * A response with API key 35. Versions: 0-5. Flexible versions: 2+.
+ */
 export interface DescribeLogDirsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error for the whole request, or 0. It is CLUSTER_AUTHORIZATION_FAILED (31) if the client
+   * lacks the `DESCRIBE` permission on the cluster.
+   *
    * Type int16, versions 3+, ignorable.
    *
    * @generated from DescribeLogDirsResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * One entry for each configured log directory, including those that are offline or hold none of
+   * the requested partitions.
+   *
    * Type []DescribeLogDirsResult, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json Results
@@ -447,13 +593,35 @@ export interface DescribeLogDirsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DescribeLogDirsResponse. Omitted fields get their default value. */
+/**
+ * Returns the state and disk usage of each log directory of the broker. An offline directory has
+ * KAFKA_STORAGE_ERROR (56). Before version 3, a client without permission receives empty
+ * `results` and no error.
+ *
+ * The input for encoding DescribeLogDirsResponse. Omitted fields get their default value.
+ */
 export interface DescribeLogDirsResponseInit {
-  /** See {@linkcode DescribeLogDirsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DescribeLogDirsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DescribeLogDirsResponse.errorCode}. */
+  /**
+   * An error for the whole request, or 0. It is CLUSTER_AUTHORIZATION_FAILED (31) if the client
+   * lacks the `DESCRIBE` permission on the cluster.
+   *
+   * See {@linkcode DescribeLogDirsResponse.errorCode}.
+   */
   errorCode?: number | undefined;
-  /** See {@linkcode DescribeLogDirsResponse.results}. */
+  /**
+   * One entry for each configured log directory, including those that are offline or hold none of
+   * the requested partitions.
+   *
+   * See {@linkcode DescribeLogDirsResponse.results}.
+   */
   results: readonly DescribeLogDirsResponseResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -654,7 +822,19 @@ function writeDescribeLogDirsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The DescribeLogDirs API for clients: encodes requests and decodes responses. */
+/**
+ * The DescribeLogDirs API for clients: encodes requests and decodes responses.
+ *
+ * Lists the log directories of one broker, with the replicas in them and their sizes (KIP-113).
+ * An admin client sends it to each broker of interest, and needs the `DESCRIBE` permission on the
+ * cluster.
+ *
+ * Returns the state and disk usage of each log directory of the broker. An offline directory has
+ * KAFKA_STORAGE_ERROR (56). Before version 3, a client without permission receives empty
+ * `results` and no error.
+ *
+ * See {@linkcode DescribeLogDirsRequest} and {@linkcode DescribeLogDirsResponse} for the fields.
+ */
 export const DescribeLogDirs: Api<DescribeLogDirsRequestInit, DescribeLogDirsResponse> = {
   name: "DescribeLogDirs",
   key: 35,

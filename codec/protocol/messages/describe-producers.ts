@@ -3,6 +3,10 @@
 /**
  * The DescribeProducers API (key 61), versions 0.
  *
+ * Lists the idempotent and transactional producers that partitions track, mainly to find hanging
+ * transactions (KIP-664). An admin client sends it to the partition leader, or to another replica
+ * to inspect that replica's state. It needs the `READ` permission on the topics.
+ *
  * @module
  */
 import {
@@ -110,12 +114,17 @@ export const DescribeProducersRequestCodec: MessageCodec<
 /** A struct in DescribeProducersRequest, versions 0. */
 export interface DescribeProducersRequestTopicRequest {
   /**
+   * The name of the topic. If it does not exist, each of its partitions fails with
+   * UNKNOWN_TOPIC_OR_PARTITION (3).
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeProducersRequest.json TopicRequest.Name
    */
   name: string;
   /**
+   * The numbers of the partitions to inspect. An empty list selects none, not all.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from DescribeProducersRequest.json TopicRequest.PartitionIndexes
@@ -129,17 +138,34 @@ export interface DescribeProducersRequestTopicRequest {
  * The input for encoding DescribeProducersRequestTopicRequest. Omitted fields get their default value.
  */
 export interface DescribeProducersRequestTopicRequestInit {
-  /** See {@linkcode DescribeProducersRequestTopicRequest.name}. */
+  /**
+   * The name of the topic. If it does not exist, each of its partitions fails with
+   * UNKNOWN_TOPIC_OR_PARTITION (3).
+   *
+   * See {@linkcode DescribeProducersRequestTopicRequest.name}.
+   */
   name: string;
-  /** See {@linkcode DescribeProducersRequestTopicRequest.partitionIndexes}. */
+  /**
+   * The numbers of the partitions to inspect. An empty list selects none, not all.
+   *
+   * See {@linkcode DescribeProducersRequestTopicRequest.partitionIndexes}.
+   */
   partitionIndexes: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 61. Versions: 0. Flexible versions: 0+. */
+/**
+ * Lists the idempotent and transactional producers that partitions track, mainly to find hanging
+ * transactions (KIP-664). An admin client sends it to the partition leader, or to another replica
+ * to inspect that replica's state. It needs the `READ` permission on the topics.
+ *
+ * A request with API key 61. Versions: 0. Flexible versions: 0+.
+ */
 export interface DescribeProducersRequest {
   /**
+   * The partitions to inspect, grouped by topic. The receiving broker must host a replica of each.
+   *
    * Type []TopicRequest, versions 0+.
    *
    * @generated from DescribeProducersRequest.json Topics
@@ -152,10 +178,18 @@ export interface DescribeProducersRequest {
 }
 
 /**
+ * Lists the idempotent and transactional producers that partitions track, mainly to find hanging
+ * transactions (KIP-664). An admin client sends it to the partition leader, or to another replica
+ * to inspect that replica's state. It needs the `READ` permission on the topics.
+ *
  * The input for encoding DescribeProducersRequest. Omitted fields get their default value.
  */
 export interface DescribeProducersRequestInit {
-  /** See {@linkcode DescribeProducersRequest.topics}. */
+  /**
+   * The partitions to inspect, grouped by topic. The receiving broker must host a replica of each.
+   *
+   * See {@linkcode DescribeProducersRequest.topics}.
+   */
   topics: readonly DescribeProducersRequestTopicRequestInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -281,36 +315,54 @@ export const DescribeProducersResponseCodec: MessageCodec<
 /** A struct in DescribeProducersResponse, versions 0. */
 export interface DescribeProducersResponseProducerState {
   /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
    * Type int64, versions 0+, entity type producerId.
    *
    * @generated from DescribeProducersResponse.json ProducerState.ProducerId
    */
   producerId: bigint;
   /**
+   * The latest epoch that the partition has seen for this producer ID. Batches with a lower epoch
+   * are rejected.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeProducersResponse.json ProducerState.ProducerEpoch
    */
   producerEpoch: number;
   /**
+   * The sequence number of the last record that the producer wrote to this partition, or -1 if no
+   * batch is tracked for its current epoch.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from DescribeProducersResponse.json ProducerState.LastSequence
    */
   lastSequence: number;
   /**
+   * The timestamp of the producer's latest batch or transaction marker, in milliseconds since the
+   * Unix epoch, or -1 if it is not known. For a batch, it can come from the producer's clock.
+   *
    * Type int64, versions 0+, default -1.
    *
    * @generated from DescribeProducersResponse.json ProducerState.LastTimestamp
    */
   lastTimestamp: bigint;
   /**
+   * The epoch of the transaction coordinator that wrote the latest marker for this producer, or -1
+   * if there is none. WriteTxnMarkers needs it to abort a hanging transaction.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeProducersResponse.json ProducerState.CoordinatorEpoch
    */
   coordinatorEpoch: number;
   /**
+   * The offset of the first record of the producer's open transaction, or -1 if it has none here.
+   * Consumers with `read_committed` cannot pass this offset until the transaction ends.
+   *
    * Type int64, versions 0+, default -1.
    *
    * @generated from DescribeProducersResponse.json ProducerState.CurrentTxnStartOffset
@@ -324,17 +376,47 @@ export interface DescribeProducersResponseProducerState {
  * The input for encoding DescribeProducersResponseProducerState. Omitted fields get their default value.
  */
 export interface DescribeProducersResponseProducerStateInit {
-  /** See {@linkcode DescribeProducersResponseProducerState.producerId}. */
+  /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
+   * See {@linkcode DescribeProducersResponseProducerState.producerId}.
+   */
   producerId: bigint;
-  /** See {@linkcode DescribeProducersResponseProducerState.producerEpoch}. */
+  /**
+   * The latest epoch that the partition has seen for this producer ID. Batches with a lower epoch
+   * are rejected.
+   *
+   * See {@linkcode DescribeProducersResponseProducerState.producerEpoch}.
+   */
   producerEpoch: number;
-  /** See {@linkcode DescribeProducersResponseProducerState.lastSequence}. */
+  /**
+   * The sequence number of the last record that the producer wrote to this partition, or -1 if no
+   * batch is tracked for its current epoch.
+   *
+   * See {@linkcode DescribeProducersResponseProducerState.lastSequence}.
+   */
   lastSequence?: number | undefined;
-  /** See {@linkcode DescribeProducersResponseProducerState.lastTimestamp}. */
+  /**
+   * The timestamp of the producer's latest batch or transaction marker, in milliseconds since the
+   * Unix epoch, or -1 if it is not known. For a batch, it can come from the producer's clock.
+   *
+   * See {@linkcode DescribeProducersResponseProducerState.lastTimestamp}.
+   */
   lastTimestamp?: bigint | undefined;
-  /** See {@linkcode DescribeProducersResponseProducerState.coordinatorEpoch}. */
+  /**
+   * The epoch of the transaction coordinator that wrote the latest marker for this producer, or -1
+   * if there is none. WriteTxnMarkers needs it to abort a hanging transaction.
+   *
+   * See {@linkcode DescribeProducersResponseProducerState.coordinatorEpoch}.
+   */
   coordinatorEpoch: number;
-  /** See {@linkcode DescribeProducersResponseProducerState.currentTxnStartOffset}. */
+  /**
+   * The offset of the first record of the producer's open transaction, or -1 if it has none here.
+   * Consumers with `read_committed` cannot pass this offset until the transaction ends.
+   *
+   * See {@linkcode DescribeProducersResponseProducerState.currentTxnStartOffset}.
+   */
   currentTxnStartOffset?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -343,24 +425,35 @@ export interface DescribeProducersResponseProducerStateInit {
 /** A struct in DescribeProducersResponse, versions 0. */
 export interface DescribeProducersResponsePartitionResponse {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeProducersResponse.json PartitionResponse.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 on success. Errors include NOT_LEADER_OR_FOLLOWER (6) if the broker has no replica of the
+   * partition, UNKNOWN_TOPIC_OR_PARTITION (3) and TOPIC_AUTHORIZATION_FAILED (29).
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeProducersResponse.json PartitionResponse.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeProducersResponse.json PartitionResponse.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The producers that this replica has state for, whether or not they are still connected. One
+   * without an open transaction is removed after it has been idle for `producer.id.expiration.ms`.
+   *
    * Type []ProducerState, versions 0+.
    *
    * @generated from DescribeProducersResponse.json PartitionResponse.ActiveProducers
@@ -374,13 +467,32 @@ export interface DescribeProducersResponsePartitionResponse {
  * The input for encoding DescribeProducersResponsePartitionResponse. Omitted fields get their default value.
  */
 export interface DescribeProducersResponsePartitionResponseInit {
-  /** See {@linkcode DescribeProducersResponsePartitionResponse.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode DescribeProducersResponsePartitionResponse.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode DescribeProducersResponsePartitionResponse.errorCode}. */
+  /**
+   * 0 on success. Errors include NOT_LEADER_OR_FOLLOWER (6) if the broker has no replica of the
+   * partition, UNKNOWN_TOPIC_OR_PARTITION (3) and TOPIC_AUTHORIZATION_FAILED (29).
+   *
+   * See {@linkcode DescribeProducersResponsePartitionResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeProducersResponsePartitionResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DescribeProducersResponsePartitionResponse.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode DescribeProducersResponsePartitionResponse.activeProducers}. */
+  /**
+   * The producers that this replica has state for, whether or not they are still connected. One
+   * without an open transaction is removed after it has been idle for `producer.id.expiration.ms`.
+   *
+   * See {@linkcode DescribeProducersResponsePartitionResponse.activeProducers}.
+   */
   activeProducers: readonly DescribeProducersResponseProducerStateInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -389,12 +501,16 @@ export interface DescribeProducersResponsePartitionResponseInit {
 /** A struct in DescribeProducersResponse, versions 0. */
 export interface DescribeProducersResponseTopicResponse {
   /**
+   * The topic name from the request, by which the client matches these results.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeProducersResponse.json TopicResponse.Name
    */
   name: string;
   /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
    * Type []PartitionResponse, versions 0+.
    *
    * @generated from DescribeProducersResponse.json TopicResponse.Partitions
@@ -408,23 +524,43 @@ export interface DescribeProducersResponseTopicResponse {
  * The input for encoding DescribeProducersResponseTopicResponse. Omitted fields get their default value.
  */
 export interface DescribeProducersResponseTopicResponseInit {
-  /** See {@linkcode DescribeProducersResponseTopicResponse.name}. */
+  /**
+   * The topic name from the request, by which the client matches these results.
+   *
+   * See {@linkcode DescribeProducersResponseTopicResponse.name}.
+   */
   name: string;
-  /** See {@linkcode DescribeProducersResponseTopicResponse.partitions}. */
+  /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
+   * See {@linkcode DescribeProducersResponseTopicResponse.partitions}.
+   */
   partitions: readonly DescribeProducersResponsePartitionResponseInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 61. Versions: 0. Flexible versions: 0+. */
+/**
+ * Returns the state that the broker keeps for each producer of each partition. After
+ * NOT_LEADER_OR_FOLLOWER (6), refresh the metadata and retry with the leader.
+ *
+ * A response with API key 61. Versions: 0. Flexible versions: 0+.
+ */
 export interface DescribeProducersResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeProducersResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each requested topic. Errors that concern a whole topic are repeated in each of
+   * its partitions.
+   *
    * Type []TopicResponse, versions 0+.
    *
    * @generated from DescribeProducersResponse.json Topics
@@ -437,12 +573,26 @@ export interface DescribeProducersResponse {
 }
 
 /**
+ * Returns the state that the broker keeps for each producer of each partition. After
+ * NOT_LEADER_OR_FOLLOWER (6), refresh the metadata and retry with the leader.
+ *
  * The input for encoding DescribeProducersResponse. Omitted fields get their default value.
  */
 export interface DescribeProducersResponseInit {
-  /** See {@linkcode DescribeProducersResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DescribeProducersResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DescribeProducersResponse.topics}. */
+  /**
+   * One entry for each requested topic. Errors that concern a whole topic are repeated in each of
+   * its partitions.
+   *
+   * See {@linkcode DescribeProducersResponse.topics}.
+   */
   topics: readonly DescribeProducersResponseTopicResponseInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -612,7 +762,18 @@ function writeDescribeProducersResponse(w: Writer, m: DescribeProducersResponseI
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The DescribeProducers API for clients: encodes requests and decodes responses. */
+/**
+ * The DescribeProducers API for clients: encodes requests and decodes responses.
+ *
+ * Lists the idempotent and transactional producers that partitions track, mainly to find hanging
+ * transactions (KIP-664). An admin client sends it to the partition leader, or to another replica
+ * to inspect that replica's state. It needs the `READ` permission on the topics.
+ *
+ * Returns the state that the broker keeps for each producer of each partition. After
+ * NOT_LEADER_OR_FOLLOWER (6), refresh the metadata and retry with the leader.
+ *
+ * See {@linkcode DescribeProducersRequest} and {@linkcode DescribeProducersResponse} for the fields.
+ */
 export const DescribeProducers: Api<DescribeProducersRequestInit, DescribeProducersResponse> = {
   name: "DescribeProducers",
   key: 61,

@@ -3,6 +3,10 @@
 /**
  * The DescribeQuorum API (key 55), versions 0-2.
  *
+ * Reads the state of the KRaft quorum: its leader, and how far each node has replicated the
+ * metadata log (KIP-595, KIP-836). An admin client sends it to any broker, which forwards it to
+ * the active controller, and needs the `DESCRIBE` permission on the cluster.
+ *
  * @module
  */
 import {
@@ -111,6 +115,8 @@ export const DescribeQuorumRequestCodec: MessageCodec<
 /** A struct in DescribeQuorumRequest, versions 0-2. */
 export interface DescribeQuorumRequestPartitionData {
   /**
+   * The partition of the metadata log, which is always 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeQuorumRequest.json PartitionData.PartitionIndex
@@ -124,7 +130,11 @@ export interface DescribeQuorumRequestPartitionData {
  * The input for encoding DescribeQuorumRequestPartitionData. Omitted fields get their default value.
  */
 export interface DescribeQuorumRequestPartitionDataInit {
-  /** See {@linkcode DescribeQuorumRequestPartitionData.partitionIndex}. */
+  /**
+   * The partition of the metadata log, which is always 0.
+   *
+   * See {@linkcode DescribeQuorumRequestPartitionData.partitionIndex}.
+   */
   partitionIndex: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -133,12 +143,16 @@ export interface DescribeQuorumRequestPartitionDataInit {
 /** A struct in DescribeQuorumRequest, versions 0-2. */
 export interface DescribeQuorumRequestTopicData {
   /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeQuorumRequest.json TopicData.TopicName
    */
   topicName: string;
   /**
+   * Must have exactly one entry, because the metadata log has only one partition.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from DescribeQuorumRequest.json TopicData.Partitions
@@ -152,17 +166,33 @@ export interface DescribeQuorumRequestTopicData {
  * The input for encoding DescribeQuorumRequestTopicData. Omitted fields get their default value.
  */
 export interface DescribeQuorumRequestTopicDataInit {
-  /** See {@linkcode DescribeQuorumRequestTopicData.topicName}. */
+  /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
+   * See {@linkcode DescribeQuorumRequestTopicData.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode DescribeQuorumRequestTopicData.partitions}. */
+  /**
+   * Must have exactly one entry, because the metadata log has only one partition.
+   *
+   * See {@linkcode DescribeQuorumRequestTopicData.partitions}.
+   */
   partitions: readonly DescribeQuorumRequestPartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 55. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * Reads the state of the KRaft quorum: its leader, and how far each node has replicated the
+ * metadata log (KIP-595, KIP-836). An admin client sends it to any broker, which forwards it to
+ * the active controller, and needs the `DESCRIBE` permission on the cluster.
+ *
+ * A request with API key 55. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface DescribeQuorumRequest {
   /**
+   * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
+   *
    * Type []TopicData, versions 0+.
    *
    * @generated from DescribeQuorumRequest.json Topics
@@ -174,9 +204,19 @@ export interface DescribeQuorumRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DescribeQuorumRequest. Omitted fields get their default value. */
+/**
+ * Reads the state of the KRaft quorum: its leader, and how far each node has replicated the
+ * metadata log (KIP-595, KIP-836). An admin client sends it to any broker, which forwards it to
+ * the active controller, and needs the `DESCRIBE` permission on the cluster.
+ *
+ * The input for encoding DescribeQuorumRequest. Omitted fields get their default value.
+ */
 export interface DescribeQuorumRequestInit {
-  /** See {@linkcode DescribeQuorumRequest.topics}. */
+  /**
+   * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
+   *
+   * See {@linkcode DescribeQuorumRequest.topics}.
+   */
   topics: readonly DescribeQuorumRequestTopicDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -330,30 +370,44 @@ export const DescribeQuorumResponseCodec: MessageCodec<
 /** A struct in DescribeQuorumResponse, versions 0-2. */
 export interface DescribeQuorumResponseReplicaState {
   /**
+   * The `node.id` of the controller or broker that holds this copy of the metadata log.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from DescribeQuorumResponse.json ReplicaState.ReplicaId
    */
   replicaId: number;
   /**
+   * The ID of the node's metadata log directory, which AddRaftVoter and RemoveRaftVoter require
+   * (KIP-853). It is the zero UUID if it is not known, as for the voters of a static quorum.
+   *
    * Type uuid, versions 2+.
    *
    * @generated from DescribeQuorumResponse.json ReplicaState.ReplicaDirectoryId
    */
   replicaDirectoryId: string;
   /**
+   * The end of the node's log according to its latest fetch, or -1 if it has not fetched from this
+   * leader. Subtract it from the leader's value to get the node's lag.
+   *
    * Type int64, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json ReplicaState.LogEndOffset
    */
   logEndOffset: bigint;
   /**
+   * When the node last fetched, in milliseconds since the Unix epoch on the leader's clock, or -1
+   * if it has not. For the leader itself, it is the current time.
+   *
    * Type int64, versions 1+, default -1, ignorable.
    *
    * @generated from DescribeQuorumResponse.json ReplicaState.LastFetchTimestamp
    */
   lastFetchTimestamp: bigint;
   /**
+   * The latest time at which the node is known to have had all of the leader's log, in milliseconds
+   * since the Unix epoch, or -1 if there is none. For the leader itself, it is the current time.
+   *
    * Type int64, versions 1+, default -1, ignorable.
    *
    * @generated from DescribeQuorumResponse.json ReplicaState.LastCaughtUpTimestamp
@@ -367,15 +421,39 @@ export interface DescribeQuorumResponseReplicaState {
  * The input for encoding DescribeQuorumResponseReplicaState. Omitted fields get their default value.
  */
 export interface DescribeQuorumResponseReplicaStateInit {
-  /** See {@linkcode DescribeQuorumResponseReplicaState.replicaId}. */
+  /**
+   * The `node.id` of the controller or broker that holds this copy of the metadata log.
+   *
+   * See {@linkcode DescribeQuorumResponseReplicaState.replicaId}.
+   */
   replicaId: number;
-  /** See {@linkcode DescribeQuorumResponseReplicaState.replicaDirectoryId}. */
+  /**
+   * The ID of the node's metadata log directory, which AddRaftVoter and RemoveRaftVoter require
+   * (KIP-853). It is the zero UUID if it is not known, as for the voters of a static quorum.
+   *
+   * See {@linkcode DescribeQuorumResponseReplicaState.replicaDirectoryId}.
+   */
   replicaDirectoryId?: string | undefined;
-  /** See {@linkcode DescribeQuorumResponseReplicaState.logEndOffset}. */
+  /**
+   * The end of the node's log according to its latest fetch, or -1 if it has not fetched from this
+   * leader. Subtract it from the leader's value to get the node's lag.
+   *
+   * See {@linkcode DescribeQuorumResponseReplicaState.logEndOffset}.
+   */
   logEndOffset: bigint;
-  /** See {@linkcode DescribeQuorumResponseReplicaState.lastFetchTimestamp}. */
+  /**
+   * When the node last fetched, in milliseconds since the Unix epoch on the leader's clock, or -1
+   * if it has not. For the leader itself, it is the current time.
+   *
+   * See {@linkcode DescribeQuorumResponseReplicaState.lastFetchTimestamp}.
+   */
   lastFetchTimestamp?: bigint | undefined;
-  /** See {@linkcode DescribeQuorumResponseReplicaState.lastCaughtUpTimestamp}. */
+  /**
+   * The latest time at which the node is known to have had all of the leader's log, in milliseconds
+   * since the Unix epoch, or -1 if there is none. For the leader itself, it is the current time.
+   *
+   * See {@linkcode DescribeQuorumResponseReplicaState.lastCaughtUpTimestamp}.
+   */
   lastCaughtUpTimestamp?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -384,48 +462,71 @@ export interface DescribeQuorumResponseReplicaStateInit {
 /** A struct in DescribeQuorumResponse, versions 0-2. */
 export interface DescribeQuorumResponsePartitionData {
   /**
+   * The partition of the metadata log, which is always 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 on success. It is NOT_LEADER_OR_FOLLOWER (6) if the node is not the leader, and
+   * UNKNOWN_TOPIC_OR_PARTITION (3) if the request did not name exactly the metadata partition.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 2+, nullable in 2+, ignorable.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The node ID of the quorum's leader, which is the active controller. It is meaningful only if
+   * `errorCode` is 0.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
+   * The epoch in which the leader was elected. It increases with each election, so rapid growth
+   * indicates an unstable quorum.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The offset below which the metadata log is committed, because a majority of voters has it. It
+   * is -1 until a new leader has committed a record in its own epoch.
+   *
    * Type int64, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.HighWatermark
    */
   highWatermark: bigint;
   /**
+   * The controllers that elect the leader and count towards the majority, including the leader and
+   * any that are offline.
+   *
    * Type []ReplicaState, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.CurrentVoters
    */
   currentVoters: readonly DescribeQuorumResponseReplicaState[];
   /**
+   * The nodes that replicate the log without voting: brokers, and controllers that are not in the
+   * voter set. One that has not fetched for five minutes is left out.
+   *
    * Type []ReplicaState, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.Observers
@@ -439,21 +540,60 @@ export interface DescribeQuorumResponsePartitionData {
  * The input for encoding DescribeQuorumResponsePartitionData. Omitted fields get their default value.
  */
 export interface DescribeQuorumResponsePartitionDataInit {
-  /** See {@linkcode DescribeQuorumResponsePartitionData.partitionIndex}. */
+  /**
+   * The partition of the metadata log, which is always 0.
+   *
+   * See {@linkcode DescribeQuorumResponsePartitionData.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode DescribeQuorumResponsePartitionData.errorCode}. */
+  /**
+   * 0 on success. It is NOT_LEADER_OR_FOLLOWER (6) if the node is not the leader, and
+   * UNKNOWN_TOPIC_OR_PARTITION (3) if the request did not name exactly the metadata partition.
+   *
+   * See {@linkcode DescribeQuorumResponsePartitionData.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeQuorumResponsePartitionData.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DescribeQuorumResponsePartitionData.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode DescribeQuorumResponsePartitionData.leaderId}. */
+  /**
+   * The node ID of the quorum's leader, which is the active controller. It is meaningful only if
+   * `errorCode` is 0.
+   *
+   * See {@linkcode DescribeQuorumResponsePartitionData.leaderId}.
+   */
   leaderId: number;
-  /** See {@linkcode DescribeQuorumResponsePartitionData.leaderEpoch}. */
+  /**
+   * The epoch in which the leader was elected. It increases with each election, so rapid growth
+   * indicates an unstable quorum.
+   *
+   * See {@linkcode DescribeQuorumResponsePartitionData.leaderEpoch}.
+   */
   leaderEpoch: number;
-  /** See {@linkcode DescribeQuorumResponsePartitionData.highWatermark}. */
+  /**
+   * The offset below which the metadata log is committed, because a majority of voters has it. It
+   * is -1 until a new leader has committed a record in its own epoch.
+   *
+   * See {@linkcode DescribeQuorumResponsePartitionData.highWatermark}.
+   */
   highWatermark: bigint;
-  /** See {@linkcode DescribeQuorumResponsePartitionData.currentVoters}. */
+  /**
+   * The controllers that elect the leader and count towards the majority, including the leader and
+   * any that are offline.
+   *
+   * See {@linkcode DescribeQuorumResponsePartitionData.currentVoters}.
+   */
   currentVoters: readonly DescribeQuorumResponseReplicaStateInit[];
-  /** See {@linkcode DescribeQuorumResponsePartitionData.observers}. */
+  /**
+   * The nodes that replicate the log without voting: brokers, and controllers that are not in the
+   * voter set. One that has not fetched for five minutes is left out.
+   *
+   * See {@linkcode DescribeQuorumResponsePartitionData.observers}.
+   */
   observers: readonly DescribeQuorumResponseReplicaStateInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -462,12 +602,16 @@ export interface DescribeQuorumResponsePartitionDataInit {
 /** A struct in DescribeQuorumResponse, versions 0-2. */
 export interface DescribeQuorumResponseTopicData {
   /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeQuorumResponse.json TopicData.TopicName
    */
   topicName: string;
   /**
+   * A single entry, with the result for the only partition of the metadata log.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json TopicData.Partitions
@@ -481,9 +625,17 @@ export interface DescribeQuorumResponseTopicData {
  * The input for encoding DescribeQuorumResponseTopicData. Omitted fields get their default value.
  */
 export interface DescribeQuorumResponseTopicDataInit {
-  /** See {@linkcode DescribeQuorumResponseTopicData.topicName}. */
+  /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
+   * See {@linkcode DescribeQuorumResponseTopicData.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode DescribeQuorumResponseTopicData.partitions}. */
+  /**
+   * A single entry, with the result for the only partition of the metadata log.
+   *
+   * See {@linkcode DescribeQuorumResponseTopicData.partitions}.
+   */
   partitions: readonly DescribeQuorumResponsePartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -492,18 +644,24 @@ export interface DescribeQuorumResponseTopicDataInit {
 /** A struct in DescribeQuorumResponse, versions 2. */
 export interface DescribeQuorumResponseListener {
   /**
+   * The name of the listener, as in the `controller.listener.names` config, such as `CONTROLLER`.
+   *
    * Type string, versions 2+.
    *
    * @generated from DescribeQuorumResponse.json Listener.Name
    */
   name: string;
   /**
+   * The host name or IP address that the node advertises.
+   *
    * Type string, versions 2+.
    *
    * @generated from DescribeQuorumResponse.json Listener.Host
    */
   host: string;
   /**
+   * The TCP port that the node advertises.
+   *
    * Type uint16, versions 2+.
    *
    * @generated from DescribeQuorumResponse.json Listener.Port
@@ -517,11 +675,23 @@ export interface DescribeQuorumResponseListener {
  * The input for encoding DescribeQuorumResponseListener. Omitted fields get their default value.
  */
 export interface DescribeQuorumResponseListenerInit {
-  /** See {@linkcode DescribeQuorumResponseListener.name}. */
+  /**
+   * The name of the listener, as in the `controller.listener.names` config, such as `CONTROLLER`.
+   *
+   * See {@linkcode DescribeQuorumResponseListener.name}.
+   */
   name: string;
-  /** See {@linkcode DescribeQuorumResponseListener.host}. */
+  /**
+   * The host name or IP address that the node advertises.
+   *
+   * See {@linkcode DescribeQuorumResponseListener.host}.
+   */
   host: string;
-  /** See {@linkcode DescribeQuorumResponseListener.port}. */
+  /**
+   * The TCP port that the node advertises.
+   *
+   * See {@linkcode DescribeQuorumResponseListener.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -530,12 +700,16 @@ export interface DescribeQuorumResponseListenerInit {
 /** A struct in DescribeQuorumResponse, versions 2. */
 export interface DescribeQuorumResponseNode {
   /**
+   * The `node.id` of the voter, which matches a `replicaId` in `currentVoters`.
+   *
    * Type int32, versions 2+, entity type brokerId.
    *
    * @generated from DescribeQuorumResponse.json Node.NodeId
    */
   nodeId: number;
   /**
+   * The voter's addresses, one for each of its controller listeners that the leader knows.
+   *
    * Type []Listener, versions 2+.
    *
    * @generated from DescribeQuorumResponse.json Node.Listeners
@@ -549,35 +723,59 @@ export interface DescribeQuorumResponseNode {
  * The input for encoding DescribeQuorumResponseNode. Omitted fields get their default value.
  */
 export interface DescribeQuorumResponseNodeInit {
-  /** See {@linkcode DescribeQuorumResponseNode.nodeId}. */
+  /**
+   * The `node.id` of the voter, which matches a `replicaId` in `currentVoters`.
+   *
+   * See {@linkcode DescribeQuorumResponseNode.nodeId}.
+   */
   nodeId: number;
-  /** See {@linkcode DescribeQuorumResponseNode.listeners}. */
+  /**
+   * The voter's addresses, one for each of its controller listeners that the leader knows.
+   *
+   * See {@linkcode DescribeQuorumResponseNode.listeners}.
+   */
   listeners: readonly DescribeQuorumResponseListenerInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 55. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * Returns the leader's view of the voters and observers of the metadata log. A controller that is
+ * not the leader returns NOT_LEADER_OR_FOLLOWER (6) for the partition, and the client should
+ * retry with the active controller.
+ *
+ * A response with API key 55. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface DescribeQuorumResponse {
   /**
+   * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31). If it is 0, check
+   * the error code of the partition too.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 2+, nullable in 2+, ignorable.
    *
    * @generated from DescribeQuorumResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
+   *
    * Type []TopicData, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json Topics
    */
   topics: readonly DescribeQuorumResponseTopicData[];
   /**
+   * The addresses of the voters (KIP-853). Observers are not included.
+   *
    * Type []Node, versions 2+.
    *
    * @generated from DescribeQuorumResponse.json Nodes
@@ -589,15 +787,39 @@ export interface DescribeQuorumResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DescribeQuorumResponse. Omitted fields get their default value. */
+/**
+ * Returns the leader's view of the voters and observers of the metadata log. A controller that is
+ * not the leader returns NOT_LEADER_OR_FOLLOWER (6) for the partition, and the client should
+ * retry with the active controller.
+ *
+ * The input for encoding DescribeQuorumResponse. Omitted fields get their default value.
+ */
 export interface DescribeQuorumResponseInit {
-  /** See {@linkcode DescribeQuorumResponse.errorCode}. */
+  /**
+   * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31). If it is 0, check
+   * the error code of the partition too.
+   *
+   * See {@linkcode DescribeQuorumResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeQuorumResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DescribeQuorumResponse.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode DescribeQuorumResponse.topics}. */
+  /**
+   * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
+   *
+   * See {@linkcode DescribeQuorumResponse.topics}.
+   */
   topics: readonly DescribeQuorumResponseTopicDataInit[];
-  /** See {@linkcode DescribeQuorumResponse.nodes}. */
+  /**
+   * The addresses of the voters (KIP-853). Observers are not included.
+   *
+   * See {@linkcode DescribeQuorumResponse.nodes}.
+   */
   nodes?: readonly DescribeQuorumResponseNodeInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -883,7 +1105,19 @@ function writeDescribeQuorumResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The DescribeQuorum API for clients: encodes requests and decodes responses. */
+/**
+ * The DescribeQuorum API for clients: encodes requests and decodes responses.
+ *
+ * Reads the state of the KRaft quorum: its leader, and how far each node has replicated the
+ * metadata log (KIP-595, KIP-836). An admin client sends it to any broker, which forwards it to
+ * the active controller, and needs the `DESCRIBE` permission on the cluster.
+ *
+ * Returns the leader's view of the voters and observers of the metadata log. A controller that is
+ * not the leader returns NOT_LEADER_OR_FOLLOWER (6) for the partition, and the client should
+ * retry with the active controller.
+ *
+ * See {@linkcode DescribeQuorumRequest} and {@linkcode DescribeQuorumResponse} for the fields.
+ */
 export const DescribeQuorum: Api<DescribeQuorumRequestInit, DescribeQuorumResponse> = {
   name: "DescribeQuorum",
   key: 55,

@@ -3,6 +3,10 @@
 /**
  * The DescribeShareGroupOffsets API (key 90), versions 0-1.
  *
+ * An admin client sends this to a group coordinator to get the start offsets of share groups
+ * (KIP-932) and, from version 1, their lag (KIP-1226). It is the counterpart of OffsetFetch for
+ * share groups. It requires `DESCRIBE` on each group and topic.
+ *
  * @module
  */
 import {
@@ -118,12 +122,18 @@ export const DescribeShareGroupOffsetsRequestCodec: MessageCodec<
 /** A struct in DescribeShareGroupOffsetsRequest, versions 0-1. */
 export interface DescribeShareGroupOffsetsRequestTopic {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeShareGroupOffsetsRequest.json DescribeShareGroupOffsetsRequestTopic.TopicName
    */
   topicName: string;
   /**
+   * The numbers of the partitions to look up. They must be listed, because an empty list does not
+   * select all of them.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsRequest.json DescribeShareGroupOffsetsRequestTopic.Partitions
@@ -137,9 +147,19 @@ export interface DescribeShareGroupOffsetsRequestTopic {
  * The input for encoding DescribeShareGroupOffsetsRequestTopic. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsRequestTopicInit {
-  /** See {@linkcode DescribeShareGroupOffsetsRequestTopic.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsRequestTopic.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode DescribeShareGroupOffsetsRequestTopic.partitions}. */
+  /**
+   * The numbers of the partitions to look up. They must be listed, because an empty list does not
+   * select all of them.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsRequestTopic.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -148,12 +168,17 @@ export interface DescribeShareGroupOffsetsRequestTopicInit {
 /** A struct in DescribeShareGroupOffsetsRequest, versions 0-1. */
 export interface DescribeShareGroupOffsetsRequestGroup {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from DescribeShareGroupOffsetsRequest.json DescribeShareGroupOffsetsRequestGroup.GroupId
    */
   groupId: string;
   /**
+   * The partitions to look up, grouped by topic, or null for all partitions for which the group has
+   * state. With null, topics that the client may not describe are omitted.
+   *
    * Type []DescribeShareGroupOffsetsRequestTopic, versions 0+, nullable in 0+.
    *
    * @generated from DescribeShareGroupOffsetsRequest.json DescribeShareGroupOffsetsRequestGroup.Topics
@@ -167,17 +192,35 @@ export interface DescribeShareGroupOffsetsRequestGroup {
  * The input for encoding DescribeShareGroupOffsetsRequestGroup. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsRequestGroupInit {
-  /** See {@linkcode DescribeShareGroupOffsetsRequestGroup.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsRequestGroup.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode DescribeShareGroupOffsetsRequestGroup.topics}. */
+  /**
+   * The partitions to look up, grouped by topic, or null for all partitions for which the group has
+   * state. With null, topics that the client may not describe are omitted.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsRequestGroup.topics}.
+   */
   topics: readonly DescribeShareGroupOffsetsRequestTopicInit[] | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 90. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * An admin client sends this to a group coordinator to get the start offsets of share groups
+ * (KIP-932) and, from version 1, their lag (KIP-1226). It is the counterpart of OffsetFetch for
+ * share groups. It requires `DESCRIBE` on each group and topic.
+ *
+ * A request with API key 90. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface DescribeShareGroupOffsetsRequest {
   /**
+   * The share groups to look up, each with its own selection of partitions. Each group succeeds or
+   * fails on its own.
+   *
    * Type []DescribeShareGroupOffsetsRequestGroup, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsRequest.json Groups
@@ -190,10 +233,19 @@ export interface DescribeShareGroupOffsetsRequest {
 }
 
 /**
+ * An admin client sends this to a group coordinator to get the start offsets of share groups
+ * (KIP-932) and, from version 1, their lag (KIP-1226). It is the counterpart of OffsetFetch for
+ * share groups. It requires `DESCRIBE` on each group and topic.
+ *
  * The input for encoding DescribeShareGroupOffsetsRequest. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsRequestInit {
-  /** See {@linkcode DescribeShareGroupOffsetsRequest.groups}. */
+  /**
+   * The share groups to look up, each with its own selection of partitions. Each group succeeds or
+   * fails on its own.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsRequest.groups}.
+   */
   groups: readonly DescribeShareGroupOffsetsRequestGroupInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -365,36 +417,55 @@ export const DescribeShareGroupOffsetsResponseCodec: MessageCodec<
 /** A struct in DescribeShareGroupOffsetsResponse, versions 0-1. */
 export interface DescribeShareGroupOffsetsResponsePartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The share-partition start offset, before which no record is delivered any more. Some later
+   * records may be acknowledged too. It is -1 if the group has no offset or it could not be read.
+   *
    * Type int64, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponsePartition.StartOffset
    */
   startOffset: bigint;
   /**
+   * The partition leader epoch that is stored with the group's state, which can be older than the
+   * current one. It is meaningless if `startOffset` is -1.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponsePartition.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * How many offsets the group still has to process: the partition's end offset minus
+   * `startOffset`, less those already acknowledged or archived (KIP-1226). It is -1 if it is not
+   * known.
+   *
    * Type int64, versions 1+, default -1, ignorable.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponsePartition.Lag
    */
   lag: bigint;
   /**
+   * 0 on success, and also for a topic that does not exist. It is TOPIC_AUTHORIZATION_FAILED (29)
+   * if the client may not describe the topic, or the error from looking up the end offset for
+   * `lag`.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponsePartition.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponsePartition.ErrorMessage
@@ -408,17 +479,48 @@ export interface DescribeShareGroupOffsetsResponsePartition {
  * The input for encoding DescribeShareGroupOffsetsResponsePartition. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsResponsePartitionInit {
-  /** See {@linkcode DescribeShareGroupOffsetsResponsePartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponsePartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode DescribeShareGroupOffsetsResponsePartition.startOffset}. */
+  /**
+   * The share-partition start offset, before which no record is delivered any more. Some later
+   * records may be acknowledged too. It is -1 if the group has no offset or it could not be read.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponsePartition.startOffset}.
+   */
   startOffset: bigint;
-  /** See {@linkcode DescribeShareGroupOffsetsResponsePartition.leaderEpoch}. */
+  /**
+   * The partition leader epoch that is stored with the group's state, which can be older than the
+   * current one. It is meaningless if `startOffset` is -1.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponsePartition.leaderEpoch}.
+   */
   leaderEpoch: number;
-  /** See {@linkcode DescribeShareGroupOffsetsResponsePartition.lag}. */
+  /**
+   * How many offsets the group still has to process: the partition's end offset minus
+   * `startOffset`, less those already acknowledged or archived (KIP-1226). It is -1 if it is not
+   * known.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponsePartition.lag}.
+   */
   lag?: bigint | undefined;
-  /** See {@linkcode DescribeShareGroupOffsetsResponsePartition.errorCode}. */
+  /**
+   * 0 on success, and also for a topic that does not exist. It is TOPIC_AUTHORIZATION_FAILED (29)
+   * if the client may not describe the topic, or the error from looking up the end offset for
+   * `lag`.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponsePartition.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeShareGroupOffsetsResponsePartition.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponsePartition.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -427,18 +529,27 @@ export interface DescribeShareGroupOffsetsResponsePartitionInit {
 /** A struct in DescribeShareGroupOffsetsResponse, versions 0-1. */
 export interface DescribeShareGroupOffsetsResponseTopic {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseTopic.TopicName
    */
   topicName: string;
   /**
+   * The UUID that the topic keeps until it is deleted (KIP-516). It is the zero UUID if the topic
+   * does not exist or the client may not describe it.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseTopic.TopicId
    */
   topicId: string;
   /**
+   * One entry for each partition that was looked up, including those that failed or for which the
+   * group has no state.
+   *
    * Type []DescribeShareGroupOffsetsResponsePartition, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseTopic.Partitions
@@ -452,11 +563,26 @@ export interface DescribeShareGroupOffsetsResponseTopic {
  * The input for encoding DescribeShareGroupOffsetsResponseTopic. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsResponseTopicInit {
-  /** See {@linkcode DescribeShareGroupOffsetsResponseTopic.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponseTopic.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode DescribeShareGroupOffsetsResponseTopic.topicId}. */
+  /**
+   * The UUID that the topic keeps until it is deleted (KIP-516). It is the zero UUID if the topic
+   * does not exist or the client may not describe it.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponseTopic.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode DescribeShareGroupOffsetsResponseTopic.partitions}. */
+  /**
+   * One entry for each partition that was looked up, including those that failed or for which the
+   * group has no state.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponseTopic.partitions}.
+   */
   partitions: readonly DescribeShareGroupOffsetsResponsePartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -465,24 +591,35 @@ export interface DescribeShareGroupOffsetsResponseTopicInit {
 /** A struct in DescribeShareGroupOffsetsResponse, versions 0-1. */
 export interface DescribeShareGroupOffsetsResponseGroup {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseGroup.GroupId
    */
   groupId: string;
   /**
+   * The group's progress, grouped by topic, in no particular order. It is empty if the group has an
+   * error.
+   *
    * Type []DescribeShareGroupOffsetsResponseTopic, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseGroup.Topics
    */
   topics: readonly DescribeShareGroupOffsetsResponseTopic[];
   /**
+   * An error that applies to the whole group, or 0. Errors include COORDINATOR_NOT_AVAILABLE (15),
+   * NOT_COORDINATOR (16) and GROUP_AUTHORIZATION_FAILED (30).
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseGroup.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseGroup.ErrorMessage
@@ -496,27 +633,59 @@ export interface DescribeShareGroupOffsetsResponseGroup {
  * The input for encoding DescribeShareGroupOffsetsResponseGroup. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsResponseGroupInit {
-  /** See {@linkcode DescribeShareGroupOffsetsResponseGroup.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponseGroup.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode DescribeShareGroupOffsetsResponseGroup.topics}. */
+  /**
+   * The group's progress, grouped by topic, in no particular order. It is empty if the group has an
+   * error.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponseGroup.topics}.
+   */
   topics: readonly DescribeShareGroupOffsetsResponseTopicInit[];
-  /** See {@linkcode DescribeShareGroupOffsetsResponseGroup.errorCode}. */
+  /**
+   * An error that applies to the whole group, or 0. Errors include COORDINATOR_NOT_AVAILABLE (15),
+   * NOT_COORDINATOR (16) and GROUP_AUTHORIZATION_FAILED (30).
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponseGroup.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeShareGroupOffsetsResponseGroup.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponseGroup.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 90. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Returns the start offset and lag of each share group in each partition. A partition without
+ * state has start offset -1 and no error. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE
+ * (15), find the coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * A response with API key 90. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface DescribeShareGroupOffsetsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each requested group, including those that failed. Match them by `groupId`,
+   * because the order can differ from the request.
+   *
    * Type []DescribeShareGroupOffsetsResponseGroup, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json Groups
@@ -529,12 +698,27 @@ export interface DescribeShareGroupOffsetsResponse {
 }
 
 /**
+ * Returns the start offset and lag of each share group in each partition. A partition without
+ * state has start offset -1 and no error. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE
+ * (15), find the coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
  * The input for encoding DescribeShareGroupOffsetsResponse. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsResponseInit {
-  /** See {@linkcode DescribeShareGroupOffsetsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DescribeShareGroupOffsetsResponse.groups}. */
+  /**
+   * One entry for each requested group, including those that failed. Match them by `groupId`,
+   * because the order can differ from the request.
+   *
+   * See {@linkcode DescribeShareGroupOffsetsResponse.groups}.
+   */
   groups: readonly DescribeShareGroupOffsetsResponseGroupInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -721,7 +905,19 @@ function writeDescribeShareGroupOffsetsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The DescribeShareGroupOffsets API for clients: encodes requests and decodes responses. */
+/**
+ * The DescribeShareGroupOffsets API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to a group coordinator to get the start offsets of share groups
+ * (KIP-932) and, from version 1, their lag (KIP-1226). It is the counterpart of OffsetFetch for
+ * share groups. It requires `DESCRIBE` on each group and topic.
+ *
+ * Returns the start offset and lag of each share group in each partition. A partition without
+ * state has start offset -1 and no error. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE
+ * (15), find the coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * See {@linkcode DescribeShareGroupOffsetsRequest} and {@linkcode DescribeShareGroupOffsetsResponse} for the fields.
+ */
 export const DescribeShareGroupOffsets: Api<
   DescribeShareGroupOffsetsRequestInit,
   DescribeShareGroupOffsetsResponse

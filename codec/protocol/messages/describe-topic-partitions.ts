@@ -3,6 +3,10 @@
 /**
  * The DescribeTopicPartitions API (key 75), versions 0.
  *
+ * An admin client sends this to any broker to get the leaders and replicas of partitions, one
+ * page at a time (KIP-966). Unlike Metadata, it returns eligible leader replicas, never creates
+ * topics, and does not return broker addresses. It requires `DESCRIBE` on each topic.
+ *
  * @module
  */
 import {
@@ -120,6 +124,8 @@ export const DescribeTopicPartitionsRequestCodec: MessageCodec<
 /** A struct in DescribeTopicPartitionsRequest, versions 0. */
 export interface DescribeTopicPartitionsRequestTopicRequest {
   /**
+   * Selects the topic by name. This API cannot select a topic by ID.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeTopicPartitionsRequest.json TopicRequest.Name
@@ -133,7 +139,11 @@ export interface DescribeTopicPartitionsRequestTopicRequest {
  * The input for encoding DescribeTopicPartitionsRequestTopicRequest. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsRequestTopicRequestInit {
-  /** See {@linkcode DescribeTopicPartitionsRequestTopicRequest.name}. */
+  /**
+   * Selects the topic by name. This API cannot select a topic by ID.
+   *
+   * See {@linkcode DescribeTopicPartitionsRequestTopicRequest.name}.
+   */
   name: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -142,12 +152,18 @@ export interface DescribeTopicPartitionsRequestTopicRequestInit {
 /** A struct in DescribeTopicPartitionsRequest, versions 0. */
 export interface DescribeTopicPartitionsRequestCursor {
   /**
+   * The topic at which to resume, so that topics whose names sort before it are skipped. If
+   * `topics` is not empty, it must include this one, or the request fails with INVALID_REQUEST
+   * (42).
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeTopicPartitionsRequest.json Cursor.TopicName
    */
   topicName: string;
   /**
+   * The first partition of that topic to return. A negative number fails with INVALID_REQUEST (42).
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeTopicPartitionsRequest.json Cursor.PartitionIndex
@@ -161,29 +177,54 @@ export interface DescribeTopicPartitionsRequestCursor {
  * The input for encoding DescribeTopicPartitionsRequestCursor. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsRequestCursorInit {
-  /** See {@linkcode DescribeTopicPartitionsRequestCursor.topicName}. */
+  /**
+   * The topic at which to resume, so that topics whose names sort before it are skipped. If
+   * `topics` is not empty, it must include this one, or the request fails with INVALID_REQUEST
+   * (42).
+   *
+   * See {@linkcode DescribeTopicPartitionsRequestCursor.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode DescribeTopicPartitionsRequestCursor.partitionIndex}. */
+  /**
+   * The first partition of that topic to return. A negative number fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode DescribeTopicPartitionsRequestCursor.partitionIndex}.
+   */
   partitionIndex: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 75. Versions: 0. Flexible versions: 0+. */
+/**
+ * An admin client sends this to any broker to get the leaders and replicas of partitions, one
+ * page at a time (KIP-966). Unlike Metadata, it returns eligible leader replicas, never creates
+ * topics, and does not return broker addresses. It requires `DESCRIBE` on each topic.
+ *
+ * A request with API key 75. Versions: 0. Flexible versions: 0+.
+ */
 export interface DescribeTopicPartitionsRequest {
   /**
+   * The topics to describe, or an empty list for all topics that the client may describe. The
+   * broker goes through them in order of name.
+   *
    * Type []TopicRequest, versions 0+.
    *
    * @generated from DescribeTopicPartitionsRequest.json Topics
    */
   topics: readonly DescribeTopicPartitionsRequestTopicRequest[];
   /**
+   * The most partitions to return in this page, counted across all topics. The broker lowers it to
+   * its `max.request.partition.size.limit` config, and raises it to at least 1.
+   *
    * Type int32, versions 0+, default 2000.
    *
    * @generated from DescribeTopicPartitionsRequest.json ResponsePartitionLimit
    */
   responsePartitionLimit: number;
   /**
+   * Where the page starts: null for the first page, and then the `nextCursor` of the previous
+   * response.
+   *
    * Type Cursor, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeTopicPartitionsRequest.json Cursor
@@ -196,14 +237,33 @@ export interface DescribeTopicPartitionsRequest {
 }
 
 /**
+ * An admin client sends this to any broker to get the leaders and replicas of partitions, one
+ * page at a time (KIP-966). Unlike Metadata, it returns eligible leader replicas, never creates
+ * topics, and does not return broker addresses. It requires `DESCRIBE` on each topic.
+ *
  * The input for encoding DescribeTopicPartitionsRequest. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsRequestInit {
-  /** See {@linkcode DescribeTopicPartitionsRequest.topics}. */
+  /**
+   * The topics to describe, or an empty list for all topics that the client may describe. The
+   * broker goes through them in order of name.
+   *
+   * See {@linkcode DescribeTopicPartitionsRequest.topics}.
+   */
   topics: readonly DescribeTopicPartitionsRequestTopicRequestInit[];
-  /** See {@linkcode DescribeTopicPartitionsRequest.responsePartitionLimit}. */
+  /**
+   * The most partitions to return in this page, counted across all topics. The broker lowers it to
+   * its `max.request.partition.size.limit` config, and raises it to at least 1.
+   *
+   * See {@linkcode DescribeTopicPartitionsRequest.responsePartitionLimit}.
+   */
   responsePartitionLimit?: number | undefined;
-  /** See {@linkcode DescribeTopicPartitionsRequest.cursor}. */
+  /**
+   * Where the page starts: null for the first page, and then the `nextCursor` of the previous
+   * response.
+   *
+   * See {@linkcode DescribeTopicPartitionsRequest.cursor}.
+   */
   cursor?: DescribeTopicPartitionsRequestCursorInit | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -365,54 +425,82 @@ export const DescribeTopicPartitionsResponseCodec: MessageCodec<
 /** A struct in DescribeTopicPartitionsResponse, versions 0. */
 export interface DescribeTopicPartitionsResponsePartition {
   /**
+   * Kafka leaves this at 0, even for a partition without a leader, so check `leaderId` for -1
+   * instead.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.ErrorCode
    */
   errorCode: number;
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The node ID of the partition's leader. It is -1 if there is none, or if the leader does not
+   * have the listener that received the request.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.LeaderId
    */
   leaderId: number;
   /**
+   * Increases with each new leader, so that a client can recognize stale metadata. It is -1 if it
+   * is not known.
+   *
    * Type int32, versions 0+, default -1, ignorable.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The node IDs of the brokers that are assigned a replica, including offline ones. The first is
+   * the preferred leader.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.ReplicaNodes
    */
   replicaNodes: readonly number[];
   /**
+   * The node IDs of the in-sync replicas, which have caught up with the leader. They include the
+   * leader.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.IsrNodes
    */
   isrNodes: readonly number[];
   /**
+   * The node IDs of replicas that are out of the ISR but have all committed records, so that they
+   * can be elected safely (KIP-966). It is empty unless the ISR is smaller than
+   * `min.insync.replicas`.
+   *
    * Type []int32, versions 0+, nullable in 0+, default null, entity type brokerId.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.EligibleLeaderReplicas
    */
   eligibleLeaderReplicas: readonly number[] | null;
   /**
+   * The node IDs of replicas that may have lost records, but are the best candidates if the ISR and
+   * `eligibleLeaderReplicas` are both empty (KIP-966). Kafka stores the last leader here while a
+   * partition has none.
+   *
    * Type []int32, versions 0+, nullable in 0+, default null, entity type brokerId.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.LastKnownElr
    */
   lastKnownElr: readonly number[] | null;
   /**
+   * The node IDs of the replicas that are unavailable because their broker or log directory is
+   * down.
+   *
    * Type []int32, versions 0+, ignorable, entity type brokerId.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.OfflineReplicas
@@ -426,23 +514,69 @@ export interface DescribeTopicPartitionsResponsePartition {
  * The input for encoding DescribeTopicPartitionsResponsePartition. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsResponsePartitionInit {
-  /** See {@linkcode DescribeTopicPartitionsResponsePartition.errorCode}. */
+  /**
+   * Kafka leaves this at 0, even for a partition without a leader, so check `leaderId` for -1
+   * instead.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponsePartition.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeTopicPartitionsResponsePartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponsePartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode DescribeTopicPartitionsResponsePartition.leaderId}. */
+  /**
+   * The node ID of the partition's leader. It is -1 if there is none, or if the leader does not
+   * have the listener that received the request.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponsePartition.leaderId}.
+   */
   leaderId: number;
-  /** See {@linkcode DescribeTopicPartitionsResponsePartition.leaderEpoch}. */
+  /**
+   * Increases with each new leader, so that a client can recognize stale metadata. It is -1 if it
+   * is not known.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponsePartition.leaderEpoch}.
+   */
   leaderEpoch?: number | undefined;
-  /** See {@linkcode DescribeTopicPartitionsResponsePartition.replicaNodes}. */
+  /**
+   * The node IDs of the brokers that are assigned a replica, including offline ones. The first is
+   * the preferred leader.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponsePartition.replicaNodes}.
+   */
   replicaNodes: readonly number[];
-  /** See {@linkcode DescribeTopicPartitionsResponsePartition.isrNodes}. */
+  /**
+   * The node IDs of the in-sync replicas, which have caught up with the leader. They include the
+   * leader.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponsePartition.isrNodes}.
+   */
   isrNodes: readonly number[];
-  /** See {@linkcode DescribeTopicPartitionsResponsePartition.eligibleLeaderReplicas}. */
+  /**
+   * The node IDs of replicas that are out of the ISR but have all committed records, so that they
+   * can be elected safely (KIP-966). It is empty unless the ISR is smaller than
+   * `min.insync.replicas`.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponsePartition.eligibleLeaderReplicas}.
+   */
   eligibleLeaderReplicas?: readonly number[] | null | undefined;
-  /** See {@linkcode DescribeTopicPartitionsResponsePartition.lastKnownElr}. */
+  /**
+   * The node IDs of replicas that may have lost records, but are the best candidates if the ISR and
+   * `eligibleLeaderReplicas` are both empty (KIP-966). Kafka stores the last leader here while a
+   * partition has none.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponsePartition.lastKnownElr}.
+   */
   lastKnownElr?: readonly number[] | null | undefined;
-  /** See {@linkcode DescribeTopicPartitionsResponsePartition.offlineReplicas}. */
+  /**
+   * The node IDs of the replicas that are unavailable because their broker or log directory is
+   * down.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponsePartition.offlineReplicas}.
+   */
   offlineReplicas: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -451,36 +585,53 @@ export interface DescribeTopicPartitionsResponsePartitionInit {
 /** A struct in DescribeTopicPartitionsResponse, versions 0. */
 export interface DescribeTopicPartitionsResponseTopic {
   /**
+   * 0 if the topic was found. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
+   * INVALID_TOPIC_EXCEPTION (17) for an illegal name, and TOPIC_AUTHORIZATION_FAILED (29).
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponseTopic.ErrorCode
    */
   errorCode: number;
   /**
+   * The name of the topic that was described. Although the type allows null, Kafka always sets it,
+   * even for a topic that failed.
+   *
    * Type string, versions 0+, nullable in 0+, entity type topicName.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponseTopic.Name
    */
   name: string | null;
   /**
+   * The UUID that the topic keeps until it is deleted (KIP-516). It is the zero UUID if the topic
+   * does not exist or the client may not describe it.
+   *
    * Type uuid, versions 0+, ignorable.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponseTopic.TopicId
    */
   topicId: string;
   /**
+   * Whether Kafka uses this topic for its own state, as it does `__consumer_offsets`.
+   *
    * Type bool, versions 0+, default false, ignorable.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponseTopic.IsInternal
    */
   isInternal: boolean;
   /**
+   * The topic's partitions that belong to this page, in ascending order. It is empty if the topic
+   * has an error.
+   *
    * Type []DescribeTopicPartitionsResponsePartition, versions 0+.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponseTopic.Partitions
    */
   partitions: readonly DescribeTopicPartitionsResponsePartition[];
   /**
+   * What the client may do on this topic, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is -2147483648 if the client may not describe the topic.
+   *
    * Type int32, versions 0+, default -2147483648.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponseTopic.TopicAuthorizedOperations
@@ -494,17 +645,46 @@ export interface DescribeTopicPartitionsResponseTopic {
  * The input for encoding DescribeTopicPartitionsResponseTopic. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsResponseTopicInit {
-  /** See {@linkcode DescribeTopicPartitionsResponseTopic.errorCode}. */
+  /**
+   * 0 if the topic was found. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
+   * INVALID_TOPIC_EXCEPTION (17) for an illegal name, and TOPIC_AUTHORIZATION_FAILED (29).
+   *
+   * See {@linkcode DescribeTopicPartitionsResponseTopic.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeTopicPartitionsResponseTopic.name}. */
+  /**
+   * The name of the topic that was described. Although the type allows null, Kafka always sets it,
+   * even for a topic that failed.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponseTopic.name}.
+   */
   name: string | null;
-  /** See {@linkcode DescribeTopicPartitionsResponseTopic.topicId}. */
+  /**
+   * The UUID that the topic keeps until it is deleted (KIP-516). It is the zero UUID if the topic
+   * does not exist or the client may not describe it.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponseTopic.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode DescribeTopicPartitionsResponseTopic.isInternal}. */
+  /**
+   * Whether Kafka uses this topic for its own state, as it does `__consumer_offsets`.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponseTopic.isInternal}.
+   */
   isInternal?: boolean | undefined;
-  /** See {@linkcode DescribeTopicPartitionsResponseTopic.partitions}. */
+  /**
+   * The topic's partitions that belong to this page, in ascending order. It is empty if the topic
+   * has an error.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponseTopic.partitions}.
+   */
   partitions: readonly DescribeTopicPartitionsResponsePartitionInit[];
-  /** See {@linkcode DescribeTopicPartitionsResponseTopic.topicAuthorizedOperations}. */
+  /**
+   * What the client may do on this topic, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is -2147483648 if the client may not describe the topic.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponseTopic.topicAuthorizedOperations}.
+   */
   topicAuthorizedOperations?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -513,12 +693,17 @@ export interface DescribeTopicPartitionsResponseTopicInit {
 /** A struct in DescribeTopicPartitionsResponse, versions 0. */
 export interface DescribeTopicPartitionsResponseCursor {
   /**
+   * The topic with which the next page starts. It is the last topic of this page if that topic's
+   * partitions did not all fit.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeTopicPartitionsResponse.json Cursor.TopicName
    */
   topicName: string;
   /**
+   * The first partition of that topic that has not been returned yet.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeTopicPartitionsResponse.json Cursor.PartitionIndex
@@ -532,29 +717,53 @@ export interface DescribeTopicPartitionsResponseCursor {
  * The input for encoding DescribeTopicPartitionsResponseCursor. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsResponseCursorInit {
-  /** See {@linkcode DescribeTopicPartitionsResponseCursor.topicName}. */
+  /**
+   * The topic with which the next page starts. It is the last topic of this page if that topic's
+   * partitions did not all fit.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponseCursor.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode DescribeTopicPartitionsResponseCursor.partitionIndex}. */
+  /**
+   * The first partition of that topic that has not been returned yet.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponseCursor.partitionIndex}.
+   */
   partitionIndex: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 75. Versions: 0. Flexible versions: 0+. */
+/**
+ * Returns one page of partitions, and a cursor if there are more. Errors are reported for each
+ * topic, usually UNKNOWN_TOPIC_OR_PARTITION (3) or TOPIC_AUTHORIZATION_FAILED (29). Pages are not
+ * a snapshot, so the metadata can change between them.
+ *
+ * A response with API key 75. Versions: 0. Flexible versions: 0+.
+ */
 export interface DescribeTopicPartitionsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+, ignorable.
    *
    * @generated from DescribeTopicPartitionsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * The topics of this page in order of name, followed by any requested topics that the client may
+   * not describe. A topic can continue on the next page.
+   *
    * Type []DescribeTopicPartitionsResponseTopic, versions 0+.
    *
    * @generated from DescribeTopicPartitionsResponse.json Topics
    */
   topics: readonly DescribeTopicPartitionsResponseTopic[];
   /**
+   * The position to send as `cursor` to get the next page, or null if this is the last page.
+   *
    * Type Cursor, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeTopicPartitionsResponse.json NextCursor
@@ -567,14 +776,33 @@ export interface DescribeTopicPartitionsResponse {
 }
 
 /**
+ * Returns one page of partitions, and a cursor if there are more. Errors are reported for each
+ * topic, usually UNKNOWN_TOPIC_OR_PARTITION (3) or TOPIC_AUTHORIZATION_FAILED (29). Pages are not
+ * a snapshot, so the metadata can change between them.
+ *
  * The input for encoding DescribeTopicPartitionsResponse. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsResponseInit {
-  /** See {@linkcode DescribeTopicPartitionsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DescribeTopicPartitionsResponse.topics}. */
+  /**
+   * The topics of this page in order of name, followed by any requested topics that the client may
+   * not describe. A topic can continue on the next page.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponse.topics}.
+   */
   topics: readonly DescribeTopicPartitionsResponseTopicInit[];
-  /** See {@linkcode DescribeTopicPartitionsResponse.nextCursor}. */
+  /**
+   * The position to send as `cursor` to get the next page, or null if this is the last page.
+   *
+   * See {@linkcode DescribeTopicPartitionsResponse.nextCursor}.
+   */
   nextCursor?: DescribeTopicPartitionsResponseCursorInit | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -772,7 +1000,19 @@ function writeDescribeTopicPartitionsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The DescribeTopicPartitions API for clients: encodes requests and decodes responses. */
+/**
+ * The DescribeTopicPartitions API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to any broker to get the leaders and replicas of partitions, one
+ * page at a time (KIP-966). Unlike Metadata, it returns eligible leader replicas, never creates
+ * topics, and does not return broker addresses. It requires `DESCRIBE` on each topic.
+ *
+ * Returns one page of partitions, and a cursor if there are more. Errors are reported for each
+ * topic, usually UNKNOWN_TOPIC_OR_PARTITION (3) or TOPIC_AUTHORIZATION_FAILED (29). Pages are not
+ * a snapshot, so the metadata can change between them.
+ *
+ * See {@linkcode DescribeTopicPartitionsRequest} and {@linkcode DescribeTopicPartitionsResponse} for the fields.
+ */
 export const DescribeTopicPartitions: Api<
   DescribeTopicPartitionsRequestInit,
   DescribeTopicPartitionsResponse

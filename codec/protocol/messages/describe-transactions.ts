@@ -3,6 +3,10 @@
 /**
  * The DescribeTransactions API (key 65), versions 0.
  *
+ * Reads the state of the current or latest transaction of transactional IDs (KIP-664). An admin
+ * client sends it to their transaction coordinator, and needs the `DESCRIBE` permission on each
+ * ID.
+ *
  * @module
  */
 import {
@@ -107,9 +111,18 @@ export const DescribeTransactionsRequestCodec: MessageCodec<
   write: writeDescribeTransactionsRequest,
 };
 
-/** A request with API key 65. Versions: 0. Flexible versions: 0+. */
+/**
+ * Reads the state of the current or latest transaction of transactional IDs (KIP-664). An admin
+ * client sends it to their transaction coordinator, and needs the `DESCRIBE` permission on each
+ * ID.
+ *
+ * A request with API key 65. Versions: 0. Flexible versions: 0+.
+ */
 export interface DescribeTransactionsRequest {
   /**
+   * The `transactional.id` configs of the producers to look up. Any that has a different
+   * coordinator fails with NOT_COORDINATOR (16).
+   *
    * Type []string, versions 0+, entity type transactionalId.
    *
    * @generated from DescribeTransactionsRequest.json TransactionalIds
@@ -122,10 +135,19 @@ export interface DescribeTransactionsRequest {
 }
 
 /**
+ * Reads the state of the current or latest transaction of transactional IDs (KIP-664). An admin
+ * client sends it to their transaction coordinator, and needs the `DESCRIBE` permission on each
+ * ID.
+ *
  * The input for encoding DescribeTransactionsRequest. Omitted fields get their default value.
  */
 export interface DescribeTransactionsRequestInit {
-  /** See {@linkcode DescribeTransactionsRequest.transactionalIds}. */
+  /**
+   * The `transactional.id` configs of the producers to look up. Any that has a different
+   * coordinator fails with NOT_COORDINATOR (16).
+   *
+   * See {@linkcode DescribeTransactionsRequest.transactionalIds}.
+   */
   transactionalIds: readonly string[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -222,12 +244,18 @@ export const DescribeTransactionsResponseCodec: MessageCodec<
 /** A struct in DescribeTransactionsResponse, versions 0. */
 export interface DescribeTransactionsResponseTopicData {
   /**
+   * The name of a topic in the transaction. It is `__consumer_offsets` for offsets that the
+   * transaction commits.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeTransactionsResponse.json TopicData.Topic
    */
   topic: string;
   /**
+   * The numbers of the partitions that were added to the transaction. While it is being committed
+   * or aborted, only those that still need a marker remain.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TopicData.Partitions
@@ -241,9 +269,19 @@ export interface DescribeTransactionsResponseTopicData {
  * The input for encoding DescribeTransactionsResponseTopicData. Omitted fields get their default value.
  */
 export interface DescribeTransactionsResponseTopicDataInit {
-  /** See {@linkcode DescribeTransactionsResponseTopicData.topic}. */
+  /**
+   * The name of a topic in the transaction. It is `__consumer_offsets` for offsets that the
+   * transaction commits.
+   *
+   * See {@linkcode DescribeTransactionsResponseTopicData.topic}.
+   */
   topic: string;
-  /** See {@linkcode DescribeTransactionsResponseTopicData.partitions}. */
+  /**
+   * The numbers of the partitions that were added to the transaction. While it is being committed
+   * or aborted, only those that still need a marker remain.
+   *
+   * See {@linkcode DescribeTransactionsResponseTopicData.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -252,48 +290,72 @@ export interface DescribeTransactionsResponseTopicDataInit {
 /** A struct in DescribeTransactionsResponse, versions 0. */
 export interface DescribeTransactionsResponseTransactionState {
   /**
+   * 0 on success. Errors include TRANSACTIONAL_ID_NOT_FOUND (105) if the ID is unknown or has
+   * expired, TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53) and NOT_COORDINATOR (16).
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.ErrorCode
    */
   errorCode: number;
   /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
    * Type string, versions 0+, entity type transactionalId.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.TransactionalId
    */
   transactionalId: string;
   /**
+   * The stage of the latest transaction: `Empty`, `Ongoing`, `PrepareCommit`, `PrepareAbort`,
+   * `CompleteCommit`, `CompleteAbort` or `PrepareEpochFence`. It is an empty string on an error.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.TransactionState
    */
   transactionState: string;
   /**
+   * How long a transaction may stay open before the coordinator aborts it, in milliseconds. It
+   * comes from the producer's `transaction.timeout.ms` config.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.TransactionTimeoutMs
    */
   transactionTimeoutMs: number;
   /**
+   * When the current or latest transaction added its first partition, in milliseconds since the
+   * Unix epoch. It is -1 if none has started since the producer was initialized.
+   *
    * Type int64, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.TransactionStartTimeMs
    */
   transactionStartTimeMs: bigint;
   /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
    * Type int64, versions 0+, entity type producerId.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.ProducerId
    */
   producerId: bigint;
   /**
+   * Increases when the producer ID is initialized again, so that brokers can reject requests from
+   * an earlier instance.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.ProducerEpoch
    */
   producerEpoch: number;
   /**
+   * The partitions that belong to the open transaction, grouped by topic. Topics that the client
+   * may not describe are left out, and the list is empty once the transaction is complete.
+   *
    * Type []TopicData, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.Topics
@@ -307,35 +369,88 @@ export interface DescribeTransactionsResponseTransactionState {
  * The input for encoding DescribeTransactionsResponseTransactionState. Omitted fields get their default value.
  */
 export interface DescribeTransactionsResponseTransactionStateInit {
-  /** See {@linkcode DescribeTransactionsResponseTransactionState.errorCode}. */
+  /**
+   * 0 on success. Errors include TRANSACTIONAL_ID_NOT_FOUND (105) if the ID is unknown or has
+   * expired, TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53) and NOT_COORDINATOR (16).
+   *
+   * See {@linkcode DescribeTransactionsResponseTransactionState.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeTransactionsResponseTransactionState.transactionalId}. */
+  /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
+   * See {@linkcode DescribeTransactionsResponseTransactionState.transactionalId}.
+   */
   transactionalId: string;
-  /** See {@linkcode DescribeTransactionsResponseTransactionState.transactionState}. */
+  /**
+   * The stage of the latest transaction: `Empty`, `Ongoing`, `PrepareCommit`, `PrepareAbort`,
+   * `CompleteCommit`, `CompleteAbort` or `PrepareEpochFence`. It is an empty string on an error.
+   *
+   * See {@linkcode DescribeTransactionsResponseTransactionState.transactionState}.
+   */
   transactionState: string;
-  /** See {@linkcode DescribeTransactionsResponseTransactionState.transactionTimeoutMs}. */
+  /**
+   * How long a transaction may stay open before the coordinator aborts it, in milliseconds. It
+   * comes from the producer's `transaction.timeout.ms` config.
+   *
+   * See {@linkcode DescribeTransactionsResponseTransactionState.transactionTimeoutMs}.
+   */
   transactionTimeoutMs: number;
-  /** See {@linkcode DescribeTransactionsResponseTransactionState.transactionStartTimeMs}. */
+  /**
+   * When the current or latest transaction added its first partition, in milliseconds since the
+   * Unix epoch. It is -1 if none has started since the producer was initialized.
+   *
+   * See {@linkcode DescribeTransactionsResponseTransactionState.transactionStartTimeMs}.
+   */
   transactionStartTimeMs: bigint;
-  /** See {@linkcode DescribeTransactionsResponseTransactionState.producerId}. */
+  /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
+   * See {@linkcode DescribeTransactionsResponseTransactionState.producerId}.
+   */
   producerId: bigint;
-  /** See {@linkcode DescribeTransactionsResponseTransactionState.producerEpoch}. */
+  /**
+   * Increases when the producer ID is initialized again, so that brokers can reject requests from
+   * an earlier instance.
+   *
+   * See {@linkcode DescribeTransactionsResponseTransactionState.producerEpoch}.
+   */
   producerEpoch: number;
-  /** See {@linkcode DescribeTransactionsResponseTransactionState.topics}. */
+  /**
+   * The partitions that belong to the open transaction, grouped by topic. Topics that the client
+   * may not describe are left out, and the list is empty once the transaction is complete.
+   *
+   * See {@linkcode DescribeTransactionsResponseTransactionState.topics}.
+   */
   topics: readonly DescribeTransactionsResponseTopicDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 65. Versions: 0. Flexible versions: 0+. */
+/**
+ * Returns the coordinator's state for each transactional ID. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again and retry. After
+ * COORDINATOR_LOAD_IN_PROGRESS (14), wait and retry.
+ *
+ * A response with API key 65. Versions: 0. Flexible versions: 0+.
+ */
 export interface DescribeTransactionsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each requested transactional ID, in the order of the request, including those
+   * that failed.
+   *
    * Type []TransactionState, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionStates
@@ -348,12 +463,27 @@ export interface DescribeTransactionsResponse {
 }
 
 /**
+ * Returns the coordinator's state for each transactional ID. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again and retry. After
+ * COORDINATOR_LOAD_IN_PROGRESS (14), wait and retry.
+ *
  * The input for encoding DescribeTransactionsResponse. Omitted fields get their default value.
  */
 export interface DescribeTransactionsResponseInit {
-  /** See {@linkcode DescribeTransactionsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DescribeTransactionsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DescribeTransactionsResponse.transactionStates}. */
+  /**
+   * One entry for each requested transactional ID, in the order of the request, including those
+   * that failed.
+   *
+   * See {@linkcode DescribeTransactionsResponse.transactionStates}.
+   */
   transactionStates: readonly DescribeTransactionsResponseTransactionStateInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -477,7 +607,19 @@ function writeDescribeTransactionsResponse(w: Writer, m: DescribeTransactionsRes
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The DescribeTransactions API for clients: encodes requests and decodes responses. */
+/**
+ * The DescribeTransactions API for clients: encodes requests and decodes responses.
+ *
+ * Reads the state of the current or latest transaction of transactional IDs (KIP-664). An admin
+ * client sends it to their transaction coordinator, and needs the `DESCRIBE` permission on each
+ * ID.
+ *
+ * Returns the coordinator's state for each transactional ID. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again and retry. After
+ * COORDINATOR_LOAD_IN_PROGRESS (14), wait and retry.
+ *
+ * See {@linkcode DescribeTransactionsRequest} and {@linkcode DescribeTransactionsResponse} for the fields.
+ */
 export const DescribeTransactions: Api<
   DescribeTransactionsRequestInit,
   DescribeTransactionsResponse

@@ -3,6 +3,10 @@
 /**
  * The DescribeUserScramCredentials API (key 50), versions 0.
  *
+ * Lists the SCRAM mechanisms for which users have credentials (KIP-554). An admin client sends it
+ * to any broker, and needs the `DESCRIBE` permission on the cluster. Salts and keys are never
+ * returned.
+ *
  * @module
  */
 import {
@@ -111,6 +115,9 @@ export const DescribeUserScramCredentialsRequestCodec: MessageCodec<
 /** A struct in DescribeUserScramCredentialsRequest, versions 0. */
 export interface DescribeUserScramCredentialsRequestUserName {
   /**
+   * The SCRAM user name, without a `User:` prefix. A name that is listed twice fails with
+   * DUPLICATE_RESOURCE (92).
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsRequest.json UserName.Name
@@ -124,15 +131,28 @@ export interface DescribeUserScramCredentialsRequestUserName {
  * The input for encoding DescribeUserScramCredentialsRequestUserName. Omitted fields get their default value.
  */
 export interface DescribeUserScramCredentialsRequestUserNameInit {
-  /** See {@linkcode DescribeUserScramCredentialsRequestUserName.name}. */
+  /**
+   * The SCRAM user name, without a `User:` prefix. A name that is listed twice fails with
+   * DUPLICATE_RESOURCE (92).
+   *
+   * See {@linkcode DescribeUserScramCredentialsRequestUserName.name}.
+   */
   name: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 50. Versions: 0. Flexible versions: 0+. */
+/**
+ * Lists the SCRAM mechanisms for which users have credentials (KIP-554). An admin client sends it
+ * to any broker, and needs the `DESCRIBE` permission on the cluster. Salts and keys are never
+ * returned.
+ *
+ * A request with API key 50. Versions: 0. Flexible versions: 0+.
+ */
 export interface DescribeUserScramCredentialsRequest {
   /**
+   * The users to look up. Null or an empty list selects all users that have a SCRAM credential.
+   *
    * Type []UserName, versions 0+, nullable in 0+.
    *
    * @generated from DescribeUserScramCredentialsRequest.json Users
@@ -145,10 +165,18 @@ export interface DescribeUserScramCredentialsRequest {
 }
 
 /**
+ * Lists the SCRAM mechanisms for which users have credentials (KIP-554). An admin client sends it
+ * to any broker, and needs the `DESCRIBE` permission on the cluster. Salts and keys are never
+ * returned.
+ *
  * The input for encoding DescribeUserScramCredentialsRequest. Omitted fields get their default value.
  */
 export interface DescribeUserScramCredentialsRequestInit {
-  /** See {@linkcode DescribeUserScramCredentialsRequest.users}. Default: null. */
+  /**
+   * The users to look up. Null or an empty list selects all users that have a SCRAM credential.
+   *
+   * See {@linkcode DescribeUserScramCredentialsRequest.users}. Default: null.
+   */
   users?: readonly DescribeUserScramCredentialsRequestUserNameInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -280,12 +308,17 @@ export const DescribeUserScramCredentialsResponseCodec: MessageCodec<
 /** A struct in DescribeUserScramCredentialsResponse, versions 0. */
 export interface DescribeUserScramCredentialsResponseCredentialInfo {
   /**
+   * The mechanism that the credential is for: 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512.
+   *
    * Type int8, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json CredentialInfo.Mechanism
    */
   mechanism: number;
   /**
+   * The number of PBKDF2 rounds with which the password was salted, which a client must repeat to
+   * authenticate.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json CredentialInfo.Iterations
@@ -299,9 +332,18 @@ export interface DescribeUserScramCredentialsResponseCredentialInfo {
  * The input for encoding DescribeUserScramCredentialsResponseCredentialInfo. Omitted fields get their default value.
  */
 export interface DescribeUserScramCredentialsResponseCredentialInfoInit {
-  /** See {@linkcode DescribeUserScramCredentialsResponseCredentialInfo.mechanism}. */
+  /**
+   * The mechanism that the credential is for: 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512.
+   *
+   * See {@linkcode DescribeUserScramCredentialsResponseCredentialInfo.mechanism}.
+   */
   mechanism: number;
-  /** See {@linkcode DescribeUserScramCredentialsResponseCredentialInfo.iterations}. */
+  /**
+   * The number of PBKDF2 rounds with which the password was salted, which a client must repeat to
+   * authenticate.
+   *
+   * See {@linkcode DescribeUserScramCredentialsResponseCredentialInfo.iterations}.
+   */
   iterations: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -310,24 +352,34 @@ export interface DescribeUserScramCredentialsResponseCredentialInfoInit {
 /** A struct in DescribeUserScramCredentialsResponse, versions 0. */
 export interface DescribeUserScramCredentialsResponseResult {
   /**
+   * The SCRAM user name that this result is for, without a `User:` prefix.
+   *
    * Type string, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json DescribeUserScramCredentialsResult.User
    */
   user: string;
   /**
+   * 0 if the user was found. It is RESOURCE_NOT_FOUND (91) if the user has no credential, and
+   * DUPLICATE_RESOURCE (92) if the request named the user twice.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json DescribeUserScramCredentialsResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json DescribeUserScramCredentialsResult.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * One entry for each mechanism with which the user can authenticate. It is empty on an error.
+   *
    * Type []CredentialInfo, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json DescribeUserScramCredentialsResult.CredentialInfos
@@ -341,39 +393,75 @@ export interface DescribeUserScramCredentialsResponseResult {
  * The input for encoding DescribeUserScramCredentialsResponseResult. Omitted fields get their default value.
  */
 export interface DescribeUserScramCredentialsResponseResultInit {
-  /** See {@linkcode DescribeUserScramCredentialsResponseResult.user}. */
+  /**
+   * The SCRAM user name that this result is for, without a `User:` prefix.
+   *
+   * See {@linkcode DescribeUserScramCredentialsResponseResult.user}.
+   */
   user: string;
-  /** See {@linkcode DescribeUserScramCredentialsResponseResult.errorCode}. */
+  /**
+   * 0 if the user was found. It is RESOURCE_NOT_FOUND (91) if the user has no credential, and
+   * DUPLICATE_RESOURCE (92) if the request named the user twice.
+   *
+   * See {@linkcode DescribeUserScramCredentialsResponseResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeUserScramCredentialsResponseResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DescribeUserScramCredentialsResponseResult.errorMessage}.
+   */
   errorMessage: string | null;
-  /** See {@linkcode DescribeUserScramCredentialsResponseResult.credentialInfos}. */
+  /**
+   * One entry for each mechanism with which the user can authenticate. It is empty on an error.
+   *
+   * See {@linkcode DescribeUserScramCredentialsResponseResult.credentialInfos}.
+   */
   credentialInfos: readonly DescribeUserScramCredentialsResponseCredentialInfoInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 50. Versions: 0. Flexible versions: 0+. */
+/**
+ * Returns the mechanisms and iteration counts of each user's credentials. A requested user that
+ * has none is reported with RESOURCE_NOT_FOUND (91), which does not affect the other users.
+ *
+ * A response with API key 50. Versions: 0. Flexible versions: 0+.
+ */
 export interface DescribeUserScramCredentialsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31). If it is 0,
+   * individual users can still have failed.
+   *
    * Type int16, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * One entry for each distinct requested user, or for every user with a credential if none was
+   * named, in no particular order.
+   *
    * Type []DescribeUserScramCredentialsResult, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json Results
@@ -386,16 +474,40 @@ export interface DescribeUserScramCredentialsResponse {
 }
 
 /**
+ * Returns the mechanisms and iteration counts of each user's credentials. A requested user that
+ * has none is reported with RESOURCE_NOT_FOUND (91), which does not affect the other users.
+ *
  * The input for encoding DescribeUserScramCredentialsResponse. Omitted fields get their default value.
  */
 export interface DescribeUserScramCredentialsResponseInit {
-  /** See {@linkcode DescribeUserScramCredentialsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode DescribeUserScramCredentialsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DescribeUserScramCredentialsResponse.errorCode}. */
+  /**
+   * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31). If it is 0,
+   * individual users can still have failed.
+   *
+   * See {@linkcode DescribeUserScramCredentialsResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeUserScramCredentialsResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode DescribeUserScramCredentialsResponse.errorMessage}.
+   */
   errorMessage: string | null;
-  /** See {@linkcode DescribeUserScramCredentialsResponse.results}. */
+  /**
+   * One entry for each distinct requested user, or for every user with a credential if none was
+   * named, in no particular order.
+   *
+   * See {@linkcode DescribeUserScramCredentialsResponse.results}.
+   */
   results: readonly DescribeUserScramCredentialsResponseResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -514,6 +626,15 @@ function writeDescribeUserScramCredentialsResponse(
 
 /**
  * The DescribeUserScramCredentials API for clients: encodes requests and decodes responses.
+ *
+ * Lists the SCRAM mechanisms for which users have credentials (KIP-554). An admin client sends it
+ * to any broker, and needs the `DESCRIBE` permission on the cluster. Salts and keys are never
+ * returned.
+ *
+ * Returns the mechanisms and iteration counts of each user's credentials. A requested user that
+ * has none is reported with RESOURCE_NOT_FOUND (91), which does not affect the other users.
+ *
+ * See {@linkcode DescribeUserScramCredentialsRequest} and {@linkcode DescribeUserScramCredentialsResponse} for the fields.
  */
 export const DescribeUserScramCredentials: Api<
   DescribeUserScramCredentialsRequestInit,

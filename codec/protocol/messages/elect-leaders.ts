@@ -3,6 +3,10 @@
 /**
  * The ElectLeaders API (key 43), versions 0-2.
  *
+ * Moves the leadership of partitions to their preferred replicas (KIP-183), or forces an unclean
+ * election for partitions that have no leader (KIP-460). An admin client sends it to any broker,
+ * which forwards it to the active controller, and needs the `ALTER` permission on the cluster.
+ *
  * @module
  */
 import {
@@ -99,12 +103,17 @@ export const ElectLeadersRequestCodec: MessageCodec<
 /** A struct in ElectLeadersRequest, versions 0-2. */
 export interface ElectLeadersRequestTopicPartitions {
   /**
+   * The name of the topic. If it does not exist, each of its partitions fails with
+   * UNKNOWN_TOPIC_OR_PARTITION (3).
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from ElectLeadersRequest.json TopicPartitions.Topic
    */
   topic: string;
   /**
+   * The numbers of the partitions to hold elections for. An empty list selects none, not all.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ElectLeadersRequest.json TopicPartitions.Partitions
@@ -118,29 +127,53 @@ export interface ElectLeadersRequestTopicPartitions {
  * The input for encoding ElectLeadersRequestTopicPartitions. Omitted fields get their default value.
  */
 export interface ElectLeadersRequestTopicPartitionsInit {
-  /** See {@linkcode ElectLeadersRequestTopicPartitions.topic}. */
+  /**
+   * The name of the topic. If it does not exist, each of its partitions fails with
+   * UNKNOWN_TOPIC_OR_PARTITION (3).
+   *
+   * See {@linkcode ElectLeadersRequestTopicPartitions.topic}.
+   */
   topic: string;
-  /** See {@linkcode ElectLeadersRequestTopicPartitions.partitions}. */
+  /**
+   * The numbers of the partitions to hold elections for. An empty list selects none, not all.
+   *
+   * See {@linkcode ElectLeadersRequestTopicPartitions.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 43. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Moves the leadership of partitions to their preferred replicas (KIP-183), or forces an unclean
+ * election for partitions that have no leader (KIP-460). An admin client sends it to any broker,
+ * which forwards it to the active controller, and needs the `ALTER` permission on the cluster.
+ *
+ * A request with API key 43. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface ElectLeadersRequest {
   /**
+   * 0 elects the preferred replica, which is the first in the assignment, if it is in sync. 1
+   * allows a partition without a leader to elect an out-of-sync replica, which can lose records.
+   * Version 0 always uses 0.
+   *
    * Type int8, versions 1+.
    *
    * @generated from ElectLeadersRequest.json ElectionType
    */
   electionType: number;
   /**
+   * The partitions to hold elections for, grouped by topic, or null for all partitions that need
+   * one. An empty list does nothing.
+   *
    * Type []TopicPartitions, versions 0+, nullable in 0+.
    *
    * @generated from ElectLeadersRequest.json TopicPartitions
    */
   topicPartitions: readonly ElectLeadersRequestTopicPartitions[] | null;
   /**
+   * How long the controller may take, in milliseconds, before it returns REQUEST_TIMED_OUT (7).
+   *
    * Type int32, versions 0+, default 60000.
    *
    * @generated from ElectLeadersRequest.json TimeoutMs
@@ -152,13 +185,34 @@ export interface ElectLeadersRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ElectLeadersRequest. Omitted fields get their default value. */
+/**
+ * Moves the leadership of partitions to their preferred replicas (KIP-183), or forces an unclean
+ * election for partitions that have no leader (KIP-460). An admin client sends it to any broker,
+ * which forwards it to the active controller, and needs the `ALTER` permission on the cluster.
+ *
+ * The input for encoding ElectLeadersRequest. Omitted fields get their default value.
+ */
 export interface ElectLeadersRequestInit {
-  /** See {@linkcode ElectLeadersRequest.electionType}. */
+  /**
+   * 0 elects the preferred replica, which is the first in the assignment, if it is in sync. 1
+   * allows a partition without a leader to elect an out-of-sync replica, which can lose records.
+   * Version 0 always uses 0.
+   *
+   * See {@linkcode ElectLeadersRequest.electionType}.
+   */
   electionType?: number | undefined;
-  /** See {@linkcode ElectLeadersRequest.topicPartitions}. */
+  /**
+   * The partitions to hold elections for, grouped by topic, or null for all partitions that need
+   * one. An empty list does nothing.
+   *
+   * See {@linkcode ElectLeadersRequest.topicPartitions}.
+   */
   topicPartitions: readonly ElectLeadersRequestTopicPartitionsInit[] | null;
-  /** See {@linkcode ElectLeadersRequest.timeoutMs}. */
+  /**
+   * How long the controller may take, in milliseconds, before it returns REQUEST_TIMED_OUT (7).
+   *
+   * See {@linkcode ElectLeadersRequest.timeoutMs}.
+   */
   timeoutMs?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -286,18 +340,27 @@ export const ElectLeadersResponseCodec: MessageCodec<
 /** A struct in ElectLeadersResponse, versions 0-2. */
 export interface ElectLeadersResponsePartitionResult {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ElectLeadersResponse.json PartitionResult.PartitionId
    */
   partitionId: number;
   /**
+   * 0 if a leader was elected. Errors include ELECTION_NOT_NEEDED (84),
+   * PREFERRED_LEADER_NOT_AVAILABLE (80), and ELIGIBLE_LEADERS_NOT_AVAILABLE (83) if an unclean
+   * election found no live replica.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ElectLeadersResponse.json PartitionResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ElectLeadersResponse.json PartitionResult.ErrorMessage
@@ -311,11 +374,26 @@ export interface ElectLeadersResponsePartitionResult {
  * The input for encoding ElectLeadersResponsePartitionResult. Omitted fields get their default value.
  */
 export interface ElectLeadersResponsePartitionResultInit {
-  /** See {@linkcode ElectLeadersResponsePartitionResult.partitionId}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ElectLeadersResponsePartitionResult.partitionId}.
+   */
   partitionId: number;
-  /** See {@linkcode ElectLeadersResponsePartitionResult.errorCode}. */
+  /**
+   * 0 if a leader was elected. Errors include ELECTION_NOT_NEEDED (84),
+   * PREFERRED_LEADER_NOT_AVAILABLE (80), and ELIGIBLE_LEADERS_NOT_AVAILABLE (83) if an unclean
+   * election found no live replica.
+   *
+   * See {@linkcode ElectLeadersResponsePartitionResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ElectLeadersResponsePartitionResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ElectLeadersResponsePartitionResult.errorMessage}.
+   */
   errorMessage: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -324,12 +402,17 @@ export interface ElectLeadersResponsePartitionResultInit {
 /** A struct in ElectLeadersResponse, versions 0-2. */
 export interface ElectLeadersResponseReplicaElectionResult {
   /**
+   * The name of the topic that the partitions in `partitionResult` belong to.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from ElectLeadersResponse.json ReplicaElectionResult.Topic
    */
   topic: string;
   /**
+   * One entry for each requested partition. If the request selected all partitions, those that
+   * needed no election are left out.
+   *
    * Type []PartitionResult, versions 0+.
    *
    * @generated from ElectLeadersResponse.json ReplicaElectionResult.PartitionResult
@@ -343,29 +426,54 @@ export interface ElectLeadersResponseReplicaElectionResult {
  * The input for encoding ElectLeadersResponseReplicaElectionResult. Omitted fields get their default value.
  */
 export interface ElectLeadersResponseReplicaElectionResultInit {
-  /** See {@linkcode ElectLeadersResponseReplicaElectionResult.topic}. */
+  /**
+   * The name of the topic that the partitions in `partitionResult` belong to.
+   *
+   * See {@linkcode ElectLeadersResponseReplicaElectionResult.topic}.
+   */
   topic: string;
-  /** See {@linkcode ElectLeadersResponseReplicaElectionResult.partitionResult}. */
+  /**
+   * One entry for each requested partition. If the request selected all partitions, those that
+   * needed no election are left out.
+   *
+   * See {@linkcode ElectLeadersResponseReplicaElectionResult.partitionResult}.
+   */
   partitionResult: readonly ElectLeadersResponsePartitionResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 43. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Returns the outcome of each election, but not the new leaders, which Metadata reports.
+ * ELECTION_NOT_NEEDED (84) can usually be treated as success. After
+ * PREFERRED_LEADER_NOT_AVAILABLE (80), retry when that replica is in sync.
+ *
+ * A response with API key 43. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface ElectLeadersResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ElectLeadersResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31) or NOT_CONTROLLER
+   * (41). If it is 0, individual partitions can still have failed.
+   *
    * Type int16, versions 1+.
    *
    * @generated from ElectLeadersResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The outcomes, grouped by topic. If the request selected all partitions, a topic can be listed
+   * with no results.
+   *
    * Type []ReplicaElectionResult, versions 0+.
    *
    * @generated from ElectLeadersResponse.json ReplicaElectionResults
@@ -377,13 +485,35 @@ export interface ElectLeadersResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ElectLeadersResponse. Omitted fields get their default value. */
+/**
+ * Returns the outcome of each election, but not the new leaders, which Metadata reports.
+ * ELECTION_NOT_NEEDED (84) can usually be treated as success. After
+ * PREFERRED_LEADER_NOT_AVAILABLE (80), retry when that replica is in sync.
+ *
+ * The input for encoding ElectLeadersResponse. Omitted fields get their default value.
+ */
 export interface ElectLeadersResponseInit {
-  /** See {@linkcode ElectLeadersResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ElectLeadersResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode ElectLeadersResponse.errorCode}. */
+  /**
+   * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31) or NOT_CONTROLLER
+   * (41). If it is 0, individual partitions can still have failed.
+   *
+   * See {@linkcode ElectLeadersResponse.errorCode}.
+   */
   errorCode?: number | undefined;
-  /** See {@linkcode ElectLeadersResponse.replicaElectionResults}. */
+  /**
+   * The outcomes, grouped by topic. If the request selected all partitions, a topic can be listed
+   * with no results.
+   *
+   * See {@linkcode ElectLeadersResponse.replicaElectionResults}.
+   */
   replicaElectionResults: readonly ElectLeadersResponseReplicaElectionResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -510,7 +640,19 @@ function writeElectLeadersResponse(w: Writer, m: ElectLeadersResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The ElectLeaders API for clients: encodes requests and decodes responses. */
+/**
+ * The ElectLeaders API for clients: encodes requests and decodes responses.
+ *
+ * Moves the leadership of partitions to their preferred replicas (KIP-183), or forces an unclean
+ * election for partitions that have no leader (KIP-460). An admin client sends it to any broker,
+ * which forwards it to the active controller, and needs the `ALTER` permission on the cluster.
+ *
+ * Returns the outcome of each election, but not the new leaders, which Metadata reports.
+ * ELECTION_NOT_NEEDED (84) can usually be treated as success. After
+ * PREFERRED_LEADER_NOT_AVAILABLE (80), retry when that replica is in sync.
+ *
+ * See {@linkcode ElectLeadersRequest} and {@linkcode ElectLeadersResponse} for the fields.
+ */
 export const ElectLeaders: Api<ElectLeadersRequestInit, ElectLeadersResponse> = {
   name: "ElectLeaders",
   key: 43,

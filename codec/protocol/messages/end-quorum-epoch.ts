@@ -3,6 +3,10 @@
 /**
  * The EndQuorumEpoch API (key 54), versions 0-1.
  *
+ * Announces that the KRaft leader has resigned, for example because it is shutting down
+ * (KIP-595). The leader sends it to the other voters, so that they elect a successor without
+ * waiting for `controller.quorum.fetch.timeout.ms`.
+ *
  * @module
  */
 import {
@@ -113,12 +117,18 @@ export const EndQuorumEpochRequestCodec: MessageCodec<
 /** A struct in EndQuorumEpochRequest, versions 1. */
 export interface EndQuorumEpochRequestReplicaInfo {
   /**
+   * The `node.id` of a possible successor, by which the receiver finds its own position in the
+   * list.
+   *
    * Type int32, versions 1+, entity type brokerId.
    *
    * @generated from EndQuorumEpochRequest.json ReplicaInfo.CandidateId
    */
   candidateId: number;
   /**
+   * The ID of that voter's metadata log directory (KIP-853). If it is the zero UUID, the receiver
+   * compares only `candidateId`.
+   *
    * Type uuid, versions 1+.
    *
    * @generated from EndQuorumEpochRequest.json ReplicaInfo.CandidateDirectoryId
@@ -132,9 +142,19 @@ export interface EndQuorumEpochRequestReplicaInfo {
  * The input for encoding EndQuorumEpochRequestReplicaInfo. Omitted fields get their default value.
  */
 export interface EndQuorumEpochRequestReplicaInfoInit {
-  /** See {@linkcode EndQuorumEpochRequestReplicaInfo.candidateId}. */
+  /**
+   * The `node.id` of a possible successor, by which the receiver finds its own position in the
+   * list.
+   *
+   * See {@linkcode EndQuorumEpochRequestReplicaInfo.candidateId}.
+   */
   candidateId: number;
-  /** See {@linkcode EndQuorumEpochRequestReplicaInfo.candidateDirectoryId}. */
+  /**
+   * The ID of that voter's metadata log directory (KIP-853). If it is the zero UUID, the receiver
+   * compares only `candidateId`.
+   *
+   * See {@linkcode EndQuorumEpochRequestReplicaInfo.candidateDirectoryId}.
+   */
   candidateDirectoryId: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -143,30 +163,45 @@ export interface EndQuorumEpochRequestReplicaInfoInit {
 /** A struct in EndQuorumEpochRequest, versions 0-1. */
 export interface EndQuorumEpochRequestPartitionData {
   /**
+   * The partition of the metadata log, which is always 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from EndQuorumEpochRequest.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The `node.id` of the sender, which is resigning. Only a follower of this node starts its
+   * election early.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from EndQuorumEpochRequest.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
+   * The epoch that the sender led until it resigned. A receiver with a higher epoch returns
+   * FENCED_LEADER_EPOCH (74).
+   *
    * Type int32, versions 0+.
    *
    * @generated from EndQuorumEpochRequest.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The node IDs of the other voters, starting with the one that has replicated the most. From
+   * version 1, `preferredCandidates` replaces this field.
+   *
    * Type []int32, versions 0, ignorable.
    *
    * @generated from EndQuorumEpochRequest.json PartitionData.PreferredSuccessors
    */
   preferredSuccessors: readonly number[];
   /**
+   * The other voters, starting with the one that has replicated the most. The first starts an
+   * election at once, and later ones wait exponentially longer, up to
+   * `controller.quorum.election.backoff.max.ms`.
+   *
    * Type []ReplicaInfo, versions 1+, ignorable.
    *
    * @generated from EndQuorumEpochRequest.json PartitionData.PreferredCandidates
@@ -180,15 +215,40 @@ export interface EndQuorumEpochRequestPartitionData {
  * The input for encoding EndQuorumEpochRequestPartitionData. Omitted fields get their default value.
  */
 export interface EndQuorumEpochRequestPartitionDataInit {
-  /** See {@linkcode EndQuorumEpochRequestPartitionData.partitionIndex}. */
+  /**
+   * The partition of the metadata log, which is always 0.
+   *
+   * See {@linkcode EndQuorumEpochRequestPartitionData.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode EndQuorumEpochRequestPartitionData.leaderId}. */
+  /**
+   * The `node.id` of the sender, which is resigning. Only a follower of this node starts its
+   * election early.
+   *
+   * See {@linkcode EndQuorumEpochRequestPartitionData.leaderId}.
+   */
   leaderId: number;
-  /** See {@linkcode EndQuorumEpochRequestPartitionData.leaderEpoch}. */
+  /**
+   * The epoch that the sender led until it resigned. A receiver with a higher epoch returns
+   * FENCED_LEADER_EPOCH (74).
+   *
+   * See {@linkcode EndQuorumEpochRequestPartitionData.leaderEpoch}.
+   */
   leaderEpoch: number;
-  /** See {@linkcode EndQuorumEpochRequestPartitionData.preferredSuccessors}. */
+  /**
+   * The node IDs of the other voters, starting with the one that has replicated the most. From
+   * version 1, `preferredCandidates` replaces this field.
+   *
+   * See {@linkcode EndQuorumEpochRequestPartitionData.preferredSuccessors}.
+   */
   preferredSuccessors?: readonly number[] | undefined;
-  /** See {@linkcode EndQuorumEpochRequestPartitionData.preferredCandidates}. */
+  /**
+   * The other voters, starting with the one that has replicated the most. The first starts an
+   * election at once, and later ones wait exponentially longer, up to
+   * `controller.quorum.election.backoff.max.ms`.
+   *
+   * See {@linkcode EndQuorumEpochRequestPartitionData.preferredCandidates}.
+   */
   preferredCandidates?: readonly EndQuorumEpochRequestReplicaInfoInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -197,12 +257,16 @@ export interface EndQuorumEpochRequestPartitionDataInit {
 /** A struct in EndQuorumEpochRequest, versions 0-1. */
 export interface EndQuorumEpochRequestTopicData {
   /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from EndQuorumEpochRequest.json TopicData.TopicName
    */
   topicName: string;
   /**
+   * Must have exactly one entry, because the metadata log has only one partition.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from EndQuorumEpochRequest.json TopicData.Partitions
@@ -216,9 +280,17 @@ export interface EndQuorumEpochRequestTopicData {
  * The input for encoding EndQuorumEpochRequestTopicData. Omitted fields get their default value.
  */
 export interface EndQuorumEpochRequestTopicDataInit {
-  /** See {@linkcode EndQuorumEpochRequestTopicData.topicName}. */
+  /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
+   * See {@linkcode EndQuorumEpochRequestTopicData.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode EndQuorumEpochRequestTopicData.partitions}. */
+  /**
+   * Must have exactly one entry, because the metadata log has only one partition.
+   *
+   * See {@linkcode EndQuorumEpochRequestTopicData.partitions}.
+   */
   partitions: readonly EndQuorumEpochRequestPartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -227,18 +299,24 @@ export interface EndQuorumEpochRequestTopicDataInit {
 /** A struct in EndQuorumEpochRequest, versions 1. */
 export interface EndQuorumEpochRequestLeaderEndpoint {
   /**
+   * The name of the listener, from the leader's `controller.listener.names` config.
+   *
    * Type string, versions 1+.
    *
    * @generated from EndQuorumEpochRequest.json LeaderEndpoint.Name
    */
   name: string;
   /**
+   * The host name or IP address at which other nodes reach this listener of the leader.
+   *
    * Type string, versions 1+.
    *
    * @generated from EndQuorumEpochRequest.json LeaderEndpoint.Host
    */
   host: string;
   /**
+   * The TCP port at which other nodes reach this listener of the leader.
+   *
    * Type uint16, versions 1+.
    *
    * @generated from EndQuorumEpochRequest.json LeaderEndpoint.Port
@@ -252,31 +330,57 @@ export interface EndQuorumEpochRequestLeaderEndpoint {
  * The input for encoding EndQuorumEpochRequestLeaderEndpoint. Omitted fields get their default value.
  */
 export interface EndQuorumEpochRequestLeaderEndpointInit {
-  /** See {@linkcode EndQuorumEpochRequestLeaderEndpoint.name}. */
+  /**
+   * The name of the listener, from the leader's `controller.listener.names` config.
+   *
+   * See {@linkcode EndQuorumEpochRequestLeaderEndpoint.name}.
+   */
   name: string;
-  /** See {@linkcode EndQuorumEpochRequestLeaderEndpoint.host}. */
+  /**
+   * The host name or IP address at which other nodes reach this listener of the leader.
+   *
+   * See {@linkcode EndQuorumEpochRequestLeaderEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode EndQuorumEpochRequestLeaderEndpoint.port}. */
+  /**
+   * The TCP port at which other nodes reach this listener of the leader.
+   *
+   * See {@linkcode EndQuorumEpochRequestLeaderEndpoint.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 54. Versions: 0-1. Flexible versions: 1+. */
+/**
+ * Announces that the KRaft leader has resigned, for example because it is shutting down
+ * (KIP-595). The leader sends it to the other voters, so that they elect a successor without
+ * waiting for `controller.quorum.fetch.timeout.ms`.
+ *
+ * A request with API key 54. Versions: 0-1. Flexible versions: 1+.
+ */
 export interface EndQuorumEpochRequest {
   /**
+   * The ID of the sender's cluster. A node of another cluster returns INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from EndQuorumEpochRequest.json ClusterId
    */
   clusterId: string | null;
   /**
+   * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
+   *
    * Type []TopicData, versions 0+.
    *
    * @generated from EndQuorumEpochRequest.json Topics
    */
   topics: readonly EndQuorumEpochRequestTopicData[];
   /**
+   * The sender's addresses, one for each controller listener (KIP-853). If it is empty, the
+   * receiver looks them up in its voter set.
+   *
    * Type []LeaderEndpoint, versions 1+, ignorable.
    *
    * @generated from EndQuorumEpochRequest.json LeaderEndpoints
@@ -288,13 +392,33 @@ export interface EndQuorumEpochRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding EndQuorumEpochRequest. Omitted fields get their default value. */
+/**
+ * Announces that the KRaft leader has resigned, for example because it is shutting down
+ * (KIP-595). The leader sends it to the other voters, so that they elect a successor without
+ * waiting for `controller.quorum.fetch.timeout.ms`.
+ *
+ * The input for encoding EndQuorumEpochRequest. Omitted fields get their default value.
+ */
 export interface EndQuorumEpochRequestInit {
-  /** See {@linkcode EndQuorumEpochRequest.clusterId}. */
+  /**
+   * The ID of the sender's cluster. A node of another cluster returns INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
+   * See {@linkcode EndQuorumEpochRequest.clusterId}.
+   */
   clusterId?: string | null | undefined;
-  /** See {@linkcode EndQuorumEpochRequest.topics}. */
+  /**
+   * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
+   *
+   * See {@linkcode EndQuorumEpochRequest.topics}.
+   */
   topics: readonly EndQuorumEpochRequestTopicDataInit[];
-  /** See {@linkcode EndQuorumEpochRequest.leaderEndpoints}. */
+  /**
+   * The sender's addresses, one for each controller listener (KIP-853). If it is empty, the
+   * receiver looks them up in its voter set.
+   *
+   * See {@linkcode EndQuorumEpochRequest.leaderEndpoints}.
+   */
   leaderEndpoints?: readonly EndQuorumEpochRequestLeaderEndpointInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -587,24 +711,35 @@ export const EndQuorumEpochResponseCodec: MessageCodec<
 /** A struct in EndQuorumEpochResponse, versions 0-1. */
 export interface EndQuorumEpochResponsePartitionData {
   /**
+   * The partition of the metadata log, which is always 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from EndQuorumEpochResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the voter accepted the resignation, or FENCED_LEADER_EPOCH (74) if it is already in a
+   * newer epoch.
+   *
    * Type int16, versions 0+.
    *
    * @generated from EndQuorumEpochResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
+   * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
+   * of none.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from EndQuorumEpochResponse.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
+   * The responding node's current epoch. If it is higher than the epoch in the request, the sender
+   * moves to it.
+   *
    * Type int32, versions 0+.
    *
    * @generated from EndQuorumEpochResponse.json PartitionData.LeaderEpoch
@@ -618,13 +753,32 @@ export interface EndQuorumEpochResponsePartitionData {
  * The input for encoding EndQuorumEpochResponsePartitionData. Omitted fields get their default value.
  */
 export interface EndQuorumEpochResponsePartitionDataInit {
-  /** See {@linkcode EndQuorumEpochResponsePartitionData.partitionIndex}. */
+  /**
+   * The partition of the metadata log, which is always 0.
+   *
+   * See {@linkcode EndQuorumEpochResponsePartitionData.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode EndQuorumEpochResponsePartitionData.errorCode}. */
+  /**
+   * 0 if the voter accepted the resignation, or FENCED_LEADER_EPOCH (74) if it is already in a
+   * newer epoch.
+   *
+   * See {@linkcode EndQuorumEpochResponsePartitionData.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode EndQuorumEpochResponsePartitionData.leaderId}. */
+  /**
+   * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
+   * of none.
+   *
+   * See {@linkcode EndQuorumEpochResponsePartitionData.leaderId}.
+   */
   leaderId: number;
-  /** See {@linkcode EndQuorumEpochResponsePartitionData.leaderEpoch}. */
+  /**
+   * The responding node's current epoch. If it is higher than the epoch in the request, the sender
+   * moves to it.
+   *
+   * See {@linkcode EndQuorumEpochResponsePartitionData.leaderEpoch}.
+   */
   leaderEpoch: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -633,12 +787,16 @@ export interface EndQuorumEpochResponsePartitionDataInit {
 /** A struct in EndQuorumEpochResponse, versions 0-1. */
 export interface EndQuorumEpochResponseTopicData {
   /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from EndQuorumEpochResponse.json TopicData.TopicName
    */
   topicName: string;
   /**
+   * A single entry, with the result for the only partition of the metadata log.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from EndQuorumEpochResponse.json TopicData.Partitions
@@ -652,9 +810,17 @@ export interface EndQuorumEpochResponseTopicData {
  * The input for encoding EndQuorumEpochResponseTopicData. Omitted fields get their default value.
  */
 export interface EndQuorumEpochResponseTopicDataInit {
-  /** See {@linkcode EndQuorumEpochResponseTopicData.topicName}. */
+  /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
+   * See {@linkcode EndQuorumEpochResponseTopicData.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode EndQuorumEpochResponseTopicData.partitions}. */
+  /**
+   * A single entry, with the result for the only partition of the metadata log.
+   *
+   * See {@linkcode EndQuorumEpochResponseTopicData.partitions}.
+   */
   partitions: readonly EndQuorumEpochResponsePartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -663,18 +829,26 @@ export interface EndQuorumEpochResponseTopicDataInit {
 /** A struct in EndQuorumEpochResponse, versions 1. */
 export interface EndQuorumEpochResponseNodeEndpoint {
   /**
+   * The node that this address belongs to, which is the one in `leaderId`.
+   *
    * Type int32, versions 1+, entity type brokerId.
    *
    * @generated from EndQuorumEpochResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
+   * The leader's host name or IP address, for the listener with the same name as the one that
+   * received the request.
+   *
    * Type string, versions 1+.
    *
    * @generated from EndQuorumEpochResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
+   * The leader's TCP port, for the listener with the same name as the one that received the
+   * request.
+   *
    * Type uint16, versions 1+.
    *
    * @generated from EndQuorumEpochResponse.json NodeEndpoint.Port
@@ -688,31 +862,60 @@ export interface EndQuorumEpochResponseNodeEndpoint {
  * The input for encoding EndQuorumEpochResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface EndQuorumEpochResponseNodeEndpointInit {
-  /** See {@linkcode EndQuorumEpochResponseNodeEndpoint.nodeId}. */
+  /**
+   * The node that this address belongs to, which is the one in `leaderId`.
+   *
+   * See {@linkcode EndQuorumEpochResponseNodeEndpoint.nodeId}.
+   */
   nodeId: number;
-  /** See {@linkcode EndQuorumEpochResponseNodeEndpoint.host}. */
+  /**
+   * The leader's host name or IP address, for the listener with the same name as the one that
+   * received the request.
+   *
+   * See {@linkcode EndQuorumEpochResponseNodeEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode EndQuorumEpochResponseNodeEndpoint.port}. */
+  /**
+   * The leader's TCP port, for the listener with the same name as the one that received the
+   * request.
+   *
+   * See {@linkcode EndQuorumEpochResponseNodeEndpoint.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 54. Versions: 0-1. Flexible versions: 1+. */
+/**
+ * Acknowledges the resignation, and returns the leader and epoch that the voter knows.
+ * FENCED_LEADER_EPOCH (74) means that a newer epoch has already begun, and the sender moves to
+ * it.
+ *
+ * A response with API key 54. Versions: 0-1. Flexible versions: 1+.
+ */
 export interface EndQuorumEpochResponse {
   /**
+   * An error for the whole request, or 0: INCONSISTENT_CLUSTER_ID (104),
+   * CLUSTER_AUTHORIZATION_FAILED (31), or INVALID_REQUEST (42) if the request does not name exactly
+   * the metadata partition.
+   *
    * Type int16, versions 0+.
    *
    * @generated from EndQuorumEpochResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
+   *
    * Type []TopicData, versions 0+.
    *
    * @generated from EndQuorumEpochResponse.json Topics
    */
   topics: readonly EndQuorumEpochResponseTopicData[];
   /**
+   * The address of the leader that `leaderId` names, so that the sender can fetch from it
+   * (KIP-853). It is empty if the leader or its address is not known.
+   *
    * Type []NodeEndpoint, versions 1+, tag 0 in 1+.
    *
    * @generated from EndQuorumEpochResponse.json NodeEndpoints
@@ -724,13 +927,34 @@ export interface EndQuorumEpochResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding EndQuorumEpochResponse. Omitted fields get their default value. */
+/**
+ * Acknowledges the resignation, and returns the leader and epoch that the voter knows.
+ * FENCED_LEADER_EPOCH (74) means that a newer epoch has already begun, and the sender moves to
+ * it.
+ *
+ * The input for encoding EndQuorumEpochResponse. Omitted fields get their default value.
+ */
 export interface EndQuorumEpochResponseInit {
-  /** See {@linkcode EndQuorumEpochResponse.errorCode}. */
+  /**
+   * An error for the whole request, or 0: INCONSISTENT_CLUSTER_ID (104),
+   * CLUSTER_AUTHORIZATION_FAILED (31), or INVALID_REQUEST (42) if the request does not name exactly
+   * the metadata partition.
+   *
+   * See {@linkcode EndQuorumEpochResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode EndQuorumEpochResponse.topics}. */
+  /**
+   * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
+   *
+   * See {@linkcode EndQuorumEpochResponse.topics}.
+   */
   topics: readonly EndQuorumEpochResponseTopicDataInit[];
-  /** See {@linkcode EndQuorumEpochResponse.nodeEndpoints}. */
+  /**
+   * The address of the leader that `leaderId` names, so that the sender can fetch from it
+   * (KIP-853). It is empty if the leader or its address is not known.
+   *
+   * See {@linkcode EndQuorumEpochResponse.nodeEndpoints}.
+   */
   nodeEndpoints?: readonly EndQuorumEpochResponseNodeEndpointInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -923,7 +1147,19 @@ function writeEndQuorumEpochResponse(
   } else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The EndQuorumEpoch API for clients: encodes requests and decodes responses. */
+/**
+ * The EndQuorumEpoch API for clients: encodes requests and decodes responses.
+ *
+ * Announces that the KRaft leader has resigned, for example because it is shutting down
+ * (KIP-595). The leader sends it to the other voters, so that they elect a successor without
+ * waiting for `controller.quorum.fetch.timeout.ms`.
+ *
+ * Acknowledges the resignation, and returns the leader and epoch that the voter knows.
+ * FENCED_LEADER_EPOCH (74) means that a newer epoch has already begun, and the sender moves to
+ * it.
+ *
+ * See {@linkcode EndQuorumEpochRequest} and {@linkcode EndQuorumEpochResponse} for the fields.
+ */
 export const EndQuorumEpoch: Api<EndQuorumEpochRequestInit, EndQuorumEpochResponse> = {
   name: "EndQuorumEpoch",
   key: 54,

@@ -3,6 +3,10 @@
 /**
  * The EndTransactionRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that commits every record since the last
+ * BeginTransactionRecord, so that they take effect together (KIP-868). It is unrelated to
+ * producer transactions.
+ *
  * @module
  */
 import {
@@ -70,7 +74,13 @@ export const EndTransactionRecordCodec: MessageCodec<
   write: writeEndTransactionRecord,
 };
 
-/** A metadata record of type 24. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that commits every record since the last
+ * BeginTransactionRecord, so that they take effect together (KIP-868). It is unrelated to
+ * producer transactions.
+ *
+ * A metadata record of type 24. Versions: 0. Flexible versions: 0+.
+ */
 export interface EndTransactionRecord {
   /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
@@ -78,7 +88,13 @@ export interface EndTransactionRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding EndTransactionRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that commits every record since the last
+ * BeginTransactionRecord, so that they take effect together (KIP-868). It is unrelated to
+ * producer transactions.
+ *
+ * The input for encoding EndTransactionRecord. Omitted fields get their default value.
+ */
 export interface EndTransactionRecordInit {
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

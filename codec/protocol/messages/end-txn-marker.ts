@@ -3,6 +3,10 @@
 /**
  * The EndTxnMarker message, versions 0.
  *
+ * The value of the control record that commits or aborts a transaction in one partition, where it
+ * follows an int16 version (KIP-98). The partition's leader appends it on WriteTxnMarkers. The
+ * record's key holds the outcome, and its batch the producer ID and epoch.
+ *
  * @module
  */
 import {
@@ -64,9 +68,19 @@ export const EndTxnMarkerCodec: MessageCodec<EndTxnMarker, EndTxnMarkerInit> = {
   write: writeEndTxnMarker,
 };
 
-/** A message without an API key. Versions: 0. Flexible versions: none. */
+/**
+ * The value of the control record that commits or aborts a transaction in one partition, where it
+ * follows an int16 version (KIP-98). The partition's leader appends it on WriteTxnMarkers. The
+ * record's key holds the outcome, and its batch the producer ID and epoch.
+ *
+ * A message without an API key. Versions: 0. Flexible versions: none.
+ */
 export interface EndTxnMarker {
   /**
+   * The leader epoch of the coordinator's `__transaction_state` partition. The leader rejects a
+   * marker with TRANSACTION_COORDINATOR_FENCED (52) if it has seen a higher epoch for this
+   * producer.
+   *
    * Type int32, versions 0+.
    *
    * @generated from EndTxnMarker.json CoordinatorEpoch
@@ -76,9 +90,21 @@ export interface EndTxnMarker {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding EndTxnMarker. Omitted fields get their default value. */
+/**
+ * The value of the control record that commits or aborts a transaction in one partition, where it
+ * follows an int16 version (KIP-98). The partition's leader appends it on WriteTxnMarkers. The
+ * record's key holds the outcome, and its batch the producer ID and epoch.
+ *
+ * The input for encoding EndTxnMarker. Omitted fields get their default value.
+ */
 export interface EndTxnMarkerInit {
-  /** See {@linkcode EndTxnMarker.coordinatorEpoch}. */
+  /**
+   * The leader epoch of the coordinator's `__transaction_state` partition. The leader rejects a
+   * marker with TRANSACTION_COORDINATOR_FENCED (52) if it has seen a higher epoch for this
+   * producer.
+   *
+   * See {@linkcode EndTxnMarker.coordinatorEpoch}.
+   */
   coordinatorEpoch: number;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The EndTxn API (key 26), versions 0-5.
  *
+ * A transactional producer sends this to its transaction coordinator to commit or abort its
+ * transaction (KIP-98). Before a commit, all of its writes must have been acknowledged. Version 5
+ * is for `transaction.version` 2, and increases the producer epoch with every transaction
+ * (KIP-890).
+ *
  * @module
  */
 import {
@@ -80,27 +85,47 @@ export const EndTxnRequestCodec: MessageCodec<EndTxnRequest, EndTxnRequestInit> 
   write: writeEndTxnRequest,
 };
 
-/** A request with API key 26. Versions: 0-5. Flexible versions: 3+. */
+/**
+ * A transactional producer sends this to its transaction coordinator to commit or abort its
+ * transaction (KIP-98). Before a commit, all of its writes must have been acknowledged. Version 5
+ * is for `transaction.version` 2, and increases the producer epoch with every transaction
+ * (KIP-890).
+ *
+ * A request with API key 26. Versions: 0-5. Flexible versions: 3+.
+ */
 export interface EndTxnRequest {
   /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
    * Type string, versions 0+, entity type transactionalId.
    *
    * @generated from EndTxnRequest.json TransactionalId
    */
   transactionalId: string;
   /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
    * Type int64, versions 0+, entity type producerId.
    *
    * @generated from EndTxnRequest.json ProducerId
    */
   producerId: bigint;
   /**
+   * Increases when the producer ID is initialized again, so that brokers can reject requests from
+   * an earlier instance.
+   *
    * Type int16, versions 0+.
    *
    * @generated from EndTxnRequest.json ProducerEpoch
    */
   producerEpoch: number;
   /**
+   * True to commit, which makes the records visible to READ_COMMITTED consumers and applies the
+   * transaction's offsets. False aborts, so that those consumers skip the records and the offsets
+   * are discarded.
+   *
    * Type bool, versions 0+.
    *
    * @generated from EndTxnRequest.json Committed
@@ -112,15 +137,43 @@ export interface EndTxnRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding EndTxnRequest. Omitted fields get their default value. */
+/**
+ * A transactional producer sends this to its transaction coordinator to commit or abort its
+ * transaction (KIP-98). Before a commit, all of its writes must have been acknowledged. Version 5
+ * is for `transaction.version` 2, and increases the producer epoch with every transaction
+ * (KIP-890).
+ *
+ * The input for encoding EndTxnRequest. Omitted fields get their default value.
+ */
 export interface EndTxnRequestInit {
-  /** See {@linkcode EndTxnRequest.transactionalId}. */
+  /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
+   * See {@linkcode EndTxnRequest.transactionalId}.
+   */
   transactionalId: string;
-  /** See {@linkcode EndTxnRequest.producerId}. */
+  /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
+   * See {@linkcode EndTxnRequest.producerId}.
+   */
   producerId: bigint;
-  /** See {@linkcode EndTxnRequest.producerEpoch}. */
+  /**
+   * Increases when the producer ID is initialized again, so that brokers can reject requests from
+   * an earlier instance.
+   *
+   * See {@linkcode EndTxnRequest.producerEpoch}.
+   */
   producerEpoch: number;
-  /** See {@linkcode EndTxnRequest.committed}. */
+  /**
+   * True to commit, which makes the records visible to READ_COMMITTED consumers and applies the
+   * transaction's offsets. False aborts, so that those consumers skip the records and the offsets
+   * are discarded.
+   *
+   * See {@linkcode EndTxnRequest.committed}.
+   */
   committed: boolean;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -194,27 +247,48 @@ export const EndTxnResponseCodec: MessageCodec<EndTxnResponse, EndTxnResponseIni
   write: writeEndTxnResponse,
 };
 
-/** A response with API key 26. Versions: 0-5. Flexible versions: 3+. */
+/**
+ * Confirms that the coordinator has durably stored the decision. It writes the markers
+ * afterwards, so consumers may not see the records yet. The producer retries after
+ * CONCURRENT_TRANSACTIONS (51) and coordinator errors, must abort after TRANSACTION_ABORTABLE
+ * (120), and cannot continue after PRODUCER_FENCED (90).
+ *
+ * A response with API key 26. Versions: 0-5. Flexible versions: 3+.
+ */
 export interface EndTxnResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from EndTxnResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the outcome is final. Errors include NOT_COORDINATOR (16), CONCURRENT_TRANSACTIONS (51),
+   * PRODUCER_FENCED (90), and INVALID_TXN_STATE (48), for example for a commit of a transaction
+   * that was aborted.
+   *
    * Type int16, versions 0+.
    *
    * @generated from EndTxnResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The ID to use for the next transaction, or -1 if there is an error. It changes only when the
+   * epoch of the previous ID is exhausted (KIP-890).
+   *
    * Type int64, versions 5+, default -1, ignorable, entity type producerId.
    *
    * @generated from EndTxnResponse.json ProducerId
    */
   producerId: bigint;
   /**
+   * The epoch to use for the next transaction, with sequence numbers that restart at 0, or -1 if
+   * there is an error. The increase fences delayed writes of the transaction that ended (KIP-890).
+   *
    * Type int16, versions 5+, default -1, ignorable.
    *
    * @generated from EndTxnResponse.json ProducerEpoch
@@ -226,15 +300,44 @@ export interface EndTxnResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding EndTxnResponse. Omitted fields get their default value. */
+/**
+ * Confirms that the coordinator has durably stored the decision. It writes the markers
+ * afterwards, so consumers may not see the records yet. The producer retries after
+ * CONCURRENT_TRANSACTIONS (51) and coordinator errors, must abort after TRANSACTION_ABORTABLE
+ * (120), and cannot continue after PRODUCER_FENCED (90).
+ *
+ * The input for encoding EndTxnResponse. Omitted fields get their default value.
+ */
 export interface EndTxnResponseInit {
-  /** See {@linkcode EndTxnResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode EndTxnResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode EndTxnResponse.errorCode}. */
+  /**
+   * 0 if the outcome is final. Errors include NOT_COORDINATOR (16), CONCURRENT_TRANSACTIONS (51),
+   * PRODUCER_FENCED (90), and INVALID_TXN_STATE (48), for example for a commit of a transaction
+   * that was aborted.
+   *
+   * See {@linkcode EndTxnResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode EndTxnResponse.producerId}. */
+  /**
+   * The ID to use for the next transaction, or -1 if there is an error. It changes only when the
+   * epoch of the previous ID is exhausted (KIP-890).
+   *
+   * See {@linkcode EndTxnResponse.producerId}.
+   */
   producerId?: bigint | undefined;
-  /** See {@linkcode EndTxnResponse.producerEpoch}. */
+  /**
+   * The epoch to use for the next transaction, with sequence numbers that restart at 0, or -1 if
+   * there is an error. The increase fences delayed writes of the transaction that ended (KIP-890).
+   *
+   * See {@linkcode EndTxnResponse.producerEpoch}.
+   */
   producerEpoch?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -270,7 +373,21 @@ function writeEndTxnResponse(w: Writer, m: EndTxnResponseInit, version: number):
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The EndTxn API for clients: encodes requests and decodes responses. */
+/**
+ * The EndTxn API for clients: encodes requests and decodes responses.
+ *
+ * A transactional producer sends this to its transaction coordinator to commit or abort its
+ * transaction (KIP-98). Before a commit, all of its writes must have been acknowledged. Version 5
+ * is for `transaction.version` 2, and increases the producer epoch with every transaction
+ * (KIP-890).
+ *
+ * Confirms that the coordinator has durably stored the decision. It writes the markers
+ * afterwards, so consumers may not see the records yet. The producer retries after
+ * CONCURRENT_TRANSACTIONS (51) and coordinator errors, must abort after TRANSACTION_ABORTABLE
+ * (120), and cannot continue after PRODUCER_FENCED (90).
+ *
+ * See {@linkcode EndTxnRequest} and {@linkcode EndTxnResponse} for the fields.
+ */
 export const EndTxn: Api<EndTxnRequestInit, EndTxnResponse> = {
   name: "EndTxn",
   key: 26,

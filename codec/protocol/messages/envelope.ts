@@ -3,6 +3,10 @@
 /**
  * The Envelope API (key 58), versions 0.
  *
+ * Wraps a client's admin request so that a broker can forward it to the active controller
+ * (KIP-590). The controller requires the `CLUSTER_ACTION` permission of the broker, and then
+ * authorizes the inner request as the original client. Clients do not send it.
+ *
  * @module
  */
 import {
@@ -73,21 +77,37 @@ export const EnvelopeRequestCodec: MessageCodec<EnvelopeRequest, EnvelopeRequest
   write: writeEnvelopeRequest,
 };
 
-/** A request with API key 58. Versions: 0. Flexible versions: 0+. */
+/**
+ * Wraps a client's admin request so that a broker can forward it to the active controller
+ * (KIP-590). The controller requires the `CLUSTER_ACTION` permission of the broker, and then
+ * authorizes the inner request as the original client. Clients do not send it.
+ *
+ * A request with API key 58. Versions: 0. Flexible versions: 0+.
+ */
 export interface EnvelopeRequest {
   /**
+   * The client's request, as its header followed by its body, without the size prefix. An API that
+   * cannot be forwarded fails with INVALID_REQUEST (42).
+   *
    * Type bytes, versions 0+, secret.
    *
    * @generated from EnvelopeRequest.json RequestData
    */
   requestData: Uint8Array;
   /**
+   * The client's authenticated principal, as serialized by the broker's `principal.builder.class`.
+   * If the controller cannot read it, the request fails with PRINCIPAL_DESERIALIZATION_FAILURE
+   * (97).
+   *
    * Type bytes, versions 0+, nullable in 0+.
    *
    * @generated from EnvelopeRequest.json RequestPrincipal
    */
   requestPrincipal: Uint8Array | null;
   /**
+   * The client's IP address in network byte order, which is 4 bytes for IPv4 or 16 for IPv6. The
+   * controller checks the hosts of ACLs against it.
+   *
    * Type bytes, versions 0+.
    *
    * @generated from EnvelopeRequest.json ClientHostAddress
@@ -99,13 +119,35 @@ export interface EnvelopeRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding EnvelopeRequest. Omitted fields get their default value. */
+/**
+ * Wraps a client's admin request so that a broker can forward it to the active controller
+ * (KIP-590). The controller requires the `CLUSTER_ACTION` permission of the broker, and then
+ * authorizes the inner request as the original client. Clients do not send it.
+ *
+ * The input for encoding EnvelopeRequest. Omitted fields get their default value.
+ */
 export interface EnvelopeRequestInit {
-  /** See {@linkcode EnvelopeRequest.requestData}. */
+  /**
+   * The client's request, as its header followed by its body, without the size prefix. An API that
+   * cannot be forwarded fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode EnvelopeRequest.requestData}.
+   */
   requestData: Uint8Array;
-  /** See {@linkcode EnvelopeRequest.requestPrincipal}. */
+  /**
+   * The client's authenticated principal, as serialized by the broker's `principal.builder.class`.
+   * If the controller cannot read it, the request fails with PRINCIPAL_DESERIALIZATION_FAILURE
+   * (97).
+   *
+   * See {@linkcode EnvelopeRequest.requestPrincipal}.
+   */
   requestPrincipal: Uint8Array | null;
-  /** See {@linkcode EnvelopeRequest.clientHostAddress}. */
+  /**
+   * The client's IP address in network byte order, which is 4 bytes for IPv4 or 16 for IPv6. The
+   * controller checks the hosts of ACLs against it.
+   *
+   * See {@linkcode EnvelopeRequest.clientHostAddress}.
+   */
   clientHostAddress: Uint8Array;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -173,15 +215,28 @@ export const EnvelopeResponseCodec: MessageCodec<EnvelopeResponse, EnvelopeRespo
   write: writeEnvelopeResponse,
 };
 
-/** A response with API key 58. Versions: 0. Flexible versions: 0+. */
+/**
+ * Wraps the controller's response to a forwarded request, which the broker relays to its client.
+ * After NOT_CONTROLLER (41), the broker finds the active controller and retries. After
+ * UNSUPPORTED_VERSION (35), it disconnects the client, so that versions are negotiated again.
+ *
+ * A response with API key 58. Versions: 0. Flexible versions: 0+.
+ */
 export interface EnvelopeResponse {
   /**
+   * The response to the inner request, as its header followed by its body, without the size prefix.
+   * It is null if `errorCode` is not 0.
+   *
    * Type bytes, versions 0+, nullable in 0+, default null, secret.
    *
    * @generated from EnvelopeResponse.json ResponseData
    */
   responseData: Uint8Array | null;
   /**
+   * An error in the forwarding itself, such as NOT_CONTROLLER (41), CLUSTER_AUTHORIZATION_FAILED
+   * (31) or PRINCIPAL_DESERIALIZATION_FAILURE (97), or 0. Other errors of the inner request are in
+   * `responseData`.
+   *
    * Type int16, versions 0+.
    *
    * @generated from EnvelopeResponse.json ErrorCode
@@ -193,11 +248,28 @@ export interface EnvelopeResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding EnvelopeResponse. Omitted fields get their default value. */
+/**
+ * Wraps the controller's response to a forwarded request, which the broker relays to its client.
+ * After NOT_CONTROLLER (41), the broker finds the active controller and retries. After
+ * UNSUPPORTED_VERSION (35), it disconnects the client, so that versions are negotiated again.
+ *
+ * The input for encoding EnvelopeResponse. Omitted fields get their default value.
+ */
 export interface EnvelopeResponseInit {
-  /** See {@linkcode EnvelopeResponse.responseData}. */
+  /**
+   * The response to the inner request, as its header followed by its body, without the size prefix.
+   * It is null if `errorCode` is not 0.
+   *
+   * See {@linkcode EnvelopeResponse.responseData}.
+   */
   responseData?: Uint8Array | null | undefined;
-  /** See {@linkcode EnvelopeResponse.errorCode}. */
+  /**
+   * An error in the forwarding itself, such as NOT_CONTROLLER (41), CLUSTER_AUTHORIZATION_FAILED
+   * (31) or PRINCIPAL_DESERIALIZATION_FAILURE (97), or 0. Other errors of the inner request are in
+   * `responseData`.
+   *
+   * See {@linkcode EnvelopeResponse.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -219,7 +291,19 @@ function writeEnvelopeResponse(w: Writer, m: EnvelopeResponseInit): void {
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The Envelope API for clients: encodes requests and decodes responses. */
+/**
+ * The Envelope API for clients: encodes requests and decodes responses.
+ *
+ * Wraps a client's admin request so that a broker can forward it to the active controller
+ * (KIP-590). The controller requires the `CLUSTER_ACTION` permission of the broker, and then
+ * authorizes the inner request as the original client. Clients do not send it.
+ *
+ * Wraps the controller's response to a forwarded request, which the broker relays to its client.
+ * After NOT_CONTROLLER (41), the broker finds the active controller and retries. After
+ * UNSUPPORTED_VERSION (35), it disconnects the client, so that versions are negotiated again.
+ *
+ * See {@linkcode EnvelopeRequest} and {@linkcode EnvelopeResponse} for the fields.
+ */
 export const Envelope: Api<EnvelopeRequestInit, EnvelopeResponse> = {
   name: "Envelope",
   key: 58,

@@ -3,6 +3,10 @@
 /**
  * The ExpireDelegationToken API (key 40), versions 0-2.
  *
+ * Revokes a delegation token, or sets the time at which it expires (KIP-48). The owner or a
+ * renewer sends it to any broker, which forwards it to the active controller. The connection must
+ * be authenticated, and not with a token.
+ *
  * @module
  */
 import {
@@ -97,15 +101,27 @@ export const ExpireDelegationTokenRequestCodec: MessageCodec<
   write: writeExpireDelegationTokenRequest,
 };
 
-/** A request with API key 40. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Revokes a delegation token, or sets the time at which it expires (KIP-48). The owner or a
+ * renewer sends it to any broker, which forwards it to the active controller. The connection must
+ * be authenticated, and not with a token.
+ *
+ * A request with API key 40. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface ExpireDelegationTokenRequest {
   /**
+   * The secret that identifies the token, as the raw bytes that CreateDelegationToken returned and
+   * not their Base64 form. An unknown value fails with DELEGATION_TOKEN_NOT_FOUND (62).
+   *
    * Type bytes, versions 0+, secret.
    *
    * @generated from ExpireDelegationTokenRequest.json Hmac
    */
   hmac: Uint8Array;
   /**
+   * How long from now the token should expire, in milliseconds, limited by its maximum lifetime. A
+   * negative value deletes the token immediately.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ExpireDelegationTokenRequest.json ExpiryTimePeriodMs
@@ -118,12 +134,26 @@ export interface ExpireDelegationTokenRequest {
 }
 
 /**
+ * Revokes a delegation token, or sets the time at which it expires (KIP-48). The owner or a
+ * renewer sends it to any broker, which forwards it to the active controller. The connection must
+ * be authenticated, and not with a token.
+ *
  * The input for encoding ExpireDelegationTokenRequest. Omitted fields get their default value.
  */
 export interface ExpireDelegationTokenRequestInit {
-  /** See {@linkcode ExpireDelegationTokenRequest.hmac}. */
+  /**
+   * The secret that identifies the token, as the raw bytes that CreateDelegationToken returned and
+   * not their Base64 form. An unknown value fails with DELEGATION_TOKEN_NOT_FOUND (62).
+   *
+   * See {@linkcode ExpireDelegationTokenRequest.hmac}.
+   */
   hmac: Uint8Array;
-  /** See {@linkcode ExpireDelegationTokenRequest.expiryTimePeriodMs}. */
+  /**
+   * How long from now the token should expire, in milliseconds, limited by its maximum lifetime. A
+   * negative value deletes the token immediately.
+   *
+   * See {@linkcode ExpireDelegationTokenRequest.expiryTimePeriodMs}.
+   */
   expiryTimePeriodMs: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -220,21 +250,36 @@ export const ExpireDelegationTokenResponseCodec: MessageCodec<
   write: writeExpireDelegationTokenResponse,
 };
 
-/** A response with API key 40. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Returns the time at which the token expires. DELEGATION_TOKEN_NOT_FOUND (62) is also what a
+ * retry returns if the first attempt deleted the token.
+ *
+ * A response with API key 40. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface ExpireDelegationTokenResponse {
   /**
+   * 0 on success. Errors include DELEGATION_TOKEN_NOT_FOUND (62), DELEGATION_TOKEN_EXPIRED (66),
+   * and DELEGATION_TOKEN_OWNER_MISMATCH (63) if the sender is neither the owner nor a renewer.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ExpireDelegationTokenResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * When the token now expires, in milliseconds since the Unix epoch. It is the current time if the
+   * token was deleted, and is meaningless on an error.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ExpireDelegationTokenResponse.json ExpiryTimestampMs
    */
   expiryTimestampMs: bigint;
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ExpireDelegationTokenResponse.json ThrottleTimeMs
@@ -247,14 +292,33 @@ export interface ExpireDelegationTokenResponse {
 }
 
 /**
+ * Returns the time at which the token expires. DELEGATION_TOKEN_NOT_FOUND (62) is also what a
+ * retry returns if the first attempt deleted the token.
+ *
  * The input for encoding ExpireDelegationTokenResponse. Omitted fields get their default value.
  */
 export interface ExpireDelegationTokenResponseInit {
-  /** See {@linkcode ExpireDelegationTokenResponse.errorCode}. */
+  /**
+   * 0 on success. Errors include DELEGATION_TOKEN_NOT_FOUND (62), DELEGATION_TOKEN_EXPIRED (66),
+   * and DELEGATION_TOKEN_OWNER_MISMATCH (63) if the sender is neither the owner nor a renewer.
+   *
+   * See {@linkcode ExpireDelegationTokenResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ExpireDelegationTokenResponse.expiryTimestampMs}. */
+  /**
+   * When the token now expires, in milliseconds since the Unix epoch. It is the current time if the
+   * token was deleted, and is meaningless on an error.
+   *
+   * See {@linkcode ExpireDelegationTokenResponse.expiryTimestampMs}.
+   */
   expiryTimestampMs: bigint;
-  /** See {@linkcode ExpireDelegationTokenResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ExpireDelegationTokenResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -289,7 +353,18 @@ function writeExpireDelegationTokenResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The ExpireDelegationToken API for clients: encodes requests and decodes responses. */
+/**
+ * The ExpireDelegationToken API for clients: encodes requests and decodes responses.
+ *
+ * Revokes a delegation token, or sets the time at which it expires (KIP-48). The owner or a
+ * renewer sends it to any broker, which forwards it to the active controller. The connection must
+ * be authenticated, and not with a token.
+ *
+ * Returns the time at which the token expires. DELEGATION_TOKEN_NOT_FOUND (62) is also what a
+ * retry returns if the first attempt deleted the token.
+ *
+ * See {@linkcode ExpireDelegationTokenRequest} and {@linkcode ExpireDelegationTokenResponse} for the fields.
+ */
 export const ExpireDelegationToken: Api<
   ExpireDelegationTokenRequestInit,
   ExpireDelegationTokenResponse

@@ -3,6 +3,11 @@
 /**
  * The FeatureLevelRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that finalizes the level of a feature for the whole cluster
+ * (KIP-584). The active controller writes it when the cluster is bootstrapped and for
+ * UpdateFeatures. The one for `metadata.version` determines which versions of the other records
+ * are written.
+ *
  * @module
  */
 import {
@@ -70,15 +75,28 @@ export const FeatureLevelRecordCodec: MessageCodec<FeatureLevelRecord, FeatureLe
   write: writeFeatureLevelRecord,
 };
 
-/** A metadata record of type 12. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that finalizes the level of a feature for the whole cluster
+ * (KIP-584). The active controller writes it when the cluster is bootstrapped and for
+ * UpdateFeatures. The one for `metadata.version` determines which versions of the other records
+ * are written.
+ *
+ * A metadata record of type 12. Versions: 0. Flexible versions: 0+.
+ */
 export interface FeatureLevelRecord {
   /**
+   * The feature, such as `metadata.version`, `group.version` or `transaction.version`.
+   * `kraft.version` is stored in a KRaftVersionRecord instead.
+   *
    * Type string, versions 0+.
    *
    * @generated from FeatureLevelRecord.json Name
    */
   name: string;
   /**
+   * The level that all nodes run from now on. 0 disables the feature and removes it from the
+   * finalized features.
+   *
    * Type int16, versions 0+.
    *
    * @generated from FeatureLevelRecord.json FeatureLevel
@@ -90,11 +108,28 @@ export interface FeatureLevelRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding FeatureLevelRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that finalizes the level of a feature for the whole cluster
+ * (KIP-584). The active controller writes it when the cluster is bootstrapped and for
+ * UpdateFeatures. The one for `metadata.version` determines which versions of the other records
+ * are written.
+ *
+ * The input for encoding FeatureLevelRecord. Omitted fields get their default value.
+ */
 export interface FeatureLevelRecordInit {
-  /** See {@linkcode FeatureLevelRecord.name}. */
+  /**
+   * The feature, such as `metadata.version`, `group.version` or `transaction.version`.
+   * `kraft.version` is stored in a KRaftVersionRecord instead.
+   *
+   * See {@linkcode FeatureLevelRecord.name}.
+   */
   name: string;
-  /** See {@linkcode FeatureLevelRecord.featureLevel}. */
+  /**
+   * The level that all nodes run from now on. 0 disables the feature and removes it from the
+   * finalized features.
+   *
+   * See {@linkcode FeatureLevelRecord.featureLevel}.
+   */
   featureLevel: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The FenceBrokerRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that takes a broker out of service, for example because its
+ * heartbeats stopped (KIP-631). Only early metadata versions use it. Current controllers write a
+ * BrokerRegistrationChangeRecord instead.
+ *
  * @module
  */
 import {
@@ -68,15 +72,27 @@ export const FenceBrokerRecordCodec: MessageCodec<FenceBrokerRecord, FenceBroker
   write: writeFenceBrokerRecord,
 };
 
-/** A metadata record of type 7. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that takes a broker out of service, for example because its
+ * heartbeats stopped (KIP-631). Only early metadata versions use it. Current controllers write a
+ * BrokerRegistrationChangeRecord instead.
+ *
+ * A metadata record of type 7. Versions: 0. Flexible versions: 0+.
+ */
 export interface FenceBrokerRecord {
   /**
+   * The node ID of the broker, which stays registered but cannot lead partitions until it is
+   * unfenced.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from FenceBrokerRecord.json Id
    */
   id: number;
   /**
+   * The epoch of the registration that this record applies to. It must match the broker's current
+   * RegisterBrokerRecord.
+   *
    * Type int64, versions 0+.
    *
    * @generated from FenceBrokerRecord.json Epoch
@@ -88,11 +104,27 @@ export interface FenceBrokerRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding FenceBrokerRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that takes a broker out of service, for example because its
+ * heartbeats stopped (KIP-631). Only early metadata versions use it. Current controllers write a
+ * BrokerRegistrationChangeRecord instead.
+ *
+ * The input for encoding FenceBrokerRecord. Omitted fields get their default value.
+ */
 export interface FenceBrokerRecordInit {
-  /** See {@linkcode FenceBrokerRecord.id}. */
+  /**
+   * The node ID of the broker, which stays registered but cannot lead partitions until it is
+   * unfenced.
+   *
+   * See {@linkcode FenceBrokerRecord.id}.
+   */
   id: number;
-  /** See {@linkcode FenceBrokerRecord.epoch}. */
+  /**
+   * The epoch of the registration that this record applies to. It must match the broker's current
+   * RegisterBrokerRecord.
+   *
+   * See {@linkcode FenceBrokerRecord.epoch}.
+   */
   epoch: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The FetchSnapshot API (key 59), versions 0-1.
  *
+ * Downloads one chunk of a snapshot of the metadata log (KIP-630). A controller or broker sends
+ * it to the KRaft leader after a Fetch response returned a snapshot ID, because the leader no
+ * longer has the records that it needs. It repeats the request until it has the whole snapshot.
+ *
  * @module
  */
 import {
@@ -110,12 +114,18 @@ export const FetchSnapshotRequestCodec: MessageCodec<
 /** A struct in FetchSnapshotRequest, versions 0-1. */
 export interface FetchSnapshotRequestSnapshotId {
   /**
+   * The first offset that the snapshot does not cover, from which the sender resumes fetching after
+   * it has loaded the snapshot.
+   *
    * Type int64, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json SnapshotId.EndOffset
    */
   endOffset: bigint;
   /**
+   * The leader epoch of the last record that the snapshot covers, which can be older than the
+   * current epoch.
+   *
    * Type int32, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json SnapshotId.Epoch
@@ -129,9 +139,19 @@ export interface FetchSnapshotRequestSnapshotId {
  * The input for encoding FetchSnapshotRequestSnapshotId. Omitted fields get their default value.
  */
 export interface FetchSnapshotRequestSnapshotIdInit {
-  /** See {@linkcode FetchSnapshotRequestSnapshotId.endOffset}. */
+  /**
+   * The first offset that the snapshot does not cover, from which the sender resumes fetching after
+   * it has loaded the snapshot.
+   *
+   * See {@linkcode FetchSnapshotRequestSnapshotId.endOffset}.
+   */
   endOffset: bigint;
-  /** See {@linkcode FetchSnapshotRequestSnapshotId.epoch}. */
+  /**
+   * The leader epoch of the last record that the snapshot covers, which can be older than the
+   * current epoch.
+   *
+   * See {@linkcode FetchSnapshotRequestSnapshotId.epoch}.
+   */
   epoch: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -140,30 +160,44 @@ export interface FetchSnapshotRequestSnapshotIdInit {
 /** A struct in FetchSnapshotRequest, versions 0-1. */
 export interface FetchSnapshotRequestPartitionSnapshot {
   /**
+   * The partition of the metadata log, which is always 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json PartitionSnapshot.Partition
    */
   partition: number;
   /**
+   * The epoch that the sender believes to be current. One that is older than the receiver's fails
+   * with FENCED_LEADER_EPOCH (74), and a newer one with UNKNOWN_LEADER_EPOCH (75).
+   *
    * Type int32, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json PartitionSnapshot.CurrentLeaderEpoch
    */
   currentLeaderEpoch: number;
   /**
+   * The snapshot to download, as the Fetch response identified it. If the leader does not have it,
+   * the partition fails with SNAPSHOT_NOT_FOUND (98).
+   *
    * Type SnapshotId, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json PartitionSnapshot.SnapshotId
    */
   snapshotId: FetchSnapshotRequestSnapshotId;
   /**
+   * Where to start reading, in bytes: 0 at first, and then the number of bytes received so far. A
+   * value outside the snapshot fails with POSITION_OUT_OF_RANGE (99).
+   *
    * Type int64, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json PartitionSnapshot.Position
    */
   position: bigint;
   /**
+   * The ID of the sender's metadata log directory. Together with `replicaId`, it lets the leader
+   * recognize a voter (KIP-853).
+   *
    * Type uuid, versions 1+, tag 0 in 1+, ignorable.
    *
    * @generated from FetchSnapshotRequest.json PartitionSnapshot.ReplicaDirectoryId
@@ -177,15 +211,39 @@ export interface FetchSnapshotRequestPartitionSnapshot {
  * The input for encoding FetchSnapshotRequestPartitionSnapshot. Omitted fields get their default value.
  */
 export interface FetchSnapshotRequestPartitionSnapshotInit {
-  /** See {@linkcode FetchSnapshotRequestPartitionSnapshot.partition}. */
+  /**
+   * The partition of the metadata log, which is always 0.
+   *
+   * See {@linkcode FetchSnapshotRequestPartitionSnapshot.partition}.
+   */
   partition: number;
-  /** See {@linkcode FetchSnapshotRequestPartitionSnapshot.currentLeaderEpoch}. */
+  /**
+   * The epoch that the sender believes to be current. One that is older than the receiver's fails
+   * with FENCED_LEADER_EPOCH (74), and a newer one with UNKNOWN_LEADER_EPOCH (75).
+   *
+   * See {@linkcode FetchSnapshotRequestPartitionSnapshot.currentLeaderEpoch}.
+   */
   currentLeaderEpoch: number;
-  /** See {@linkcode FetchSnapshotRequestPartitionSnapshot.snapshotId}. */
+  /**
+   * The snapshot to download, as the Fetch response identified it. If the leader does not have it,
+   * the partition fails with SNAPSHOT_NOT_FOUND (98).
+   *
+   * See {@linkcode FetchSnapshotRequestPartitionSnapshot.snapshotId}.
+   */
   snapshotId: FetchSnapshotRequestSnapshotIdInit;
-  /** See {@linkcode FetchSnapshotRequestPartitionSnapshot.position}. */
+  /**
+   * Where to start reading, in bytes: 0 at first, and then the number of bytes received so far. A
+   * value outside the snapshot fails with POSITION_OUT_OF_RANGE (99).
+   *
+   * See {@linkcode FetchSnapshotRequestPartitionSnapshot.position}.
+   */
   position: bigint;
-  /** See {@linkcode FetchSnapshotRequestPartitionSnapshot.replicaDirectoryId}. */
+  /**
+   * The ID of the sender's metadata log directory. Together with `replicaId`, it lets the leader
+   * recognize a voter (KIP-853).
+   *
+   * See {@linkcode FetchSnapshotRequestPartitionSnapshot.replicaDirectoryId}.
+   */
   replicaDirectoryId?: string | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -194,12 +252,16 @@ export interface FetchSnapshotRequestPartitionSnapshotInit {
 /** A struct in FetchSnapshotRequest, versions 0-1. */
 export interface FetchSnapshotRequestTopicSnapshot {
   /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from FetchSnapshotRequest.json TopicSnapshot.Name
    */
   name: string;
   /**
+   * Must have exactly one entry, because the metadata log has only one partition.
+   *
    * Type []PartitionSnapshot, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json TopicSnapshot.Partitions
@@ -213,35 +275,60 @@ export interface FetchSnapshotRequestTopicSnapshot {
  * The input for encoding FetchSnapshotRequestTopicSnapshot. Omitted fields get their default value.
  */
 export interface FetchSnapshotRequestTopicSnapshotInit {
-  /** See {@linkcode FetchSnapshotRequestTopicSnapshot.name}. */
+  /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
+   * See {@linkcode FetchSnapshotRequestTopicSnapshot.name}.
+   */
   name: string;
-  /** See {@linkcode FetchSnapshotRequestTopicSnapshot.partitions}. */
+  /**
+   * Must have exactly one entry, because the metadata log has only one partition.
+   *
+   * See {@linkcode FetchSnapshotRequestTopicSnapshot.partitions}.
+   */
   partitions: readonly FetchSnapshotRequestPartitionSnapshotInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 59. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Downloads one chunk of a snapshot of the metadata log (KIP-630). A controller or broker sends
+ * it to the KRaft leader after a Fetch response returned a snapshot ID, because the leader no
+ * longer has the records that it needs. It repeats the request until it has the whole snapshot.
+ *
+ * A request with API key 59. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface FetchSnapshotRequest {
   /**
+   * The ID of the sender's cluster. A node of another cluster returns INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
    * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null.
    *
    * @generated from FetchSnapshotRequest.json ClusterId
    */
   clusterId: string | null;
   /**
+   * The `node.id` of the sender, or -1 if it has none. The leader counts a request from a voter as
+   * evidence that the voter is still reachable.
+   *
    * Type int32, versions 0+, default -1, entity type brokerId.
    *
    * @generated from FetchSnapshotRequest.json ReplicaId
    */
   replicaId: number;
   /**
+   * The largest chunk to return, in bytes. The limit is strict, so a chunk can end in the middle of
+   * a record batch.
+   *
    * Type int32, versions 0+, default 2147483647.
    *
    * @generated from FetchSnapshotRequest.json MaxBytes
    */
   maxBytes: number;
   /**
+   * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
+   *
    * Type []TopicSnapshot, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json Topics
@@ -253,15 +340,40 @@ export interface FetchSnapshotRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding FetchSnapshotRequest. Omitted fields get their default value. */
+/**
+ * Downloads one chunk of a snapshot of the metadata log (KIP-630). A controller or broker sends
+ * it to the KRaft leader after a Fetch response returned a snapshot ID, because the leader no
+ * longer has the records that it needs. It repeats the request until it has the whole snapshot.
+ *
+ * The input for encoding FetchSnapshotRequest. Omitted fields get their default value.
+ */
 export interface FetchSnapshotRequestInit {
-  /** See {@linkcode FetchSnapshotRequest.clusterId}. */
+  /**
+   * The ID of the sender's cluster. A node of another cluster returns INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
+   * See {@linkcode FetchSnapshotRequest.clusterId}.
+   */
   clusterId?: string | null | undefined;
-  /** See {@linkcode FetchSnapshotRequest.replicaId}. */
+  /**
+   * The `node.id` of the sender, or -1 if it has none. The leader counts a request from a voter as
+   * evidence that the voter is still reachable.
+   *
+   * See {@linkcode FetchSnapshotRequest.replicaId}.
+   */
   replicaId?: number | undefined;
-  /** See {@linkcode FetchSnapshotRequest.maxBytes}. */
+  /**
+   * The largest chunk to return, in bytes. The limit is strict, so a chunk can end in the middle of
+   * a record batch.
+   *
+   * See {@linkcode FetchSnapshotRequest.maxBytes}.
+   */
   maxBytes?: number | undefined;
-  /** See {@linkcode FetchSnapshotRequest.topics}. */
+  /**
+   * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
+   *
+   * See {@linkcode FetchSnapshotRequest.topics}.
+   */
   topics: readonly FetchSnapshotRequestTopicSnapshotInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -522,12 +634,18 @@ export const FetchSnapshotResponseCodec: MessageCodec<
 /** A struct in FetchSnapshotResponse, versions 0-1. */
 export interface FetchSnapshotResponseSnapshotId {
   /**
+   * The first offset that the snapshot does not cover, from which the replica resumes fetching
+   * after it has loaded the snapshot.
+   *
    * Type int64, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json SnapshotId.EndOffset
    */
   endOffset: bigint;
   /**
+   * The leader epoch of the last record that the snapshot covers, which can be older than the
+   * current epoch.
+   *
    * Type int32, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json SnapshotId.Epoch
@@ -541,9 +659,19 @@ export interface FetchSnapshotResponseSnapshotId {
  * The input for encoding FetchSnapshotResponseSnapshotId. Omitted fields get their default value.
  */
 export interface FetchSnapshotResponseSnapshotIdInit {
-  /** See {@linkcode FetchSnapshotResponseSnapshotId.endOffset}. */
+  /**
+   * The first offset that the snapshot does not cover, from which the replica resumes fetching
+   * after it has loaded the snapshot.
+   *
+   * See {@linkcode FetchSnapshotResponseSnapshotId.endOffset}.
+   */
   endOffset: bigint;
-  /** See {@linkcode FetchSnapshotResponseSnapshotId.epoch}. */
+  /**
+   * The leader epoch of the last record that the snapshot covers, which can be older than the
+   * current epoch.
+   *
+   * See {@linkcode FetchSnapshotResponseSnapshotId.epoch}.
+   */
   epoch: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -552,12 +680,18 @@ export interface FetchSnapshotResponseSnapshotIdInit {
 /** A struct in FetchSnapshotResponse, versions 0-1. */
 export interface FetchSnapshotResponseLeaderIdAndEpoch {
   /**
+   * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
+   * of none.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from FetchSnapshotResponse.json LeaderIdAndEpoch.LeaderId
    */
   leaderId: number;
   /**
+   * The responding node's current epoch. If it is higher than the epoch in the request, the replica
+   * moves to it.
+   *
    * Type int32, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json LeaderIdAndEpoch.LeaderEpoch
@@ -571,9 +705,19 @@ export interface FetchSnapshotResponseLeaderIdAndEpoch {
  * The input for encoding FetchSnapshotResponseLeaderIdAndEpoch. Omitted fields get their default value.
  */
 export interface FetchSnapshotResponseLeaderIdAndEpochInit {
-  /** See {@linkcode FetchSnapshotResponseLeaderIdAndEpoch.leaderId}. */
+  /**
+   * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
+   * of none.
+   *
+   * See {@linkcode FetchSnapshotResponseLeaderIdAndEpoch.leaderId}.
+   */
   leaderId: number;
-  /** See {@linkcode FetchSnapshotResponseLeaderIdAndEpoch.leaderEpoch}. */
+  /**
+   * The responding node's current epoch. If it is higher than the epoch in the request, the replica
+   * moves to it.
+   *
+   * See {@linkcode FetchSnapshotResponseLeaderIdAndEpoch.leaderEpoch}.
+   */
   leaderEpoch: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -582,42 +726,61 @@ export interface FetchSnapshotResponseLeaderIdAndEpochInit {
 /** A struct in FetchSnapshotResponse, versions 0-1. */
 export interface FetchSnapshotResponsePartitionSnapshot {
   /**
+   * The partition of the metadata log, which is always 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.Index
    */
   index: number;
   /**
+   * 0 if a chunk was returned. Errors include SNAPSHOT_NOT_FOUND (98), POSITION_OUT_OF_RANGE (99),
+   * NOT_LEADER_OR_FOLLOWER (6), FENCED_LEADER_EPOCH (74) and UNKNOWN_LEADER_EPOCH (75).
+   *
    * Type int16, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.ErrorCode
    */
   errorCode: number;
   /**
+   * The snapshot that the chunk belongs to, which is the one that was requested. It is meaningful
+   * only if `errorCode` is 0.
+   *
    * Type SnapshotId, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.SnapshotId
    */
   snapshotId: FetchSnapshotResponseSnapshotId;
   /**
+   * The responding node's view of the leadership, from which the replica learns of a new leader or
+   * epoch.
+   *
    * Type LeaderIdAndEpoch, versions 0+, tag 0 in 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.CurrentLeader
    */
   currentLeader: FetchSnapshotResponseLeaderIdAndEpoch;
   /**
+   * The length of the whole snapshot, in bytes. The download is complete when `position` plus the
+   * length of the chunk equals it.
+   *
    * Type int64, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.Size
    */
   size: bigint;
   /**
+   * Where this chunk starts within the snapshot, in bytes. It equals the position in the request.
+   *
    * Type int64, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.Position
    */
   position: bigint;
   /**
+   * Raw bytes of the snapshot file, which can start or end in the middle of a record batch.
+   * Concatenate the chunks before decoding them.
+   *
    * Type records, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.UnalignedRecords
@@ -631,19 +794,52 @@ export interface FetchSnapshotResponsePartitionSnapshot {
  * The input for encoding FetchSnapshotResponsePartitionSnapshot. Omitted fields get their default value.
  */
 export interface FetchSnapshotResponsePartitionSnapshotInit {
-  /** See {@linkcode FetchSnapshotResponsePartitionSnapshot.index}. */
+  /**
+   * The partition of the metadata log, which is always 0.
+   *
+   * See {@linkcode FetchSnapshotResponsePartitionSnapshot.index}.
+   */
   index: number;
-  /** See {@linkcode FetchSnapshotResponsePartitionSnapshot.errorCode}. */
+  /**
+   * 0 if a chunk was returned. Errors include SNAPSHOT_NOT_FOUND (98), POSITION_OUT_OF_RANGE (99),
+   * NOT_LEADER_OR_FOLLOWER (6), FENCED_LEADER_EPOCH (74) and UNKNOWN_LEADER_EPOCH (75).
+   *
+   * See {@linkcode FetchSnapshotResponsePartitionSnapshot.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode FetchSnapshotResponsePartitionSnapshot.snapshotId}. */
+  /**
+   * The snapshot that the chunk belongs to, which is the one that was requested. It is meaningful
+   * only if `errorCode` is 0.
+   *
+   * See {@linkcode FetchSnapshotResponsePartitionSnapshot.snapshotId}.
+   */
   snapshotId: FetchSnapshotResponseSnapshotIdInit;
-  /** See {@linkcode FetchSnapshotResponsePartitionSnapshot.currentLeader}. */
+  /**
+   * The responding node's view of the leadership, from which the replica learns of a new leader or
+   * epoch.
+   *
+   * See {@linkcode FetchSnapshotResponsePartitionSnapshot.currentLeader}.
+   */
   currentLeader?: FetchSnapshotResponseLeaderIdAndEpochInit | undefined;
-  /** See {@linkcode FetchSnapshotResponsePartitionSnapshot.size}. */
+  /**
+   * The length of the whole snapshot, in bytes. The download is complete when `position` plus the
+   * length of the chunk equals it.
+   *
+   * See {@linkcode FetchSnapshotResponsePartitionSnapshot.size}.
+   */
   size: bigint;
-  /** See {@linkcode FetchSnapshotResponsePartitionSnapshot.position}. */
+  /**
+   * Where this chunk starts within the snapshot, in bytes. It equals the position in the request.
+   *
+   * See {@linkcode FetchSnapshotResponsePartitionSnapshot.position}.
+   */
   position: bigint;
-  /** See {@linkcode FetchSnapshotResponsePartitionSnapshot.unalignedRecords}. */
+  /**
+   * Raw bytes of the snapshot file, which can start or end in the middle of a record batch.
+   * Concatenate the chunks before decoding them.
+   *
+   * See {@linkcode FetchSnapshotResponsePartitionSnapshot.unalignedRecords}.
+   */
   unalignedRecords: Uint8Array | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -652,12 +848,16 @@ export interface FetchSnapshotResponsePartitionSnapshotInit {
 /** A struct in FetchSnapshotResponse, versions 0-1. */
 export interface FetchSnapshotResponseTopicSnapshot {
   /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from FetchSnapshotResponse.json TopicSnapshot.Name
    */
   name: string;
   /**
+   * A single entry, with the result for the only partition of the metadata log.
+   *
    * Type []PartitionSnapshot, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json TopicSnapshot.Partitions
@@ -671,9 +871,17 @@ export interface FetchSnapshotResponseTopicSnapshot {
  * The input for encoding FetchSnapshotResponseTopicSnapshot. Omitted fields get their default value.
  */
 export interface FetchSnapshotResponseTopicSnapshotInit {
-  /** See {@linkcode FetchSnapshotResponseTopicSnapshot.name}. */
+  /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
+   * See {@linkcode FetchSnapshotResponseTopicSnapshot.name}.
+   */
   name: string;
-  /** See {@linkcode FetchSnapshotResponseTopicSnapshot.partitions}. */
+  /**
+   * A single entry, with the result for the only partition of the metadata log.
+   *
+   * See {@linkcode FetchSnapshotResponseTopicSnapshot.partitions}.
+   */
   partitions: readonly FetchSnapshotResponsePartitionSnapshotInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -682,18 +890,26 @@ export interface FetchSnapshotResponseTopicSnapshotInit {
 /** A struct in FetchSnapshotResponse, versions 1. */
 export interface FetchSnapshotResponseNodeEndpoint {
   /**
+   * The node that this address belongs to, which is the one in `leaderId`.
+   *
    * Type int32, versions 1+, entity type brokerId.
    *
    * @generated from FetchSnapshotResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
+   * The leader's host name or IP address, for the listener with the same name as the one that
+   * received the request.
+   *
    * Type string, versions 1+.
    *
    * @generated from FetchSnapshotResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
+   * The leader's TCP port, for the listener with the same name as the one that received the
+   * request.
+   *
    * Type uint16, versions 1+.
    *
    * @generated from FetchSnapshotResponse.json NodeEndpoint.Port
@@ -707,37 +923,68 @@ export interface FetchSnapshotResponseNodeEndpoint {
  * The input for encoding FetchSnapshotResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface FetchSnapshotResponseNodeEndpointInit {
-  /** See {@linkcode FetchSnapshotResponseNodeEndpoint.nodeId}. */
+  /**
+   * The node that this address belongs to, which is the one in `leaderId`.
+   *
+   * See {@linkcode FetchSnapshotResponseNodeEndpoint.nodeId}.
+   */
   nodeId: number;
-  /** See {@linkcode FetchSnapshotResponseNodeEndpoint.host}. */
+  /**
+   * The leader's host name or IP address, for the listener with the same name as the one that
+   * received the request.
+   *
+   * See {@linkcode FetchSnapshotResponseNodeEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode FetchSnapshotResponseNodeEndpoint.port}. */
+  /**
+   * The leader's TCP port, for the listener with the same name as the one that received the
+   * request.
+   *
+   * See {@linkcode FetchSnapshotResponseNodeEndpoint.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 59. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Returns one chunk of a metadata snapshot and the snapshot's total size. After
+ * SNAPSHOT_NOT_FOUND (98), the replica discards what it has downloaded and returns to Fetch.
+ * After a leadership error, it follows `currentLeader`.
+ *
+ * A response with API key 59. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface FetchSnapshotResponse {
   /**
+   * A delay imposed by a quota, in milliseconds. Kafka does not throttle snapshot downloads, so it
+   * is 0.
+   *
    * Type int32, versions 0+, ignorable.
    *
    * @generated from FetchSnapshotResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error for the whole request, such as INCONSISTENT_CLUSTER_ID (104) or
+   * CLUSTER_AUTHORIZATION_FAILED (31). If it is 0, check the error code of the partition too.
+   *
    * Type int16, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
+   *
    * Type []TopicSnapshot, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json Topics
    */
   topics: readonly FetchSnapshotResponseTopicSnapshot[];
   /**
+   * The address of the leader that `leaderId` names, so that the sender can fetch from it
+   * (KIP-853). It is empty if the leader or its address is not known.
+   *
    * Type []NodeEndpoint, versions 1+, tag 0 in 1+.
    *
    * @generated from FetchSnapshotResponse.json NodeEndpoints
@@ -749,15 +996,40 @@ export interface FetchSnapshotResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding FetchSnapshotResponse. Omitted fields get their default value. */
+/**
+ * Returns one chunk of a metadata snapshot and the snapshot's total size. After
+ * SNAPSHOT_NOT_FOUND (98), the replica discards what it has downloaded and returns to Fetch.
+ * After a leadership error, it follows `currentLeader`.
+ *
+ * The input for encoding FetchSnapshotResponse. Omitted fields get their default value.
+ */
 export interface FetchSnapshotResponseInit {
-  /** See {@linkcode FetchSnapshotResponse.throttleTimeMs}. */
+  /**
+   * A delay imposed by a quota, in milliseconds. Kafka does not throttle snapshot downloads, so it
+   * is 0.
+   *
+   * See {@linkcode FetchSnapshotResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode FetchSnapshotResponse.errorCode}. */
+  /**
+   * An error for the whole request, such as INCONSISTENT_CLUSTER_ID (104) or
+   * CLUSTER_AUTHORIZATION_FAILED (31). If it is 0, check the error code of the partition too.
+   *
+   * See {@linkcode FetchSnapshotResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode FetchSnapshotResponse.topics}. */
+  /**
+   * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
+   *
+   * See {@linkcode FetchSnapshotResponse.topics}.
+   */
   topics: readonly FetchSnapshotResponseTopicSnapshotInit[];
-  /** See {@linkcode FetchSnapshotResponse.nodeEndpoints}. */
+  /**
+   * The address of the leader that `leaderId` names, so that the sender can fetch from it
+   * (KIP-853). It is empty if the leader or its address is not known.
+   *
+   * See {@linkcode FetchSnapshotResponse.nodeEndpoints}.
+   */
   nodeEndpoints?: readonly FetchSnapshotResponseNodeEndpointInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -1038,7 +1310,19 @@ function newFetchSnapshotResponseLeaderIdAndEpoch(): FetchSnapshotResponseLeader
   };
 }
 
-/** The FetchSnapshot API for clients: encodes requests and decodes responses. */
+/**
+ * The FetchSnapshot API for clients: encodes requests and decodes responses.
+ *
+ * Downloads one chunk of a snapshot of the metadata log (KIP-630). A controller or broker sends
+ * it to the KRaft leader after a Fetch response returned a snapshot ID, because the leader no
+ * longer has the records that it needs. It repeats the request until it has the whole snapshot.
+ *
+ * Returns one chunk of a metadata snapshot and the snapshot's total size. After
+ * SNAPSHOT_NOT_FOUND (98), the replica discards what it has downloaded and returns to Fetch.
+ * After a leadership error, it follows `currentLeader`.
+ *
+ * See {@linkcode FetchSnapshotRequest} and {@linkcode FetchSnapshotResponse} for the fields.
+ */
 export const FetchSnapshot: Api<FetchSnapshotRequestInit, FetchSnapshotResponse> = {
   name: "FetchSnapshot",
   key: 59,

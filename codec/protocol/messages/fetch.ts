@@ -3,6 +3,12 @@
 /**
  * The Fetch API (key 1), versions 0-18.
  *
+ * Consumers and follower replicas send this to read record batches, normally from the partition's
+ * leader, although consumers can also read from a follower (KIP-392). The broker can hold the
+ * request until data arrives, and a fetch session avoids repeating unchanged partitions
+ * (KIP-227). KRaft nodes replicate the metadata log with it too (KIP-595). Kafka 4 removed
+ * versions 0 to 3.
+ *
  * @module
  */
 import {
@@ -112,12 +118,18 @@ export const FetchRequestCodec: MessageCodec<FetchRequest, FetchRequestInit> = {
 /** A struct in FetchRequest, versions 15-18. */
 export interface FetchRequestReplicaState {
   /**
+   * The node ID of the follower, or -1 for a consumer. The leader treats a follower's `fetchOffset`
+   * as its replication progress.
+   *
    * Type int32, versions 15+, default -1, entity type brokerId.
    *
    * @generated from FetchRequest.json ReplicaState.ReplicaId
    */
   replicaId: number;
   /**
+   * The follower's broker epoch, or -1 if it has none. It prevents a broker that has restarted, and
+   * may have lost data, from joining the ISR on the basis of an earlier fetch (KIP-903).
+   *
    * Type int64, versions 15+, default -1.
    *
    * @generated from FetchRequest.json ReplicaState.ReplicaEpoch
@@ -131,9 +143,19 @@ export interface FetchRequestReplicaState {
  * The input for encoding FetchRequestReplicaState. Omitted fields get their default value.
  */
 export interface FetchRequestReplicaStateInit {
-  /** See {@linkcode FetchRequestReplicaState.replicaId}. */
+  /**
+   * The node ID of the follower, or -1 for a consumer. The leader treats a follower's `fetchOffset`
+   * as its replication progress.
+   *
+   * See {@linkcode FetchRequestReplicaState.replicaId}.
+   */
   replicaId?: number | undefined;
-  /** See {@linkcode FetchRequestReplicaState.replicaEpoch}. */
+  /**
+   * The follower's broker epoch, or -1 if it has none. It prevents a broker that has restarted, and
+   * may have lost data, from joining the ISR on the basis of an earlier fetch (KIP-903).
+   *
+   * See {@linkcode FetchRequestReplicaState.replicaEpoch}.
+   */
   replicaEpoch?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -142,48 +164,75 @@ export interface FetchRequestReplicaStateInit {
 /** A struct in FetchRequest, versions 0-18. */
 export interface FetchRequestPartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from FetchRequest.json FetchPartition.Partition
    */
   partition: number;
   /**
+   * The leader epoch in the sender's metadata, or -1 to skip the check (KIP-320). An epoch older
+   * than the broker's fails with FENCED_LEADER_EPOCH (74), and a newer one with
+   * UNKNOWN_LEADER_EPOCH (75).
+   *
    * Type int32, versions 9+, default -1, ignorable.
    *
    * @generated from FetchRequest.json FetchPartition.CurrentLeaderEpoch
    */
   currentLeaderEpoch: number;
   /**
+   * The next offset that the reader needs. The response starts with the batch that contains it,
+   * which can include earlier records. An offset outside the log fails with OFFSET_OUT_OF_RANGE
+   * (1).
+   *
    * Type int64, versions 0+.
    *
    * @generated from FetchRequest.json FetchPartition.FetchOffset
    */
   fetchOffset: bigint;
   /**
+   * The leader epoch of the last batch before `fetchOffset` in the follower's log, or -1 to skip
+   * the check. If the two logs have diverged, the leader returns `divergingEpoch` instead of
+   * records.
+   *
    * Type int32, versions 12+, default -1.
    *
    * @generated from FetchRequest.json FetchPartition.LastFetchedEpoch
    */
   lastFetchedEpoch: number;
   /**
+   * The earliest offset in the follower's own log, from which the leader computes the low watermark
+   * for DeleteRecords. Consumers send -1.
+   *
    * Type int64, versions 5+, default -1, ignorable.
    *
    * @generated from FetchRequest.json FetchPartition.LogStartOffset
    */
   logStartOffset: bigint;
   /**
+   * A soft limit on the bytes of records from this partition, from the consumer's
+   * `max.partition.fetch.bytes`. From version 3, the first batch in the response is returned even
+   * if it is larger.
+   *
    * Type int32, versions 0+.
    *
    * @generated from FetchRequest.json FetchPartition.PartitionMaxBytes
    */
   partitionMaxBytes: number;
   /**
+   * The ID of a KRaft follower's metadata log directory, which together with its node ID identifies
+   * it in the quorum (KIP-853). Other fetchers leave it as the zero UUID.
+   *
    * Type uuid, versions 17+, tag 0 in 17+, ignorable.
    *
    * @generated from FetchRequest.json FetchPartition.ReplicaDirectoryId
    */
   replicaDirectoryId: string;
   /**
+   * The high watermark that a KRaft follower knows, or -1 if it knows none. The leader responds at
+   * once if its own is higher (KIP-1166). The default, the largest int64, disables this.
+   *
    * Type int64, versions 18+, tag 1 in 18+, default 9223372036854775807, ignorable.
    *
    * @generated from FetchRequest.json FetchPartition.HighWatermark
@@ -195,21 +244,64 @@ export interface FetchRequestPartition {
 
 /** The input for encoding FetchRequestPartition. Omitted fields get their default value. */
 export interface FetchRequestPartitionInit {
-  /** See {@linkcode FetchRequestPartition.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode FetchRequestPartition.partition}.
+   */
   partition: number;
-  /** See {@linkcode FetchRequestPartition.currentLeaderEpoch}. */
+  /**
+   * The leader epoch in the sender's metadata, or -1 to skip the check (KIP-320). An epoch older
+   * than the broker's fails with FENCED_LEADER_EPOCH (74), and a newer one with
+   * UNKNOWN_LEADER_EPOCH (75).
+   *
+   * See {@linkcode FetchRequestPartition.currentLeaderEpoch}.
+   */
   currentLeaderEpoch?: number | undefined;
-  /** See {@linkcode FetchRequestPartition.fetchOffset}. */
+  /**
+   * The next offset that the reader needs. The response starts with the batch that contains it,
+   * which can include earlier records. An offset outside the log fails with OFFSET_OUT_OF_RANGE
+   * (1).
+   *
+   * See {@linkcode FetchRequestPartition.fetchOffset}.
+   */
   fetchOffset: bigint;
-  /** See {@linkcode FetchRequestPartition.lastFetchedEpoch}. */
+  /**
+   * The leader epoch of the last batch before `fetchOffset` in the follower's log, or -1 to skip
+   * the check. If the two logs have diverged, the leader returns `divergingEpoch` instead of
+   * records.
+   *
+   * See {@linkcode FetchRequestPartition.lastFetchedEpoch}.
+   */
   lastFetchedEpoch?: number | undefined;
-  /** See {@linkcode FetchRequestPartition.logStartOffset}. */
+  /**
+   * The earliest offset in the follower's own log, from which the leader computes the low watermark
+   * for DeleteRecords. Consumers send -1.
+   *
+   * See {@linkcode FetchRequestPartition.logStartOffset}.
+   */
   logStartOffset?: bigint | undefined;
-  /** See {@linkcode FetchRequestPartition.partitionMaxBytes}. */
+  /**
+   * A soft limit on the bytes of records from this partition, from the consumer's
+   * `max.partition.fetch.bytes`. From version 3, the first batch in the response is returned even
+   * if it is larger.
+   *
+   * See {@linkcode FetchRequestPartition.partitionMaxBytes}.
+   */
   partitionMaxBytes: number;
-  /** See {@linkcode FetchRequestPartition.replicaDirectoryId}. */
+  /**
+   * The ID of a KRaft follower's metadata log directory, which together with its node ID identifies
+   * it in the quorum (KIP-853). Other fetchers leave it as the zero UUID.
+   *
+   * See {@linkcode FetchRequestPartition.replicaDirectoryId}.
+   */
   replicaDirectoryId?: string | undefined;
-  /** See {@linkcode FetchRequestPartition.highWatermark}. */
+  /**
+   * The high watermark that a KRaft follower knows, or -1 if it knows none. The leader responds at
+   * once if its own is higher (KIP-1166). The default, the largest int64, disables this.
+   *
+   * See {@linkcode FetchRequestPartition.highWatermark}.
+   */
   highWatermark?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -218,18 +310,27 @@ export interface FetchRequestPartitionInit {
 /** A struct in FetchRequest, versions 0-18. */
 export interface FetchRequestTopic {
   /**
+   * The name of the topic to read. From version 13, `topicId` replaces it.
+   *
    * Type string, versions 0-12, ignorable, entity type topicName.
    *
    * @generated from FetchRequest.json FetchTopic.Topic
    */
   topic: string;
   /**
+   * The topic to read, by the UUID that Metadata returns (KIP-516). It replaces `topic`. An ID that
+   * the broker does not know fails with UNKNOWN_TOPIC_ID (100).
+   *
    * Type uuid, versions 13+, ignorable.
    *
    * @generated from FetchRequest.json FetchTopic.TopicId
    */
   topicId: string;
   /**
+   * The position and size limit for each partition. The broker fills the response in order until it
+   * reaches `maxBytes`, so a client without a session should rotate the order to avoid starving
+   * partitions.
+   *
    * Type []FetchPartition, versions 0+.
    *
    * @generated from FetchRequest.json FetchTopic.Partitions
@@ -241,11 +342,26 @@ export interface FetchRequestTopic {
 
 /** The input for encoding FetchRequestTopic. Omitted fields get their default value. */
 export interface FetchRequestTopicInit {
-  /** See {@linkcode FetchRequestTopic.topic}. */
+  /**
+   * The name of the topic to read. From version 13, `topicId` replaces it.
+   *
+   * See {@linkcode FetchRequestTopic.topic}.
+   */
   topic?: string | undefined;
-  /** See {@linkcode FetchRequestTopic.topicId}. */
+  /**
+   * The topic to read, by the UUID that Metadata returns (KIP-516). It replaces `topic`. An ID that
+   * the broker does not know fails with UNKNOWN_TOPIC_ID (100).
+   *
+   * See {@linkcode FetchRequestTopic.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode FetchRequestTopic.partitions}. */
+  /**
+   * The position and size limit for each partition. The broker fills the response in order until it
+   * reaches `maxBytes`, so a client without a session should rotate the order to avoid starving
+   * partitions.
+   *
+   * See {@linkcode FetchRequestTopic.partitions}.
+   */
   partitions: readonly FetchRequestPartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -254,18 +370,26 @@ export interface FetchRequestTopicInit {
 /** A struct in FetchRequest, versions 7-18. */
 export interface FetchRequestForgottenTopic {
   /**
+   * The name of the topic whose partitions leave the session. From version 13, `topicId` replaces
+   * it.
+   *
    * Type string, versions 7-12, ignorable, entity type topicName.
    *
    * @generated from FetchRequest.json ForgottenTopic.Topic
    */
   topic: string;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 13+, ignorable.
    *
    * @generated from FetchRequest.json ForgottenTopic.TopicId
    */
   topicId: string;
   /**
+   * The numbers of the partitions that the broker should stop returning in this session.
+   *
    * Type []int32, versions 7+.
    *
    * @generated from FetchRequest.json ForgottenTopic.Partitions
@@ -279,85 +403,147 @@ export interface FetchRequestForgottenTopic {
  * The input for encoding FetchRequestForgottenTopic. Omitted fields get their default value.
  */
 export interface FetchRequestForgottenTopicInit {
-  /** See {@linkcode FetchRequestForgottenTopic.topic}. */
+  /**
+   * The name of the topic whose partitions leave the session. From version 13, `topicId` replaces
+   * it.
+   *
+   * See {@linkcode FetchRequestForgottenTopic.topic}.
+   */
   topic?: string | undefined;
-  /** See {@linkcode FetchRequestForgottenTopic.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode FetchRequestForgottenTopic.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode FetchRequestForgottenTopic.partitions}. */
+  /**
+   * The numbers of the partitions that the broker should stop returning in this session.
+   *
+   * See {@linkcode FetchRequestForgottenTopic.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 1. Versions: 0-18. Flexible versions: 12+. */
+/**
+ * Consumers and follower replicas send this to read record batches, normally from the partition's
+ * leader, although consumers can also read from a follower (KIP-392). The broker can hold the
+ * request until data arrives, and a fetch session avoids repeating unchanged partitions
+ * (KIP-227). KRaft nodes replicate the metadata log with it too (KIP-595). Kafka 4 removed
+ * versions 0 to 3.
+ *
+ * A request with API key 1. Versions: 0-18. Flexible versions: 12+.
+ */
 export interface FetchRequest {
   /**
+   * Set by KRaft nodes that fetch the metadata log, so that a node of another cluster rejects the
+   * request with INCONSISTENT_CLUSTER_ID (104). Null skips the check, and is what consumers send.
+   *
    * Type string, versions 12+, nullable in 12+, tag 0 in 12+, default null, ignorable.
    *
    * @generated from FetchRequest.json ClusterId
    */
   clusterId: string | null;
   /**
+   * -1 for a consumer, or the node ID of a follower, which requires CLUSTER_ACTION permission and
+   * can read past the high watermark. From version 15, `replicaState` replaces it.
+   *
    * Type int32, versions 0-14, default -1, entity type brokerId.
    *
    * @generated from FetchRequest.json ReplicaId
    */
   replicaId: number;
   /**
+   * Identifies the follower that is fetching, and replaces the top-level `replicaId` (KIP-903).
+   * Consumers leave it at its defaults.
+   *
    * Type ReplicaState, versions 15+, tag 1 in 15+.
    *
    * @generated from FetchRequest.json ReplicaState
    */
   replicaState: FetchRequestReplicaState;
   /**
+   * How long the broker may hold the request while less than `minBytes` is available, in
+   * milliseconds. With 0, it responds at once. The Java consumer sends `fetch.max.wait.ms`.
+   *
    * Type int32, versions 0+.
    *
    * @generated from FetchRequest.json MaxWaitMs
    */
   maxWaitMs: number;
   /**
+   * How many bytes of records, summed over all partitions, end the wait before `maxWaitMs` has
+   * passed. Larger values trade latency for fewer requests. The Java consumer sends
+   * `fetch.min.bytes`.
+   *
    * Type int32, versions 0+.
    *
    * @generated from FetchRequest.json MinBytes
    */
   minBytes: number;
   /**
+   * A soft limit on the bytes of records in the whole response, from `fetch.max.bytes`. The first
+   * batch of the first partition with data is returned even if it is larger, so that the reader
+   * makes progress (KIP-74).
+   *
    * Type int32, versions 3+, default 2147483647, ignorable.
    *
    * @generated from FetchRequest.json MaxBytes
    */
   maxBytes: number;
   /**
+   * An `IsolationLevel`. With READ_UNCOMMITTED (0), a consumer reads up to the high watermark. With
+   * READ_COMMITTED (1), it reads up to the last stable offset and must drop aborted records itself,
+   * using `abortedTransactions`.
+   *
    * Type int8, versions 4+, default 0, ignorable.
    *
    * @generated from FetchRequest.json IsolationLevel
    */
   isolationLevel: number;
   /**
+   * The fetch session that an earlier response returned, or 0 for none (KIP-227). An incremental
+   * fetch in a session that was evicted fails with FETCH_SESSION_ID_NOT_FOUND (70).
+   *
    * Type int32, versions 7+, default 0, ignorable.
    *
    * @generated from FetchRequest.json SessionId
    */
   sessionId: number;
   /**
+   * -1 for a full fetch without a session, and 0 for a full fetch that requests a new session; both
+   * close the session in `sessionId`. Incremental fetches count up from 1, and a wrong number fails
+   * with INVALID_FETCH_SESSION_EPOCH (71).
+   *
    * Type int32, versions 7+, default -1, ignorable.
    *
    * @generated from FetchRequest.json SessionEpoch
    */
   sessionEpoch: number;
   /**
+   * What to read, grouped by topic. A full fetch lists every partition. An incremental fetch lists
+   * only those that are new to the session or whose fields, such as `fetchOffset`, have changed.
+   *
    * Type []FetchTopic, versions 0+.
    *
    * @generated from FetchRequest.json Topics
    */
   topics: readonly FetchRequestTopic[];
   /**
+   * The partitions to remove from the fetch session, for example because they were revoked, paused
+   * or moved to another broker. It has no effect in a full fetch.
+   *
    * Type []ForgottenTopic, versions 7+.
    *
    * @generated from FetchRequest.json ForgottenTopicsData
    */
   forgottenTopicsData: readonly FetchRequestForgottenTopic[];
   /**
+   * The consumer's `client.rack` config, or empty if it is not set. A leader with a
+   * `replica.selector.class` uses it to choose a nearby `preferredReadReplica` (KIP-392).
+   *
    * Type string, versions 11+, default "", ignorable.
    *
    * @generated from FetchRequest.json RackId
@@ -369,31 +555,103 @@ export interface FetchRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding FetchRequest. Omitted fields get their default value. */
+/**
+ * Consumers and follower replicas send this to read record batches, normally from the partition's
+ * leader, although consumers can also read from a follower (KIP-392). The broker can hold the
+ * request until data arrives, and a fetch session avoids repeating unchanged partitions
+ * (KIP-227). KRaft nodes replicate the metadata log with it too (KIP-595). Kafka 4 removed
+ * versions 0 to 3.
+ *
+ * The input for encoding FetchRequest. Omitted fields get their default value.
+ */
 export interface FetchRequestInit {
-  /** See {@linkcode FetchRequest.clusterId}. */
+  /**
+   * Set by KRaft nodes that fetch the metadata log, so that a node of another cluster rejects the
+   * request with INCONSISTENT_CLUSTER_ID (104). Null skips the check, and is what consumers send.
+   *
+   * See {@linkcode FetchRequest.clusterId}.
+   */
   clusterId?: string | null | undefined;
-  /** See {@linkcode FetchRequest.replicaId}. */
+  /**
+   * -1 for a consumer, or the node ID of a follower, which requires CLUSTER_ACTION permission and
+   * can read past the high watermark. From version 15, `replicaState` replaces it.
+   *
+   * See {@linkcode FetchRequest.replicaId}.
+   */
   replicaId?: number | undefined;
-  /** See {@linkcode FetchRequest.replicaState}. */
+  /**
+   * Identifies the follower that is fetching, and replaces the top-level `replicaId` (KIP-903).
+   * Consumers leave it at its defaults.
+   *
+   * See {@linkcode FetchRequest.replicaState}.
+   */
   replicaState?: FetchRequestReplicaStateInit | undefined;
-  /** See {@linkcode FetchRequest.maxWaitMs}. */
+  /**
+   * How long the broker may hold the request while less than `minBytes` is available, in
+   * milliseconds. With 0, it responds at once. The Java consumer sends `fetch.max.wait.ms`.
+   *
+   * See {@linkcode FetchRequest.maxWaitMs}.
+   */
   maxWaitMs: number;
-  /** See {@linkcode FetchRequest.minBytes}. */
+  /**
+   * How many bytes of records, summed over all partitions, end the wait before `maxWaitMs` has
+   * passed. Larger values trade latency for fewer requests. The Java consumer sends
+   * `fetch.min.bytes`.
+   *
+   * See {@linkcode FetchRequest.minBytes}.
+   */
   minBytes: number;
-  /** See {@linkcode FetchRequest.maxBytes}. */
+  /**
+   * A soft limit on the bytes of records in the whole response, from `fetch.max.bytes`. The first
+   * batch of the first partition with data is returned even if it is larger, so that the reader
+   * makes progress (KIP-74).
+   *
+   * See {@linkcode FetchRequest.maxBytes}.
+   */
   maxBytes?: number | undefined;
-  /** See {@linkcode FetchRequest.isolationLevel}. */
+  /**
+   * An `IsolationLevel`. With READ_UNCOMMITTED (0), a consumer reads up to the high watermark. With
+   * READ_COMMITTED (1), it reads up to the last stable offset and must drop aborted records itself,
+   * using `abortedTransactions`.
+   *
+   * See {@linkcode FetchRequest.isolationLevel}.
+   */
   isolationLevel?: number | undefined;
-  /** See {@linkcode FetchRequest.sessionId}. */
+  /**
+   * The fetch session that an earlier response returned, or 0 for none (KIP-227). An incremental
+   * fetch in a session that was evicted fails with FETCH_SESSION_ID_NOT_FOUND (70).
+   *
+   * See {@linkcode FetchRequest.sessionId}.
+   */
   sessionId?: number | undefined;
-  /** See {@linkcode FetchRequest.sessionEpoch}. */
+  /**
+   * -1 for a full fetch without a session, and 0 for a full fetch that requests a new session; both
+   * close the session in `sessionId`. Incremental fetches count up from 1, and a wrong number fails
+   * with INVALID_FETCH_SESSION_EPOCH (71).
+   *
+   * See {@linkcode FetchRequest.sessionEpoch}.
+   */
   sessionEpoch?: number | undefined;
-  /** See {@linkcode FetchRequest.topics}. */
+  /**
+   * What to read, grouped by topic. A full fetch lists every partition. An incremental fetch lists
+   * only those that are new to the session or whose fields, such as `fetchOffset`, have changed.
+   *
+   * See {@linkcode FetchRequest.topics}.
+   */
   topics: readonly FetchRequestTopicInit[];
-  /** See {@linkcode FetchRequest.forgottenTopicsData}. */
+  /**
+   * The partitions to remove from the fetch session, for example because they were revoked, paused
+   * or moved to another broker. It has no effect in a full fetch.
+   *
+   * See {@linkcode FetchRequest.forgottenTopicsData}.
+   */
   forgottenTopicsData?: readonly FetchRequestForgottenTopicInit[] | undefined;
-  /** See {@linkcode FetchRequest.rackId}. */
+  /**
+   * The consumer's `client.rack` config, or empty if it is not set. A leader with a
+   * `replica.selector.class` uses it to choose a nearby `preferredReadReplica` (KIP-392).
+   *
+   * See {@linkcode FetchRequest.rackId}.
+   */
   rackId?: string | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -781,12 +1039,18 @@ export const FetchResponseCodec: MessageCodec<FetchResponse, FetchResponseInit> 
 /** A struct in FetchResponse, versions 12-18. */
 export interface FetchResponseEpochEndOffset {
   /**
+   * The latest epoch in the leader's log that is not greater than `lastFetchedEpoch`, or -1 if the
+   * logs have not diverged.
+   *
    * Type int32, versions 12+, default -1.
    *
    * @generated from FetchResponse.json EpochEndOffset.Epoch
    */
   epoch: number;
   /**
+   * The offset at which `epoch` ends in the leader's log, exclusive, or -1 if the logs have not
+   * diverged. The follower must discard at least everything from this offset on.
+   *
    * Type int64, versions 12+, default -1.
    *
    * @generated from FetchResponse.json EpochEndOffset.EndOffset
@@ -800,9 +1064,19 @@ export interface FetchResponseEpochEndOffset {
  * The input for encoding FetchResponseEpochEndOffset. Omitted fields get their default value.
  */
 export interface FetchResponseEpochEndOffsetInit {
-  /** See {@linkcode FetchResponseEpochEndOffset.epoch}. */
+  /**
+   * The latest epoch in the leader's log that is not greater than `lastFetchedEpoch`, or -1 if the
+   * logs have not diverged.
+   *
+   * See {@linkcode FetchResponseEpochEndOffset.epoch}.
+   */
   epoch?: number | undefined;
-  /** See {@linkcode FetchResponseEpochEndOffset.endOffset}. */
+  /**
+   * The offset at which `epoch` ends in the leader's log, exclusive, or -1 if the logs have not
+   * diverged. The follower must discard at least everything from this offset on.
+   *
+   * See {@linkcode FetchResponseEpochEndOffset.endOffset}.
+   */
   endOffset?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -811,12 +1085,18 @@ export interface FetchResponseEpochEndOffsetInit {
 /** A struct in FetchResponse, versions 12-18. */
 export interface FetchResponseLeaderIdAndEpoch {
   /**
+   * The node ID of the leader to fetch from instead, or -1 if none is known. From version 16, its
+   * address is in `nodeEndpoints`.
+   *
    * Type int32, versions 12+, default -1, entity type brokerId.
    *
    * @generated from FetchResponse.json LeaderIdAndEpoch.LeaderId
    */
   leaderId: number;
   /**
+   * The epoch of that leader, or -1 if unknown. A client should switch only if this is newer than
+   * the epoch in its own metadata.
+   *
    * Type int32, versions 12+, default -1.
    *
    * @generated from FetchResponse.json LeaderIdAndEpoch.LeaderEpoch
@@ -830,9 +1110,19 @@ export interface FetchResponseLeaderIdAndEpoch {
  * The input for encoding FetchResponseLeaderIdAndEpoch. Omitted fields get their default value.
  */
 export interface FetchResponseLeaderIdAndEpochInit {
-  /** See {@linkcode FetchResponseLeaderIdAndEpoch.leaderId}. */
+  /**
+   * The node ID of the leader to fetch from instead, or -1 if none is known. From version 16, its
+   * address is in `nodeEndpoints`.
+   *
+   * See {@linkcode FetchResponseLeaderIdAndEpoch.leaderId}.
+   */
   leaderId?: number | undefined;
-  /** See {@linkcode FetchResponseLeaderIdAndEpoch.leaderEpoch}. */
+  /**
+   * The epoch of that leader, or -1 if unknown. A client should switch only if this is newer than
+   * the epoch in its own metadata.
+   *
+   * See {@linkcode FetchResponseLeaderIdAndEpoch.leaderEpoch}.
+   */
   leaderEpoch?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -841,12 +1131,17 @@ export interface FetchResponseLeaderIdAndEpochInit {
 /** A struct in FetchResponse, versions 12-18. */
 export interface FetchResponseSnapshotId {
   /**
+   * The offset after the last record that the snapshot covers, where fetching resumes. It is -1 if
+   * no snapshot is needed.
+   *
    * Type int64, versions 0+, default -1.
    *
    * @generated from FetchResponse.json SnapshotId.EndOffset
    */
   endOffset: bigint;
   /**
+   * The leader epoch of the last record that the snapshot covers, or -1 if no snapshot is needed.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from FetchResponse.json SnapshotId.Epoch
@@ -858,9 +1153,18 @@ export interface FetchResponseSnapshotId {
 
 /** The input for encoding FetchResponseSnapshotId. Omitted fields get their default value. */
 export interface FetchResponseSnapshotIdInit {
-  /** See {@linkcode FetchResponseSnapshotId.endOffset}. */
+  /**
+   * The offset after the last record that the snapshot covers, where fetching resumes. It is -1 if
+   * no snapshot is needed.
+   *
+   * See {@linkcode FetchResponseSnapshotId.endOffset}.
+   */
   endOffset?: bigint | undefined;
-  /** See {@linkcode FetchResponseSnapshotId.epoch}. */
+  /**
+   * The leader epoch of the last record that the snapshot covers, or -1 if no snapshot is needed.
+   *
+   * See {@linkcode FetchResponseSnapshotId.epoch}.
+   */
   epoch?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -869,12 +1173,18 @@ export interface FetchResponseSnapshotIdInit {
 /** A struct in FetchResponse, versions 4-18. */
 export interface FetchResponseAbortedTransaction {
   /**
+   * The producer whose transaction was aborted. Drop its transactional batches from `firstOffset`
+   * up to its next abort marker.
+   *
    * Type int64, versions 4+, entity type producerId.
    *
    * @generated from FetchResponse.json AbortedTransaction.ProducerId
    */
   producerId: bigint;
   /**
+   * Where the aborted transaction starts in this partition. It can be lower than the offset that
+   * was fetched.
+   *
    * Type int64, versions 4+.
    *
    * @generated from FetchResponse.json AbortedTransaction.FirstOffset
@@ -888,9 +1198,19 @@ export interface FetchResponseAbortedTransaction {
  * The input for encoding FetchResponseAbortedTransaction. Omitted fields get their default value.
  */
 export interface FetchResponseAbortedTransactionInit {
-  /** See {@linkcode FetchResponseAbortedTransaction.producerId}. */
+  /**
+   * The producer whose transaction was aborted. Drop its transactional batches from `firstOffset`
+   * up to its next abort marker.
+   *
+   * See {@linkcode FetchResponseAbortedTransaction.producerId}.
+   */
   producerId: bigint;
-  /** See {@linkcode FetchResponseAbortedTransaction.firstOffset}. */
+  /**
+   * Where the aborted transaction starts in this partition. It can be lower than the offset that
+   * was fetched.
+   *
+   * See {@linkcode FetchResponseAbortedTransaction.firstOffset}.
+   */
   firstOffset: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -899,66 +1219,101 @@ export interface FetchResponseAbortedTransactionInit {
 /** A struct in FetchResponse, versions 0-18. */
 export interface FetchResponsePartitionData {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from FetchResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 on success. Errors include OFFSET_OUT_OF_RANGE (1), NOT_LEADER_OR_FOLLOWER (6),
+   * TOPIC_AUTHORIZATION_FAILED (29), FENCED_LEADER_EPOCH (74), UNKNOWN_LEADER_EPOCH (75) and
+   * UNKNOWN_TOPIC_ID (100).
+   *
    * Type int16, versions 0+.
    *
    * @generated from FetchResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
+   * The offset after the last record that all in-sync replicas have, or -1 if unknown. Consumers
+   * can read only below it, and their lag under READ_UNCOMMITTED is the distance to it.
+   *
    * Type int64, versions 0+.
    *
    * @generated from FetchResponse.json PartitionData.HighWatermark
    */
   highWatermark: bigint;
   /**
+   * The first offset of the earliest open transaction, or the high watermark if that is lower or no
+   * transaction is open. READ_COMMITTED consumers can read only below it. It is -1 if unknown.
+   *
    * Type int64, versions 4+, default -1, ignorable.
    *
    * @generated from FetchResponse.json PartitionData.LastStableOffset
    */
   lastStableOffset: bigint;
   /**
+   * The earliest offset that can still be fetched, or -1 if unknown. Retention and DeleteRecords
+   * advance it.
+   *
    * Type int64, versions 5+, default -1, ignorable.
    *
    * @generated from FetchResponse.json PartitionData.LogStartOffset
    */
   logStartOffset: bigint;
   /**
+   * Set instead of records if `lastFetchedEpoch` and `fetchOffset` do not match the leader's log.
+   * The follower truncates its log accordingly and fetches again.
+   *
    * Type EpochEndOffset, versions 12+, tag 0 in 12+.
    *
    * @generated from FetchResponse.json PartitionData.DivergingEpoch
    */
   divergingEpoch: FetchResponseEpochEndOffset;
   /**
+   * The leader that the responding node knows of. KRaft nodes find their leader by it. From version
+   * 16, brokers set it with NOT_LEADER_OR_FOLLOWER (6) and FENCED_LEADER_EPOCH (74) to redirect the
+   * client (KIP-951).
+   *
    * Type LeaderIdAndEpoch, versions 12+, tag 1 in 12+.
    *
    * @generated from FetchResponse.json PartitionData.CurrentLeader
    */
   currentLeader: FetchResponseLeaderIdAndEpoch;
   /**
+   * Set by a KRaft leader if the follower must load a snapshot, typically because the log no longer
+   * contains `fetchOffset`. The follower downloads it with FetchSnapshot (KIP-630).
+   *
    * Type SnapshotId, versions 12+, tag 2 in 12+.
    *
    * @generated from FetchResponse.json PartitionData.SnapshotId
    */
   snapshotId: FetchResponseSnapshotId;
   /**
+   * The aborted transactions that overlap the returned range, for a READ_COMMITTED fetch; otherwise
+   * null or empty. Their records are still in `records`, and the consumer must drop them.
+   *
    * Type []AbortedTransaction, versions 4+, nullable in 4+, ignorable.
    *
    * @generated from FetchResponse.json PartitionData.AbortedTransactions
    */
   abortedTransactions: readonly FetchResponseAbortedTransaction[] | null;
   /**
+   * The node ID of the follower that the consumer should fetch this partition from instead, or -1
+   * to stay with this broker (KIP-392). If it is set, no records are returned.
+   *
    * Type int32, versions 11+, default -1, entity type brokerId.
    *
    * @generated from FetchResponse.json PartitionData.PreferredReadReplica
    */
   preferredReadReplica: number;
   /**
+   * The record batches as they are stored, including control batches, or empty or null if there are
+   * none. Skip records below `fetchOffset` in the first batch, and ignore a last batch that the
+   * size limit cut short.
+   *
    * Type records, versions 0+, nullable in 0+.
    *
    * @generated from FetchResponse.json PartitionData.Records
@@ -972,27 +1327,84 @@ export interface FetchResponsePartitionData {
  * The input for encoding FetchResponsePartitionData. Omitted fields get their default value.
  */
 export interface FetchResponsePartitionDataInit {
-  /** See {@linkcode FetchResponsePartitionData.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode FetchResponsePartitionData.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode FetchResponsePartitionData.errorCode}. */
+  /**
+   * 0 on success. Errors include OFFSET_OUT_OF_RANGE (1), NOT_LEADER_OR_FOLLOWER (6),
+   * TOPIC_AUTHORIZATION_FAILED (29), FENCED_LEADER_EPOCH (74), UNKNOWN_LEADER_EPOCH (75) and
+   * UNKNOWN_TOPIC_ID (100).
+   *
+   * See {@linkcode FetchResponsePartitionData.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode FetchResponsePartitionData.highWatermark}. */
+  /**
+   * The offset after the last record that all in-sync replicas have, or -1 if unknown. Consumers
+   * can read only below it, and their lag under READ_UNCOMMITTED is the distance to it.
+   *
+   * See {@linkcode FetchResponsePartitionData.highWatermark}.
+   */
   highWatermark: bigint;
-  /** See {@linkcode FetchResponsePartitionData.lastStableOffset}. */
+  /**
+   * The first offset of the earliest open transaction, or the high watermark if that is lower or no
+   * transaction is open. READ_COMMITTED consumers can read only below it. It is -1 if unknown.
+   *
+   * See {@linkcode FetchResponsePartitionData.lastStableOffset}.
+   */
   lastStableOffset?: bigint | undefined;
-  /** See {@linkcode FetchResponsePartitionData.logStartOffset}. */
+  /**
+   * The earliest offset that can still be fetched, or -1 if unknown. Retention and DeleteRecords
+   * advance it.
+   *
+   * See {@linkcode FetchResponsePartitionData.logStartOffset}.
+   */
   logStartOffset?: bigint | undefined;
-  /** See {@linkcode FetchResponsePartitionData.divergingEpoch}. */
+  /**
+   * Set instead of records if `lastFetchedEpoch` and `fetchOffset` do not match the leader's log.
+   * The follower truncates its log accordingly and fetches again.
+   *
+   * See {@linkcode FetchResponsePartitionData.divergingEpoch}.
+   */
   divergingEpoch?: FetchResponseEpochEndOffsetInit | undefined;
-  /** See {@linkcode FetchResponsePartitionData.currentLeader}. */
+  /**
+   * The leader that the responding node knows of. KRaft nodes find their leader by it. From version
+   * 16, brokers set it with NOT_LEADER_OR_FOLLOWER (6) and FENCED_LEADER_EPOCH (74) to redirect the
+   * client (KIP-951).
+   *
+   * See {@linkcode FetchResponsePartitionData.currentLeader}.
+   */
   currentLeader?: FetchResponseLeaderIdAndEpochInit | undefined;
-  /** See {@linkcode FetchResponsePartitionData.snapshotId}. */
+  /**
+   * Set by a KRaft leader if the follower must load a snapshot, typically because the log no longer
+   * contains `fetchOffset`. The follower downloads it with FetchSnapshot (KIP-630).
+   *
+   * See {@linkcode FetchResponsePartitionData.snapshotId}.
+   */
   snapshotId?: FetchResponseSnapshotIdInit | undefined;
-  /** See {@linkcode FetchResponsePartitionData.abortedTransactions}. */
+  /**
+   * The aborted transactions that overlap the returned range, for a READ_COMMITTED fetch; otherwise
+   * null or empty. Their records are still in `records`, and the consumer must drop them.
+   *
+   * See {@linkcode FetchResponsePartitionData.abortedTransactions}.
+   */
   abortedTransactions?: readonly FetchResponseAbortedTransactionInit[] | null | undefined;
-  /** See {@linkcode FetchResponsePartitionData.preferredReadReplica}. */
+  /**
+   * The node ID of the follower that the consumer should fetch this partition from instead, or -1
+   * to stay with this broker (KIP-392). If it is set, no records are returned.
+   *
+   * See {@linkcode FetchResponsePartitionData.preferredReadReplica}.
+   */
   preferredReadReplica?: number | undefined;
-  /** See {@linkcode FetchResponsePartitionData.records}. */
+  /**
+   * The record batches as they are stored, including control batches, or empty or null if there are
+   * none. Skip records below `fetchOffset` in the first batch, and ignore a last batch that the
+   * size limit cut short.
+   *
+   * See {@linkcode FetchResponsePartitionData.records}.
+   */
   records: Uint8Array | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -1001,18 +1413,27 @@ export interface FetchResponsePartitionDataInit {
 /** A struct in FetchResponse, versions 0-18. */
 export interface FetchResponseFetchableTopicResponse {
   /**
+   * The name of the topic that was read. From version 13, `topicId` replaces it, and the client
+   * must map that to a name itself.
+   *
    * Type string, versions 0-12, ignorable, entity type topicName.
    *
    * @generated from FetchResponse.json FetchableTopicResponse.Topic
    */
   topic: string;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 13+, ignorable.
    *
    * @generated from FetchResponse.json FetchableTopicResponse.TopicId
    */
   topicId: string;
   /**
+   * The records and offsets of each partition, or its error. An entry can have no records even
+   * though more are available, if earlier partitions used up `maxBytes`.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from FetchResponse.json FetchableTopicResponse.Partitions
@@ -1026,11 +1447,26 @@ export interface FetchResponseFetchableTopicResponse {
  * The input for encoding FetchResponseFetchableTopicResponse. Omitted fields get their default value.
  */
 export interface FetchResponseFetchableTopicResponseInit {
-  /** See {@linkcode FetchResponseFetchableTopicResponse.topic}. */
+  /**
+   * The name of the topic that was read. From version 13, `topicId` replaces it, and the client
+   * must map that to a name itself.
+   *
+   * See {@linkcode FetchResponseFetchableTopicResponse.topic}.
+   */
   topic?: string | undefined;
-  /** See {@linkcode FetchResponseFetchableTopicResponse.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode FetchResponseFetchableTopicResponse.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode FetchResponseFetchableTopicResponse.partitions}. */
+  /**
+   * The records and offsets of each partition, or its error. An entry can have no records even
+   * though more are available, if earlier partitions used up `maxBytes`.
+   *
+   * See {@linkcode FetchResponseFetchableTopicResponse.partitions}.
+   */
   partitions: readonly FetchResponsePartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -1039,24 +1475,32 @@ export interface FetchResponseFetchableTopicResponseInit {
 /** A struct in FetchResponse, versions 16-18. */
 export interface FetchResponseNodeEndpoint {
   /**
+   * The ID by which `currentLeader.leaderId` refers to this node.
+   *
    * Type int32, versions 16+, entity type brokerId.
    *
    * @generated from FetchResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
+   * The host name or IP address that the node advertises.
+   *
    * Type string, versions 16+.
    *
    * @generated from FetchResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
+   * The TCP port that the node advertises.
+   *
    * Type int32, versions 16+.
    *
    * @generated from FetchResponse.json NodeEndpoint.Port
    */
   port: number;
   /**
+   * The node's `broker.rack` config, or null if it is not set.
+   *
    * Type string, versions 16+, nullable in 16+, default null.
    *
    * @generated from FetchResponse.json NodeEndpoint.Rack
@@ -1070,45 +1514,86 @@ export interface FetchResponseNodeEndpoint {
  * The input for encoding FetchResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface FetchResponseNodeEndpointInit {
-  /** See {@linkcode FetchResponseNodeEndpoint.nodeId}. */
+  /**
+   * The ID by which `currentLeader.leaderId` refers to this node.
+   *
+   * See {@linkcode FetchResponseNodeEndpoint.nodeId}.
+   */
   nodeId: number;
-  /** See {@linkcode FetchResponseNodeEndpoint.host}. */
+  /**
+   * The host name or IP address that the node advertises.
+   *
+   * See {@linkcode FetchResponseNodeEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode FetchResponseNodeEndpoint.port}. */
+  /**
+   * The TCP port that the node advertises.
+   *
+   * See {@linkcode FetchResponseNodeEndpoint.port}.
+   */
   port: number;
-  /** See {@linkcode FetchResponseNodeEndpoint.rack}. */
+  /**
+   * The node's `broker.rack` config, or null if it is not set.
+   *
+   * See {@linkcode FetchResponseNodeEndpoint.rack}.
+   */
   rack?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 1. Versions: 0-18. Flexible versions: 12+. */
+/**
+ * Returns record batches and the current offsets of each partition. After OFFSET_OUT_OF_RANGE
+ * (1), a consumer resets its position according to `auto.offset.reset`. After
+ * NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74), it finds the new leader, and after a
+ * session error it sends a full fetch.
+ *
+ * A response with API key 1. Versions: 0-18. Flexible versions: 12+.
+ */
 export interface FetchResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 1+, ignorable.
    *
    * @generated from FetchResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error for the whole request, or 0. After FETCH_SESSION_ID_NOT_FOUND (70),
+   * INVALID_FETCH_SESSION_EPOCH (71) or FETCH_SESSION_TOPIC_ID_ERROR (106), start a new session
+   * with a full fetch.
+   *
    * Type int16, versions 7+, ignorable.
    *
    * @generated from FetchResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The fetch session to use in the next request (KIP-227). It is 0 if the broker keeps no session,
+   * for example because none was requested or its cache is full, and the next fetch must then be a
+   * full one.
+   *
    * Type int32, versions 7+, default 0.
    *
    * @generated from FetchResponse.json SessionId
    */
   sessionId: number;
   /**
+   * The results, grouped by topic; a topic can appear more than once. An incremental response omits
+   * partitions that have no records, no error and no change to their offsets.
+   *
    * Type []FetchableTopicResponse, versions 0+.
    *
    * @generated from FetchResponse.json Responses
    */
   responses: readonly FetchResponseFetchableTopicResponse[];
   /**
+   * The addresses of the nodes that `currentLeader` fields refer to, so that the client can reach a
+   * new leader without a Metadata request (KIP-951).
+   *
    * Type []NodeEndpoint, versions 16+, tag 0 in 16+.
    *
    * @generated from FetchResponse.json NodeEndpoints
@@ -1120,17 +1605,52 @@ export interface FetchResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding FetchResponse. Omitted fields get their default value. */
+/**
+ * Returns record batches and the current offsets of each partition. After OFFSET_OUT_OF_RANGE
+ * (1), a consumer resets its position according to `auto.offset.reset`. After
+ * NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74), it finds the new leader, and after a
+ * session error it sends a full fetch.
+ *
+ * The input for encoding FetchResponse. Omitted fields get their default value.
+ */
 export interface FetchResponseInit {
-  /** See {@linkcode FetchResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode FetchResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode FetchResponse.errorCode}. */
+  /**
+   * An error for the whole request, or 0. After FETCH_SESSION_ID_NOT_FOUND (70),
+   * INVALID_FETCH_SESSION_EPOCH (71) or FETCH_SESSION_TOPIC_ID_ERROR (106), start a new session
+   * with a full fetch.
+   *
+   * See {@linkcode FetchResponse.errorCode}.
+   */
   errorCode?: number | undefined;
-  /** See {@linkcode FetchResponse.sessionId}. */
+  /**
+   * The fetch session to use in the next request (KIP-227). It is 0 if the broker keeps no session,
+   * for example because none was requested or its cache is full, and the next fetch must then be a
+   * full one.
+   *
+   * See {@linkcode FetchResponse.sessionId}.
+   */
   sessionId?: number | undefined;
-  /** See {@linkcode FetchResponse.responses}. */
+  /**
+   * The results, grouped by topic; a topic can appear more than once. An incremental response omits
+   * partitions that have no records, no error and no change to their offsets.
+   *
+   * See {@linkcode FetchResponse.responses}.
+   */
   responses: readonly FetchResponseFetchableTopicResponseInit[];
-  /** See {@linkcode FetchResponse.nodeEndpoints}. */
+  /**
+   * The addresses of the nodes that `currentLeader` fields refer to, so that the client can reach a
+   * new leader without a Metadata request (KIP-951).
+   *
+   * See {@linkcode FetchResponse.nodeEndpoints}.
+   */
   nodeEndpoints?: readonly FetchResponseNodeEndpointInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -1594,7 +2114,22 @@ function newFetchResponseSnapshotId(): FetchResponseSnapshotId {
   };
 }
 
-/** The Fetch API for clients: encodes requests and decodes responses. */
+/**
+ * The Fetch API for clients: encodes requests and decodes responses.
+ *
+ * Consumers and follower replicas send this to read record batches, normally from the partition's
+ * leader, although consumers can also read from a follower (KIP-392). The broker can hold the
+ * request until data arrives, and a fetch session avoids repeating unchanged partitions
+ * (KIP-227). KRaft nodes replicate the metadata log with it too (KIP-595). Kafka 4 removed
+ * versions 0 to 3.
+ *
+ * Returns record batches and the current offsets of each partition. After OFFSET_OUT_OF_RANGE
+ * (1), a consumer resets its position according to `auto.offset.reset`. After
+ * NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74), it finds the new leader, and after a
+ * session error it sends a full fetch.
+ *
+ * See {@linkcode FetchRequest} and {@linkcode FetchResponse} for the fields.
+ */
 export const Fetch: Api<FetchRequestInit, FetchResponse> = {
   name: "Fetch",
   key: 1,

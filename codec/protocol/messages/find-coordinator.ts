@@ -3,6 +3,11 @@
 /**
  * The FindCoordinator API (key 10), versions 0-6.
  *
+ * A client sends this to any broker to find the coordinator of a group or a transactional ID;
+ * brokers also use it to find share coordinators (KIP-932). The coordinator is the leader of the
+ * partition of an internal topic, such as `__consumer_offsets`, that the key hashes to. From
+ * version 4, one request can look up many keys (KIP-699).
+ *
  * @module
  */
 import {
@@ -104,21 +109,38 @@ export const FindCoordinatorRequestCodec: MessageCodec<
   write: writeFindCoordinatorRequest,
 };
 
-/** A request with API key 10. Versions: 0-6. Flexible versions: 3+. */
+/**
+ * A client sends this to any broker to find the coordinator of a group or a transactional ID;
+ * brokers also use it to find share coordinators (KIP-932). The coordinator is the leader of the
+ * partition of an internal topic, such as `__consumer_offsets`, that the key hashes to. From
+ * version 4, one request can look up many keys (KIP-699).
+ *
+ * A request with API key 10. Versions: 0-6. Flexible versions: 3+.
+ */
 export interface FindCoordinatorRequest {
   /**
+   * The group ID or transactional ID to look up, according to `keyType`. From version 4,
+   * `coordinatorKeys` replaces it.
+   *
    * Type string, versions 0-3.
    *
    * @generated from FindCoordinatorRequest.json Key
    */
   key: string;
   /**
+   * A `CoordinatorType` that applies to all keys: GROUP (0), TRANSACTION (1) or, from version 6,
+   * SHARE (2). Share group members use GROUP; SHARE is for brokers that access share partition
+   * state.
+   *
    * Type int8, versions 1+, default 0.
    *
    * @generated from FindCoordinatorRequest.json KeyType
    */
   keyType: number;
   /**
+   * The group IDs or transactional IDs to look up, which need not exist yet. For SHARE (2), each
+   * key has the form `groupId:topicId:partition`.
+   *
    * Type []string, versions 4+.
    *
    * @generated from FindCoordinatorRequest.json CoordinatorKeys
@@ -130,13 +152,36 @@ export interface FindCoordinatorRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding FindCoordinatorRequest. Omitted fields get their default value. */
+/**
+ * A client sends this to any broker to find the coordinator of a group or a transactional ID;
+ * brokers also use it to find share coordinators (KIP-932). The coordinator is the leader of the
+ * partition of an internal topic, such as `__consumer_offsets`, that the key hashes to. From
+ * version 4, one request can look up many keys (KIP-699).
+ *
+ * The input for encoding FindCoordinatorRequest. Omitted fields get their default value.
+ */
 export interface FindCoordinatorRequestInit {
-  /** See {@linkcode FindCoordinatorRequest.key}. */
+  /**
+   * The group ID or transactional ID to look up, according to `keyType`. From version 4,
+   * `coordinatorKeys` replaces it.
+   *
+   * See {@linkcode FindCoordinatorRequest.key}.
+   */
   key?: string | undefined;
-  /** See {@linkcode FindCoordinatorRequest.keyType}. */
+  /**
+   * A `CoordinatorType` that applies to all keys: GROUP (0), TRANSACTION (1) or, from version 6,
+   * SHARE (2). Share group members use GROUP; SHARE is for brokers that access share partition
+   * state.
+   *
+   * See {@linkcode FindCoordinatorRequest.keyType}.
+   */
   keyType?: number | undefined;
-  /** See {@linkcode FindCoordinatorRequest.coordinatorKeys}. */
+  /**
+   * The group IDs or transactional IDs to look up, which need not exist yet. For SHARE (2), each
+   * key has the form `groupId:topicId:partition`.
+   *
+   * See {@linkcode FindCoordinatorRequest.coordinatorKeys}.
+   */
   coordinatorKeys?: readonly string[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -243,36 +288,53 @@ export const FindCoordinatorResponseCodec: MessageCodec<
 /** A struct in FindCoordinatorResponse, versions 4-6. */
 export interface FindCoordinatorResponseCoordinator {
   /**
+   * The entry of `coordinatorKeys` that this result belongs to.
+   *
    * Type string, versions 4+.
    *
    * @generated from FindCoordinatorResponse.json Coordinator.Key
    */
   key: string;
   /**
+   * The broker to send requests for this key to, until it returns NOT_COORDINATOR (16) or becomes
+   * unreachable. It is -1 if no coordinator was found.
+   *
    * Type int32, versions 4+, entity type brokerId.
    *
    * @generated from FindCoordinatorResponse.json Coordinator.NodeId
    */
   nodeId: number;
   /**
+   * The host name or IP address that the coordinator advertises for the listener that received the
+   * request. It is empty if there is an error.
+   *
    * Type string, versions 4+.
    *
    * @generated from FindCoordinatorResponse.json Coordinator.Host
    */
   host: string;
   /**
+   * The TCP port that the coordinator advertises for the listener that received the request, or -1
+   * if no coordinator was found.
+   *
    * Type int32, versions 4+.
    *
    * @generated from FindCoordinatorResponse.json Coordinator.Port
    */
   port: number;
   /**
+   * 0 if the coordinator was found. Errors include COORDINATOR_NOT_AVAILABLE (15), which is
+   * retriable, GROUP_AUTHORIZATION_FAILED (30) and TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53).
+   *
    * Type int16, versions 4+.
    *
    * @generated from FindCoordinatorResponse.json Coordinator.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 4+, nullable in 4+, ignorable.
    *
    * @generated from FindCoordinatorResponse.json Coordinator.ErrorMessage
@@ -286,61 +348,118 @@ export interface FindCoordinatorResponseCoordinator {
  * The input for encoding FindCoordinatorResponseCoordinator. Omitted fields get their default value.
  */
 export interface FindCoordinatorResponseCoordinatorInit {
-  /** See {@linkcode FindCoordinatorResponseCoordinator.key}. */
+  /**
+   * The entry of `coordinatorKeys` that this result belongs to.
+   *
+   * See {@linkcode FindCoordinatorResponseCoordinator.key}.
+   */
   key: string;
-  /** See {@linkcode FindCoordinatorResponseCoordinator.nodeId}. */
+  /**
+   * The broker to send requests for this key to, until it returns NOT_COORDINATOR (16) or becomes
+   * unreachable. It is -1 if no coordinator was found.
+   *
+   * See {@linkcode FindCoordinatorResponseCoordinator.nodeId}.
+   */
   nodeId: number;
-  /** See {@linkcode FindCoordinatorResponseCoordinator.host}. */
+  /**
+   * The host name or IP address that the coordinator advertises for the listener that received the
+   * request. It is empty if there is an error.
+   *
+   * See {@linkcode FindCoordinatorResponseCoordinator.host}.
+   */
   host: string;
-  /** See {@linkcode FindCoordinatorResponseCoordinator.port}. */
+  /**
+   * The TCP port that the coordinator advertises for the listener that received the request, or -1
+   * if no coordinator was found.
+   *
+   * See {@linkcode FindCoordinatorResponseCoordinator.port}.
+   */
   port: number;
-  /** See {@linkcode FindCoordinatorResponseCoordinator.errorCode}. */
+  /**
+   * 0 if the coordinator was found. Errors include COORDINATOR_NOT_AVAILABLE (15), which is
+   * retriable, GROUP_AUTHORIZATION_FAILED (30) and TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53).
+   *
+   * See {@linkcode FindCoordinatorResponseCoordinator.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode FindCoordinatorResponseCoordinator.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode FindCoordinatorResponseCoordinator.errorMessage}.
+   */
   errorMessage: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 10. Versions: 0-6. Flexible versions: 3+. */
+/**
+ * Returns the node ID and address of each coordinator. COORDINATOR_NOT_AVAILABLE (15) is normal
+ * while the internal topic is being created on first use or its partition has no leader, and the
+ * client retries with a backoff.
+ *
+ * A response with API key 10. Versions: 0-6. Flexible versions: 3+.
+ */
 export interface FindCoordinatorResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 1+, ignorable.
    *
    * @generated from FindCoordinatorResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the coordinator was found. Errors include COORDINATOR_NOT_AVAILABLE (15), which is
+   * retriable, GROUP_AUTHORIZATION_FAILED (30) and TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53).
+   *
    * Type int16, versions 0-3.
    *
    * @generated from FindCoordinatorResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 1-3, nullable in 1-3, ignorable.
    *
    * @generated from FindCoordinatorResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The broker to send requests for this key to, until it returns NOT_COORDINATOR (16) or becomes
+   * unreachable. It is -1 if no coordinator was found.
+   *
    * Type int32, versions 0-3, entity type brokerId.
    *
    * @generated from FindCoordinatorResponse.json NodeId
    */
   nodeId: number;
   /**
+   * The host name or IP address that the coordinator advertises for the listener that received the
+   * request. It is empty if there is an error.
+   *
    * Type string, versions 0-3.
    *
    * @generated from FindCoordinatorResponse.json Host
    */
   host: string;
   /**
+   * The TCP port that the coordinator advertises for the listener that received the request, or -1
+   * if no coordinator was found.
+   *
    * Type int32, versions 0-3.
    *
    * @generated from FindCoordinatorResponse.json Port
    */
   port: number;
   /**
+   * One result for each entry of `coordinatorKeys`, including those that failed. It replaces the
+   * top-level fields of older versions.
+   *
    * Type []Coordinator, versions 4+.
    *
    * @generated from FindCoordinatorResponse.json Coordinators
@@ -352,21 +471,63 @@ export interface FindCoordinatorResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding FindCoordinatorResponse. Omitted fields get their default value. */
+/**
+ * Returns the node ID and address of each coordinator. COORDINATOR_NOT_AVAILABLE (15) is normal
+ * while the internal topic is being created on first use or its partition has no leader, and the
+ * client retries with a backoff.
+ *
+ * The input for encoding FindCoordinatorResponse. Omitted fields get their default value.
+ */
 export interface FindCoordinatorResponseInit {
-  /** See {@linkcode FindCoordinatorResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode FindCoordinatorResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode FindCoordinatorResponse.errorCode}. */
+  /**
+   * 0 if the coordinator was found. Errors include COORDINATOR_NOT_AVAILABLE (15), which is
+   * retriable, GROUP_AUTHORIZATION_FAILED (30) and TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53).
+   *
+   * See {@linkcode FindCoordinatorResponse.errorCode}.
+   */
   errorCode?: number | undefined;
-  /** See {@linkcode FindCoordinatorResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode FindCoordinatorResponse.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode FindCoordinatorResponse.nodeId}. */
+  /**
+   * The broker to send requests for this key to, until it returns NOT_COORDINATOR (16) or becomes
+   * unreachable. It is -1 if no coordinator was found.
+   *
+   * See {@linkcode FindCoordinatorResponse.nodeId}.
+   */
   nodeId?: number | undefined;
-  /** See {@linkcode FindCoordinatorResponse.host}. */
+  /**
+   * The host name or IP address that the coordinator advertises for the listener that received the
+   * request. It is empty if there is an error.
+   *
+   * See {@linkcode FindCoordinatorResponse.host}.
+   */
   host?: string | undefined;
-  /** See {@linkcode FindCoordinatorResponse.port}. */
+  /**
+   * The TCP port that the coordinator advertises for the listener that received the request, or -1
+   * if no coordinator was found.
+   *
+   * See {@linkcode FindCoordinatorResponse.port}.
+   */
   port?: number | undefined;
-  /** See {@linkcode FindCoordinatorResponse.coordinators}. */
+  /**
+   * One result for each entry of `coordinatorKeys`, including those that failed. It replaces the
+   * top-level fields of older versions.
+   *
+   * See {@linkcode FindCoordinatorResponse.coordinators}.
+   */
   coordinators?: readonly FindCoordinatorResponseCoordinatorInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -473,7 +634,20 @@ function writeFindCoordinatorResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The FindCoordinator API for clients: encodes requests and decodes responses. */
+/**
+ * The FindCoordinator API for clients: encodes requests and decodes responses.
+ *
+ * A client sends this to any broker to find the coordinator of a group or a transactional ID;
+ * brokers also use it to find share coordinators (KIP-932). The coordinator is the leader of the
+ * partition of an internal topic, such as `__consumer_offsets`, that the key hashes to. From
+ * version 4, one request can look up many keys (KIP-699).
+ *
+ * Returns the node ID and address of each coordinator. COORDINATOR_NOT_AVAILABLE (15) is normal
+ * while the internal topic is being created on first use or its partition has no leader, and the
+ * client retries with a backoff.
+ *
+ * See {@linkcode FindCoordinatorRequest} and {@linkcode FindCoordinatorResponse} for the fields.
+ */
 export const FindCoordinator: Api<FindCoordinatorRequestInit, FindCoordinatorResponse> = {
   name: "FindCoordinator",
   key: 10,

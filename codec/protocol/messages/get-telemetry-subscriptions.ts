@@ -3,6 +3,10 @@
 /**
  * The GetTelemetrySubscriptions API (key 71), versions 0.
  *
+ * A client sends this to any broker to learn which of its metrics to send with PushTelemetry, and
+ * how often (KIP-714). Operators define subscriptions as `CLIENT_METRICS` config resources. A
+ * broker advertises this API only if it has a client telemetry plugin in `metric.reporters`.
+ *
  * @module
  */
 import {
@@ -107,9 +111,18 @@ export const GetTelemetrySubscriptionsRequestCodec: MessageCodec<
   write: writeGetTelemetrySubscriptionsRequest,
 };
 
-/** A request with API key 71. Versions: 0. Flexible versions: 0+. */
+/**
+ * A client sends this to any broker to learn which of its metrics to send with PushTelemetry, and
+ * how often (KIP-714). Operators define subscriptions as `CLIENT_METRICS` config resources. A
+ * broker advertises this API only if it has a client telemetry plugin in `metric.reporters`.
+ *
+ * A request with API key 71. Versions: 0. Flexible versions: 0+.
+ */
 export interface GetTelemetrySubscriptionsRequest {
   /**
+   * The zero UUID in a client's first request, which makes the broker generate an ID. Later
+   * requests, to any broker, send the ID that was returned.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsRequest.json ClientInstanceId
@@ -122,10 +135,19 @@ export interface GetTelemetrySubscriptionsRequest {
 }
 
 /**
+ * A client sends this to any broker to learn which of its metrics to send with PushTelemetry, and
+ * how often (KIP-714). Operators define subscriptions as `CLIENT_METRICS` config resources. A
+ * broker advertises this API only if it has a client telemetry plugin in `metric.reporters`.
+ *
  * The input for encoding GetTelemetrySubscriptionsRequest. Omitted fields get their default value.
  */
 export interface GetTelemetrySubscriptionsRequestInit {
-  /** See {@linkcode GetTelemetrySubscriptionsRequest.clientInstanceId}. */
+  /**
+   * The zero UUID in a client's first request, which makes the broker generate an ID. Later
+   * requests, to any broker, send the ID that was returned.
+   *
+   * See {@linkcode GetTelemetrySubscriptionsRequest.clientInstanceId}.
+   */
   clientInstanceId: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -215,57 +237,91 @@ export const GetTelemetrySubscriptionsResponseCodec: MessageCodec<
   write: writeGetTelemetrySubscriptionsResponse,
 };
 
-/** A response with API key 71. Versions: 0. Flexible versions: 0+. */
+/**
+ * Returns the client's instance ID and the combination of all metrics subscriptions that match
+ * the client. After THROTTLING_QUOTA_EXCEEDED (89), wait for the push interval before trying
+ * again.
+ *
+ * A response with API key 71. Versions: 0. Flexible versions: 0+.
+ */
 export interface GetTelemetrySubscriptionsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 on success, even if no subscription matches. It is THROTTLING_QUOTA_EXCEEDED (89) if the
+   * client repeated the request before the push interval had passed.
+   *
    * Type int16, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The ID that labels this client's metrics, newly generated if the request had the zero UUID. The
+   * client keeps it until it closes and uses it with all brokers.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json ClientInstanceId
    */
   clientInstanceId: string;
   /**
+   * A checksum of the subscription, which the client repeats in PushTelemetry so that the broker
+   * can detect that the subscription has changed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json SubscriptionId
    */
   subscriptionId: number;
   /**
+   * The codecs that the client may use in PushTelemetry, most preferred first: 1 for gzip, 2 for
+   * snappy, 3 for lz4 and 4 for zstd. Uncompressed metrics are always accepted.
+   *
    * Type []int8, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json AcceptedCompressionTypes
    */
   acceptedCompressionTypes: readonly number[];
   /**
+   * How long to wait between pushes, in milliseconds. It is the lowest `interval.ms` of the
+   * matching subscriptions, and at most 5 minutes.
+   *
    * Type int32, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json PushIntervalMs
    */
   pushIntervalMs: number;
   /**
+   * The largest `metrics` payload that the broker accepts, in bytes, from its `telemetry.max.bytes`
+   * config. A larger one fails with TELEMETRY_TOO_LARGE (118).
+   *
    * Type int32, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json TelemetryMaxBytes
    */
   telemetryMaxBytes: number;
   /**
+   * True if counters must be reported as the change since the previous push, and false if as
+   * running totals. Apache Kafka returns true on success.
+   *
    * Type bool, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json DeltaTemporality
    */
   deltaTemporality: boolean;
   /**
+   * Prefixes of the names of the metrics to push. A single `*` selects all metrics. An empty list
+   * selects none, and the client requests its subscription again after `pushIntervalMs`.
+   *
    * Type []string, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json RequestedMetrics
@@ -278,26 +334,76 @@ export interface GetTelemetrySubscriptionsResponse {
 }
 
 /**
+ * Returns the client's instance ID and the combination of all metrics subscriptions that match
+ * the client. After THROTTLING_QUOTA_EXCEEDED (89), wait for the push interval before trying
+ * again.
+ *
  * The input for encoding GetTelemetrySubscriptionsResponse. Omitted fields get their default value.
  */
 export interface GetTelemetrySubscriptionsResponseInit {
-  /** See {@linkcode GetTelemetrySubscriptionsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode GetTelemetrySubscriptionsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode GetTelemetrySubscriptionsResponse.errorCode}. */
+  /**
+   * 0 on success, even if no subscription matches. It is THROTTLING_QUOTA_EXCEEDED (89) if the
+   * client repeated the request before the push interval had passed.
+   *
+   * See {@linkcode GetTelemetrySubscriptionsResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode GetTelemetrySubscriptionsResponse.clientInstanceId}. */
+  /**
+   * The ID that labels this client's metrics, newly generated if the request had the zero UUID. The
+   * client keeps it until it closes and uses it with all brokers.
+   *
+   * See {@linkcode GetTelemetrySubscriptionsResponse.clientInstanceId}.
+   */
   clientInstanceId: string;
-  /** See {@linkcode GetTelemetrySubscriptionsResponse.subscriptionId}. */
+  /**
+   * A checksum of the subscription, which the client repeats in PushTelemetry so that the broker
+   * can detect that the subscription has changed.
+   *
+   * See {@linkcode GetTelemetrySubscriptionsResponse.subscriptionId}.
+   */
   subscriptionId: number;
-  /** See {@linkcode GetTelemetrySubscriptionsResponse.acceptedCompressionTypes}. */
+  /**
+   * The codecs that the client may use in PushTelemetry, most preferred first: 1 for gzip, 2 for
+   * snappy, 3 for lz4 and 4 for zstd. Uncompressed metrics are always accepted.
+   *
+   * See {@linkcode GetTelemetrySubscriptionsResponse.acceptedCompressionTypes}.
+   */
   acceptedCompressionTypes: readonly number[];
-  /** See {@linkcode GetTelemetrySubscriptionsResponse.pushIntervalMs}. */
+  /**
+   * How long to wait between pushes, in milliseconds. It is the lowest `interval.ms` of the
+   * matching subscriptions, and at most 5 minutes.
+   *
+   * See {@linkcode GetTelemetrySubscriptionsResponse.pushIntervalMs}.
+   */
   pushIntervalMs: number;
-  /** See {@linkcode GetTelemetrySubscriptionsResponse.telemetryMaxBytes}. */
+  /**
+   * The largest `metrics` payload that the broker accepts, in bytes, from its `telemetry.max.bytes`
+   * config. A larger one fails with TELEMETRY_TOO_LARGE (118).
+   *
+   * See {@linkcode GetTelemetrySubscriptionsResponse.telemetryMaxBytes}.
+   */
   telemetryMaxBytes: number;
-  /** See {@linkcode GetTelemetrySubscriptionsResponse.deltaTemporality}. */
+  /**
+   * True if counters must be reported as the change since the previous push, and false if as
+   * running totals. Apache Kafka returns true on success.
+   *
+   * See {@linkcode GetTelemetrySubscriptionsResponse.deltaTemporality}.
+   */
   deltaTemporality: boolean;
-  /** See {@linkcode GetTelemetrySubscriptionsResponse.requestedMetrics}. */
+  /**
+   * Prefixes of the names of the metrics to push. A single `*` selects all metrics. An empty list
+   * selects none, and the client requests its subscription again after `pushIntervalMs`.
+   *
+   * See {@linkcode GetTelemetrySubscriptionsResponse.requestedMetrics}.
+   */
   requestedMetrics: readonly string[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -367,7 +473,19 @@ function writeGetTelemetrySubscriptionsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The GetTelemetrySubscriptions API for clients: encodes requests and decodes responses. */
+/**
+ * The GetTelemetrySubscriptions API for clients: encodes requests and decodes responses.
+ *
+ * A client sends this to any broker to learn which of its metrics to send with PushTelemetry, and
+ * how often (KIP-714). Operators define subscriptions as `CLIENT_METRICS` config resources. A
+ * broker advertises this API only if it has a client telemetry plugin in `metric.reporters`.
+ *
+ * Returns the client's instance ID and the combination of all metrics subscriptions that match
+ * the client. After THROTTLING_QUOTA_EXCEEDED (89), wait for the push interval before trying
+ * again.
+ *
+ * See {@linkcode GetTelemetrySubscriptionsRequest} and {@linkcode GetTelemetrySubscriptionsResponse} for the fields.
+ */
 export const GetTelemetrySubscriptions: Api<
   GetTelemetrySubscriptionsRequestInit,
   GetTelemetrySubscriptionsResponse

@@ -3,6 +3,9 @@
 /**
  * The GroupMetadataKey message, versions 0.
  *
+ * The key of a GroupMetadataValue in `__consumer_offsets`, which holds the state of a classic
+ * group. A tombstone with this key deletes the classic group.
+ *
  * @module
  */
 import {
@@ -66,9 +69,17 @@ export const GroupMetadataKeyCodec: MessageCodec<GroupMetadataKey, GroupMetadata
   write: writeGroupMetadataKey,
 };
 
-/** The key of a coordinator record of type 2. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a GroupMetadataValue in `__consumer_offsets`, which holds the state of a classic
+ * group. A tombstone with this key deletes the classic group.
+ *
+ * The key of a coordinator record of type 2. Versions: 0. Flexible versions: none.
+ */
 export interface GroupMetadataKey {
   /**
+   * The group ID, such as a consumer's `group.id` config. Its hash determines the partition of
+   * `__consumer_offsets`, and so the coordinator.
+   *
    * Type string, versions 0.
    *
    * @generated from GroupMetadataKey.json group
@@ -78,9 +89,19 @@ export interface GroupMetadataKey {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding GroupMetadataKey. Omitted fields get their default value. */
+/**
+ * The key of a GroupMetadataValue in `__consumer_offsets`, which holds the state of a classic
+ * group. A tombstone with this key deletes the classic group.
+ *
+ * The input for encoding GroupMetadataKey. Omitted fields get their default value.
+ */
 export interface GroupMetadataKeyInit {
-  /** See {@linkcode GroupMetadataKey.group}. */
+  /**
+   * The group ID, such as a consumer's `group.id` config. Its hash determines the partition of
+   * `__consumer_offsets`, and so the coordinator.
+   *
+   * See {@linkcode GroupMetadataKey.group}.
+   */
   group: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The GroupMetadataValue message, versions 0-4.
  *
+ * The members and assignments of a classic group, which is one that uses JoinGroup and SyncGroup.
+ * The group coordinator writes it to `__consumer_offsets` when a rebalance completes or the group
+ * becomes empty, so that a new coordinator can continue without a rebalance. A tombstone means
+ * that the group was deleted, expired or was converted to another type.
+ *
  * @module
  */
 import {
@@ -84,48 +89,71 @@ export const GroupMetadataValueCodec: MessageCodec<GroupMetadataValue, GroupMeta
 /** A struct in GroupMetadataValue, versions 0-4. */
 export interface GroupMetadataValueMemberMetadata {
   /**
+   * The ID that the coordinator assigned in JoinGroup: the client ID, or a static member's instance
+   * ID, followed by a hyphen and a UUID.
+   *
    * Type string, versions 0+.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.memberId
    */
   memberId: string;
   /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
    * Type string, versions 3+, nullable in 3+, default null, ignorable.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.groupInstanceId
    */
   groupInstanceId: string | null;
   /**
+   * The `client.id` from the header of the member's JoinGroup request. DescribeGroups reports it,
+   * and it need not be unique.
+   *
    * Type string, versions 0+.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.clientId
    */
   clientId: string;
   /**
+   * The IP address from which the member joined, in Java's format, such as `/10.0.0.7`.
+   *
    * Type string, versions 0+.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.clientHost
    */
   clientHost: string;
   /**
+   * How long the member may take to rejoin in a rebalance, in milliseconds, which is a consumer's
+   * `max.poll.interval.ms`. If it is -1 or absent, `sessionTimeout` applies.
+   *
    * Type int32, versions 1+, default -1, ignorable.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.rebalanceTimeout
    */
   rebalanceTimeout: number;
   /**
+   * How long the member may go without a heartbeat before it is removed, in milliseconds. It comes
+   * from its `session.timeout.ms` config.
+   *
    * Type int32, versions 0+.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.sessionTimeout
    */
   sessionTimeout: number;
   /**
+   * The metadata that the member sent in JoinGroup for the selected protocol. For consumers, it is
+   * an int16 version and a ConsumerProtocolSubscription.
+   *
    * Type bytes, versions 0+.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.subscription
    */
   subscription: Uint8Array;
   /**
+   * What the leader sent for this member in SyncGroup, or empty if it sent nothing. For consumers,
+   * it is an int16 version and a ConsumerProtocolAssignment.
+   *
    * Type bytes, versions 0+.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.assignment
@@ -139,59 +167,122 @@ export interface GroupMetadataValueMemberMetadata {
  * The input for encoding GroupMetadataValueMemberMetadata. Omitted fields get their default value.
  */
 export interface GroupMetadataValueMemberMetadataInit {
-  /** See {@linkcode GroupMetadataValueMemberMetadata.memberId}. */
+  /**
+   * The ID that the coordinator assigned in JoinGroup: the client ID, or a static member's instance
+   * ID, followed by a hyphen and a UUID.
+   *
+   * See {@linkcode GroupMetadataValueMemberMetadata.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode GroupMetadataValueMemberMetadata.groupInstanceId}. */
+  /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
+   * See {@linkcode GroupMetadataValueMemberMetadata.groupInstanceId}.
+   */
   groupInstanceId?: string | null | undefined;
-  /** See {@linkcode GroupMetadataValueMemberMetadata.clientId}. */
+  /**
+   * The `client.id` from the header of the member's JoinGroup request. DescribeGroups reports it,
+   * and it need not be unique.
+   *
+   * See {@linkcode GroupMetadataValueMemberMetadata.clientId}.
+   */
   clientId: string;
-  /** See {@linkcode GroupMetadataValueMemberMetadata.clientHost}. */
+  /**
+   * The IP address from which the member joined, in Java's format, such as `/10.0.0.7`.
+   *
+   * See {@linkcode GroupMetadataValueMemberMetadata.clientHost}.
+   */
   clientHost: string;
-  /** See {@linkcode GroupMetadataValueMemberMetadata.rebalanceTimeout}. */
+  /**
+   * How long the member may take to rejoin in a rebalance, in milliseconds, which is a consumer's
+   * `max.poll.interval.ms`. If it is -1 or absent, `sessionTimeout` applies.
+   *
+   * See {@linkcode GroupMetadataValueMemberMetadata.rebalanceTimeout}.
+   */
   rebalanceTimeout?: number | undefined;
-  /** See {@linkcode GroupMetadataValueMemberMetadata.sessionTimeout}. */
+  /**
+   * How long the member may go without a heartbeat before it is removed, in milliseconds. It comes
+   * from its `session.timeout.ms` config.
+   *
+   * See {@linkcode GroupMetadataValueMemberMetadata.sessionTimeout}.
+   */
   sessionTimeout: number;
-  /** See {@linkcode GroupMetadataValueMemberMetadata.subscription}. */
+  /**
+   * The metadata that the member sent in JoinGroup for the selected protocol. For consumers, it is
+   * an int16 version and a ConsumerProtocolSubscription.
+   *
+   * See {@linkcode GroupMetadataValueMemberMetadata.subscription}.
+   */
   subscription: Uint8Array;
-  /** See {@linkcode GroupMetadataValueMemberMetadata.assignment}. */
+  /**
+   * What the leader sent for this member in SyncGroup, or empty if it sent nothing. For consumers,
+   * it is an int16 version and a ConsumerProtocolAssignment.
+   *
+   * See {@linkcode GroupMetadataValueMemberMetadata.assignment}.
+   */
   assignment: Uint8Array;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 2. Versions: 0-4. Flexible versions: 4+. */
+/**
+ * The members and assignments of a classic group, which is one that uses JoinGroup and SyncGroup.
+ * The group coordinator writes it to `__consumer_offsets` when a rebalance completes or the group
+ * becomes empty, so that a new coordinator can continue without a rebalance. A tombstone means
+ * that the group was deleted, expired or was converted to another type.
+ *
+ * The value of a coordinator record of type 2. Versions: 0-4. Flexible versions: 4+.
+ */
 export interface GroupMetadataValue {
   /**
+   * The kind of group, such as `consumer` or `connect`, which determines the format of
+   * subscriptions and assignments. It is empty if no member has completed a join.
+   *
    * Type string, versions 0+.
    *
    * @generated from GroupMetadataValue.json protocolType
    */
   protocolType: string;
   /**
+   * Increases with each rebalance. The coordinator rejects heartbeats and commits from another
+   * generation with ILLEGAL_GENERATION (22).
+   *
    * Type int32, versions 0+.
    *
    * @generated from GroupMetadataValue.json generation
    */
   generation: number;
   /**
+   * The protocol that the coordinator selected from those that all members support. For consumers
+   * it is an assignor's name, such as `range`. It is null for an empty group.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from GroupMetadataValue.json protocol
    */
   protocol: string | null;
   /**
+   * The member ID of the member that computes the assignment, or null if the group is empty.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from GroupMetadataValue.json leader
    */
   leader: string | null;
   /**
+   * When the group last changed state, in milliseconds since the Unix epoch, or -1 if it is not
+   * known. An empty group's offsets expire `offsets.retention.minutes` after this time (KIP-211).
+   *
    * Type int64, versions 2+, default -1, ignorable.
    *
    * @generated from GroupMetadataValue.json currentStateTimestamp
    */
   currentStateTimestamp: bigint;
   /**
+   * Every member of this generation. The coordinator loads the group as Stable if there are any,
+   * and otherwise as Empty.
+   *
    * Type []MemberMetadata, versions 0+.
    *
    * @generated from GroupMetadataValue.json members
@@ -203,19 +294,55 @@ export interface GroupMetadataValue {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding GroupMetadataValue. Omitted fields get their default value. */
+/**
+ * The members and assignments of a classic group, which is one that uses JoinGroup and SyncGroup.
+ * The group coordinator writes it to `__consumer_offsets` when a rebalance completes or the group
+ * becomes empty, so that a new coordinator can continue without a rebalance. A tombstone means
+ * that the group was deleted, expired or was converted to another type.
+ *
+ * The input for encoding GroupMetadataValue. Omitted fields get their default value.
+ */
 export interface GroupMetadataValueInit {
-  /** See {@linkcode GroupMetadataValue.protocolType}. */
+  /**
+   * The kind of group, such as `consumer` or `connect`, which determines the format of
+   * subscriptions and assignments. It is empty if no member has completed a join.
+   *
+   * See {@linkcode GroupMetadataValue.protocolType}.
+   */
   protocolType: string;
-  /** See {@linkcode GroupMetadataValue.generation}. */
+  /**
+   * Increases with each rebalance. The coordinator rejects heartbeats and commits from another
+   * generation with ILLEGAL_GENERATION (22).
+   *
+   * See {@linkcode GroupMetadataValue.generation}.
+   */
   generation: number;
-  /** See {@linkcode GroupMetadataValue.protocol}. */
+  /**
+   * The protocol that the coordinator selected from those that all members support. For consumers
+   * it is an assignor's name, such as `range`. It is null for an empty group.
+   *
+   * See {@linkcode GroupMetadataValue.protocol}.
+   */
   protocol: string | null;
-  /** See {@linkcode GroupMetadataValue.leader}. */
+  /**
+   * The member ID of the member that computes the assignment, or null if the group is empty.
+   *
+   * See {@linkcode GroupMetadataValue.leader}.
+   */
   leader: string | null;
-  /** See {@linkcode GroupMetadataValue.currentStateTimestamp}. */
+  /**
+   * When the group last changed state, in milliseconds since the Unix epoch, or -1 if it is not
+   * known. An empty group's offsets expire `offsets.retention.minutes` after this time (KIP-211).
+   *
+   * See {@linkcode GroupMetadataValue.currentStateTimestamp}.
+   */
   currentStateTimestamp?: bigint | undefined;
-  /** See {@linkcode GroupMetadataValue.members}. */
+  /**
+   * Every member of this generation. The coordinator loads the group as Stable if there are any,
+   * and otherwise as Empty.
+   *
+   * See {@linkcode GroupMetadataValue.members}.
+   */
   members: readonly GroupMetadataValueMemberMetadataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

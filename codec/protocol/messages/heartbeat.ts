@@ -3,6 +3,11 @@
 /**
  * The Heartbeat API (key 12), versions 0-4.
  *
+ * A member of a classic group sends this to the group coordinator every `heartbeat.interval.ms`
+ * to keep its session alive and to detect rebalances. The coordinator removes a member whose
+ * session timeout passes without one. The consumer protocol (KIP-848) uses ConsumerGroupHeartbeat
+ * instead.
+ *
  * @module
  */
 import {
@@ -77,27 +82,45 @@ export const HeartbeatRequestCodec: MessageCodec<HeartbeatRequest, HeartbeatRequ
   write: writeHeartbeatRequest,
 };
 
-/** A request with API key 12. Versions: 0-4. Flexible versions: 4+. */
+/**
+ * A member of a classic group sends this to the group coordinator every `heartbeat.interval.ms`
+ * to keep its session alive and to detect rebalances. The coordinator removes a member whose
+ * session timeout passes without one. The consumer protocol (KIP-848) uses ConsumerGroupHeartbeat
+ * instead.
+ *
+ * A request with API key 12. Versions: 0-4. Flexible versions: 4+.
+ */
 export interface HeartbeatRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from HeartbeatRequest.json GroupId
    */
   groupId: string;
   /**
+   * The generation from the member's latest JoinGroup response. If the group has moved to another
+   * generation, the request fails with ILLEGAL_GENERATION (22).
+   *
    * Type int32, versions 0+.
    *
    * @generated from HeartbeatRequest.json GenerationId
    */
   generationId: number;
   /**
+   * The ID that JoinGroup assigned to the member. If the coordinator has removed the member, for
+   * example after a session timeout, the request fails with UNKNOWN_MEMBER_ID (25).
+   *
    * Type string, versions 0+.
    *
    * @generated from HeartbeatRequest.json MemberId
    */
   memberId: string;
   /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
    * Type string, versions 3+, nullable in 3+, default null.
    *
    * @generated from HeartbeatRequest.json GroupInstanceId
@@ -109,15 +132,41 @@ export interface HeartbeatRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding HeartbeatRequest. Omitted fields get their default value. */
+/**
+ * A member of a classic group sends this to the group coordinator every `heartbeat.interval.ms`
+ * to keep its session alive and to detect rebalances. The coordinator removes a member whose
+ * session timeout passes without one. The consumer protocol (KIP-848) uses ConsumerGroupHeartbeat
+ * instead.
+ *
+ * The input for encoding HeartbeatRequest. Omitted fields get their default value.
+ */
 export interface HeartbeatRequestInit {
-  /** See {@linkcode HeartbeatRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode HeartbeatRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode HeartbeatRequest.generationId}. */
+  /**
+   * The generation from the member's latest JoinGroup response. If the group has moved to another
+   * generation, the request fails with ILLEGAL_GENERATION (22).
+   *
+   * See {@linkcode HeartbeatRequest.generationId}.
+   */
   generationId: number;
-  /** See {@linkcode HeartbeatRequest.memberId}. */
+  /**
+   * The ID that JoinGroup assigned to the member. If the coordinator has removed the member, for
+   * example after a session timeout, the request fails with UNKNOWN_MEMBER_ID (25).
+   *
+   * See {@linkcode HeartbeatRequest.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode HeartbeatRequest.groupInstanceId}. */
+  /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
+   * See {@linkcode HeartbeatRequest.groupInstanceId}.
+   */
   groupInstanceId?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -191,15 +240,28 @@ export const HeartbeatResponseCodec: MessageCodec<HeartbeatResponse, HeartbeatRe
   write: writeHeartbeatResponse,
 };
 
-/** A response with API key 12. Versions: 0-4. Flexible versions: 4+. */
+/**
+ * Reports whether the member is still part of the current generation. REBALANCE_IN_PROGRESS (27)
+ * is the normal signal to send JoinGroup again. After ILLEGAL_GENERATION (22) or
+ * UNKNOWN_MEMBER_ID (25), the member has lost its partitions and must rejoin.
+ *
+ * A response with API key 12. Versions: 0-4. Flexible versions: 4+.
+ */
 export interface HeartbeatResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 1+, ignorable.
    *
    * @generated from HeartbeatResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the member can continue. Errors include NOT_COORDINATOR (16), ILLEGAL_GENERATION (22),
+   * UNKNOWN_MEMBER_ID (25), REBALANCE_IN_PROGRESS (27) and FENCED_INSTANCE_ID (82), which is fatal.
+   *
    * Type int16, versions 0+.
    *
    * @generated from HeartbeatResponse.json ErrorCode
@@ -211,11 +273,28 @@ export interface HeartbeatResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding HeartbeatResponse. Omitted fields get their default value. */
+/**
+ * Reports whether the member is still part of the current generation. REBALANCE_IN_PROGRESS (27)
+ * is the normal signal to send JoinGroup again. After ILLEGAL_GENERATION (22) or
+ * UNKNOWN_MEMBER_ID (25), the member has lost its partitions and must rejoin.
+ *
+ * The input for encoding HeartbeatResponse. Omitted fields get their default value.
+ */
 export interface HeartbeatResponseInit {
-  /** See {@linkcode HeartbeatResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode HeartbeatResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode HeartbeatResponse.errorCode}. */
+  /**
+   * 0 if the member can continue. Errors include NOT_COORDINATOR (16), ILLEGAL_GENERATION (22),
+   * UNKNOWN_MEMBER_ID (25), REBALANCE_IN_PROGRESS (27) and FENCED_INSTANCE_ID (82), which is fatal.
+   *
+   * See {@linkcode HeartbeatResponse.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -240,7 +319,20 @@ function writeHeartbeatResponse(w: Writer, m: HeartbeatResponseInit, version: nu
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The Heartbeat API for clients: encodes requests and decodes responses. */
+/**
+ * The Heartbeat API for clients: encodes requests and decodes responses.
+ *
+ * A member of a classic group sends this to the group coordinator every `heartbeat.interval.ms`
+ * to keep its session alive and to detect rebalances. The coordinator removes a member whose
+ * session timeout passes without one. The consumer protocol (KIP-848) uses ConsumerGroupHeartbeat
+ * instead.
+ *
+ * Reports whether the member is still part of the current generation. REBALANCE_IN_PROGRESS (27)
+ * is the normal signal to send JoinGroup again. After ILLEGAL_GENERATION (22) or
+ * UNKNOWN_MEMBER_ID (25), the member has lost its partitions and must rejoin.
+ *
+ * See {@linkcode HeartbeatRequest} and {@linkcode HeartbeatResponse} for the fields.
+ */
 export const Heartbeat: Api<HeartbeatRequestInit, HeartbeatResponse> = {
   name: "Heartbeat",
   key: 12,

@@ -3,6 +3,11 @@
 /**
  * The IncrementalAlterConfigs API (key 44), versions 0-1.
  *
+ * Changes individual configs of topics, brokers, broker loggers, client metrics subscriptions or
+ * groups, and leaves their other configs unchanged (KIP-339). An admin client sends it to any
+ * broker, or to the broker whose own configs or loggers it changes. The broker changes log levels
+ * itself (KIP-412) and forwards the rest to the active controller.
+ *
  * @module
  */
 import {
@@ -108,18 +113,27 @@ export const IncrementalAlterConfigsRequestCodec: MessageCodec<
 /** A struct in IncrementalAlterConfigsRequest, versions 0-1. */
 export interface IncrementalAlterConfigsRequestAlterableConfig {
   /**
+   * The key of the config, such as `retention.ms`, or the name of the logger for resource type 8.
+   *
    * Type string, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json AlterableConfig.Name
    */
   name: string;
   /**
+   * A `ConfigOperation`: `SET` (0) stores the value and `DELETE` (1) removes the override. `APPEND`
+   * (2) and `SUBTRACT` (3) add and remove items, and fail with INVALID_CONFIG (40) on a config that
+   * is not a list.
+   *
    * Type int8, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json AlterableConfig.ConfigOperation
    */
   configOperation: number;
   /**
+   * The new value as a string, or the comma-separated items to append or subtract. `DELETE` ignores
+   * it, and is the only operation that accepts null.
+   *
    * Type string, versions 0+, nullable in 0+, secret.
    *
    * @generated from IncrementalAlterConfigsRequest.json AlterableConfig.Value
@@ -133,11 +147,26 @@ export interface IncrementalAlterConfigsRequestAlterableConfig {
  * The input for encoding IncrementalAlterConfigsRequestAlterableConfig. Omitted fields get their default value.
  */
 export interface IncrementalAlterConfigsRequestAlterableConfigInit {
-  /** See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.name}. */
+  /**
+   * The key of the config, such as `retention.ms`, or the name of the logger for resource type 8.
+   *
+   * See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.name}.
+   */
   name: string;
-  /** See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.configOperation}. */
+  /**
+   * A `ConfigOperation`: `SET` (0) stores the value and `DELETE` (1) removes the override. `APPEND`
+   * (2) and `SUBTRACT` (3) add and remove items, and fail with INVALID_CONFIG (40) on a config that
+   * is not a list.
+   *
+   * See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.configOperation}.
+   */
   configOperation: number;
-  /** See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.value}. Default: null. */
+  /**
+   * The new value as a string, or the comma-separated items to append or subtract. `DELETE` ignores
+   * it, and is the only operation that accepts null.
+   *
+   * See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.value}. Default: null.
+   */
   value?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -146,18 +175,28 @@ export interface IncrementalAlterConfigsRequestAlterableConfigInit {
 /** A struct in IncrementalAlterConfigsRequest, versions 0-1. */
 export interface IncrementalAlterConfigsRequestAlterConfigsResource {
   /**
+   * A `ConfigResourceType`: 2 for a topic, 4 for a broker, 8 for a broker's loggers, 16 for a
+   * client metrics subscription or 32 for a group. Log levels are lost when the broker restarts.
+   *
    * Type int8, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json AlterConfigsResource.ResourceType
    */
   resourceType: number;
   /**
+   * The name of the topic, group or metrics subscription, or the broker ID in decimal, which must
+   * be that of the receiving broker. For resource type 4, an empty string selects the defaults of
+   * all brokers.
+   *
    * Type string, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json AlterConfigsResource.ResourceName
    */
   resourceName: string;
   /**
+   * The changes to apply, with at most one for each key. Configs that are not listed keep their
+   * values.
+   *
    * Type []AlterableConfig, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json AlterConfigsResource.Configs
@@ -171,25 +210,53 @@ export interface IncrementalAlterConfigsRequestAlterConfigsResource {
  * The input for encoding IncrementalAlterConfigsRequestAlterConfigsResource. Omitted fields get their default value.
  */
 export interface IncrementalAlterConfigsRequestAlterConfigsResourceInit {
-  /** See {@linkcode IncrementalAlterConfigsRequestAlterConfigsResource.resourceType}. */
+  /**
+   * A `ConfigResourceType`: 2 for a topic, 4 for a broker, 8 for a broker's loggers, 16 for a
+   * client metrics subscription or 32 for a group. Log levels are lost when the broker restarts.
+   *
+   * See {@linkcode IncrementalAlterConfigsRequestAlterConfigsResource.resourceType}.
+   */
   resourceType: number;
-  /** See {@linkcode IncrementalAlterConfigsRequestAlterConfigsResource.resourceName}. */
+  /**
+   * The name of the topic, group or metrics subscription, or the broker ID in decimal, which must
+   * be that of the receiving broker. For resource type 4, an empty string selects the defaults of
+   * all brokers.
+   *
+   * See {@linkcode IncrementalAlterConfigsRequestAlterConfigsResource.resourceName}.
+   */
   resourceName: string;
-  /** See {@linkcode IncrementalAlterConfigsRequestAlterConfigsResource.configs}. */
+  /**
+   * The changes to apply, with at most one for each key. Configs that are not listed keep their
+   * values.
+   *
+   * See {@linkcode IncrementalAlterConfigsRequestAlterConfigsResource.configs}.
+   */
   configs: readonly IncrementalAlterConfigsRequestAlterableConfigInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 44. Versions: 0-1. Flexible versions: 1+. */
+/**
+ * Changes individual configs of topics, brokers, broker loggers, client metrics subscriptions or
+ * groups, and leaves their other configs unchanged (KIP-339). An admin client sends it to any
+ * broker, or to the broker whose own configs or loggers it changes. The broker changes log levels
+ * itself (KIP-412) and forwards the rest to the active controller.
+ *
+ * A request with API key 44. Versions: 0-1. Flexible versions: 1+.
+ */
 export interface IncrementalAlterConfigsRequest {
   /**
+   * The resources to change, each of which succeeds or fails as a whole. A resource that is listed
+   * twice fails with INVALID_REQUEST (42).
+   *
    * Type []AlterConfigsResource, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json Resources
    */
   resources: readonly IncrementalAlterConfigsRequestAlterConfigsResource[];
   /**
+   * Set this to true to check the changes and receive any errors without applying them.
+   *
    * Type bool, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json ValidateOnly
@@ -202,12 +269,26 @@ export interface IncrementalAlterConfigsRequest {
 }
 
 /**
+ * Changes individual configs of topics, brokers, broker loggers, client metrics subscriptions or
+ * groups, and leaves their other configs unchanged (KIP-339). An admin client sends it to any
+ * broker, or to the broker whose own configs or loggers it changes. The broker changes log levels
+ * itself (KIP-412) and forwards the rest to the active controller.
+ *
  * The input for encoding IncrementalAlterConfigsRequest. Omitted fields get their default value.
  */
 export interface IncrementalAlterConfigsRequestInit {
-  /** See {@linkcode IncrementalAlterConfigsRequest.resources}. */
+  /**
+   * The resources to change, each of which succeeds or fails as a whole. A resource that is listed
+   * twice fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode IncrementalAlterConfigsRequest.resources}.
+   */
   resources: readonly IncrementalAlterConfigsRequestAlterConfigsResourceInit[];
-  /** See {@linkcode IncrementalAlterConfigsRequest.validateOnly}. Default: false. */
+  /**
+   * Set this to true to check the changes and receive any errors without applying them.
+   *
+   * See {@linkcode IncrementalAlterConfigsRequest.validateOnly}. Default: false.
+   */
   validateOnly?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -407,24 +488,36 @@ export const IncrementalAlterConfigsResponseCodec: MessageCodec<
 /** A struct in IncrementalAlterConfigsResponse, versions 0-1. */
 export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponse {
   /**
+   * 0 if the changes were accepted. Errors include INVALID_CONFIG (40), POLICY_VIOLATION (44),
+   * UNKNOWN_TOPIC_OR_PARTITION (3), TOPIC_AUTHORIZATION_FAILED (29), and INVALID_REQUEST (42) for a
+   * duplicate or a null value.
+   *
    * Type int16, versions 0+.
    *
    * @generated from IncrementalAlterConfigsResponse.json AlterConfigsResourceResponse.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from IncrementalAlterConfigsResponse.json AlterConfigsResourceResponse.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The `ConfigResourceType` from the request, such as 2 for a topic or 4 for a broker.
+   *
    * Type int8, versions 0+.
    *
    * @generated from IncrementalAlterConfigsResponse.json AlterConfigsResourceResponse.ResourceType
    */
   resourceType: number;
   /**
+   * The name from the request. Together with `resourceType`, it identifies the resource that this
+   * result is for.
+   *
    * Type string, versions 0+.
    *
    * @generated from IncrementalAlterConfigsResponse.json AlterConfigsResourceResponse.ResourceName
@@ -438,17 +531,31 @@ export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponse {
  * The input for encoding IncrementalAlterConfigsResponseAlterConfigsResourceResponse. Omitted fields get their default value.
  */
 export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit {
-  /** See {@linkcode IncrementalAlterConfigsResponseAlterConfigsResourceResponse.errorCode}. */
+  /**
+   * 0 if the changes were accepted. Errors include INVALID_CONFIG (40), POLICY_VIOLATION (44),
+   * UNKNOWN_TOPIC_OR_PARTITION (3), TOPIC_AUTHORIZATION_FAILED (29), and INVALID_REQUEST (42) for a
+   * duplicate or a null value.
+   *
+   * See {@linkcode IncrementalAlterConfigsResponseAlterConfigsResourceResponse.errorCode}.
+   */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * See {@linkcode IncrementalAlterConfigsResponseAlterConfigsResourceResponse.errorMessage}.
    */
   errorMessage: string | null;
   /**
+   * The `ConfigResourceType` from the request, such as 2 for a topic or 4 for a broker.
+   *
    * See {@linkcode IncrementalAlterConfigsResponseAlterConfigsResourceResponse.resourceType}.
    */
   resourceType: number;
   /**
+   * The name from the request. Together with `resourceType`, it identifies the resource that this
+   * result is for.
+   *
    * See {@linkcode IncrementalAlterConfigsResponseAlterConfigsResourceResponse.resourceName}.
    */
   resourceName: string;
@@ -456,15 +563,28 @@ export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 44. Versions: 0-1. Flexible versions: 1+. */
+/**
+ * Returns whether the changes to each resource were accepted. Brokers apply them asynchronously,
+ * so DescribeConfigs can briefly return the old values. After INVALID_CONFIG (40) or
+ * POLICY_VIOLATION (44), correct the request instead of retrying it.
+ *
+ * A response with API key 44. Versions: 0-1. Flexible versions: 1+.
+ */
 export interface IncrementalAlterConfigsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from IncrementalAlterConfigsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each requested resource, including those that failed. Match them to the request
+   * by `resourceType` and `resourceName`.
+   *
    * Type []AlterConfigsResourceResponse, versions 0+.
    *
    * @generated from IncrementalAlterConfigsResponse.json Responses
@@ -477,12 +597,27 @@ export interface IncrementalAlterConfigsResponse {
 }
 
 /**
+ * Returns whether the changes to each resource were accepted. Brokers apply them asynchronously,
+ * so DescribeConfigs can briefly return the old values. After INVALID_CONFIG (40) or
+ * POLICY_VIOLATION (44), correct the request instead of retrying it.
+ *
  * The input for encoding IncrementalAlterConfigsResponse. Omitted fields get their default value.
  */
 export interface IncrementalAlterConfigsResponseInit {
-  /** See {@linkcode IncrementalAlterConfigsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode IncrementalAlterConfigsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode IncrementalAlterConfigsResponse.responses}. */
+  /**
+   * One entry for each requested resource, including those that failed. Match them to the request
+   * by `resourceType` and `resourceName`.
+   *
+   * See {@linkcode IncrementalAlterConfigsResponse.responses}.
+   */
   responses: readonly IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -566,7 +701,20 @@ function writeIncrementalAlterConfigsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The IncrementalAlterConfigs API for clients: encodes requests and decodes responses. */
+/**
+ * The IncrementalAlterConfigs API for clients: encodes requests and decodes responses.
+ *
+ * Changes individual configs of topics, brokers, broker loggers, client metrics subscriptions or
+ * groups, and leaves their other configs unchanged (KIP-339). An admin client sends it to any
+ * broker, or to the broker whose own configs or loggers it changes. The broker changes log levels
+ * itself (KIP-412) and forwards the rest to the active controller.
+ *
+ * Returns whether the changes to each resource were accepted. Brokers apply them asynchronously,
+ * so DescribeConfigs can briefly return the old values. After INVALID_CONFIG (40) or
+ * POLICY_VIOLATION (44), correct the request instead of retrying it.
+ *
+ * See {@linkcode IncrementalAlterConfigsRequest} and {@linkcode IncrementalAlterConfigsResponse} for the fields.
+ */
 export const IncrementalAlterConfigs: Api<
   IncrementalAlterConfigsRequestInit,
   IncrementalAlterConfigsResponse

@@ -3,6 +3,11 @@
 /**
  * The InitProducerId API (key 22), versions 0-6.
  *
+ * A producer sends this to obtain the ID and epoch for its batches (KIP-98). An idempotent
+ * producer sends it to any broker. A transactional producer sends it to its transaction
+ * coordinator, which fences earlier instances and aborts their open transaction. From version 3,
+ * a running producer can also use it to increase its epoch after an error (KIP-360).
+ *
  * @module
  */
 import {
@@ -96,39 +101,68 @@ export const InitProducerIdRequestCodec: MessageCodec<
   write: writeInitProducerIdRequest,
 };
 
-/** A request with API key 22. Versions: 0-6. Flexible versions: 2+. */
+/**
+ * A producer sends this to obtain the ID and epoch for its batches (KIP-98). An idempotent
+ * producer sends it to any broker. A transactional producer sends it to its transaction
+ * coordinator, which fences earlier instances and aborts their open transaction. From version 3,
+ * a running producer can also use it to increase its epoch after an error (KIP-360).
+ *
+ * A request with API key 22. Versions: 0-6. Flexible versions: 2+.
+ */
 export interface InitProducerIdRequest {
   /**
+   * The producer's `transactional.id` config, or null for a producer that is only idempotent, which
+   * always receives a new ID. An empty string fails with INVALID_REQUEST (42).
+   *
    * Type string, versions 0+, nullable in 0+, entity type transactionalId.
    *
    * @generated from InitProducerIdRequest.json TransactionalId
    */
   transactionalId: string | null;
   /**
+   * How long a transaction may stay open before the coordinator aborts it, in milliseconds. More
+   * than `transaction.max.timeout.ms` fails with INVALID_TRANSACTION_TIMEOUT (50). It is ignored
+   * without a transactional ID.
+   *
    * Type int32, versions 0+.
    *
    * @generated from InitProducerIdRequest.json TransactionTimeoutMs
    */
   transactionTimeoutMs: number;
   /**
+   * -1 when the producer starts, or its current ID when it requests a new epoch to recover from an
+   * error (KIP-360).
+   *
    * Type int64, versions 3+, default -1, entity type producerId.
    *
    * @generated from InitProducerIdRequest.json ProducerId
    */
   producerId: bigint;
   /**
+   * The producer's current epoch, which must be -1 exactly if `producerId` is. The coordinator
+   * rejects an instance that has been replaced with PRODUCER_FENCED (90), or INVALID_PRODUCER_EPOCH
+   * (47) before version 4.
+   *
    * Type int16, versions 3+, default -1.
    *
    * @generated from InitProducerIdRequest.json ProducerEpoch
    */
   producerEpoch: number;
   /**
+   * True if an external coordinator decides the outcome of transactions by two-phase commit, so
+   * that they do not time out (KIP-939). It requires the broker's
+   * `transaction.two.phase.commit.enable` and TWO_PHASE_COMMIT permission.
+   *
    * Type bool, versions 6+, default false.
    *
    * @generated from InitProducerIdRequest.json Enable2Pc
    */
   enable2Pc: boolean;
   /**
+   * True to keep the previous instance's open transaction instead of aborting it, so that a
+   * two-phase commit can be completed (KIP-939). Brokers up to Kafka 4.4 reject it with
+   * UNSUPPORTED_VERSION (35).
+   *
    * Type bool, versions 6+, default false.
    *
    * @generated from InitProducerIdRequest.json KeepPreparedTxn
@@ -140,19 +174,60 @@ export interface InitProducerIdRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding InitProducerIdRequest. Omitted fields get their default value. */
+/**
+ * A producer sends this to obtain the ID and epoch for its batches (KIP-98). An idempotent
+ * producer sends it to any broker. A transactional producer sends it to its transaction
+ * coordinator, which fences earlier instances and aborts their open transaction. From version 3,
+ * a running producer can also use it to increase its epoch after an error (KIP-360).
+ *
+ * The input for encoding InitProducerIdRequest. Omitted fields get their default value.
+ */
 export interface InitProducerIdRequestInit {
-  /** See {@linkcode InitProducerIdRequest.transactionalId}. Default: null. */
+  /**
+   * The producer's `transactional.id` config, or null for a producer that is only idempotent, which
+   * always receives a new ID. An empty string fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode InitProducerIdRequest.transactionalId}. Default: null.
+   */
   transactionalId?: string | null | undefined;
-  /** See {@linkcode InitProducerIdRequest.transactionTimeoutMs}. Default: 60000. */
+  /**
+   * How long a transaction may stay open before the coordinator aborts it, in milliseconds. More
+   * than `transaction.max.timeout.ms` fails with INVALID_TRANSACTION_TIMEOUT (50). It is ignored
+   * without a transactional ID.
+   *
+   * See {@linkcode InitProducerIdRequest.transactionTimeoutMs}. Default: 60000.
+   */
   transactionTimeoutMs?: number | undefined;
-  /** See {@linkcode InitProducerIdRequest.producerId}. */
+  /**
+   * -1 when the producer starts, or its current ID when it requests a new epoch to recover from an
+   * error (KIP-360).
+   *
+   * See {@linkcode InitProducerIdRequest.producerId}.
+   */
   producerId?: bigint | undefined;
-  /** See {@linkcode InitProducerIdRequest.producerEpoch}. */
+  /**
+   * The producer's current epoch, which must be -1 exactly if `producerId` is. The coordinator
+   * rejects an instance that has been replaced with PRODUCER_FENCED (90), or INVALID_PRODUCER_EPOCH
+   * (47) before version 4.
+   *
+   * See {@linkcode InitProducerIdRequest.producerEpoch}.
+   */
   producerEpoch?: number | undefined;
-  /** See {@linkcode InitProducerIdRequest.enable2Pc}. */
+  /**
+   * True if an external coordinator decides the outcome of transactions by two-phase commit, so
+   * that they do not time out (KIP-939). It requires the broker's
+   * `transaction.two.phase.commit.enable` and TWO_PHASE_COMMIT permission.
+   *
+   * See {@linkcode InitProducerIdRequest.enable2Pc}.
+   */
   enable2Pc?: boolean | undefined;
-  /** See {@linkcode InitProducerIdRequest.keepPreparedTxn}. */
+  /**
+   * True to keep the previous instance's open transaction instead of aborting it, so that a
+   * two-phase commit can be completed (KIP-939). Brokers up to Kafka 4.4 reject it with
+   * UNSUPPORTED_VERSION (35).
+   *
+   * See {@linkcode InitProducerIdRequest.keepPreparedTxn}.
+   */
   keepPreparedTxn?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -259,39 +334,65 @@ export const InitProducerIdResponseCodec: MessageCodec<
   write: writeInitProducerIdResponse,
 };
 
-/** A response with API key 22. Versions: 0-6. Flexible versions: 2+. */
+/**
+ * Returns the producer ID and epoch, with which sequence numbers start at 0 in every partition.
+ * The client retries after COORDINATOR_LOAD_IN_PROGRESS (14), and after CONCURRENT_TRANSACTIONS
+ * (51) while an earlier transaction is being completed. PRODUCER_FENCED (90) is fatal.
+ *
+ * A response with API key 22. Versions: 0-6. Flexible versions: 2+.
+ */
 export interface InitProducerIdResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+, ignorable.
    *
    * @generated from InitProducerIdResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 on success. Errors include COORDINATOR_LOAD_IN_PROGRESS (14), NOT_COORDINATOR (16),
+   * INVALID_TRANSACTION_TIMEOUT (50), CONCURRENT_TRANSACTIONS (51),
+   * TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53) and PRODUCER_FENCED (90).
+   *
    * Type int16, versions 0+.
    *
    * @generated from InitProducerIdResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The ID to write in every record batch, or -1 if there is an error. A transactional ID keeps the
+   * same producer ID until its epoch is exhausted or it expires.
+   *
    * Type int64, versions 0+, default -1, entity type producerId.
    *
    * @generated from InitProducerIdResponse.json ProducerId
    */
   producerId: bigint;
   /**
+   * The epoch to write in every record batch. It is 0 for a new producer ID, and increases each
+   * time a transactional ID is initialized, which fences earlier instances.
+   *
    * Type int16, versions 0+.
    *
    * @generated from InitProducerIdResponse.json ProducerEpoch
    */
   producerEpoch: number;
   /**
+   * The producer ID of the open transaction that `keepPreparedTxn` preserved, or -1 if there is
+   * none (KIP-939). Brokers up to Kafka 4.4 always return -1.
+   *
    * Type int64, versions 6+, default -1, entity type producerId.
    *
    * @generated from InitProducerIdResponse.json OngoingTxnProducerId
    */
   ongoingTxnProducerId: bigint;
   /**
+   * The epoch of the open transaction that `keepPreparedTxn` preserved, or -1 if there is none.
+   * Together with `ongoingTxnProducerId`, it identifies that transaction (KIP-939).
+   *
    * Type int16, versions 6+, default -1.
    *
    * @generated from InitProducerIdResponse.json OngoingTxnProducerEpoch
@@ -303,19 +404,57 @@ export interface InitProducerIdResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding InitProducerIdResponse. Omitted fields get their default value. */
+/**
+ * Returns the producer ID and epoch, with which sequence numbers start at 0 in every partition.
+ * The client retries after COORDINATOR_LOAD_IN_PROGRESS (14), and after CONCURRENT_TRANSACTIONS
+ * (51) while an earlier transaction is being completed. PRODUCER_FENCED (90) is fatal.
+ *
+ * The input for encoding InitProducerIdResponse. Omitted fields get their default value.
+ */
 export interface InitProducerIdResponseInit {
-  /** See {@linkcode InitProducerIdResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode InitProducerIdResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode InitProducerIdResponse.errorCode}. */
+  /**
+   * 0 on success. Errors include COORDINATOR_LOAD_IN_PROGRESS (14), NOT_COORDINATOR (16),
+   * INVALID_TRANSACTION_TIMEOUT (50), CONCURRENT_TRANSACTIONS (51),
+   * TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53) and PRODUCER_FENCED (90).
+   *
+   * See {@linkcode InitProducerIdResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode InitProducerIdResponse.producerId}. */
+  /**
+   * The ID to write in every record batch, or -1 if there is an error. A transactional ID keeps the
+   * same producer ID until its epoch is exhausted or it expires.
+   *
+   * See {@linkcode InitProducerIdResponse.producerId}.
+   */
   producerId?: bigint | undefined;
-  /** See {@linkcode InitProducerIdResponse.producerEpoch}. */
+  /**
+   * The epoch to write in every record batch. It is 0 for a new producer ID, and increases each
+   * time a transactional ID is initialized, which fences earlier instances.
+   *
+   * See {@linkcode InitProducerIdResponse.producerEpoch}.
+   */
   producerEpoch: number;
-  /** See {@linkcode InitProducerIdResponse.ongoingTxnProducerId}. */
+  /**
+   * The producer ID of the open transaction that `keepPreparedTxn` preserved, or -1 if there is
+   * none (KIP-939). Brokers up to Kafka 4.4 always return -1.
+   *
+   * See {@linkcode InitProducerIdResponse.ongoingTxnProducerId}.
+   */
   ongoingTxnProducerId?: bigint | undefined;
-  /** See {@linkcode InitProducerIdResponse.ongoingTxnProducerEpoch}. */
+  /**
+   * The epoch of the open transaction that `keepPreparedTxn` preserved, or -1 if there is none.
+   * Together with `ongoingTxnProducerId`, it identifies that transaction (KIP-939).
+   *
+   * See {@linkcode InitProducerIdResponse.ongoingTxnProducerEpoch}.
+   */
   ongoingTxnProducerEpoch?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -363,7 +502,20 @@ function writeInitProducerIdResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The InitProducerId API for clients: encodes requests and decodes responses. */
+/**
+ * The InitProducerId API for clients: encodes requests and decodes responses.
+ *
+ * A producer sends this to obtain the ID and epoch for its batches (KIP-98). An idempotent
+ * producer sends it to any broker. A transactional producer sends it to its transaction
+ * coordinator, which fences earlier instances and aborts their open transaction. From version 3,
+ * a running producer can also use it to increase its epoch after an error (KIP-360).
+ *
+ * Returns the producer ID and epoch, with which sequence numbers start at 0 in every partition.
+ * The client retries after COORDINATOR_LOAD_IN_PROGRESS (14), and after CONCURRENT_TRANSACTIONS
+ * (51) while an earlier transaction is being completed. PRODUCER_FENCED (90) is fatal.
+ *
+ * See {@linkcode InitProducerIdRequest} and {@linkcode InitProducerIdResponse} for the fields.
+ */
 export const InitProducerId: Api<InitProducerIdRequestInit, InitProducerIdResponse> = {
   name: "InitProducerId",
   key: 22,

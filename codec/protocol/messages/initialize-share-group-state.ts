@@ -3,6 +3,11 @@
 /**
  * The InitializeShareGroupState API (key 83), versions 0.
  *
+ * A group coordinator sends this to a share coordinator to create a share group's state for
+ * partitions before it assigns them, or to reset that state for AlterShareGroupOffsets (KIP-932).
+ * The state is stored in `__share_group_state`, and replaces any earlier state. It requires
+ * `CLUSTER_ACTION` on the cluster.
+ *
  * @module
  */
 import {
@@ -110,18 +115,26 @@ export const InitializeShareGroupStateRequestCodec: MessageCodec<
 /** A struct in InitializeShareGroupStateRequest, versions 0. */
 export interface InitializeShareGroupStateRequestPartitionData {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json PartitionData.Partition
    */
   partition: number;
   /**
+   * The epoch of the new state, which the group coordinator takes from the group epoch. A value
+   * below the stored one fails with FENCED_STATE_EPOCH (124), and -1 skips the check.
+   *
    * Type int32, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json PartitionData.StateEpoch
    */
   stateEpoch: number;
   /**
+   * The offset from which the group consumes, or -1 to let the partition leader choose it by the
+   * group's `share.auto.offset.reset` config.
+   *
    * Type int64, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json PartitionData.StartOffset
@@ -135,11 +148,25 @@ export interface InitializeShareGroupStateRequestPartitionData {
  * The input for encoding InitializeShareGroupStateRequestPartitionData. Omitted fields get their default value.
  */
 export interface InitializeShareGroupStateRequestPartitionDataInit {
-  /** See {@linkcode InitializeShareGroupStateRequestPartitionData.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode InitializeShareGroupStateRequestPartitionData.partition}.
+   */
   partition: number;
-  /** See {@linkcode InitializeShareGroupStateRequestPartitionData.stateEpoch}. */
+  /**
+   * The epoch of the new state, which the group coordinator takes from the group epoch. A value
+   * below the stored one fails with FENCED_STATE_EPOCH (124), and -1 skips the check.
+   *
+   * See {@linkcode InitializeShareGroupStateRequestPartitionData.stateEpoch}.
+   */
   stateEpoch: number;
-  /** See {@linkcode InitializeShareGroupStateRequestPartitionData.startOffset}. */
+  /**
+   * The offset from which the group consumes, or -1 to let the partition leader choose it by the
+   * group's `share.auto.offset.reset` config.
+   *
+   * See {@linkcode InitializeShareGroupStateRequestPartitionData.startOffset}.
+   */
   startOffset: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -148,12 +175,18 @@ export interface InitializeShareGroupStateRequestPartitionDataInit {
 /** A struct in InitializeShareGroupStateRequest, versions 0. */
 export interface InitializeShareGroupStateRequestInitializeStateData {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json InitializeStateData.TopicId
    */
   topicId: string;
   /**
+   * The partitions of this topic to initialize. Their stored delivery states and counts are
+   * discarded.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json InitializeStateData.Partitions
@@ -167,23 +200,45 @@ export interface InitializeShareGroupStateRequestInitializeStateData {
  * The input for encoding InitializeShareGroupStateRequestInitializeStateData. Omitted fields get their default value.
  */
 export interface InitializeShareGroupStateRequestInitializeStateDataInit {
-  /** See {@linkcode InitializeShareGroupStateRequestInitializeStateData.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode InitializeShareGroupStateRequestInitializeStateData.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode InitializeShareGroupStateRequestInitializeStateData.partitions}. */
+  /**
+   * The partitions of this topic to initialize. Their stored delivery states and counts are
+   * discarded.
+   *
+   * See {@linkcode InitializeShareGroupStateRequestInitializeStateData.partitions}.
+   */
   partitions: readonly InitializeShareGroupStateRequestPartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 83. Versions: 0. Flexible versions: 0+. */
+/**
+ * A group coordinator sends this to a share coordinator to create a share group's state for
+ * partitions before it assigns them, or to reset that state for AlterShareGroupOffsets (KIP-932).
+ * The state is stored in `__share_group_state`, and replaces any earlier state. It requires
+ * `CLUSTER_ACTION` on the cluster.
+ *
+ * A request with API key 83. Versions: 0. Flexible versions: 0+.
+ */
 export interface InitializeShareGroupStateRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json GroupId
    */
   groupId: string;
   /**
+   * The partitions to initialize, grouped by topic ID. Each has its own share coordinator, which
+   * FindCoordinator returns for `CoordinatorType.SHARE` and the key `groupId:topicId:partition`.
+   *
    * Type []InitializeStateData, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json Topics
@@ -196,12 +251,26 @@ export interface InitializeShareGroupStateRequest {
 }
 
 /**
+ * A group coordinator sends this to a share coordinator to create a share group's state for
+ * partitions before it assigns them, or to reset that state for AlterShareGroupOffsets (KIP-932).
+ * The state is stored in `__share_group_state`, and replaces any earlier state. It requires
+ * `CLUSTER_ACTION` on the cluster.
+ *
  * The input for encoding InitializeShareGroupStateRequest. Omitted fields get their default value.
  */
 export interface InitializeShareGroupStateRequestInit {
-  /** See {@linkcode InitializeShareGroupStateRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode InitializeShareGroupStateRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode InitializeShareGroupStateRequest.topics}. */
+  /**
+   * The partitions to initialize, grouped by topic ID. Each has its own share coordinator, which
+   * FindCoordinator returns for `CoordinatorType.SHARE` and the key `groupId:topicId:partition`.
+   *
+   * See {@linkcode InitializeShareGroupStateRequest.topics}.
+   */
   topics: readonly InitializeShareGroupStateRequestInitializeStateDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -381,18 +450,26 @@ export const InitializeShareGroupStateResponseCodec: MessageCodec<
 /** A struct in InitializeShareGroupStateResponse, versions 0. */
 export interface InitializeShareGroupStateResponsePartitionResult {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from InitializeShareGroupStateResponse.json PartitionResult.Partition
    */
   partition: number;
   /**
+   * 0 if the state was stored. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), NOT_COORDINATOR (16),
+   * CLUSTER_AUTHORIZATION_FAILED (31) and FENCED_STATE_EPOCH (124).
+   *
    * Type int16, versions 0+.
    *
    * @generated from InitializeShareGroupStateResponse.json PartitionResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from InitializeShareGroupStateResponse.json PartitionResult.ErrorMessage
@@ -406,11 +483,25 @@ export interface InitializeShareGroupStateResponsePartitionResult {
  * The input for encoding InitializeShareGroupStateResponsePartitionResult. Omitted fields get their default value.
  */
 export interface InitializeShareGroupStateResponsePartitionResultInit {
-  /** See {@linkcode InitializeShareGroupStateResponsePartitionResult.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode InitializeShareGroupStateResponsePartitionResult.partition}.
+   */
   partition: number;
-  /** See {@linkcode InitializeShareGroupStateResponsePartitionResult.errorCode}. */
+  /**
+   * 0 if the state was stored. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), NOT_COORDINATOR (16),
+   * CLUSTER_AUTHORIZATION_FAILED (31) and FENCED_STATE_EPOCH (124).
+   *
+   * See {@linkcode InitializeShareGroupStateResponsePartitionResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode InitializeShareGroupStateResponsePartitionResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode InitializeShareGroupStateResponsePartitionResult.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -419,12 +510,17 @@ export interface InitializeShareGroupStateResponsePartitionResultInit {
 /** A struct in InitializeShareGroupStateResponse, versions 0. */
 export interface InitializeShareGroupStateResponseInitializeStateResult {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from InitializeShareGroupStateResponse.json InitializeStateResult.TopicId
    */
   topicId: string;
   /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
    * Type []PartitionResult, versions 0+.
    *
    * @generated from InitializeShareGroupStateResponse.json InitializeStateResult.Partitions
@@ -438,17 +534,35 @@ export interface InitializeShareGroupStateResponseInitializeStateResult {
  * The input for encoding InitializeShareGroupStateResponseInitializeStateResult. Omitted fields get their default value.
  */
 export interface InitializeShareGroupStateResponseInitializeStateResultInit {
-  /** See {@linkcode InitializeShareGroupStateResponseInitializeStateResult.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode InitializeShareGroupStateResponseInitializeStateResult.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode InitializeShareGroupStateResponseInitializeStateResult.partitions}. */
+  /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
+   * See {@linkcode InitializeShareGroupStateResponseInitializeStateResult.partitions}.
+   */
   partitions: readonly InitializeShareGroupStateResponsePartitionResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 83. Versions: 0. Flexible versions: 0+. */
+/**
+ * Reports for each partition whether its share state was initialized. After NOT_COORDINATOR (16)
+ * or COORDINATOR_NOT_AVAILABLE (15), the sender finds the share coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), it retries.
+ *
+ * A response with API key 83. Versions: 0. Flexible versions: 0+.
+ */
 export interface InitializeShareGroupStateResponse {
   /**
+   * The outcome for each requested topic. It is empty if the request had an empty group ID, no
+   * topics, or a topic without partitions.
+   *
    * Type []InitializeStateResult, versions 0+.
    *
    * @generated from InitializeShareGroupStateResponse.json Results
@@ -461,10 +575,19 @@ export interface InitializeShareGroupStateResponse {
 }
 
 /**
+ * Reports for each partition whether its share state was initialized. After NOT_COORDINATOR (16)
+ * or COORDINATOR_NOT_AVAILABLE (15), the sender finds the share coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), it retries.
+ *
  * The input for encoding InitializeShareGroupStateResponse. Omitted fields get their default value.
  */
 export interface InitializeShareGroupStateResponseInit {
-  /** See {@linkcode InitializeShareGroupStateResponse.results}. */
+  /**
+   * The outcome for each requested topic. It is empty if the request had an empty group ID, no
+   * topics, or a topic without partitions.
+   *
+   * See {@linkcode InitializeShareGroupStateResponse.results}.
+   */
   results: readonly InitializeShareGroupStateResponseInitializeStateResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -572,7 +695,20 @@ function writeInitializeShareGroupStateResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The InitializeShareGroupState API for clients: encodes requests and decodes responses. */
+/**
+ * The InitializeShareGroupState API for clients: encodes requests and decodes responses.
+ *
+ * A group coordinator sends this to a share coordinator to create a share group's state for
+ * partitions before it assigns them, or to reset that state for AlterShareGroupOffsets (KIP-932).
+ * The state is stored in `__share_group_state`, and replaces any earlier state. It requires
+ * `CLUSTER_ACTION` on the cluster.
+ *
+ * Reports for each partition whether its share state was initialized. After NOT_COORDINATOR (16)
+ * or COORDINATOR_NOT_AVAILABLE (15), the sender finds the share coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), it retries.
+ *
+ * See {@linkcode InitializeShareGroupStateRequest} and {@linkcode InitializeShareGroupStateResponse} for the fields.
+ */
 export const InitializeShareGroupState: Api<
   InitializeShareGroupStateRequestInit,
   InitializeShareGroupStateResponse

@@ -3,6 +3,11 @@
 /**
  * The JoinGroup API (key 11), versions 0-9.
  *
+ * A member sends this to the group coordinator to join a group under the classic protocol, and
+ * again in each rebalance. The coordinator holds the response until all members have rejoined or
+ * the rebalance timeout expires, and selects a leader to compute the assignment; SyncGroup
+ * follows. The consumer protocol (KIP-848) uses ConsumerGroupHeartbeat instead.
+ *
  * @module
  */
 import {
@@ -89,12 +94,18 @@ export const JoinGroupRequestCodec: MessageCodec<JoinGroupRequest, JoinGroupRequ
 /** A struct in JoinGroupRequest, versions 0-9. */
 export interface JoinGroupRequestProtocol {
   /**
+   * For a consumer, the name of a partition assignor, such as `range`, `roundrobin` or
+   * `cooperative-sticky`.
+   *
    * Type string, versions 0+.
    *
    * @generated from JoinGroupRequest.json JoinGroupRequestProtocol.Name
    */
   name: string;
   /**
+   * What the group leader receives about this member if this protocol is selected. For a consumer,
+   * it is a ConsumerProtocolSubscription, prefixed with its version as an int16.
+   *
    * Type bytes, versions 0+.
    *
    * @generated from JoinGroupRequest.json JoinGroupRequestProtocol.Metadata
@@ -108,59 +119,103 @@ export interface JoinGroupRequestProtocol {
  * The input for encoding JoinGroupRequestProtocol. Omitted fields get their default value.
  */
 export interface JoinGroupRequestProtocolInit {
-  /** See {@linkcode JoinGroupRequestProtocol.name}. */
+  /**
+   * For a consumer, the name of a partition assignor, such as `range`, `roundrobin` or
+   * `cooperative-sticky`.
+   *
+   * See {@linkcode JoinGroupRequestProtocol.name}.
+   */
   name: string;
-  /** See {@linkcode JoinGroupRequestProtocol.metadata}. */
+  /**
+   * What the group leader receives about this member if this protocol is selected. For a consumer,
+   * it is a ConsumerProtocolSubscription, prefixed with its version as an int16.
+   *
+   * See {@linkcode JoinGroupRequestProtocol.metadata}.
+   */
   metadata: Uint8Array;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 11. Versions: 0-9. Flexible versions: 6+. */
+/**
+ * A member sends this to the group coordinator to join a group under the classic protocol, and
+ * again in each rebalance. The coordinator holds the response until all members have rejoined or
+ * the rebalance timeout expires, and selects a leader to compute the assignment; SyncGroup
+ * follows. The consumer protocol (KIP-848) uses ConsumerGroupHeartbeat instead.
+ *
+ * A request with API key 11. Versions: 0-9. Flexible versions: 6+.
+ */
 export interface JoinGroupRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from JoinGroupRequest.json GroupId
    */
   groupId: string;
   /**
+   * How long the coordinator keeps the member without a heartbeat, in milliseconds
+   * (`session.timeout.ms`). A value outside `group.min.session.timeout.ms` and
+   * `group.max.session.timeout.ms` fails with INVALID_SESSION_TIMEOUT (26).
+   *
    * Type int32, versions 0+.
    *
    * @generated from JoinGroupRequest.json SessionTimeoutMs
    */
   sessionTimeoutMs: number;
   /**
+   * How long the member may take to rejoin in a rebalance, in milliseconds; the coordinator uses
+   * the largest value in the group. The Java consumer sends `max.poll.interval.ms`. Version 0 uses
+   * the session timeout.
+   *
    * Type int32, versions 1+, default -1, ignorable.
    *
    * @generated from JoinGroupRequest.json RebalanceTimeoutMs
    */
   rebalanceTimeoutMs: number;
   /**
+   * The ID from an earlier JoinGroup response, or empty on the first join. From version 4, a
+   * dynamic member's first join fails with MEMBER_ID_REQUIRED (79) and returns the ID to retry with
+   * (KIP-394).
+   *
    * Type string, versions 0+.
    *
    * @generated from JoinGroupRequest.json MemberId
    */
   memberId: string;
   /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
    * Type string, versions 5+, nullable in 5+, default null.
    *
    * @generated from JoinGroupRequest.json GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
+   * The kind of group, such as `consumer` or `connect`, which determines the format of metadata and
+   * assignments. It must match that of the other members, or the join fails with
+   * INCONSISTENT_GROUP_PROTOCOL (23).
+   *
    * Type string, versions 0+.
    *
    * @generated from JoinGroupRequest.json ProtocolType
    */
   protocolType: string;
   /**
+   * The assignment strategies that the member supports, most preferred first. At least one must be
+   * supported by all other members, or the join fails with INCONSISTENT_GROUP_PROTOCOL (23).
+   *
    * Type []JoinGroupRequestProtocol, versions 0+.
    *
    * @generated from JoinGroupRequest.json Protocols
    */
   protocols: readonly JoinGroupRequestProtocol[];
   /**
+   * Free text for the coordinator's log that explains what caused this join, or null (KIP-800). The
+   * Java client truncates it to 255 characters.
+   *
    * Type string, versions 8+, nullable in 8+, default null, ignorable.
    *
    * @generated from JoinGroupRequest.json Reason
@@ -172,23 +227,73 @@ export interface JoinGroupRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding JoinGroupRequest. Omitted fields get their default value. */
+/**
+ * A member sends this to the group coordinator to join a group under the classic protocol, and
+ * again in each rebalance. The coordinator holds the response until all members have rejoined or
+ * the rebalance timeout expires, and selects a leader to compute the assignment; SyncGroup
+ * follows. The consumer protocol (KIP-848) uses ConsumerGroupHeartbeat instead.
+ *
+ * The input for encoding JoinGroupRequest. Omitted fields get their default value.
+ */
 export interface JoinGroupRequestInit {
-  /** See {@linkcode JoinGroupRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode JoinGroupRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode JoinGroupRequest.sessionTimeoutMs}. */
+  /**
+   * How long the coordinator keeps the member without a heartbeat, in milliseconds
+   * (`session.timeout.ms`). A value outside `group.min.session.timeout.ms` and
+   * `group.max.session.timeout.ms` fails with INVALID_SESSION_TIMEOUT (26).
+   *
+   * See {@linkcode JoinGroupRequest.sessionTimeoutMs}.
+   */
   sessionTimeoutMs: number;
-  /** See {@linkcode JoinGroupRequest.rebalanceTimeoutMs}. */
+  /**
+   * How long the member may take to rejoin in a rebalance, in milliseconds; the coordinator uses
+   * the largest value in the group. The Java consumer sends `max.poll.interval.ms`. Version 0 uses
+   * the session timeout.
+   *
+   * See {@linkcode JoinGroupRequest.rebalanceTimeoutMs}.
+   */
   rebalanceTimeoutMs?: number | undefined;
-  /** See {@linkcode JoinGroupRequest.memberId}. */
+  /**
+   * The ID from an earlier JoinGroup response, or empty on the first join. From version 4, a
+   * dynamic member's first join fails with MEMBER_ID_REQUIRED (79) and returns the ID to retry with
+   * (KIP-394).
+   *
+   * See {@linkcode JoinGroupRequest.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode JoinGroupRequest.groupInstanceId}. */
+  /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
+   * See {@linkcode JoinGroupRequest.groupInstanceId}.
+   */
   groupInstanceId?: string | null | undefined;
-  /** See {@linkcode JoinGroupRequest.protocolType}. */
+  /**
+   * The kind of group, such as `consumer` or `connect`, which determines the format of metadata and
+   * assignments. It must match that of the other members, or the join fails with
+   * INCONSISTENT_GROUP_PROTOCOL (23).
+   *
+   * See {@linkcode JoinGroupRequest.protocolType}.
+   */
   protocolType: string;
-  /** See {@linkcode JoinGroupRequest.protocols}. */
+  /**
+   * The assignment strategies that the member supports, most preferred first. At least one must be
+   * supported by all other members, or the join fails with INCONSISTENT_GROUP_PROTOCOL (23).
+   *
+   * See {@linkcode JoinGroupRequest.protocols}.
+   */
   protocols: readonly JoinGroupRequestProtocolInit[];
-  /** See {@linkcode JoinGroupRequest.reason}. */
+  /**
+   * Free text for the coordinator's log that explains what caused this join, or null (KIP-800). The
+   * Java client truncates it to 255 characters.
+   *
+   * See {@linkcode JoinGroupRequest.reason}.
+   */
   reason?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -331,18 +436,26 @@ export const JoinGroupResponseCodec: MessageCodec<JoinGroupResponse, JoinGroupRe
 /** A struct in JoinGroupResponse, versions 0-9. */
 export interface JoinGroupResponseMember {
   /**
+   * The ID under which the leader lists this member's assignment in SyncGroup.
+   *
    * Type string, versions 0+.
    *
    * @generated from JoinGroupResponse.json JoinGroupResponseMember.MemberId
    */
   memberId: string;
   /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
    * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from JoinGroupResponse.json JoinGroupResponseMember.GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
+   * The bytes that this member sent for the selected protocol. For a consumer, they are a
+   * ConsumerProtocolSubscription, prefixed with its version as an int16.
+   *
    * Type bytes, versions 0+.
    *
    * @generated from JoinGroupResponse.json JoinGroupResponseMember.Metadata
@@ -354,67 +467,117 @@ export interface JoinGroupResponseMember {
 
 /** The input for encoding JoinGroupResponseMember. Omitted fields get their default value. */
 export interface JoinGroupResponseMemberInit {
-  /** See {@linkcode JoinGroupResponseMember.memberId}. */
+  /**
+   * The ID under which the leader lists this member's assignment in SyncGroup.
+   *
+   * See {@linkcode JoinGroupResponseMember.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode JoinGroupResponseMember.groupInstanceId}. */
+  /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
+   * See {@linkcode JoinGroupResponseMember.groupInstanceId}.
+   */
   groupInstanceId?: string | null | undefined;
-  /** See {@linkcode JoinGroupResponseMember.metadata}. */
+  /**
+   * The bytes that this member sent for the selected protocol. For a consumer, they are a
+   * ConsumerProtocolSubscription, prefixed with its version as an int16.
+   *
+   * See {@linkcode JoinGroupResponseMember.metadata}.
+   */
   metadata: Uint8Array;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 11. Versions: 0-9. Flexible versions: 6+. */
+/**
+ * Returns the new generation, the selected protocol and the group's leader, which also receives
+ * every member's metadata. After MEMBER_ID_REQUIRED (79), the client joins again with the
+ * returned `memberId`, and after UNKNOWN_MEMBER_ID (25) with an empty one. FENCED_INSTANCE_ID
+ * (82) is fatal: another process uses the same `group.instance.id`.
+ *
+ * A response with API key 11. Versions: 0-9. Flexible versions: 6+.
+ */
 export interface JoinGroupResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 2+, ignorable.
    *
    * @generated from JoinGroupResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the member joined. Errors include NOT_COORDINATOR (16), INCONSISTENT_GROUP_PROTOCOL (23),
+   * UNKNOWN_MEMBER_ID (25), INVALID_SESSION_TIMEOUT (26), MEMBER_ID_REQUIRED (79) and
+   * GROUP_MAX_SIZE_REACHED (81).
+   *
    * Type int16, versions 0+.
    *
    * @generated from JoinGroupResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Increases with each rebalance of the group. The member sends it in SyncGroup, Heartbeat and
+   * OffsetCommit to prove that it is up to date. It is -1 if the join failed.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from JoinGroupResponse.json GenerationId
    */
   generationId: number;
   /**
+   * The group's protocol type, such as `consumer`, which the client should check against its own
+   * (KIP-559). It can be null if there is an error.
+   *
    * Type string, versions 7+, nullable in 7+, default null, ignorable.
    *
    * @generated from JoinGroupResponse.json ProtocolType
    */
   protocolType: string | null;
   /**
+   * The protocol, or assignor, that most members prefer among those that all support. If the join
+   * failed, it is empty or, from version 7, can be null.
+   *
    * Type string, versions 0+, nullable in 7+.
    *
    * @generated from JoinGroupResponse.json ProtocolName
    */
   protocolName: string | null;
   /**
+   * The member ID of the group's leader. If it equals `memberId`, this member computes the
+   * assignment and sends it in SyncGroup.
+   *
    * Type string, versions 0+.
    *
    * @generated from JoinGroupResponse.json Leader
    */
   leader: string;
   /**
+   * True if a static leader rejoined a stable group (KIP-814). It receives `members` so that it can
+   * monitor their topics, but sends SyncGroup without computing a new assignment.
+   *
    * Type bool, versions 9+, default false.
    *
    * @generated from JoinGroupResponse.json SkipAssignment
    */
   skipAssignment: boolean;
   /**
+   * The ID that the member must use in later requests to the group. It is also set with
+   * MEMBER_ID_REQUIRED (79).
+   *
    * Type string, versions 0+.
    *
    * @generated from JoinGroupResponse.json MemberId
    */
   memberId: string;
   /**
+   * All members of the new generation, including the leader, as input to the assignor. Only the
+   * leader receives them; for the others, it is empty.
+   *
    * Type []JoinGroupResponseMember, versions 0+.
    *
    * @generated from JoinGroupResponse.json Members
@@ -426,25 +589,79 @@ export interface JoinGroupResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding JoinGroupResponse. Omitted fields get their default value. */
+/**
+ * Returns the new generation, the selected protocol and the group's leader, which also receives
+ * every member's metadata. After MEMBER_ID_REQUIRED (79), the client joins again with the
+ * returned `memberId`, and after UNKNOWN_MEMBER_ID (25) with an empty one. FENCED_INSTANCE_ID
+ * (82) is fatal: another process uses the same `group.instance.id`.
+ *
+ * The input for encoding JoinGroupResponse. Omitted fields get their default value.
+ */
 export interface JoinGroupResponseInit {
-  /** See {@linkcode JoinGroupResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode JoinGroupResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode JoinGroupResponse.errorCode}. */
+  /**
+   * 0 if the member joined. Errors include NOT_COORDINATOR (16), INCONSISTENT_GROUP_PROTOCOL (23),
+   * UNKNOWN_MEMBER_ID (25), INVALID_SESSION_TIMEOUT (26), MEMBER_ID_REQUIRED (79) and
+   * GROUP_MAX_SIZE_REACHED (81).
+   *
+   * See {@linkcode JoinGroupResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode JoinGroupResponse.generationId}. */
+  /**
+   * Increases with each rebalance of the group. The member sends it in SyncGroup, Heartbeat and
+   * OffsetCommit to prove that it is up to date. It is -1 if the join failed.
+   *
+   * See {@linkcode JoinGroupResponse.generationId}.
+   */
   generationId?: number | undefined;
-  /** See {@linkcode JoinGroupResponse.protocolType}. */
+  /**
+   * The group's protocol type, such as `consumer`, which the client should check against its own
+   * (KIP-559). It can be null if there is an error.
+   *
+   * See {@linkcode JoinGroupResponse.protocolType}.
+   */
   protocolType?: string | null | undefined;
-  /** See {@linkcode JoinGroupResponse.protocolName}. */
+  /**
+   * The protocol, or assignor, that most members prefer among those that all support. If the join
+   * failed, it is empty or, from version 7, can be null.
+   *
+   * See {@linkcode JoinGroupResponse.protocolName}.
+   */
   protocolName: string | null;
-  /** See {@linkcode JoinGroupResponse.leader}. */
+  /**
+   * The member ID of the group's leader. If it equals `memberId`, this member computes the
+   * assignment and sends it in SyncGroup.
+   *
+   * See {@linkcode JoinGroupResponse.leader}.
+   */
   leader: string;
-  /** See {@linkcode JoinGroupResponse.skipAssignment}. */
+  /**
+   * True if a static leader rejoined a stable group (KIP-814). It receives `members` so that it can
+   * monitor their topics, but sends SyncGroup without computing a new assignment.
+   *
+   * See {@linkcode JoinGroupResponse.skipAssignment}.
+   */
   skipAssignment?: boolean | undefined;
-  /** See {@linkcode JoinGroupResponse.memberId}. */
+  /**
+   * The ID that the member must use in later requests to the group. It is also set with
+   * MEMBER_ID_REQUIRED (79).
+   *
+   * See {@linkcode JoinGroupResponse.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode JoinGroupResponse.members}. */
+  /**
+   * All members of the new generation, including the leader, as input to the assignor. Only the
+   * leader receives them; for the others, it is empty.
+   *
+   * See {@linkcode JoinGroupResponse.members}.
+   */
   members: readonly JoinGroupResponseMemberInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -549,7 +766,21 @@ function writeJoinGroupResponse(w: Writer, m: JoinGroupResponseInit, version: nu
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The JoinGroup API for clients: encodes requests and decodes responses. */
+/**
+ * The JoinGroup API for clients: encodes requests and decodes responses.
+ *
+ * A member sends this to the group coordinator to join a group under the classic protocol, and
+ * again in each rebalance. The coordinator holds the response until all members have rejoined or
+ * the rebalance timeout expires, and selects a leader to compute the assignment; SyncGroup
+ * follows. The consumer protocol (KIP-848) uses ConsumerGroupHeartbeat instead.
+ *
+ * Returns the new generation, the selected protocol and the group's leader, which also receives
+ * every member's metadata. After MEMBER_ID_REQUIRED (79), the client joins again with the
+ * returned `memberId`, and after UNKNOWN_MEMBER_ID (25) with an empty one. FENCED_INSTANCE_ID
+ * (82) is fatal: another process uses the same `group.instance.id`.
+ *
+ * See {@linkcode JoinGroupRequest} and {@linkcode JoinGroupResponse} for the fields.
+ */
 export const JoinGroup: Api<JoinGroupRequestInit, JoinGroupResponse> = {
   name: "JoinGroup",
   key: 11,

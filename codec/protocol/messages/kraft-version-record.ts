@@ -3,6 +3,10 @@
 /**
  * The KRaftVersionRecord message, versions 0.
  *
+ * A control record in the KRaft metadata log and its snapshots that sets the level of the
+ * `kraft.version` feature (KIP-853). Unlike other features, this one is not stored in a
+ * FeatureLevelRecord, because the Raft layer itself needs it.
+ *
  * @module
  */
 import {
@@ -66,15 +70,27 @@ export const KRaftVersionRecordCodec: MessageCodec<KRaftVersionRecord, KRaftVers
   write: writeKRaftVersionRecord,
 };
 
-/** A message without an API key. Versions: 0. Flexible versions: 0+. */
+/**
+ * A control record in the KRaft metadata log and its snapshots that sets the level of the
+ * `kraft.version` feature (KIP-853). Unlike other features, this one is not stored in a
+ * FeatureLevelRecord, because the Raft layer itself needs it.
+ *
+ * A message without an API key. Versions: 0. Flexible versions: 0+.
+ */
 export interface KRaftVersionRecord {
   /**
+   * The version of this record's schema. It comes first, so that a reader can tell how to decode
+   * the remaining fields.
+   *
    * Type int16, versions 0+.
    *
    * @generated from KRaftVersionRecord.json Version
    */
   version: number;
   /**
+   * 0 means that the voters are fixed by `controller.quorum.voters`. 1 means that they are stored
+   * in a VotersRecord and can be changed while the cluster runs.
+   *
    * Type int16, versions 0+.
    *
    * @generated from KRaftVersionRecord.json KRaftVersion
@@ -86,11 +102,27 @@ export interface KRaftVersionRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding KRaftVersionRecord. Omitted fields get their default value. */
+/**
+ * A control record in the KRaft metadata log and its snapshots that sets the level of the
+ * `kraft.version` feature (KIP-853). Unlike other features, this one is not stored in a
+ * FeatureLevelRecord, because the Raft layer itself needs it.
+ *
+ * The input for encoding KRaftVersionRecord. Omitted fields get their default value.
+ */
 export interface KRaftVersionRecordInit {
-  /** See {@linkcode KRaftVersionRecord.version}. */
+  /**
+   * The version of this record's schema. It comes first, so that a reader can tell how to decode
+   * the remaining fields.
+   *
+   * See {@linkcode KRaftVersionRecord.version}.
+   */
   version: number;
-  /** See {@linkcode KRaftVersionRecord.kRaftVersion}. */
+  /**
+   * 0 means that the voters are fixed by `controller.quorum.voters`. 1 means that they are stored
+   * in a VotersRecord and can be changed while the cluster runs.
+   *
+   * See {@linkcode KRaftVersionRecord.kRaftVersion}.
+   */
   kRaftVersion: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The LeaderAndIsr API (key 4), versions 0-7.
  *
+ * In a ZooKeeper cluster, the controller sends this to the brokers that host a partition to make
+ * each of them its leader or a follower, creating the replica if necessary. A KRaft controller
+ * also sends it to ZooKeeper brokers during a migration (KIP-866). Kafka 4 removed it; KRaft
+ * brokers read these changes from the metadata log.
+ *
  * @module
  */
 import {
@@ -105,72 +110,107 @@ export const LeaderAndIsrRequestCodec: MessageCodec<
 /** A struct in LeaderAndIsrRequest, versions 0-7. */
 export interface LeaderAndIsrRequestPartitionState {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0-1, ignorable, entity type topicName.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.TopicName
    */
   topicName: string;
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The epoch of the controller that last changed this partition's leader or ISR, which can be
+   * older than that of the sender.
+   *
    * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.ControllerEpoch
    */
   controllerEpoch: number;
   /**
+   * The ID of the broker that leads the partition, or -1 if none does. The receiver becomes the
+   * leader if this is its own ID, and a follower otherwise.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.Leader
    */
   leader: number;
   /**
+   * Increases when the controller changes the partition's leadership. If it is older than the epoch
+   * that the broker has, the entry fails with STALE_CONTROLLER_EPOCH (11).
+   *
    * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The broker IDs of the in-sync replicas. The leader advances the high watermark only over
+   * records that all of them have.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.Isr
    */
   isr: readonly number[];
   /**
+   * The version of the partition's state, which increases with each change of leader or ISR. The
+   * leader includes it when it changes the ISR, so that a stale change is rejected.
+   *
    * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.PartitionEpoch
    */
   partitionEpoch: number;
   /**
+   * The IDs of all brokers that are assigned a replica, with the preferred leader first. During a
+   * reassignment, it includes both the old and the new replicas.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.Replicas
    */
   replicas: readonly number[];
   /**
+   * The members of `replicas` that a reassignment in progress is adding (KIP-455). It is empty if
+   * there is no reassignment.
+   *
    * Type []int32, versions 3+, ignorable, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.AddingReplicas
    */
   addingReplicas: readonly number[];
   /**
+   * The members of `replicas` that will be dropped when the reassignment in progress completes
+   * (KIP-455). It is empty if there is no reassignment.
+   *
    * Type []int32, versions 3+, ignorable, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.RemovingReplicas
    */
   removingReplicas: readonly number[];
   /**
+   * True if the replica is being created. Otherwise, a broker with an offline log directory does
+   * not create a missing log, because the data could be in that directory (KIP-112).
+   *
    * Type bool, versions 1+, default false, ignorable.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.IsNew
    */
   isNew: boolean;
   /**
+   * 1 (RECOVERING) if the leader was chosen in an unclean election and has not yet reported that it
+   * has recovered, and otherwise 0 (RECOVERED), as specified in KIP-704.
+   *
    * Type int8, versions 6+, default 0.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.LeaderRecoveryState
@@ -184,29 +224,88 @@ export interface LeaderAndIsrRequestPartitionState {
  * The input for encoding LeaderAndIsrRequestPartitionState. Omitted fields get their default value.
  */
 export interface LeaderAndIsrRequestPartitionStateInit {
-  /** See {@linkcode LeaderAndIsrRequestPartitionState.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode LeaderAndIsrRequestPartitionState.topicName}.
+   */
   topicName?: string | undefined;
-  /** See {@linkcode LeaderAndIsrRequestPartitionState.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode LeaderAndIsrRequestPartitionState.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode LeaderAndIsrRequestPartitionState.controllerEpoch}. */
+  /**
+   * The epoch of the controller that last changed this partition's leader or ISR, which can be
+   * older than that of the sender.
+   *
+   * See {@linkcode LeaderAndIsrRequestPartitionState.controllerEpoch}.
+   */
   controllerEpoch: number;
-  /** See {@linkcode LeaderAndIsrRequestPartitionState.leader}. */
+  /**
+   * The ID of the broker that leads the partition, or -1 if none does. The receiver becomes the
+   * leader if this is its own ID, and a follower otherwise.
+   *
+   * See {@linkcode LeaderAndIsrRequestPartitionState.leader}.
+   */
   leader: number;
-  /** See {@linkcode LeaderAndIsrRequestPartitionState.leaderEpoch}. */
+  /**
+   * Increases when the controller changes the partition's leadership. If it is older than the epoch
+   * that the broker has, the entry fails with STALE_CONTROLLER_EPOCH (11).
+   *
+   * See {@linkcode LeaderAndIsrRequestPartitionState.leaderEpoch}.
+   */
   leaderEpoch: number;
-  /** See {@linkcode LeaderAndIsrRequestPartitionState.isr}. */
+  /**
+   * The broker IDs of the in-sync replicas. The leader advances the high watermark only over
+   * records that all of them have.
+   *
+   * See {@linkcode LeaderAndIsrRequestPartitionState.isr}.
+   */
   isr: readonly number[];
-  /** See {@linkcode LeaderAndIsrRequestPartitionState.partitionEpoch}. */
+  /**
+   * The version of the partition's state, which increases with each change of leader or ISR. The
+   * leader includes it when it changes the ISR, so that a stale change is rejected.
+   *
+   * See {@linkcode LeaderAndIsrRequestPartitionState.partitionEpoch}.
+   */
   partitionEpoch: number;
-  /** See {@linkcode LeaderAndIsrRequestPartitionState.replicas}. */
+  /**
+   * The IDs of all brokers that are assigned a replica, with the preferred leader first. During a
+   * reassignment, it includes both the old and the new replicas.
+   *
+   * See {@linkcode LeaderAndIsrRequestPartitionState.replicas}.
+   */
   replicas: readonly number[];
-  /** See {@linkcode LeaderAndIsrRequestPartitionState.addingReplicas}. */
+  /**
+   * The members of `replicas` that a reassignment in progress is adding (KIP-455). It is empty if
+   * there is no reassignment.
+   *
+   * See {@linkcode LeaderAndIsrRequestPartitionState.addingReplicas}.
+   */
   addingReplicas?: readonly number[] | undefined;
-  /** See {@linkcode LeaderAndIsrRequestPartitionState.removingReplicas}. */
+  /**
+   * The members of `replicas` that will be dropped when the reassignment in progress completes
+   * (KIP-455). It is empty if there is no reassignment.
+   *
+   * See {@linkcode LeaderAndIsrRequestPartitionState.removingReplicas}.
+   */
   removingReplicas?: readonly number[] | undefined;
-  /** See {@linkcode LeaderAndIsrRequestPartitionState.isNew}. */
+  /**
+   * True if the replica is being created. Otherwise, a broker with an offline log directory does
+   * not create a missing log, because the data could be in that directory (KIP-112).
+   *
+   * See {@linkcode LeaderAndIsrRequestPartitionState.isNew}.
+   */
   isNew?: boolean | undefined;
-  /** See {@linkcode LeaderAndIsrRequestPartitionState.leaderRecoveryState}. */
+  /**
+   * 1 (RECOVERING) if the leader was chosen in an unclean election and has not yet reported that it
+   * has recovered, and otherwise 0 (RECOVERED), as specified in KIP-704.
+   *
+   * See {@linkcode LeaderAndIsrRequestPartitionState.leaderRecoveryState}.
+   */
   leaderRecoveryState?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -215,18 +314,26 @@ export interface LeaderAndIsrRequestPartitionStateInit {
 /** A struct in LeaderAndIsrRequest, versions 2-7. */
 export interface LeaderAndIsrRequestTopicState {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 2+, entity type topicName.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrTopicState.TopicName
    */
   topicName: string;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 5+, ignorable.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrTopicState.TopicId
    */
   topicId: string;
   /**
+   * One entry for each partition of this topic that the broker must lead or follow.
+   *
    * Type []LeaderAndIsrPartitionState, versions 2+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrTopicState.PartitionStates
@@ -240,11 +347,25 @@ export interface LeaderAndIsrRequestTopicState {
  * The input for encoding LeaderAndIsrRequestTopicState. Omitted fields get their default value.
  */
 export interface LeaderAndIsrRequestTopicStateInit {
-  /** See {@linkcode LeaderAndIsrRequestTopicState.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode LeaderAndIsrRequestTopicState.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode LeaderAndIsrRequestTopicState.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode LeaderAndIsrRequestTopicState.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode LeaderAndIsrRequestTopicState.partitionStates}. */
+  /**
+   * One entry for each partition of this topic that the broker must lead or follow.
+   *
+   * See {@linkcode LeaderAndIsrRequestTopicState.partitionStates}.
+   */
   partitionStates: readonly LeaderAndIsrRequestPartitionStateInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -253,18 +374,24 @@ export interface LeaderAndIsrRequestTopicStateInit {
 /** A struct in LeaderAndIsrRequest, versions 0-7. */
 export interface LeaderAndIsrRequestLiveLeader {
   /**
+   * The ID by which the `leader` field of a partition refers to this broker.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrLiveLeader.BrokerId
    */
   brokerId: number;
   /**
+   * The host name or IP address that the leader advertises on the inter-broker listener.
+   *
    * Type string, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrLiveLeader.HostName
    */
   hostName: string;
   /**
+   * The TCP port that the node advertises.
+   *
    * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrLiveLeader.Port
@@ -278,61 +405,104 @@ export interface LeaderAndIsrRequestLiveLeader {
  * The input for encoding LeaderAndIsrRequestLiveLeader. Omitted fields get their default value.
  */
 export interface LeaderAndIsrRequestLiveLeaderInit {
-  /** See {@linkcode LeaderAndIsrRequestLiveLeader.brokerId}. */
+  /**
+   * The ID by which the `leader` field of a partition refers to this broker.
+   *
+   * See {@linkcode LeaderAndIsrRequestLiveLeader.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode LeaderAndIsrRequestLiveLeader.hostName}. */
+  /**
+   * The host name or IP address that the leader advertises on the inter-broker listener.
+   *
+   * See {@linkcode LeaderAndIsrRequestLiveLeader.hostName}.
+   */
   hostName: string;
-  /** See {@linkcode LeaderAndIsrRequestLiveLeader.port}. */
+  /**
+   * The TCP port that the node advertises.
+   *
+   * See {@linkcode LeaderAndIsrRequestLiveLeader.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 4. Versions: 0-7. Flexible versions: 4+. */
+/**
+ * In a ZooKeeper cluster, the controller sends this to the brokers that host a partition to make
+ * each of them its leader or a follower, creating the replica if necessary. A KRaft controller
+ * also sends it to ZooKeeper brokers during a migration (KIP-866). Kafka 4 removed it; KRaft
+ * brokers read these changes from the metadata log.
+ *
+ * A request with API key 4. Versions: 0-7. Flexible versions: 4+.
+ */
 export interface LeaderAndIsrRequest {
   /**
+   * The node ID of the active controller that sent the request, which the broker records in its
+   * state change log.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json ControllerId
    */
   controllerId: number;
   /**
+   * True if the sender is a KRaft controller that manages ZooKeeper brokers during a migration
+   * (KIP-866).
+   *
    * Type bool, versions 7+, default false.
    *
    * @generated from LeaderAndIsrRequest.json isKRaftController
    */
   isKRaftController: boolean;
   /**
+   * Increases with each controller election. The broker rejects an epoch older than the latest that
+   * it has seen with STALE_CONTROLLER_EPOCH (11).
+   *
    * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json ControllerEpoch
    */
   controllerEpoch: number;
   /**
+   * The epoch of the receiving broker's registration, or -1 to skip the check. A request that was
+   * meant for the broker before it restarted fails with STALE_BROKER_EPOCH (77), as specified in
+   * KIP-380.
+   *
    * Type int64, versions 2+, default -1, ignorable.
    *
    * @generated from LeaderAndIsrRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
+   * 0 for unknown, 1 for incremental, or 2 for full, meaning that all of the broker's replicas are
+   * listed. During a migration to KRaft, the broker treats logs that a full request omits as stray.
+   *
    * Type int8, versions 5+.
    *
    * @generated from LeaderAndIsrRequest.json Type
    */
   type: number;
   /**
+   * The partition states as a flat list, in which each entry names its topic. Later versions use
+   * `topicStates` instead.
+   *
    * Type []LeaderAndIsrPartitionState, versions 0-1.
    *
    * @generated from LeaderAndIsrRequest.json UngroupedPartitionStates
    */
   ungroupedPartitionStates: readonly LeaderAndIsrRequestPartitionState[];
   /**
+   * The new state of partitions that have a replica on the receiving broker, grouped by topic.
+   *
    * Type []LeaderAndIsrTopicState, versions 2+.
    *
    * @generated from LeaderAndIsrRequest.json TopicStates
    */
   topicStates: readonly LeaderAndIsrRequestTopicState[];
   /**
+   * The addresses of the live leaders of the listed partitions, on the inter-broker listener, from
+   * which followers fetch.
+   *
    * Type []LeaderAndIsrLiveLeader, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LiveLeaders
@@ -344,23 +514,70 @@ export interface LeaderAndIsrRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding LeaderAndIsrRequest. Omitted fields get their default value. */
+/**
+ * In a ZooKeeper cluster, the controller sends this to the brokers that host a partition to make
+ * each of them its leader or a follower, creating the replica if necessary. A KRaft controller
+ * also sends it to ZooKeeper brokers during a migration (KIP-866). Kafka 4 removed it; KRaft
+ * brokers read these changes from the metadata log.
+ *
+ * The input for encoding LeaderAndIsrRequest. Omitted fields get their default value.
+ */
 export interface LeaderAndIsrRequestInit {
-  /** See {@linkcode LeaderAndIsrRequest.controllerId}. */
+  /**
+   * The node ID of the active controller that sent the request, which the broker records in its
+   * state change log.
+   *
+   * See {@linkcode LeaderAndIsrRequest.controllerId}.
+   */
   controllerId: number;
-  /** See {@linkcode LeaderAndIsrRequest.isKRaftController}. */
+  /**
+   * True if the sender is a KRaft controller that manages ZooKeeper brokers during a migration
+   * (KIP-866).
+   *
+   * See {@linkcode LeaderAndIsrRequest.isKRaftController}.
+   */
   isKRaftController?: boolean | undefined;
-  /** See {@linkcode LeaderAndIsrRequest.controllerEpoch}. */
+  /**
+   * Increases with each controller election. The broker rejects an epoch older than the latest that
+   * it has seen with STALE_CONTROLLER_EPOCH (11).
+   *
+   * See {@linkcode LeaderAndIsrRequest.controllerEpoch}.
+   */
   controllerEpoch: number;
-  /** See {@linkcode LeaderAndIsrRequest.brokerEpoch}. */
+  /**
+   * The epoch of the receiving broker's registration, or -1 to skip the check. A request that was
+   * meant for the broker before it restarted fails with STALE_BROKER_EPOCH (77), as specified in
+   * KIP-380.
+   *
+   * See {@linkcode LeaderAndIsrRequest.brokerEpoch}.
+   */
   brokerEpoch?: bigint | undefined;
-  /** See {@linkcode LeaderAndIsrRequest.type}. */
+  /**
+   * 0 for unknown, 1 for incremental, or 2 for full, meaning that all of the broker's replicas are
+   * listed. During a migration to KRaft, the broker treats logs that a full request omits as stray.
+   *
+   * See {@linkcode LeaderAndIsrRequest.type}.
+   */
   type?: number | undefined;
-  /** See {@linkcode LeaderAndIsrRequest.ungroupedPartitionStates}. */
+  /**
+   * The partition states as a flat list, in which each entry names its topic. Later versions use
+   * `topicStates` instead.
+   *
+   * See {@linkcode LeaderAndIsrRequest.ungroupedPartitionStates}.
+   */
   ungroupedPartitionStates?: readonly LeaderAndIsrRequestPartitionStateInit[] | undefined;
-  /** See {@linkcode LeaderAndIsrRequest.topicStates}. */
+  /**
+   * The new state of partitions that have a replica on the receiving broker, grouped by topic.
+   *
+   * See {@linkcode LeaderAndIsrRequest.topicStates}.
+   */
   topicStates?: readonly LeaderAndIsrRequestTopicStateInit[] | undefined;
-  /** See {@linkcode LeaderAndIsrRequest.liveLeaders}. */
+  /**
+   * The addresses of the live leaders of the listed partitions, on the inter-broker listener, from
+   * which followers fetch.
+   *
+   * See {@linkcode LeaderAndIsrRequest.liveLeaders}.
+   */
   liveLeaders: readonly LeaderAndIsrRequestLiveLeaderInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -670,18 +887,26 @@ export const LeaderAndIsrResponseCodec: MessageCodec<
 /** A struct in LeaderAndIsrResponse, versions 0-7. */
 export interface LeaderAndIsrResponsePartitionError {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0-4, ignorable, entity type topicName.
    *
    * @generated from LeaderAndIsrResponse.json LeaderAndIsrPartitionError.TopicName
    */
   topicName: string;
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrResponse.json LeaderAndIsrPartitionError.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the state was applied. Errors include STALE_CONTROLLER_EPOCH (11) for an outdated leader
+   * epoch, KAFKA_STORAGE_ERROR (56) for an offline log directory, and INCONSISTENT_TOPIC_ID (103).
+   *
    * Type int16, versions 0+.
    *
    * @generated from LeaderAndIsrResponse.json LeaderAndIsrPartitionError.ErrorCode
@@ -695,11 +920,25 @@ export interface LeaderAndIsrResponsePartitionError {
  * The input for encoding LeaderAndIsrResponsePartitionError. Omitted fields get their default value.
  */
 export interface LeaderAndIsrResponsePartitionErrorInit {
-  /** See {@linkcode LeaderAndIsrResponsePartitionError.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode LeaderAndIsrResponsePartitionError.topicName}.
+   */
   topicName?: string | undefined;
-  /** See {@linkcode LeaderAndIsrResponsePartitionError.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode LeaderAndIsrResponsePartitionError.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode LeaderAndIsrResponsePartitionError.errorCode}. */
+  /**
+   * 0 if the state was applied. Errors include STALE_CONTROLLER_EPOCH (11) for an outdated leader
+   * epoch, KAFKA_STORAGE_ERROR (56) for an offline log directory, and INCONSISTENT_TOPIC_ID (103).
+   *
+   * See {@linkcode LeaderAndIsrResponsePartitionError.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -708,12 +947,17 @@ export interface LeaderAndIsrResponsePartitionErrorInit {
 /** A struct in LeaderAndIsrResponse, versions 5-7. */
 export interface LeaderAndIsrResponseTopicError {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 5+.
    *
    * @generated from LeaderAndIsrResponse.json LeaderAndIsrTopicError.TopicId
    */
   topicId: string;
   /**
+   * The outcome for each partition of this topic, including those that succeeded.
+   *
    * Type []LeaderAndIsrPartitionError, versions 5+.
    *
    * @generated from LeaderAndIsrResponse.json LeaderAndIsrTopicError.PartitionErrors
@@ -727,29 +971,52 @@ export interface LeaderAndIsrResponseTopicError {
  * The input for encoding LeaderAndIsrResponseTopicError. Omitted fields get their default value.
  */
 export interface LeaderAndIsrResponseTopicErrorInit {
-  /** See {@linkcode LeaderAndIsrResponseTopicError.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode LeaderAndIsrResponseTopicError.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode LeaderAndIsrResponseTopicError.partitionErrors}. */
+  /**
+   * The outcome for each partition of this topic, including those that succeeded.
+   *
+   * See {@linkcode LeaderAndIsrResponseTopicError.partitionErrors}.
+   */
   partitionErrors: readonly LeaderAndIsrResponsePartitionErrorInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 4. Versions: 0-7. Flexible versions: 4+. */
+/**
+ * Reports to the controller whether the broker applied the state of each partition. The
+ * controller marks replicas that failed with KAFKA_STORAGE_ERROR (56) as offline, and elects
+ * other leaders where needed.
+ *
+ * A response with API key 4. Versions: 0-7. Flexible versions: 4+.
+ */
 export interface LeaderAndIsrResponse {
   /**
+   * An error for the whole request, or 0. Errors include STALE_CONTROLLER_EPOCH (11),
+   * CLUSTER_AUTHORIZATION_FAILED (31) and STALE_BROKER_EPOCH (77).
+   *
    * Type int16, versions 0+.
    *
    * @generated from LeaderAndIsrResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The outcome for each partition, including those that succeeded. From version 5, `topics`
+   * replaces it.
+   *
    * Type []LeaderAndIsrPartitionError, versions 0-4.
    *
    * @generated from LeaderAndIsrResponse.json PartitionErrors
    */
   partitionErrors: readonly LeaderAndIsrResponsePartitionError[];
   /**
+   * The outcomes, grouped by topic ID. It replaces the top-level `partitionErrors`.
+   *
    * Type []LeaderAndIsrTopicError, versions 5+.
    *
    * @generated from LeaderAndIsrResponse.json Topics
@@ -761,13 +1028,33 @@ export interface LeaderAndIsrResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding LeaderAndIsrResponse. Omitted fields get their default value. */
+/**
+ * Reports to the controller whether the broker applied the state of each partition. The
+ * controller marks replicas that failed with KAFKA_STORAGE_ERROR (56) as offline, and elects
+ * other leaders where needed.
+ *
+ * The input for encoding LeaderAndIsrResponse. Omitted fields get their default value.
+ */
 export interface LeaderAndIsrResponseInit {
-  /** See {@linkcode LeaderAndIsrResponse.errorCode}. */
+  /**
+   * An error for the whole request, or 0. Errors include STALE_CONTROLLER_EPOCH (11),
+   * CLUSTER_AUTHORIZATION_FAILED (31) and STALE_BROKER_EPOCH (77).
+   *
+   * See {@linkcode LeaderAndIsrResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode LeaderAndIsrResponse.partitionErrors}. */
+  /**
+   * The outcome for each partition, including those that succeeded. From version 5, `topics`
+   * replaces it.
+   *
+   * See {@linkcode LeaderAndIsrResponse.partitionErrors}.
+   */
   partitionErrors?: readonly LeaderAndIsrResponsePartitionErrorInit[] | undefined;
-  /** See {@linkcode LeaderAndIsrResponse.topics}. */
+  /**
+   * The outcomes, grouped by topic ID. It replaces the top-level `partitionErrors`.
+   *
+   * See {@linkcode LeaderAndIsrResponse.topics}.
+   */
   topics?: readonly LeaderAndIsrResponseTopicErrorInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -907,7 +1194,20 @@ function writeLeaderAndIsrResponse(w: Writer, m: LeaderAndIsrResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The LeaderAndIsr API for clients: encodes requests and decodes responses. */
+/**
+ * The LeaderAndIsr API for clients: encodes requests and decodes responses.
+ *
+ * In a ZooKeeper cluster, the controller sends this to the brokers that host a partition to make
+ * each of them its leader or a follower, creating the replica if necessary. A KRaft controller
+ * also sends it to ZooKeeper brokers during a migration (KIP-866). Kafka 4 removed it; KRaft
+ * brokers read these changes from the metadata log.
+ *
+ * Reports to the controller whether the broker applied the state of each partition. The
+ * controller marks replicas that failed with KAFKA_STORAGE_ERROR (56) as offline, and elects
+ * other leaders where needed.
+ *
+ * See {@linkcode LeaderAndIsrRequest} and {@linkcode LeaderAndIsrResponse} for the fields.
+ */
 export const LeaderAndIsr: Api<LeaderAndIsrRequestInit, LeaderAndIsrResponse> = {
   name: "LeaderAndIsr",
   key: 4,

@@ -3,6 +3,10 @@
 /**
  * The LeaderChangeMessage message, versions 0-1.
  *
+ * The control record that a newly elected KRaft leader appends to the metadata log first
+ * (KIP-595). The leader cannot advance the high watermark until a majority has a record of its
+ * own epoch, so this lets it commit earlier records without waiting for a write.
+ *
  * @module
  */
 import {
@@ -87,12 +91,17 @@ export const LeaderChangeMessageCodec: MessageCodec<
 /** A struct in LeaderChangeMessage, versions 0-1. */
 export interface LeaderChangeMessageVoter {
   /**
+   * The `node.id` config of a controller that votes in the quorum.
+   *
    * Type int32, versions 0+.
    *
    * @generated from LeaderChangeMessage.json Voter.VoterId
    */
   voterId: number;
   /**
+   * The `directory.id` of the voter's metadata log directory, which distinguishes it from a node
+   * with the same ID and a different disk (KIP-853).
+   *
    * Type uuid, versions 1+.
    *
    * @generated from LeaderChangeMessage.json Voter.VoterDirectoryId
@@ -106,35 +115,61 @@ export interface LeaderChangeMessageVoter {
  * The input for encoding LeaderChangeMessageVoter. Omitted fields get their default value.
  */
 export interface LeaderChangeMessageVoterInit {
-  /** See {@linkcode LeaderChangeMessageVoter.voterId}. */
+  /**
+   * The `node.id` config of a controller that votes in the quorum.
+   *
+   * See {@linkcode LeaderChangeMessageVoter.voterId}.
+   */
   voterId: number;
-  /** See {@linkcode LeaderChangeMessageVoter.voterDirectoryId}. */
+  /**
+   * The `directory.id` of the voter's metadata log directory, which distinguishes it from a node
+   * with the same ID and a different disk (KIP-853).
+   *
+   * See {@linkcode LeaderChangeMessageVoter.voterDirectoryId}.
+   */
   voterDirectoryId?: string | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A message without an API key. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * The control record that a newly elected KRaft leader appends to the metadata log first
+ * (KIP-595). The leader cannot advance the high watermark until a majority has a record of its
+ * own epoch, so this lets it commit earlier records without waiting for a write.
+ *
+ * A message without an API key. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface LeaderChangeMessage {
   /**
+   * The version of this record's schema. It comes first, so that a reader can tell how to decode
+   * the remaining fields. Kafka 4.3 writes 0.
+   *
    * Type int16, versions 0+.
    *
    * @generated from LeaderChangeMessage.json Version
    */
   version: number;
   /**
+   * The node ID of the controller that won the election. Its epoch is the partition leader epoch of
+   * the enclosing batch.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from LeaderChangeMessage.json LeaderId
    */
   leaderId: number;
   /**
+   * All voters of the quorum at the start of the epoch, including the leader.
+   *
    * Type []Voter, versions 0+.
    *
    * @generated from LeaderChangeMessage.json Voters
    */
   voters: readonly LeaderChangeMessageVoter[];
   /**
+   * The voters whose votes the leader had received when it won, including itself. They are a
+   * majority of `voters`.
+   *
    * Type []Voter, versions 0+.
    *
    * @generated from LeaderChangeMessage.json GrantingVoters
@@ -146,15 +181,40 @@ export interface LeaderChangeMessage {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding LeaderChangeMessage. Omitted fields get their default value. */
+/**
+ * The control record that a newly elected KRaft leader appends to the metadata log first
+ * (KIP-595). The leader cannot advance the high watermark until a majority has a record of its
+ * own epoch, so this lets it commit earlier records without waiting for a write.
+ *
+ * The input for encoding LeaderChangeMessage. Omitted fields get their default value.
+ */
 export interface LeaderChangeMessageInit {
-  /** See {@linkcode LeaderChangeMessage.version}. */
+  /**
+   * The version of this record's schema. It comes first, so that a reader can tell how to decode
+   * the remaining fields. Kafka 4.3 writes 0.
+   *
+   * See {@linkcode LeaderChangeMessage.version}.
+   */
   version: number;
-  /** See {@linkcode LeaderChangeMessage.leaderId}. */
+  /**
+   * The node ID of the controller that won the election. Its epoch is the partition leader epoch of
+   * the enclosing batch.
+   *
+   * See {@linkcode LeaderChangeMessage.leaderId}.
+   */
   leaderId: number;
-  /** See {@linkcode LeaderChangeMessage.voters}. */
+  /**
+   * All voters of the quorum at the start of the epoch, including the leader.
+   *
+   * See {@linkcode LeaderChangeMessage.voters}.
+   */
   voters: readonly LeaderChangeMessageVoterInit[];
-  /** See {@linkcode LeaderChangeMessage.grantingVoters}. */
+  /**
+   * The voters whose votes the leader had received when it won, including itself. They are a
+   * majority of `voters`.
+   *
+   * See {@linkcode LeaderChangeMessage.grantingVoters}.
+   */
   grantingVoters: readonly LeaderChangeMessageVoterInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The LeaveGroup API (key 13), versions 0-5.
  *
+ * A member of a classic group sends this to the group coordinator when it closes or unsubscribes,
+ * so that the group rebalances without waiting for its session to expire. Static members normally
+ * do not send it. From version 3, an admin client can use it to remove several members at once
+ * (KIP-345).
+ *
  * @module
  */
 import {
@@ -86,18 +91,27 @@ export const LeaveGroupRequestCodec: MessageCodec<LeaveGroupRequest, LeaveGroupR
 /** A struct in LeaveGroupRequest, versions 3-5. */
 export interface LeaveGroupRequestMemberIdentity {
   /**
+   * The ID that JoinGroup assigned to the member, or empty to select a static member by
+   * `groupInstanceId` alone.
+   *
    * Type string, versions 3+.
    *
    * @generated from LeaveGroupRequest.json MemberIdentity.MemberId
    */
   memberId: string;
   /**
+   * The `group.instance.id` of a static member, or null for a dynamic one. If `memberId` is also
+   * set and is not the instance's current one, the entry fails with FENCED_INSTANCE_ID (82).
+   *
    * Type string, versions 3+, nullable in 3+, default null.
    *
    * @generated from LeaveGroupRequest.json MemberIdentity.GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
+   * Free text for the coordinator's log that explains the departure, or null (KIP-800). The Java
+   * client truncates it to 255 characters.
+   *
    * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from LeaveGroupRequest.json MemberIdentity.Reason
@@ -111,31 +125,60 @@ export interface LeaveGroupRequestMemberIdentity {
  * The input for encoding LeaveGroupRequestMemberIdentity. Omitted fields get their default value.
  */
 export interface LeaveGroupRequestMemberIdentityInit {
-  /** See {@linkcode LeaveGroupRequestMemberIdentity.memberId}. Default: "". */
+  /**
+   * The ID that JoinGroup assigned to the member, or empty to select a static member by
+   * `groupInstanceId` alone.
+   *
+   * See {@linkcode LeaveGroupRequestMemberIdentity.memberId}. Default: "".
+   */
   memberId?: string | undefined;
-  /** See {@linkcode LeaveGroupRequestMemberIdentity.groupInstanceId}. */
+  /**
+   * The `group.instance.id` of a static member, or null for a dynamic one. If `memberId` is also
+   * set and is not the instance's current one, the entry fails with FENCED_INSTANCE_ID (82).
+   *
+   * See {@linkcode LeaveGroupRequestMemberIdentity.groupInstanceId}.
+   */
   groupInstanceId?: string | null | undefined;
-  /** See {@linkcode LeaveGroupRequestMemberIdentity.reason}. */
+  /**
+   * Free text for the coordinator's log that explains the departure, or null (KIP-800). The Java
+   * client truncates it to 255 characters.
+   *
+   * See {@linkcode LeaveGroupRequestMemberIdentity.reason}.
+   */
   reason?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 13. Versions: 0-5. Flexible versions: 4+. */
+/**
+ * A member of a classic group sends this to the group coordinator when it closes or unsubscribes,
+ * so that the group rebalances without waiting for its session to expire. Static members normally
+ * do not send it. From version 3, an admin client can use it to remove several members at once
+ * (KIP-345).
+ *
+ * A request with API key 13. Versions: 0-5. Flexible versions: 4+.
+ */
 export interface LeaveGroupRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from LeaveGroupRequest.json GroupId
    */
   groupId: string;
   /**
+   * The ID that JoinGroup assigned to the member that is leaving. From version 3, `members`
+   * replaces it.
+   *
    * Type string, versions 0-2.
    *
    * @generated from LeaveGroupRequest.json MemberId
    */
   memberId: string;
   /**
+   * The members to remove. A consumer lists only itself, and an admin client can list many.
+   *
    * Type []MemberIdentity, versions 3+.
    *
    * @generated from LeaveGroupRequest.json Members
@@ -147,13 +190,33 @@ export interface LeaveGroupRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding LeaveGroupRequest. Omitted fields get their default value. */
+/**
+ * A member of a classic group sends this to the group coordinator when it closes or unsubscribes,
+ * so that the group rebalances without waiting for its session to expire. Static members normally
+ * do not send it. From version 3, an admin client can use it to remove several members at once
+ * (KIP-345).
+ *
+ * The input for encoding LeaveGroupRequest. Omitted fields get their default value.
+ */
 export interface LeaveGroupRequestInit {
-  /** See {@linkcode LeaveGroupRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode LeaveGroupRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode LeaveGroupRequest.memberId}. */
+  /**
+   * The ID that JoinGroup assigned to the member that is leaving. From version 3, `members`
+   * replaces it.
+   *
+   * See {@linkcode LeaveGroupRequest.memberId}.
+   */
   memberId?: string | undefined;
-  /** See {@linkcode LeaveGroupRequest.members}. */
+  /**
+   * The members to remove. A consumer lists only itself, and an admin client can list many.
+   *
+   * See {@linkcode LeaveGroupRequest.members}.
+   */
   members?: readonly LeaveGroupRequestMemberIdentityInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -282,18 +345,27 @@ export const LeaveGroupResponseCodec: MessageCodec<LeaveGroupResponse, LeaveGrou
 /** A struct in LeaveGroupResponse, versions 3-5. */
 export interface LeaveGroupResponseMemberResponse {
   /**
+   * The member that this result belongs to. It can be empty if the request selected the member by
+   * `groupInstanceId` alone.
+   *
    * Type string, versions 3+.
    *
    * @generated from LeaveGroupResponse.json MemberResponse.MemberId
    */
   memberId: string;
   /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
    * Type string, versions 3+, nullable in 3+.
    *
    * @generated from LeaveGroupResponse.json MemberResponse.GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
+   * 0 if the member was removed, UNKNOWN_MEMBER_ID (25) if it is not in the group, or
+   * FENCED_INSTANCE_ID (82) if its instance ID now belongs to another member ID.
+   *
    * Type int16, versions 3+.
    *
    * @generated from LeaveGroupResponse.json MemberResponse.ErrorCode
@@ -307,31 +379,61 @@ export interface LeaveGroupResponseMemberResponse {
  * The input for encoding LeaveGroupResponseMemberResponse. Omitted fields get their default value.
  */
 export interface LeaveGroupResponseMemberResponseInit {
-  /** See {@linkcode LeaveGroupResponseMemberResponse.memberId}. */
+  /**
+   * The member that this result belongs to. It can be empty if the request selected the member by
+   * `groupInstanceId` alone.
+   *
+   * See {@linkcode LeaveGroupResponseMemberResponse.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode LeaveGroupResponseMemberResponse.groupInstanceId}. */
+  /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
+   * See {@linkcode LeaveGroupResponseMemberResponse.groupInstanceId}.
+   */
   groupInstanceId: string | null;
-  /** See {@linkcode LeaveGroupResponseMemberResponse.errorCode}. */
+  /**
+   * 0 if the member was removed, UNKNOWN_MEMBER_ID (25) if it is not in the group, or
+   * FENCED_INSTANCE_ID (82) if its instance ID now belongs to another member ID.
+   *
+   * See {@linkcode LeaveGroupResponseMemberResponse.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 13. Versions: 0-5. Flexible versions: 4+. */
+/**
+ * Reports whether each member was removed. A consumer that is closing can ignore errors, because
+ * the coordinator removes it anyway when its session expires.
+ *
+ * A response with API key 13. Versions: 0-5. Flexible versions: 4+.
+ */
 export interface LeaveGroupResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 1+, ignorable.
    *
    * @generated from LeaveGroupResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error for the whole request, such as NOT_COORDINATOR (16) or GROUP_AUTHORIZATION_FAILED
+   * (30), or 0. Before version 3, it also carries the member's own error, such as UNKNOWN_MEMBER_ID
+   * (25).
+   *
    * Type int16, versions 0+.
    *
    * @generated from LeaveGroupResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The outcome for each member in the request. Check these even if the top-level `errorCode` is 0.
+   *
    * Type []MemberResponse, versions 3+.
    *
    * @generated from LeaveGroupResponse.json Members
@@ -343,13 +445,34 @@ export interface LeaveGroupResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding LeaveGroupResponse. Omitted fields get their default value. */
+/**
+ * Reports whether each member was removed. A consumer that is closing can ignore errors, because
+ * the coordinator removes it anyway when its session expires.
+ *
+ * The input for encoding LeaveGroupResponse. Omitted fields get their default value.
+ */
 export interface LeaveGroupResponseInit {
-  /** See {@linkcode LeaveGroupResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode LeaveGroupResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode LeaveGroupResponse.errorCode}. */
+  /**
+   * An error for the whole request, such as NOT_COORDINATOR (16) or GROUP_AUTHORIZATION_FAILED
+   * (30), or 0. Before version 3, it also carries the member's own error, such as UNKNOWN_MEMBER_ID
+   * (25).
+   *
+   * See {@linkcode LeaveGroupResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode LeaveGroupResponse.members}. */
+  /**
+   * The outcome for each member in the request. Check these even if the top-level `errorCode` is 0.
+   *
+   * See {@linkcode LeaveGroupResponse.members}.
+   */
   members?: readonly LeaveGroupResponseMemberResponseInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -430,7 +553,19 @@ function writeLeaveGroupResponse(w: Writer, m: LeaveGroupResponseInit, version: 
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The LeaveGroup API for clients: encodes requests and decodes responses. */
+/**
+ * The LeaveGroup API for clients: encodes requests and decodes responses.
+ *
+ * A member of a classic group sends this to the group coordinator when it closes or unsubscribes,
+ * so that the group rebalances without waiting for its session to expire. Static members normally
+ * do not send it. From version 3, an admin client can use it to remove several members at once
+ * (KIP-345).
+ *
+ * Reports whether each member was removed. A consumer that is closing can ignore errors, because
+ * the coordinator removes it anyway when its session expires.
+ *
+ * See {@linkcode LeaveGroupRequest} and {@linkcode LeaveGroupResponse} for the fields.
+ */
 export const LeaveGroup: Api<LeaveGroupRequestInit, LeaveGroupResponse> = {
   name: "LeaveGroup",
   key: 13,

@@ -3,6 +3,10 @@
 /**
  * The LegacyOffsetCommitKey message, versions 0.
  *
+ * The oldest form of the key of a committed offset in `__consumer_offsets`. It has the same
+ * fields as OffsetCommitKey, but record type 0. Current brokers still read it, but do not write
+ * it. A tombstone with this key deletes the offset.
+ *
  * @module
  */
 import {
@@ -82,21 +86,36 @@ export const LegacyOffsetCommitKeyCodec: MessageCodec<
   write: writeLegacyOffsetCommitKey,
 };
 
-/** The key of a coordinator record of type 0. Versions: 0. Flexible versions: none. */
+/**
+ * The oldest form of the key of a committed offset in `__consumer_offsets`. It has the same
+ * fields as OffsetCommitKey, but record type 0. Current brokers still read it, but do not write
+ * it. A tombstone with this key deletes the offset.
+ *
+ * The key of a coordinator record of type 0. Versions: 0. Flexible versions: none.
+ */
 export interface LegacyOffsetCommitKey {
   /**
+   * The ID of the group that the offset belongs to. Its hash determines the partition of
+   * `__consumer_offsets`, and so the coordinator.
+   *
    * Type string, versions 0.
    *
    * @generated from LegacyOffsetCommitKey.json group
    */
   group: string;
   /**
+   * The name of the consumed topic. When that topic is deleted, the coordinator deletes its
+   * committed offsets.
+   *
    * Type string, versions 0.
    *
    * @generated from LegacyOffsetCommitKey.json topic
    */
   topic: string;
   /**
+   * The index of the consumed partition, counted from 0. It is not the partition of
+   * `__consumer_offsets` that holds this record.
+   *
    * Type int32, versions 0.
    *
    * @generated from LegacyOffsetCommitKey.json partition
@@ -106,13 +125,34 @@ export interface LegacyOffsetCommitKey {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding LegacyOffsetCommitKey. Omitted fields get their default value. */
+/**
+ * The oldest form of the key of a committed offset in `__consumer_offsets`. It has the same
+ * fields as OffsetCommitKey, but record type 0. Current brokers still read it, but do not write
+ * it. A tombstone with this key deletes the offset.
+ *
+ * The input for encoding LegacyOffsetCommitKey. Omitted fields get their default value.
+ */
 export interface LegacyOffsetCommitKeyInit {
-  /** See {@linkcode LegacyOffsetCommitKey.group}. */
+  /**
+   * The ID of the group that the offset belongs to. Its hash determines the partition of
+   * `__consumer_offsets`, and so the coordinator.
+   *
+   * See {@linkcode LegacyOffsetCommitKey.group}.
+   */
   group: string;
-  /** See {@linkcode LegacyOffsetCommitKey.topic}. */
+  /**
+   * The name of the consumed topic. When that topic is deleted, the coordinator deletes its
+   * committed offsets.
+   *
+   * See {@linkcode LegacyOffsetCommitKey.topic}.
+   */
   topic: string;
-  /** See {@linkcode LegacyOffsetCommitKey.partition}. */
+  /**
+   * The index of the consumed partition, counted from 0. It is not the partition of
+   * `__consumer_offsets` that holds this record.
+   *
+   * See {@linkcode LegacyOffsetCommitKey.partition}.
+   */
   partition: number;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The LegacyOffsetCommitValue message, versions 0.
  *
+ * A committed offset in the oldest format of `__consumer_offsets`, stored under a
+ * LegacyOffsetCommitKey. Current brokers load it as an OffsetCommitValue, but do not write it. A
+ * tombstone deletes the offset.
+ *
  * @module
  */
 import {
@@ -81,21 +85,36 @@ export const LegacyOffsetCommitValueCodec: MessageCodec<
   write: writeLegacyOffsetCommitValue,
 };
 
-/** The value of a coordinator record of type 0. Versions: 0. Flexible versions: none. */
+/**
+ * A committed offset in the oldest format of `__consumer_offsets`, stored under a
+ * LegacyOffsetCommitKey. Current brokers load it as an OffsetCommitValue, but do not write it. A
+ * tombstone deletes the offset.
+ *
+ * The value of a coordinator record of type 0. Versions: 0. Flexible versions: none.
+ */
 export interface LegacyOffsetCommitValue {
   /**
+   * Where the group resumes: the offset of the next record to consume, which is usually one more
+   * than that of the last one processed.
+   *
    * Type int64, versions 0.
    *
    * @generated from LegacyOffsetCommitValue.json offset
    */
   offset: bigint;
   /**
+   * Text that the client attached to the commit, or empty. OffsetFetch returns it unchanged, and
+   * `offset.metadata.max.bytes` limits its size.
+   *
    * Type string, versions 0.
    *
    * @generated from LegacyOffsetCommitValue.json metadata
    */
   metadata: string;
   /**
+   * When the offset was committed, in milliseconds since the Unix epoch. The coordinator uses it to
+   * expire the offset.
+   *
    * Type int64, versions 0.
    *
    * @generated from LegacyOffsetCommitValue.json commitTimestamp
@@ -105,13 +124,34 @@ export interface LegacyOffsetCommitValue {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding LegacyOffsetCommitValue. Omitted fields get their default value. */
+/**
+ * A committed offset in the oldest format of `__consumer_offsets`, stored under a
+ * LegacyOffsetCommitKey. Current brokers load it as an OffsetCommitValue, but do not write it. A
+ * tombstone deletes the offset.
+ *
+ * The input for encoding LegacyOffsetCommitValue. Omitted fields get their default value.
+ */
 export interface LegacyOffsetCommitValueInit {
-  /** See {@linkcode LegacyOffsetCommitValue.offset}. */
+  /**
+   * Where the group resumes: the offset of the next record to consume, which is usually one more
+   * than that of the last one processed.
+   *
+   * See {@linkcode LegacyOffsetCommitValue.offset}.
+   */
   offset: bigint;
-  /** See {@linkcode LegacyOffsetCommitValue.metadata}. */
+  /**
+   * Text that the client attached to the commit, or empty. OffsetFetch returns it unchanged, and
+   * `offset.metadata.max.bytes` limits its size.
+   *
+   * See {@linkcode LegacyOffsetCommitValue.metadata}.
+   */
   metadata: string;
-  /** See {@linkcode LegacyOffsetCommitValue.commitTimestamp}. */
+  /**
+   * When the offset was committed, in milliseconds since the Unix epoch. The coordinator uses it to
+   * expire the offset.
+   *
+   * See {@linkcode LegacyOffsetCommitValue.commitTimestamp}.
+   */
   commitTimestamp: bigint;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The ListConfigResources API (key 74), versions 0-1.
  *
+ * An admin client sends this to any broker to list the resources whose configs it can read with
+ * DescribeConfigs. Version 0 was named ListClientMetricsResources and lists only client metrics
+ * subscriptions (KIP-714), and version 1 adds the other types (KIP-1142). It requires
+ * `DESCRIBE_CONFIGS` on the cluster.
+ *
  * @module
  */
 import {
@@ -106,9 +111,20 @@ export const ListConfigResourcesRequestCodec: MessageCodec<
   write: writeListConfigResourcesRequest,
 };
 
-/** A request with API key 74. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * An admin client sends this to any broker to list the resources whose configs it can read with
+ * DescribeConfigs. Version 0 was named ListClientMetricsResources and lists only client metrics
+ * subscriptions (KIP-714), and version 1 adds the other types (KIP-1142). It requires
+ * `DESCRIBE_CONFIGS` on the cluster.
+ *
+ * A request with API key 74. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface ListConfigResourcesRequest {
   /**
+   * The `ConfigResourceType` values to list: `TOPIC` (2), `BROKER` (4), `BROKER_LOGGER` (8),
+   * `CLIENT_METRICS` (16) or `GROUP` (32). An empty list selects all of them, and any other value
+   * fails with UNSUPPORTED_VERSION (35).
+   *
    * Type []int8, versions 1+.
    *
    * @generated from ListConfigResourcesRequest.json ResourceTypes
@@ -121,10 +137,21 @@ export interface ListConfigResourcesRequest {
 }
 
 /**
+ * An admin client sends this to any broker to list the resources whose configs it can read with
+ * DescribeConfigs. Version 0 was named ListClientMetricsResources and lists only client metrics
+ * subscriptions (KIP-714), and version 1 adds the other types (KIP-1142). It requires
+ * `DESCRIBE_CONFIGS` on the cluster.
+ *
  * The input for encoding ListConfigResourcesRequest. Omitted fields get their default value.
  */
 export interface ListConfigResourcesRequestInit {
-  /** See {@linkcode ListConfigResourcesRequest.resourceTypes}. */
+  /**
+   * The `ConfigResourceType` values to list: `TOPIC` (2), `BROKER` (4), `BROKER_LOGGER` (8),
+   * `CLIENT_METRICS` (16) or `GROUP` (32). An empty list selects all of them, and any other value
+   * fails with UNSUPPORTED_VERSION (35).
+   *
+   * See {@linkcode ListConfigResourcesRequest.resourceTypes}.
+   */
   resourceTypes?: readonly number[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -220,12 +247,18 @@ export const ListConfigResourcesResponseCodec: MessageCodec<
 /** A struct in ListConfigResourcesResponse, versions 0-1. */
 export interface ListConfigResourcesResponseConfigResource {
   /**
+   * The name to pass to DescribeConfigs: a topic name, a group ID, the name of a client metrics
+   * subscription, or a node ID in decimal for a broker or its loggers.
+   *
    * Type string, versions 0+.
    *
    * @generated from ListConfigResourcesResponse.json ConfigResource.ResourceName
    */
   resourceName: string;
   /**
+   * A `ConfigResourceType`: `TOPIC` (2), `BROKER` (4), `BROKER_LOGGER` (8), `CLIENT_METRICS` (16)
+   * or `GROUP` (32). In version 0, every resource is `CLIENT_METRICS`.
+   *
    * Type int8, versions 1+, default 16, ignorable.
    *
    * @generated from ListConfigResourcesResponse.json ConfigResource.ResourceType
@@ -239,29 +272,54 @@ export interface ListConfigResourcesResponseConfigResource {
  * The input for encoding ListConfigResourcesResponseConfigResource. Omitted fields get their default value.
  */
 export interface ListConfigResourcesResponseConfigResourceInit {
-  /** See {@linkcode ListConfigResourcesResponseConfigResource.resourceName}. */
+  /**
+   * The name to pass to DescribeConfigs: a topic name, a group ID, the name of a client metrics
+   * subscription, or a node ID in decimal for a broker or its loggers.
+   *
+   * See {@linkcode ListConfigResourcesResponseConfigResource.resourceName}.
+   */
   resourceName: string;
-  /** See {@linkcode ListConfigResourcesResponseConfigResource.resourceType}. */
+  /**
+   * A `ConfigResourceType`: `TOPIC` (2), `BROKER` (4), `BROKER_LOGGER` (8), `CLIENT_METRICS` (16)
+   * or `GROUP` (32). In version 0, every resource is `CLIENT_METRICS`.
+   *
+   * See {@linkcode ListConfigResourcesResponseConfigResource.resourceType}.
+   */
   resourceType?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 74. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Returns the names and types of config resources, without their configs. It fails with
+ * CLUSTER_AUTHORIZATION_FAILED (31) if the client lacks `DESCRIBE_CONFIGS` on the cluster.
+ *
+ * A response with API key 74. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface ListConfigResourcesResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ListConfigResourcesResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 on success, CLUSTER_AUTHORIZATION_FAILED (31) if the client is not authorized, or
+   * UNSUPPORTED_VERSION (35) if the broker cannot list one of the requested types.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ListConfigResourcesResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The resources of the requested types. Topics and brokers are listed even if they have only
+   * default configs, but a group is listed only if configs have been set for it.
+   *
    * Type []ConfigResource, versions 0+.
    *
    * @generated from ListConfigResourcesResponse.json ConfigResources
@@ -274,14 +332,33 @@ export interface ListConfigResourcesResponse {
 }
 
 /**
+ * Returns the names and types of config resources, without their configs. It fails with
+ * CLUSTER_AUTHORIZATION_FAILED (31) if the client lacks `DESCRIBE_CONFIGS` on the cluster.
+ *
  * The input for encoding ListConfigResourcesResponse. Omitted fields get their default value.
  */
 export interface ListConfigResourcesResponseInit {
-  /** See {@linkcode ListConfigResourcesResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ListConfigResourcesResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode ListConfigResourcesResponse.errorCode}. */
+  /**
+   * 0 on success, CLUSTER_AUTHORIZATION_FAILED (31) if the client is not authorized, or
+   * UNSUPPORTED_VERSION (35) if the broker cannot list one of the requested types.
+   *
+   * See {@linkcode ListConfigResourcesResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ListConfigResourcesResponse.configResources}. */
+  /**
+   * The resources of the requested types. Topics and brokers are listed even if they have only
+   * default configs, but a group is listed only if configs have been set for it.
+   *
+   * See {@linkcode ListConfigResourcesResponse.configResources}.
+   */
   configResources: readonly ListConfigResourcesResponseConfigResourceInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -355,7 +432,19 @@ function writeListConfigResourcesResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The ListConfigResources API for clients: encodes requests and decodes responses. */
+/**
+ * The ListConfigResources API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to any broker to list the resources whose configs it can read with
+ * DescribeConfigs. Version 0 was named ListClientMetricsResources and lists only client metrics
+ * subscriptions (KIP-714), and version 1 adds the other types (KIP-1142). It requires
+ * `DESCRIBE_CONFIGS` on the cluster.
+ *
+ * Returns the names and types of config resources, without their configs. It fails with
+ * CLUSTER_AUTHORIZATION_FAILED (31) if the client lacks `DESCRIBE_CONFIGS` on the cluster.
+ *
+ * See {@linkcode ListConfigResourcesRequest} and {@linkcode ListConfigResourcesResponse} for the fields.
+ */
 export const ListConfigResources: Api<
   ListConfigResourcesRequestInit,
   ListConfigResourcesResponse

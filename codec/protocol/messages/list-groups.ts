@@ -3,6 +3,10 @@
 /**
  * The ListGroups API (key 16), versions 0-5.
  *
+ * An admin client sends this to list the groups that one broker coordinates. To list all groups
+ * in the cluster, it sends the request to every broker and merges the results. Groups can be
+ * filtered by state (KIP-518) and by type (KIP-848).
+ *
  * @module
  */
 import {
@@ -83,15 +87,27 @@ export const ListGroupsRequestCodec: MessageCodec<ListGroupsRequest, ListGroupsR
   write: writeListGroupsRequest,
 };
 
-/** A request with API key 16. Versions: 0-5. Flexible versions: 3+. */
+/**
+ * An admin client sends this to list the groups that one broker coordinates. To list all groups
+ * in the cluster, it sends the request to every broker and merges the results. Groups can be
+ * filtered by state (KIP-518) and by type (KIP-848).
+ *
+ * A request with API key 16. Versions: 0-5. Flexible versions: 3+.
+ */
 export interface ListGroupsRequest {
   /**
+   * Selects only groups in one of these states, such as `Stable` or `Empty`, ignoring case. An
+   * empty list selects every state.
+   *
    * Type []string, versions 4+.
    *
    * @generated from ListGroupsRequest.json StatesFilter
    */
   statesFilter: readonly string[];
   /**
+   * Selects only groups of one of these types, ignoring case: `classic`, `consumer`, `share` or
+   * `streams`. An empty list selects every type. A group must match both filters.
+   *
    * Type []string, versions 5+.
    *
    * @generated from ListGroupsRequest.json TypesFilter
@@ -103,11 +119,27 @@ export interface ListGroupsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ListGroupsRequest. Omitted fields get their default value. */
+/**
+ * An admin client sends this to list the groups that one broker coordinates. To list all groups
+ * in the cluster, it sends the request to every broker and merges the results. Groups can be
+ * filtered by state (KIP-518) and by type (KIP-848).
+ *
+ * The input for encoding ListGroupsRequest. Omitted fields get their default value.
+ */
 export interface ListGroupsRequestInit {
-  /** See {@linkcode ListGroupsRequest.statesFilter}. */
+  /**
+   * Selects only groups in one of these states, such as `Stable` or `Empty`, ignoring case. An
+   * empty list selects every state.
+   *
+   * See {@linkcode ListGroupsRequest.statesFilter}.
+   */
   statesFilter?: readonly string[] | undefined;
-  /** See {@linkcode ListGroupsRequest.typesFilter}. */
+  /**
+   * Selects only groups of one of these types, ignoring case: `classic`, `consumer`, `share` or
+   * `streams`. An empty list selects every type. A group must match both filters.
+   *
+   * See {@linkcode ListGroupsRequest.typesFilter}.
+   */
   typesFilter?: readonly string[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -205,24 +237,37 @@ export const ListGroupsResponseCodec: MessageCodec<ListGroupsResponse, ListGroup
 /** A struct in ListGroupsResponse, versions 0-5. */
 export interface ListGroupsResponseListedGroup {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from ListGroupsResponse.json ListedGroup.GroupId
    */
   groupId: string;
   /**
+   * What the group is used for, such as `consumer`, `connect` or `share`. It is empty for a group
+   * that only stores offsets. Both classic and KIP-848 consumer groups have `consumer`; `groupType`
+   * distinguishes them.
+   *
    * Type string, versions 0+.
    *
    * @generated from ListGroupsResponse.json ListedGroup.ProtocolType
    */
   protocolType: string;
   /**
+   * The name of the state, such as `Empty` or `Stable`. While rebalancing, a classic group is in
+   * `PreparingRebalance` or `CompletingRebalance`, and a consumer group in `Assigning` or
+   * `Reconciling`.
+   *
    * Type string, versions 4+, ignorable.
    *
    * @generated from ListGroupsResponse.json ListedGroup.GroupState
    */
   groupState: string;
   /**
+   * The group's membership protocol: `classic`, `consumer` (KIP-848), `share` (KIP-932) or
+   * `streams` (KIP-1071). It determines which API describes the group.
+   *
    * Type string, versions 5+, ignorable.
    *
    * @generated from ListGroupsResponse.json ListedGroup.GroupType
@@ -236,33 +281,70 @@ export interface ListGroupsResponseListedGroup {
  * The input for encoding ListGroupsResponseListedGroup. Omitted fields get their default value.
  */
 export interface ListGroupsResponseListedGroupInit {
-  /** See {@linkcode ListGroupsResponseListedGroup.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ListGroupsResponseListedGroup.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ListGroupsResponseListedGroup.protocolType}. */
+  /**
+   * What the group is used for, such as `consumer`, `connect` or `share`. It is empty for a group
+   * that only stores offsets. Both classic and KIP-848 consumer groups have `consumer`; `groupType`
+   * distinguishes them.
+   *
+   * See {@linkcode ListGroupsResponseListedGroup.protocolType}.
+   */
   protocolType: string;
-  /** See {@linkcode ListGroupsResponseListedGroup.groupState}. */
+  /**
+   * The name of the state, such as `Empty` or `Stable`. While rebalancing, a classic group is in
+   * `PreparingRebalance` or `CompletingRebalance`, and a consumer group in `Assigning` or
+   * `Reconciling`.
+   *
+   * See {@linkcode ListGroupsResponseListedGroup.groupState}.
+   */
   groupState?: string | undefined;
-  /** See {@linkcode ListGroupsResponseListedGroup.groupType}. */
+  /**
+   * The group's membership protocol: `classic`, `consumer` (KIP-848), `share` (KIP-932) or
+   * `streams` (KIP-1071). It determines which API describes the group.
+   *
+   * See {@linkcode ListGroupsResponseListedGroup.groupType}.
+   */
   groupType?: string | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 16. Versions: 0-5. Flexible versions: 3+. */
+/**
+ * Returns the matching groups that this broker coordinates. After COORDINATOR_LOAD_IN_PROGRESS
+ * (14) or COORDINATOR_NOT_AVAILABLE (15), the client retries on the same broker.
+ *
+ * A response with API key 16. Versions: 0-5. Flexible versions: 3+.
+ */
 export interface ListGroupsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 1+, ignorable.
    *
    * @generated from ListGroupsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 on success, COORDINATOR_LOAD_IN_PROGRESS (14) while the broker is still loading groups, or
+   * COORDINATOR_NOT_AVAILABLE (15). Missing permissions shorten the list instead of causing an
+   * error.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ListGroupsResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The matching groups, in no particular order. Without DESCRIBE permission on the cluster, only
+   * those that the client may describe are included.
+   *
    * Type []ListedGroup, versions 0+.
    *
    * @generated from ListGroupsResponse.json Groups
@@ -274,13 +356,35 @@ export interface ListGroupsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ListGroupsResponse. Omitted fields get their default value. */
+/**
+ * Returns the matching groups that this broker coordinates. After COORDINATOR_LOAD_IN_PROGRESS
+ * (14) or COORDINATOR_NOT_AVAILABLE (15), the client retries on the same broker.
+ *
+ * The input for encoding ListGroupsResponse. Omitted fields get their default value.
+ */
 export interface ListGroupsResponseInit {
-  /** See {@linkcode ListGroupsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ListGroupsResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode ListGroupsResponse.errorCode}. */
+  /**
+   * 0 on success, COORDINATOR_LOAD_IN_PROGRESS (14) while the broker is still loading groups, or
+   * COORDINATOR_NOT_AVAILABLE (15). Missing permissions shorten the list instead of causing an
+   * error.
+   *
+   * See {@linkcode ListGroupsResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ListGroupsResponse.groups}. */
+  /**
+   * The matching groups, in no particular order. Without DESCRIBE permission on the cluster, only
+   * those that the client may describe are included.
+   *
+   * See {@linkcode ListGroupsResponse.groups}.
+   */
   groups: readonly ListGroupsResponseListedGroupInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -359,7 +463,18 @@ function writeListGroupsResponse(w: Writer, m: ListGroupsResponseInit, version: 
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The ListGroups API for clients: encodes requests and decodes responses. */
+/**
+ * The ListGroups API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to list the groups that one broker coordinates. To list all groups
+ * in the cluster, it sends the request to every broker and merges the results. Groups can be
+ * filtered by state (KIP-518) and by type (KIP-848).
+ *
+ * Returns the matching groups that this broker coordinates. After COORDINATOR_LOAD_IN_PROGRESS
+ * (14) or COORDINATOR_NOT_AVAILABLE (15), the client retries on the same broker.
+ *
+ * See {@linkcode ListGroupsRequest} and {@linkcode ListGroupsResponse} for the fields.
+ */
 export const ListGroups: Api<ListGroupsRequestInit, ListGroupsResponse> = {
   name: "ListGroups",
   key: 16,

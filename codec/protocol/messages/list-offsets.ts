@@ -3,6 +3,10 @@
 /**
  * The ListOffsets API (key 2), versions 0-11.
  *
+ * A client sends this to the leader of each partition to find its earliest offset, its latest
+ * offset, or the first offset at or after a time (KIP-79). Consumers use it to seek and to apply
+ * `auto.offset.reset`. Kafka 4 removed version 0.
+ *
  * @module
  */
 import {
@@ -92,24 +96,37 @@ export const ListOffsetsRequestCodec: MessageCodec<ListOffsetsRequest, ListOffse
 /** A struct in ListOffsetsRequest, versions 0-11. */
 export interface ListOffsetsRequestPartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ListOffsetsRequest.json ListOffsetsPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The leader epoch in the sender's metadata, or -1 to skip the check (KIP-320). An epoch older
+   * than the broker's fails with FENCED_LEADER_EPOCH (74), and a newer one with
+   * UNKNOWN_LEADER_EPOCH (75).
+   *
    * Type int32, versions 4+, default -1, ignorable.
    *
    * @generated from ListOffsetsRequest.json ListOffsetsPartition.CurrentLeaderEpoch
    */
   currentLeaderEpoch: number;
   /**
+   * A time in milliseconds since the Unix epoch, to find the first record at or after it, or an
+   * `OffsetSpec`: LATEST (-1), EARLIEST (-2), MAX_TIMESTAMP (-3, from version 7), EARLIEST_LOCAL
+   * (-4, from 8), LATEST_TIERED (-5, from 9) or EARLIEST_PENDING_UPLOAD (-6, from 11).
+   *
    * Type int64, versions 0+.
    *
    * @generated from ListOffsetsRequest.json ListOffsetsPartition.Timestamp
    */
   timestamp: bigint;
   /**
+   * How many entries `oldStyleOffsets` may have at most. Later versions always return a single
+   * offset.
+   *
    * Type int32, versions 0, default 1.
    *
    * @generated from ListOffsetsRequest.json ListOffsetsPartition.MaxNumOffsets
@@ -123,13 +140,34 @@ export interface ListOffsetsRequestPartition {
  * The input for encoding ListOffsetsRequestPartition. Omitted fields get their default value.
  */
 export interface ListOffsetsRequestPartitionInit {
-  /** See {@linkcode ListOffsetsRequestPartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ListOffsetsRequestPartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode ListOffsetsRequestPartition.currentLeaderEpoch}. */
+  /**
+   * The leader epoch in the sender's metadata, or -1 to skip the check (KIP-320). An epoch older
+   * than the broker's fails with FENCED_LEADER_EPOCH (74), and a newer one with
+   * UNKNOWN_LEADER_EPOCH (75).
+   *
+   * See {@linkcode ListOffsetsRequestPartition.currentLeaderEpoch}.
+   */
   currentLeaderEpoch?: number | undefined;
-  /** See {@linkcode ListOffsetsRequestPartition.timestamp}. */
+  /**
+   * A time in milliseconds since the Unix epoch, to find the first record at or after it, or an
+   * `OffsetSpec`: LATEST (-1), EARLIEST (-2), MAX_TIMESTAMP (-3, from version 7), EARLIEST_LOCAL
+   * (-4, from 8), LATEST_TIERED (-5, from 9) or EARLIEST_PENDING_UPLOAD (-6, from 11).
+   *
+   * See {@linkcode ListOffsetsRequestPartition.timestamp}.
+   */
   timestamp: bigint;
-  /** See {@linkcode ListOffsetsRequestPartition.maxNumOffsets}. */
+  /**
+   * How many entries `oldStyleOffsets` may have at most. Later versions always return a single
+   * offset.
+   *
+   * See {@linkcode ListOffsetsRequestPartition.maxNumOffsets}.
+   */
   maxNumOffsets?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -138,12 +176,18 @@ export interface ListOffsetsRequestPartitionInit {
 /** A struct in ListOffsetsRequest, versions 0-11. */
 export interface ListOffsetsRequestTopic {
   /**
+   * The topic to search. If it does not exist, its partitions fail with UNKNOWN_TOPIC_OR_PARTITION
+   * (3).
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from ListOffsetsRequest.json ListOffsetsTopic.Name
    */
   name: string;
   /**
+   * One lookup for each partition. A partition that is listed twice fails with INVALID_REQUEST
+   * (42), so finding both ends of a log takes two requests.
+   *
    * Type []ListOffsetsPartition, versions 0+.
    *
    * @generated from ListOffsetsRequest.json ListOffsetsTopic.Partitions
@@ -155,35 +199,63 @@ export interface ListOffsetsRequestTopic {
 
 /** The input for encoding ListOffsetsRequestTopic. Omitted fields get their default value. */
 export interface ListOffsetsRequestTopicInit {
-  /** See {@linkcode ListOffsetsRequestTopic.name}. */
+  /**
+   * The topic to search. If it does not exist, its partitions fail with UNKNOWN_TOPIC_OR_PARTITION
+   * (3).
+   *
+   * See {@linkcode ListOffsetsRequestTopic.name}.
+   */
   name: string;
-  /** See {@linkcode ListOffsetsRequestTopic.partitions}. */
+  /**
+   * One lookup for each partition. A partition that is listed twice fails with INVALID_REQUEST
+   * (42), so finding both ends of a log takes two requests.
+   *
+   * See {@linkcode ListOffsetsRequestTopic.partitions}.
+   */
   partitions: readonly ListOffsetsRequestPartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 2. Versions: 0-11. Flexible versions: 6+. */
+/**
+ * A client sends this to the leader of each partition to find its earliest offset, its latest
+ * offset, or the first offset at or after a time (KIP-79). Consumers use it to seek and to apply
+ * `auto.offset.reset`. Kafka 4 removed version 0.
+ *
+ * A request with API key 2. Versions: 0-11. Flexible versions: 6+.
+ */
 export interface ListOffsetsRequest {
   /**
+   * -1 for a client, or the node ID of a follower. Only -1 limits the result according to
+   * `isolationLevel`, so 0 is wrong for a client. -2 is for debugging, and lets a follower respond
+   * too.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from ListOffsetsRequest.json ReplicaId
    */
   replicaId: number;
   /**
+   * An `IsolationLevel`, which determines where the log ends for this lookup: at the high watermark
+   * with READ_UNCOMMITTED (0), and at the last stable offset with READ_COMMITTED (1).
+   *
    * Type int8, versions 2+.
    *
    * @generated from ListOffsetsRequest.json IsolationLevel
    */
   isolationLevel: number;
   /**
+   * The lookups to perform, grouped by topic. Each requires DESCRIBE permission on its topic.
+   *
    * Type []ListOffsetsTopic, versions 0+.
    *
    * @generated from ListOffsetsRequest.json Topics
    */
   topics: readonly ListOffsetsRequestTopic[];
   /**
+   * How long the broker waits for lookups in tiered storage, in milliseconds (KIP-1075). With 0 or
+   * less, it uses `remote.list.offsets.request.timeout.ms`. Local lookups ignore it.
+   *
    * Type int32, versions 10+, ignorable.
    *
    * @generated from ListOffsetsRequest.json TimeoutMs
@@ -195,15 +267,41 @@ export interface ListOffsetsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ListOffsetsRequest. Omitted fields get their default value. */
+/**
+ * A client sends this to the leader of each partition to find its earliest offset, its latest
+ * offset, or the first offset at or after a time (KIP-79). Consumers use it to seek and to apply
+ * `auto.offset.reset`. Kafka 4 removed version 0.
+ *
+ * The input for encoding ListOffsetsRequest. Omitted fields get their default value.
+ */
 export interface ListOffsetsRequestInit {
-  /** See {@linkcode ListOffsetsRequest.replicaId}. Default: -1. */
+  /**
+   * -1 for a client, or the node ID of a follower. Only -1 limits the result according to
+   * `isolationLevel`, so 0 is wrong for a client. -2 is for debugging, and lets a follower respond
+   * too.
+   *
+   * See {@linkcode ListOffsetsRequest.replicaId}. Default: -1.
+   */
   replicaId?: number | undefined;
-  /** See {@linkcode ListOffsetsRequest.isolationLevel}. */
+  /**
+   * An `IsolationLevel`, which determines where the log ends for this lookup: at the high watermark
+   * with READ_UNCOMMITTED (0), and at the last stable offset with READ_COMMITTED (1).
+   *
+   * See {@linkcode ListOffsetsRequest.isolationLevel}.
+   */
   isolationLevel?: number | undefined;
-  /** See {@linkcode ListOffsetsRequest.topics}. */
+  /**
+   * The lookups to perform, grouped by topic. Each requires DESCRIBE permission on its topic.
+   *
+   * See {@linkcode ListOffsetsRequest.topics}.
+   */
   topics: readonly ListOffsetsRequestTopicInit[];
-  /** See {@linkcode ListOffsetsRequest.timeoutMs}. */
+  /**
+   * How long the broker waits for lookups in tiered storage, in milliseconds (KIP-1075). With 0 or
+   * less, it uses `remote.list.offsets.request.timeout.ms`. Local lookups ignore it.
+   *
+   * See {@linkcode ListOffsetsRequest.timeoutMs}.
+   */
   timeoutMs?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -393,36 +491,53 @@ export const ListOffsetsResponseCodec: MessageCodec<
 /** A struct in ListOffsetsResponse, versions 0-11. */
 export interface ListOffsetsResponsePartitionResponse {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsPartitionResponse.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 on success, even if no record matched. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
+   * NOT_LEADER_OR_FOLLOWER (6), FENCED_LEADER_EPOCH (74) and OFFSET_NOT_AVAILABLE (78).
+   *
    * Type int16, versions 0+.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsPartitionResponse.ErrorCode
    */
   errorCode: number;
   /**
+   * Up to `maxNumOffsets` offsets in descending order. A search by time returns only segment
+   * boundaries, chosen by the modification times of the segment files.
+   *
    * Type []int64, versions 0.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsPartitionResponse.OldStyleOffsets
    */
   oldStyleOffsets: readonly bigint[];
   /**
+   * The timestamp of the record that was found, in milliseconds since the Unix epoch. It is -1 if
+   * there is none, and for every `OffsetSpec` except MAX_TIMESTAMP (-3).
+   *
    * Type int64, versions 1+, default -1.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsPartitionResponse.Timestamp
    */
   timestamp: bigint;
   /**
+   * The offset that was found, or -1 if no record matched or there is an error. For LATEST (-1), it
+   * is the end of the readable log, not the offset of the last record.
+   *
    * Type int64, versions 1+, default -1.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsPartitionResponse.Offset
    */
   offset: bigint;
   /**
+   * The leader epoch that belongs to `offset`, or -1 if unknown. A consumer keeps it with its
+   * position to detect log truncation later (KIP-320).
+   *
    * Type int32, versions 4+, default -1.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsPartitionResponse.LeaderEpoch
@@ -436,17 +551,46 @@ export interface ListOffsetsResponsePartitionResponse {
  * The input for encoding ListOffsetsResponsePartitionResponse. Omitted fields get their default value.
  */
 export interface ListOffsetsResponsePartitionResponseInit {
-  /** See {@linkcode ListOffsetsResponsePartitionResponse.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ListOffsetsResponsePartitionResponse.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode ListOffsetsResponsePartitionResponse.errorCode}. */
+  /**
+   * 0 on success, even if no record matched. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
+   * NOT_LEADER_OR_FOLLOWER (6), FENCED_LEADER_EPOCH (74) and OFFSET_NOT_AVAILABLE (78).
+   *
+   * See {@linkcode ListOffsetsResponsePartitionResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ListOffsetsResponsePartitionResponse.oldStyleOffsets}. */
+  /**
+   * Up to `maxNumOffsets` offsets in descending order. A search by time returns only segment
+   * boundaries, chosen by the modification times of the segment files.
+   *
+   * See {@linkcode ListOffsetsResponsePartitionResponse.oldStyleOffsets}.
+   */
   oldStyleOffsets?: readonly bigint[] | undefined;
-  /** See {@linkcode ListOffsetsResponsePartitionResponse.timestamp}. */
+  /**
+   * The timestamp of the record that was found, in milliseconds since the Unix epoch. It is -1 if
+   * there is none, and for every `OffsetSpec` except MAX_TIMESTAMP (-3).
+   *
+   * See {@linkcode ListOffsetsResponsePartitionResponse.timestamp}.
+   */
   timestamp?: bigint | undefined;
-  /** See {@linkcode ListOffsetsResponsePartitionResponse.offset}. */
+  /**
+   * The offset that was found, or -1 if no record matched or there is an error. For LATEST (-1), it
+   * is the end of the readable log, not the offset of the last record.
+   *
+   * See {@linkcode ListOffsetsResponsePartitionResponse.offset}.
+   */
   offset?: bigint | undefined;
-  /** See {@linkcode ListOffsetsResponsePartitionResponse.leaderEpoch}. */
+  /**
+   * The leader epoch that belongs to `offset`, or -1 if unknown. A consumer keeps it with its
+   * position to detect log truncation later (KIP-320).
+   *
+   * See {@linkcode ListOffsetsResponsePartitionResponse.leaderEpoch}.
+   */
   leaderEpoch?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -455,12 +599,17 @@ export interface ListOffsetsResponsePartitionResponseInit {
 /** A struct in ListOffsetsResponse, versions 0-11. */
 export interface ListOffsetsResponseTopicResponse {
   /**
+   * The topic as it was named in the request. Match results to the request by this name, and not by
+   * position.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsTopicResponse.Name
    */
   name: string;
   /**
+   * The result of each lookup. Finding no matching record is not an error: `offset` is then -1.
+   *
    * Type []ListOffsetsPartitionResponse, versions 0+.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsTopicResponse.Partitions
@@ -474,23 +623,46 @@ export interface ListOffsetsResponseTopicResponse {
  * The input for encoding ListOffsetsResponseTopicResponse. Omitted fields get their default value.
  */
 export interface ListOffsetsResponseTopicResponseInit {
-  /** See {@linkcode ListOffsetsResponseTopicResponse.name}. */
+  /**
+   * The topic as it was named in the request. Match results to the request by this name, and not by
+   * position.
+   *
+   * See {@linkcode ListOffsetsResponseTopicResponse.name}.
+   */
   name: string;
-  /** See {@linkcode ListOffsetsResponseTopicResponse.partitions}. */
+  /**
+   * The result of each lookup. Finding no matching record is not an error: `offset` is then -1.
+   *
+   * See {@linkcode ListOffsetsResponseTopicResponse.partitions}.
+   */
   partitions: readonly ListOffsetsResponsePartitionResponseInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 2. Versions: 0-11. Flexible versions: 6+. */
+/**
+ * Returns the offset that was found for each partition. After NOT_LEADER_OR_FOLLOWER (6) or
+ * FENCED_LEADER_EPOCH (74), the client refreshes its metadata and retries. OFFSET_NOT_AVAILABLE
+ * (78) means that a new leader's high watermark has not caught up yet, and is also retriable
+ * (KIP-207).
+ *
+ * A response with API key 2. Versions: 0-11. Flexible versions: 6+.
+ */
 export interface ListOffsetsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 2+, ignorable.
    *
    * @generated from ListOffsetsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
    * Type []ListOffsetsTopicResponse, versions 0+.
    *
    * @generated from ListOffsetsResponse.json Topics
@@ -502,11 +674,29 @@ export interface ListOffsetsResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ListOffsetsResponse. Omitted fields get their default value. */
+/**
+ * Returns the offset that was found for each partition. After NOT_LEADER_OR_FOLLOWER (6) or
+ * FENCED_LEADER_EPOCH (74), the client refreshes its metadata and retries. OFFSET_NOT_AVAILABLE
+ * (78) means that a new leader's high watermark has not caught up yet, and is also retriable
+ * (KIP-207).
+ *
+ * The input for encoding ListOffsetsResponse. Omitted fields get their default value.
+ */
 export interface ListOffsetsResponseInit {
-  /** See {@linkcode ListOffsetsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ListOffsetsResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode ListOffsetsResponse.topics}. */
+  /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
+   * See {@linkcode ListOffsetsResponse.topics}.
+   */
   topics: readonly ListOffsetsResponseTopicResponseInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -661,7 +851,20 @@ function writeListOffsetsResponse(w: Writer, m: ListOffsetsResponseInit, version
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The ListOffsets API for clients: encodes requests and decodes responses. */
+/**
+ * The ListOffsets API for clients: encodes requests and decodes responses.
+ *
+ * A client sends this to the leader of each partition to find its earliest offset, its latest
+ * offset, or the first offset at or after a time (KIP-79). Consumers use it to seek and to apply
+ * `auto.offset.reset`. Kafka 4 removed version 0.
+ *
+ * Returns the offset that was found for each partition. After NOT_LEADER_OR_FOLLOWER (6) or
+ * FENCED_LEADER_EPOCH (74), the client refreshes its metadata and retries. OFFSET_NOT_AVAILABLE
+ * (78) means that a new leader's high watermark has not caught up yet, and is also retriable
+ * (KIP-207).
+ *
+ * See {@linkcode ListOffsetsRequest} and {@linkcode ListOffsetsResponse} for the fields.
+ */
 export const ListOffsets: Api<ListOffsetsRequestInit, ListOffsetsResponse> = {
   name: "ListOffsets",
   key: 2,

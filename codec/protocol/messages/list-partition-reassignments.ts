@@ -3,6 +3,10 @@
 /**
  * The ListPartitionReassignments API (key 46), versions 0.
  *
+ * Lists the partition reassignments that are in progress (KIP-455). An admin client sends it to
+ * any broker, which forwards it to the active controller, and needs the `DESCRIBE` permission on
+ * the cluster.
+ *
  * @module
  */
 import {
@@ -112,12 +116,17 @@ export const ListPartitionReassignmentsRequestCodec: MessageCodec<
 /** A struct in ListPartitionReassignmentsRequest, versions 0. */
 export interface ListPartitionReassignmentsRequestTopics {
   /**
+   * The name of a topic to check. One that does not exist is ignored without an error.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from ListPartitionReassignmentsRequest.json ListPartitionReassignmentsTopics.Name
    */
   name: string;
   /**
+   * The numbers of the partitions to check. Unknown partitions are ignored, and an empty list
+   * selects none.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ListPartitionReassignmentsRequest.json ListPartitionReassignmentsTopics.PartitionIndexes
@@ -131,23 +140,43 @@ export interface ListPartitionReassignmentsRequestTopics {
  * The input for encoding ListPartitionReassignmentsRequestTopics. Omitted fields get their default value.
  */
 export interface ListPartitionReassignmentsRequestTopicsInit {
-  /** See {@linkcode ListPartitionReassignmentsRequestTopics.name}. */
+  /**
+   * The name of a topic to check. One that does not exist is ignored without an error.
+   *
+   * See {@linkcode ListPartitionReassignmentsRequestTopics.name}.
+   */
   name: string;
-  /** See {@linkcode ListPartitionReassignmentsRequestTopics.partitionIndexes}. */
+  /**
+   * The numbers of the partitions to check. Unknown partitions are ignored, and an empty list
+   * selects none.
+   *
+   * See {@linkcode ListPartitionReassignmentsRequestTopics.partitionIndexes}.
+   */
   partitionIndexes: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 46. Versions: 0. Flexible versions: 0+. */
+/**
+ * Lists the partition reassignments that are in progress (KIP-455). An admin client sends it to
+ * any broker, which forwards it to the active controller, and needs the `DESCRIBE` permission on
+ * the cluster.
+ *
+ * A request with API key 46. Versions: 0. Flexible versions: 0+.
+ */
 export interface ListPartitionReassignmentsRequest {
   /**
+   * How long the client is prepared to wait, in milliseconds. The KRaft controller does not use it.
+   *
    * Type int32, versions 0+, default 60000.
    *
    * @generated from ListPartitionReassignmentsRequest.json TimeoutMs
    */
   timeoutMs: number;
   /**
+   * The partitions to check, grouped by topic, or null for all reassignments in the cluster. An
+   * empty list returns none.
+   *
    * Type []ListPartitionReassignmentsTopics, versions 0+, nullable in 0+, default null.
    *
    * @generated from ListPartitionReassignmentsRequest.json Topics
@@ -160,12 +189,25 @@ export interface ListPartitionReassignmentsRequest {
 }
 
 /**
+ * Lists the partition reassignments that are in progress (KIP-455). An admin client sends it to
+ * any broker, which forwards it to the active controller, and needs the `DESCRIBE` permission on
+ * the cluster.
+ *
  * The input for encoding ListPartitionReassignmentsRequest. Omitted fields get their default value.
  */
 export interface ListPartitionReassignmentsRequestInit {
-  /** See {@linkcode ListPartitionReassignmentsRequest.timeoutMs}. */
+  /**
+   * How long the client is prepared to wait, in milliseconds. The KRaft controller does not use it.
+   *
+   * See {@linkcode ListPartitionReassignmentsRequest.timeoutMs}.
+   */
   timeoutMs?: number | undefined;
-  /** See {@linkcode ListPartitionReassignmentsRequest.topics}. */
+  /**
+   * The partitions to check, grouped by topic, or null for all reassignments in the cluster. An
+   * empty list returns none.
+   *
+   * See {@linkcode ListPartitionReassignmentsRequest.topics}.
+   */
   topics?: readonly ListPartitionReassignmentsRequestTopicsInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -301,24 +343,35 @@ export const ListPartitionReassignmentsResponseCodec: MessageCodec<
 /** A struct in ListPartitionReassignmentsResponse, versions 0. */
 export interface ListPartitionReassignmentsResponseOngoingPartitionReassignment {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ListPartitionReassignmentsResponse.json OngoingPartitionReassignment.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The node IDs of all current replicas, including those that are being added or removed. The
+   * target is this list without `removingReplicas`.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from ListPartitionReassignmentsResponse.json OngoingPartitionReassignment.Replicas
    */
   replicas: readonly number[];
   /**
+   * The node IDs of the brokers that are gaining a replica. They stay in this list until the whole
+   * reassignment finishes, even if they are already in sync.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from ListPartitionReassignmentsResponse.json OngoingPartitionReassignment.AddingReplicas
    */
   addingReplicas: readonly number[];
   /**
+   * The node IDs of the brokers that lose their replica when the reassignment finishes. Until then,
+   * they continue to replicate and can lead.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from ListPartitionReassignmentsResponse.json OngoingPartitionReassignment.RemovingReplicas
@@ -333,18 +386,29 @@ export interface ListPartitionReassignmentsResponseOngoingPartitionReassignment 
  */
 export interface ListPartitionReassignmentsResponseOngoingPartitionReassignmentInit {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * See {@linkcode ListPartitionReassignmentsResponseOngoingPartitionReassignment.partitionIndex}.
    */
   partitionIndex: number;
   /**
+   * The node IDs of all current replicas, including those that are being added or removed. The
+   * target is this list without `removingReplicas`.
+   *
    * See {@linkcode ListPartitionReassignmentsResponseOngoingPartitionReassignment.replicas}.
    */
   replicas: readonly number[];
   /**
+   * The node IDs of the brokers that are gaining a replica. They stay in this list until the whole
+   * reassignment finishes, even if they are already in sync.
+   *
    * See {@linkcode ListPartitionReassignmentsResponseOngoingPartitionReassignment.addingReplicas}.
    */
   addingReplicas: readonly number[];
   /**
+   * The node IDs of the brokers that lose their replica when the reassignment finishes. Until then,
+   * they continue to replicate and can lead.
+   *
    * See {@linkcode ListPartitionReassignmentsResponseOngoingPartitionReassignment.removingReplicas}.
    */
   removingReplicas: readonly number[];
@@ -355,12 +419,16 @@ export interface ListPartitionReassignmentsResponseOngoingPartitionReassignmentI
 /** A struct in ListPartitionReassignmentsResponse, versions 0. */
 export interface ListPartitionReassignmentsResponseOngoingTopicReassignment {
   /**
+   * The name of a topic that has at least one partition being reassigned.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from ListPartitionReassignmentsResponse.json OngoingTopicReassignment.Name
    */
   name: string;
   /**
+   * One entry for each selected partition whose reassignment has not finished.
+   *
    * Type []OngoingPartitionReassignment, versions 0+.
    *
    * @generated from ListPartitionReassignmentsResponse.json OngoingTopicReassignment.Partitions
@@ -374,35 +442,61 @@ export interface ListPartitionReassignmentsResponseOngoingTopicReassignment {
  * The input for encoding ListPartitionReassignmentsResponseOngoingTopicReassignment. Omitted fields get their default value.
  */
 export interface ListPartitionReassignmentsResponseOngoingTopicReassignmentInit {
-  /** See {@linkcode ListPartitionReassignmentsResponseOngoingTopicReassignment.name}. */
+  /**
+   * The name of a topic that has at least one partition being reassigned.
+   *
+   * See {@linkcode ListPartitionReassignmentsResponseOngoingTopicReassignment.name}.
+   */
   name: string;
-  /** See {@linkcode ListPartitionReassignmentsResponseOngoingTopicReassignment.partitions}. */
+  /**
+   * One entry for each selected partition whose reassignment has not finished.
+   *
+   * See {@linkcode ListPartitionReassignmentsResponseOngoingTopicReassignment.partitions}.
+   */
   partitions: readonly ListPartitionReassignmentsResponseOngoingPartitionReassignmentInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 46. Versions: 0. Flexible versions: 0+. */
+/**
+ * Returns the partitions that are being reassigned, with the replicas that are being added and
+ * removed. A partition is no longer listed once its reassignment has finished. After
+ * NOT_CONTROLLER (41), refresh the metadata and retry.
+ *
+ * A response with API key 46. Versions: 0. Flexible versions: 0+.
+ */
 export interface ListPartitionReassignmentsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ListPartitionReassignmentsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 on success, even if nothing is being reassigned. Errors include CLUSTER_AUTHORIZATION_FAILED
+   * (31) and NOT_CONTROLLER (41).
+   *
    * Type int16, versions 0+.
    *
    * @generated from ListPartitionReassignmentsResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ListPartitionReassignmentsResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The reassignments in progress, grouped by topic. Requested topics that have none are left out.
+   *
    * Type []OngoingTopicReassignment, versions 0+.
    *
    * @generated from ListPartitionReassignmentsResponse.json Topics
@@ -415,16 +509,40 @@ export interface ListPartitionReassignmentsResponse {
 }
 
 /**
+ * Returns the partitions that are being reassigned, with the replicas that are being added and
+ * removed. A partition is no longer listed once its reassignment has finished. After
+ * NOT_CONTROLLER (41), refresh the metadata and retry.
+ *
  * The input for encoding ListPartitionReassignmentsResponse. Omitted fields get their default value.
  */
 export interface ListPartitionReassignmentsResponseInit {
-  /** See {@linkcode ListPartitionReassignmentsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ListPartitionReassignmentsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode ListPartitionReassignmentsResponse.errorCode}. */
+  /**
+   * 0 on success, even if nothing is being reassigned. Errors include CLUSTER_AUTHORIZATION_FAILED
+   * (31) and NOT_CONTROLLER (41).
+   *
+   * See {@linkcode ListPartitionReassignmentsResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ListPartitionReassignmentsResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ListPartitionReassignmentsResponse.errorMessage}.
+   */
   errorMessage: string | null;
-  /** See {@linkcode ListPartitionReassignmentsResponse.topics}. */
+  /**
+   * The reassignments in progress, grouped by topic. Requested topics that have none are left out.
+   *
+   * See {@linkcode ListPartitionReassignmentsResponse.topics}.
+   */
   topics: readonly ListPartitionReassignmentsResponseOngoingTopicReassignmentInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -540,7 +658,19 @@ function writeListPartitionReassignmentsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The ListPartitionReassignments API for clients: encodes requests and decodes responses. */
+/**
+ * The ListPartitionReassignments API for clients: encodes requests and decodes responses.
+ *
+ * Lists the partition reassignments that are in progress (KIP-455). An admin client sends it to
+ * any broker, which forwards it to the active controller, and needs the `DESCRIBE` permission on
+ * the cluster.
+ *
+ * Returns the partitions that are being reassigned, with the replicas that are being added and
+ * removed. A partition is no longer listed once its reassignment has finished. After
+ * NOT_CONTROLLER (41), refresh the metadata and retry.
+ *
+ * See {@linkcode ListPartitionReassignmentsRequest} and {@linkcode ListPartitionReassignmentsResponse} for the fields.
+ */
 export const ListPartitionReassignments: Api<
   ListPartitionReassignmentsRequestInit,
   ListPartitionReassignmentsResponse

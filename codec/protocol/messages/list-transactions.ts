@@ -3,6 +3,10 @@
 /**
  * The ListTransactions API (key 66), versions 0-2.
  *
+ * Lists the transactional IDs that one broker coordinates, with their states (KIP-664). An admin
+ * client sends it to every broker and merges the results. An ID is returned only if it passes all
+ * filters and the client has the `DESCRIBE` permission on it.
+ *
  * @module
  */
 import {
@@ -101,27 +105,46 @@ export const ListTransactionsRequestCodec: MessageCodec<
   write: writeListTransactionsRequest,
 };
 
-/** A request with API key 66. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * Lists the transactional IDs that one broker coordinates, with their states (KIP-664). An admin
+ * client sends it to every broker and merges the results. An ID is returned only if it passes all
+ * filters and the client has the `DESCRIBE` permission on it.
+ *
+ * A request with API key 66. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface ListTransactionsRequest {
   /**
+   * The states to include, or an empty list for all. The names are case-sensitive: `Empty`,
+   * `Ongoing`, `PrepareCommit`, `PrepareAbort`, `CompleteCommit`, `CompleteAbort` or
+   * `PrepareEpochFence`.
+   *
    * Type []string, versions 0+.
    *
    * @generated from ListTransactionsRequest.json StateFilters
    */
   stateFilters: readonly string[];
   /**
+   * Includes only transactional IDs whose current producer ID is in this list. An empty list
+   * disables the filter.
+   *
    * Type []int64, versions 0+, entity type producerId.
    *
    * @generated from ListTransactionsRequest.json ProducerIdFilters
    */
   producerIdFilters: readonly bigint[];
   /**
+   * Includes only transactions that started more than this many milliseconds ago, or -1 for all
+   * (KIP-994). Finished transactions pass too, so combine it with `stateFilters` to find open ones.
+   *
    * Type int64, versions 1+, default -1.
    *
    * @generated from ListTransactionsRequest.json DurationFilter
    */
   durationFilter: bigint;
   /**
+   * A regular expression in RE2/J syntax that the whole transactional ID must match, or null or
+   * empty for all (KIP-1152). An invalid one fails with INVALID_REGULAR_EXPRESSION (128).
+   *
    * Type string, versions 2+, nullable in 2+, default null.
    *
    * @generated from ListTransactionsRequest.json TransactionalIdPattern
@@ -133,15 +156,42 @@ export interface ListTransactionsRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ListTransactionsRequest. Omitted fields get their default value. */
+/**
+ * Lists the transactional IDs that one broker coordinates, with their states (KIP-664). An admin
+ * client sends it to every broker and merges the results. An ID is returned only if it passes all
+ * filters and the client has the `DESCRIBE` permission on it.
+ *
+ * The input for encoding ListTransactionsRequest. Omitted fields get their default value.
+ */
 export interface ListTransactionsRequestInit {
-  /** See {@linkcode ListTransactionsRequest.stateFilters}. Default: empty. */
+  /**
+   * The states to include, or an empty list for all. The names are case-sensitive: `Empty`,
+   * `Ongoing`, `PrepareCommit`, `PrepareAbort`, `CompleteCommit`, `CompleteAbort` or
+   * `PrepareEpochFence`.
+   *
+   * See {@linkcode ListTransactionsRequest.stateFilters}. Default: empty.
+   */
   stateFilters?: readonly string[] | undefined;
-  /** See {@linkcode ListTransactionsRequest.producerIdFilters}. Default: empty. */
+  /**
+   * Includes only transactional IDs whose current producer ID is in this list. An empty list
+   * disables the filter.
+   *
+   * See {@linkcode ListTransactionsRequest.producerIdFilters}. Default: empty.
+   */
   producerIdFilters?: readonly bigint[] | undefined;
-  /** See {@linkcode ListTransactionsRequest.durationFilter}. */
+  /**
+   * Includes only transactions that started more than this many milliseconds ago, or -1 for all
+   * (KIP-994). Finished transactions pass too, so combine it with `stateFilters` to find open ones.
+   *
+   * See {@linkcode ListTransactionsRequest.durationFilter}.
+   */
   durationFilter?: bigint | undefined;
-  /** See {@linkcode ListTransactionsRequest.transactionalIdPattern}. */
+  /**
+   * A regular expression in RE2/J syntax that the whole transactional ID must match, or null or
+   * empty for all (KIP-1152). An invalid one fails with INVALID_REGULAR_EXPRESSION (128).
+   *
+   * See {@linkcode ListTransactionsRequest.transactionalIdPattern}.
+   */
   transactionalIdPattern?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -264,18 +314,27 @@ export const ListTransactionsResponseCodec: MessageCodec<
 /** A struct in ListTransactionsResponse, versions 0-2. */
 export interface ListTransactionsResponseTransactionState {
   /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
    * Type string, versions 0+, entity type transactionalId.
    *
    * @generated from ListTransactionsResponse.json TransactionState.TransactionalId
    */
   transactionalId: string;
   /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
    * Type int64, versions 0+, entity type producerId.
    *
    * @generated from ListTransactionsResponse.json TransactionState.ProducerId
    */
   producerId: bigint;
   /**
+   * The stage of the latest transaction: `Empty`, `Ongoing`, `PrepareCommit`, `PrepareAbort`,
+   * `CompleteCommit`, `CompleteAbort` or `PrepareEpochFence`.
+   *
    * Type string, versions 0+.
    *
    * @generated from ListTransactionsResponse.json TransactionState.TransactionState
@@ -289,37 +348,71 @@ export interface ListTransactionsResponseTransactionState {
  * The input for encoding ListTransactionsResponseTransactionState. Omitted fields get their default value.
  */
 export interface ListTransactionsResponseTransactionStateInit {
-  /** See {@linkcode ListTransactionsResponseTransactionState.transactionalId}. */
+  /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
+   * See {@linkcode ListTransactionsResponseTransactionState.transactionalId}.
+   */
   transactionalId: string;
-  /** See {@linkcode ListTransactionsResponseTransactionState.producerId}. */
+  /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
+   * See {@linkcode ListTransactionsResponseTransactionState.producerId}.
+   */
   producerId: bigint;
-  /** See {@linkcode ListTransactionsResponseTransactionState.transactionState}. */
+  /**
+   * The stage of the latest transaction: `Empty`, `Ongoing`, `PrepareCommit`, `PrepareAbort`,
+   * `CompleteCommit`, `CompleteAbort` or `PrepareEpochFence`.
+   *
+   * See {@linkcode ListTransactionsResponseTransactionState.transactionState}.
+   */
   transactionState: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 66. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * Returns the matching transactional IDs of one coordinator. After COORDINATOR_LOAD_IN_PROGRESS
+ * (14), wait and retry with the same broker.
+ *
+ * A response with API key 66. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface ListTransactionsResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ListTransactionsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 on success. Errors include COORDINATOR_LOAD_IN_PROGRESS (14) while the broker loads any
+   * partition of `__transaction_state`, COORDINATOR_NOT_AVAILABLE (15) and
+   * INVALID_REGULAR_EXPRESSION (128).
+   *
    * Type int16, versions 0+.
    *
    * @generated from ListTransactionsResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The entries of `stateFilters` that this broker does not recognize. They match nothing and do
+   * not cause an error.
+   *
    * Type []string, versions 0+.
    *
    * @generated from ListTransactionsResponse.json UnknownStateFilters
    */
   unknownStateFilters: readonly string[];
   /**
+   * One entry for each matching transactional ID, including those without an open transaction, in
+   * no particular order. IDs that the client may not describe are left out.
+   *
    * Type []TransactionState, versions 0+.
    *
    * @generated from ListTransactionsResponse.json TransactionStates
@@ -332,16 +425,41 @@ export interface ListTransactionsResponse {
 }
 
 /**
+ * Returns the matching transactional IDs of one coordinator. After COORDINATOR_LOAD_IN_PROGRESS
+ * (14), wait and retry with the same broker.
+ *
  * The input for encoding ListTransactionsResponse. Omitted fields get their default value.
  */
 export interface ListTransactionsResponseInit {
-  /** See {@linkcode ListTransactionsResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ListTransactionsResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode ListTransactionsResponse.errorCode}. */
+  /**
+   * 0 on success. Errors include COORDINATOR_LOAD_IN_PROGRESS (14) while the broker loads any
+   * partition of `__transaction_state`, COORDINATOR_NOT_AVAILABLE (15) and
+   * INVALID_REGULAR_EXPRESSION (128).
+   *
+   * See {@linkcode ListTransactionsResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ListTransactionsResponse.unknownStateFilters}. */
+  /**
+   * The entries of `stateFilters` that this broker does not recognize. They match nothing and do
+   * not cause an error.
+   *
+   * See {@linkcode ListTransactionsResponse.unknownStateFilters}.
+   */
   unknownStateFilters: readonly string[];
-  /** See {@linkcode ListTransactionsResponse.transactionStates}. */
+  /**
+   * One entry for each matching transactional ID, including those without an open transaction, in
+   * no particular order. IDs that the client may not describe are left out.
+   *
+   * See {@linkcode ListTransactionsResponse.transactionStates}.
+   */
   transactionStates: readonly ListTransactionsResponseTransactionStateInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -426,7 +544,18 @@ function writeListTransactionsResponse(w: Writer, m: ListTransactionsResponseIni
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The ListTransactions API for clients: encodes requests and decodes responses. */
+/**
+ * The ListTransactions API for clients: encodes requests and decodes responses.
+ *
+ * Lists the transactional IDs that one broker coordinates, with their states (KIP-664). An admin
+ * client sends it to every broker and merges the results. An ID is returned only if it passes all
+ * filters and the client has the `DESCRIBE` permission on it.
+ *
+ * Returns the matching transactional IDs of one coordinator. After COORDINATOR_LOAD_IN_PROGRESS
+ * (14), wait and retry with the same broker.
+ *
+ * See {@linkcode ListTransactionsRequest} and {@linkcode ListTransactionsResponse} for the fields.
+ */
 export const ListTransactions: Api<ListTransactionsRequestInit, ListTransactionsResponse> = {
   name: "ListTransactions",
   key: 66,

@@ -3,6 +3,11 @@
 /**
  * The Metadata API (key 3), versions 0-13.
  *
+ * A client sends this to any broker to discover the cluster's brokers, and the partitions and
+ * leaders of topics. It does so at startup, periodically (`metadata.max.age.ms`), and after
+ * errors that indicate that a leader has moved. It can create missing topics if the broker has
+ * `auto.create.topics.enable` set.
+ *
  * @module
  */
 import {
@@ -124,15 +129,31 @@ export interface MetadataRequestTopic {
 
 /** The input for encoding MetadataRequestTopic. Omitted fields get their default value. */
 export interface MetadataRequestTopicInit {
-  /** See {@linkcode MetadataRequestTopic.topicId}. */
+  /**
+   * Selects the topic by ID, which works reliably only from version 12. Use the zero UUID to select
+   * it by name.
+   *
+   * See {@linkcode MetadataRequestTopic.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode MetadataRequestTopic.name}. Default: null. */
+  /**
+   * Selects the topic by name. Use null to select it by `topicId`.
+   *
+   * See {@linkcode MetadataRequestTopic.name}. Default: null.
+   */
   name?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 3. Versions: 0-13. Flexible versions: 9+. */
+/**
+ * A client sends this to any broker to discover the cluster's brokers, and the partitions and
+ * leaders of topics. It does so at startup, periodically (`metadata.max.age.ms`), and after
+ * errors that indicate that a leader has moved. It can create missing topics if the broker has
+ * `auto.create.topics.enable` set.
+ *
+ * A request with API key 3. Versions: 0-13. Flexible versions: 9+.
+ */
 export interface MetadataRequest {
   /**
    * The topics to look up, or null for all topics. An empty list requests no topics, except in
@@ -175,15 +196,41 @@ export interface MetadataRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding MetadataRequest. Omitted fields get their default value. */
+/**
+ * A client sends this to any broker to discover the cluster's brokers, and the partitions and
+ * leaders of topics. It does so at startup, periodically (`metadata.max.age.ms`), and after
+ * errors that indicate that a leader has moved. It can create missing topics if the broker has
+ * `auto.create.topics.enable` set.
+ *
+ * The input for encoding MetadataRequest. Omitted fields get their default value.
+ */
 export interface MetadataRequestInit {
-  /** See {@linkcode MetadataRequest.topics}. */
+  /**
+   * The topics to look up, or null for all topics. An empty list requests no topics, except in
+   * version 0, where it requests all of them.
+   *
+   * See {@linkcode MetadataRequest.topics}.
+   */
   topics: readonly MetadataRequestTopicInit[] | null;
-  /** See {@linkcode MetadataRequest.allowAutoTopicCreation}. */
+  /**
+   * Set this to false to prevent the request from creating topics that do not exist. Before version
+   * 4, a client cannot prevent that.
+   *
+   * See {@linkcode MetadataRequest.allowAutoTopicCreation}.
+   */
   allowAutoTopicCreation?: boolean | undefined;
-  /** See {@linkcode MetadataRequest.includeClusterAuthorizedOperations}. */
+  /**
+   * Set this to true to receive `clusterAuthorizedOperations`. From version 11, use DescribeCluster
+   * instead.
+   *
+   * See {@linkcode MetadataRequest.includeClusterAuthorizedOperations}.
+   */
   includeClusterAuthorizedOperations?: boolean | undefined;
-  /** See {@linkcode MetadataRequest.includeTopicAuthorizedOperations}. */
+  /**
+   * Set this to true to receive `topicAuthorizedOperations` for each topic.
+   *
+   * See {@linkcode MetadataRequest.includeTopicAuthorizedOperations}.
+   */
   includeTopicAuthorizedOperations?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -388,15 +435,36 @@ export interface MetadataResponseBroker {
 
 /** The input for encoding MetadataResponseBroker. Omitted fields get their default value. */
 export interface MetadataResponseBrokerInit {
-  /** See {@linkcode MetadataResponseBroker.nodeId}. */
+  /**
+   * The ID by which the leader, replica and controller fields refer to this broker.
+   *
+   * See {@linkcode MetadataResponseBroker.nodeId}.
+   */
   nodeId: number;
-  /** See {@linkcode MetadataResponseBroker.host}. */
+  /**
+   * The host name or IP address that the broker advertises to clients.
+   *
+   * See {@linkcode MetadataResponseBroker.host}.
+   */
   host: string;
-  /** See {@linkcode MetadataResponseBroker.port}. */
+  /**
+   * The TCP port that the node advertises.
+   *
+   * See {@linkcode MetadataResponseBroker.port}.
+   */
   port: number;
-  /** See {@linkcode MetadataResponseBroker.rack}. */
+  /**
+   * The broker's `broker.rack` setting, or null if it is not set.
+   *
+   * See {@linkcode MetadataResponseBroker.rack}.
+   */
   rack?: string | null | undefined;
-  /** See {@linkcode MetadataResponseBroker.pod}. */
+  /**
+   * The pod that the broker belongs to, or null if it has none. A pod is a named group of brokers,
+   * such as the canaries of a rollout (KIP-1095).
+   *
+   * See {@linkcode MetadataResponseBroker.pod}.
+   */
   pod?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -473,19 +541,52 @@ export interface MetadataResponsePartition {
  * The input for encoding MetadataResponsePartition. Omitted fields get their default value.
  */
 export interface MetadataResponsePartitionInit {
-  /** See {@linkcode MetadataResponsePartition.errorCode}. */
+  /**
+   * 0 if the partition is available. Errors include LEADER_NOT_AVAILABLE (5), and
+   * LISTENER_NOT_FOUND (72) if the leader does not have the listener that received the request.
+   *
+   * See {@linkcode MetadataResponsePartition.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode MetadataResponsePartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode MetadataResponsePartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode MetadataResponsePartition.leaderId}. */
+  /**
+   * The node ID of the broker to produce to and, by default, to fetch from. It is -1 while the
+   * partition has no leader.
+   *
+   * See {@linkcode MetadataResponsePartition.leaderId}.
+   */
   leaderId: number;
-  /** See {@linkcode MetadataResponsePartition.leaderEpoch}. */
+  /**
+   * Increases with each new leader, so that a client can recognize stale metadata. It is -1 if it
+   * is not known.
+   *
+   * See {@linkcode MetadataResponsePartition.leaderEpoch}.
+   */
   leaderEpoch?: number | undefined;
-  /** See {@linkcode MetadataResponsePartition.replicaNodes}. */
+  /**
+   * The node IDs of the brokers that are assigned a replica. The first is the preferred leader.
+   *
+   * See {@linkcode MetadataResponsePartition.replicaNodes}.
+   */
   replicaNodes: readonly number[];
-  /** See {@linkcode MetadataResponsePartition.isrNodes}. */
+  /**
+   * The node IDs of the in-sync replicas, which have caught up with the leader. They include the
+   * leader.
+   *
+   * See {@linkcode MetadataResponsePartition.isrNodes}.
+   */
   isrNodes: readonly number[];
-  /** See {@linkcode MetadataResponsePartition.offlineReplicas}. */
+  /**
+   * The node IDs of the replicas that are unavailable because their broker or log directory is
+   * down.
+   *
+   * See {@linkcode MetadataResponsePartition.offlineReplicas}.
+   */
   offlineReplicas?: readonly number[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -551,23 +652,58 @@ export interface MetadataResponseTopic {
 
 /** The input for encoding MetadataResponseTopic. Omitted fields get their default value. */
 export interface MetadataResponseTopicInit {
-  /** See {@linkcode MetadataResponseTopic.errorCode}. */
+  /**
+   * 0 if the topic was found. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
+   * TOPIC_AUTHORIZATION_FAILED (29) and UNKNOWN_TOPIC_ID (100).
+   *
+   * See {@linkcode MetadataResponseTopic.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode MetadataResponseTopic.name}. */
+  /**
+   * The name of the topic. From version 12, it is null if a requested topic ID could not be
+   * resolved.
+   *
+   * See {@linkcode MetadataResponseTopic.name}.
+   */
   name: string | null;
-  /** See {@linkcode MetadataResponseTopic.topicId}. */
+  /**
+   * The ID that the topic keeps until it is deleted, or the zero UUID if it is not known.
+   *
+   * See {@linkcode MetadataResponseTopic.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode MetadataResponseTopic.isInternal}. */
+  /**
+   * Whether Kafka uses this topic for its own state, as it does `__consumer_offsets`.
+   *
+   * See {@linkcode MetadataResponseTopic.isInternal}.
+   */
   isInternal?: boolean | undefined;
-  /** See {@linkcode MetadataResponseTopic.partitions}. */
+  /**
+   * The leader and replicas of each partition, in no particular order. It is empty if the topic has
+   * an error.
+   *
+   * See {@linkcode MetadataResponseTopic.partitions}.
+   */
   partitions: readonly MetadataResponsePartitionInit[];
-  /** See {@linkcode MetadataResponseTopic.topicAuthorizedOperations}. */
+  /**
+   * What the client may do on this topic, as a bit mask in which bit n is set if ACL operation n is
+   * allowed. It is -2147483648 if it was not requested.
+   *
+   * See {@linkcode MetadataResponseTopic.topicAuthorizedOperations}.
+   */
   topicAuthorizedOperations?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 3. Versions: 0-13. Flexible versions: 9+. */
+/**
+ * Returns the live brokers and the leader and replicas of each partition, from the broker's own
+ * cache, which can lag behind the controller. LEADER_NOT_AVAILABLE (5) and
+ * UNKNOWN_TOPIC_OR_PARTITION (3) can be temporary during an election or after a topic is created,
+ * so the client retries them with a backoff.
+ *
+ * A response with API key 3. Versions: 0-13. Flexible versions: 9+.
+ */
 export interface MetadataResponse {
   /**
    * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 6,
@@ -636,21 +772,61 @@ export interface MetadataResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding MetadataResponse. Omitted fields get their default value. */
+/**
+ * Returns the live brokers and the leader and replicas of each partition, from the broker's own
+ * cache, which can lag behind the controller. LEADER_NOT_AVAILABLE (5) and
+ * UNKNOWN_TOPIC_OR_PARTITION (3) can be temporary during an election or after a topic is created,
+ * so the client retries them with a backoff.
+ *
+ * The input for encoding MetadataResponse. Omitted fields get their default value.
+ */
 export interface MetadataResponseInit {
-  /** See {@linkcode MetadataResponse.throttleTimeMs}. */
+  /**
+   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 6,
+   * the broker responds at once and the client must wait before its next request.
+   *
+   * See {@linkcode MetadataResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode MetadataResponse.brokers}. */
+  /**
+   * The live brokers, with their addresses for the listener that received the request.
+   *
+   * See {@linkcode MetadataResponse.brokers}.
+   */
   brokers: readonly MetadataResponseBrokerInit[];
-  /** See {@linkcode MetadataResponse.clusterId}. */
+  /**
+   * Identifies the cluster that responded, so that a client can detect that it reached the wrong
+   * one. It is null if the broker does not know the ID.
+   *
+   * See {@linkcode MetadataResponse.clusterId}.
+   */
   clusterId?: string | null | undefined;
-  /** See {@linkcode MetadataResponse.controllerId}. */
+  /**
+   * The node to send controller requests to, or -1 if none is known. In KRaft, this can be any live
+   * broker.
+   *
+   * See {@linkcode MetadataResponse.controllerId}.
+   */
   controllerId?: number | undefined;
-  /** See {@linkcode MetadataResponse.topics}. */
+  /**
+   * One entry for each topic that was looked up, including those that failed.
+   *
+   * See {@linkcode MetadataResponse.topics}.
+   */
   topics: readonly MetadataResponseTopicInit[];
-  /** See {@linkcode MetadataResponse.clusterAuthorizedOperations}. */
+  /**
+   * What the client may do on the cluster, as a bit mask in which bit n is set if ACL operation n
+   * is allowed. It is -2147483648 if it was not requested.
+   *
+   * See {@linkcode MetadataResponse.clusterAuthorizedOperations}.
+   */
   clusterAuthorizedOperations?: number | undefined;
-  /** See {@linkcode MetadataResponse.errorCode}. */
+  /**
+   * An error that applies to the whole request, or 0. REBOOTSTRAP_REQUIRED (129) means that the
+   * client should return to its bootstrap servers.
+   *
+   * See {@linkcode MetadataResponse.errorCode}.
+   */
   errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -926,7 +1102,21 @@ function writeMetadataResponse(w: Writer, m: MetadataResponseInit, version: numb
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The Metadata API for clients: encodes requests and decodes responses. */
+/**
+ * The Metadata API for clients: encodes requests and decodes responses.
+ *
+ * A client sends this to any broker to discover the cluster's brokers, and the partitions and
+ * leaders of topics. It does so at startup, periodically (`metadata.max.age.ms`), and after
+ * errors that indicate that a leader has moved. It can create missing topics if the broker has
+ * `auto.create.topics.enable` set.
+ *
+ * Returns the live brokers and the leader and replicas of each partition, from the broker's own
+ * cache, which can lag behind the controller. LEADER_NOT_AVAILABLE (5) and
+ * UNKNOWN_TOPIC_OR_PARTITION (3) can be temporary during an election or after a topic is created,
+ * so the client retries them with a backoff.
+ *
+ * See {@linkcode MetadataRequest} and {@linkcode MetadataResponse} for the fields.
+ */
 export const Metadata: Api<MetadataRequestInit, MetadataResponse> = {
   name: "Metadata",
   key: 3,

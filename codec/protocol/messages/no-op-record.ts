@@ -3,6 +3,10 @@
 /**
  * The NoOpRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that changes nothing (KIP-835). The active controller writes
+ * one every `metadata.max.idle.interval.ms`, so that the log keeps advancing and each node's
+ * metadata lag can be measured.
+ *
  * @module
  */
 import {
@@ -64,7 +68,13 @@ export const NoOpRecordCodec: MessageCodec<NoOpRecord, NoOpRecordInit> = {
   write: writeNoOpRecord,
 };
 
-/** A metadata record of type 20. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that changes nothing (KIP-835). The active controller writes
+ * one every `metadata.max.idle.interval.ms`, so that the log keeps advancing and each node's
+ * metadata lag can be measured.
+ *
+ * A metadata record of type 20. Versions: 0. Flexible versions: 0+.
+ */
 export interface NoOpRecord {
   /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
@@ -72,7 +82,13 @@ export interface NoOpRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding NoOpRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that changes nothing (KIP-835). The active controller writes
+ * one every `metadata.max.idle.interval.ms`, so that the log keeps advancing and each node's
+ * metadata lag can be measured.
+ *
+ * The input for encoding NoOpRecord. Omitted fields get their default value.
+ */
 export interface NoOpRecordInit {
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

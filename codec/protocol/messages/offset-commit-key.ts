@@ -3,6 +3,9 @@
 /**
  * The OffsetCommitKey message, versions 0.
  *
+ * The key of an OffsetCommitValue in `__consumer_offsets`. The topic is compacted, so it retains
+ * the latest commit for each group and partition. A tombstone with this key deletes the offset.
+ *
  * @module
  */
 import {
@@ -68,21 +71,35 @@ export const OffsetCommitKeyCodec: MessageCodec<OffsetCommitKey, OffsetCommitKey
   write: writeOffsetCommitKey,
 };
 
-/** The key of a coordinator record of type 1. Versions: 0. Flexible versions: none. */
+/**
+ * The key of an OffsetCommitValue in `__consumer_offsets`. The topic is compacted, so it retains
+ * the latest commit for each group and partition. A tombstone with this key deletes the offset.
+ *
+ * The key of a coordinator record of type 1. Versions: 0. Flexible versions: none.
+ */
 export interface OffsetCommitKey {
   /**
+   * The ID of the group that the offset belongs to. Its hash determines the partition of
+   * `__consumer_offsets`, and so the coordinator.
+   *
    * Type string, versions 0.
    *
    * @generated from OffsetCommitKey.json group
    */
   group: string;
   /**
+   * The name of the consumed topic. When that topic is deleted, the coordinator deletes its
+   * committed offsets.
+   *
    * Type string, versions 0.
    *
    * @generated from OffsetCommitKey.json topic
    */
   topic: string;
   /**
+   * The index of the consumed partition, counted from 0. It is not the partition of
+   * `__consumer_offsets` that holds this record.
+   *
    * Type int32, versions 0.
    *
    * @generated from OffsetCommitKey.json partition
@@ -92,13 +109,33 @@ export interface OffsetCommitKey {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding OffsetCommitKey. Omitted fields get their default value. */
+/**
+ * The key of an OffsetCommitValue in `__consumer_offsets`. The topic is compacted, so it retains
+ * the latest commit for each group and partition. A tombstone with this key deletes the offset.
+ *
+ * The input for encoding OffsetCommitKey. Omitted fields get their default value.
+ */
 export interface OffsetCommitKeyInit {
-  /** See {@linkcode OffsetCommitKey.group}. */
+  /**
+   * The ID of the group that the offset belongs to. Its hash determines the partition of
+   * `__consumer_offsets`, and so the coordinator.
+   *
+   * See {@linkcode OffsetCommitKey.group}.
+   */
   group: string;
-  /** See {@linkcode OffsetCommitKey.topic}. */
+  /**
+   * The name of the consumed topic. When that topic is deleted, the coordinator deletes its
+   * committed offsets.
+   *
+   * See {@linkcode OffsetCommitKey.topic}.
+   */
   topic: string;
-  /** See {@linkcode OffsetCommitKey.partition}. */
+  /**
+   * The index of the consumed partition, counted from 0. It is not the partition of
+   * `__consumer_offsets` that holds this record.
+   *
+   * See {@linkcode OffsetCommitKey.partition}.
+   */
   partition: number;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

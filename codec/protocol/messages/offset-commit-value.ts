@@ -3,6 +3,11 @@
 /**
  * The OffsetCommitValue message, versions 0-4.
  *
+ * A group's committed position in one partition. The group coordinator writes it to
+ * `__consumer_offsets` for OffsetCommit, and for TxnOffsetCommit, where it takes effect only if
+ * the transaction commits. A tombstone means that the offset expired, or that it, its group or
+ * its topic was deleted.
+ *
  * @module
  */
 import {
@@ -78,39 +83,65 @@ export const OffsetCommitValueCodec: MessageCodec<OffsetCommitValue, OffsetCommi
   write: writeOffsetCommitValue,
 };
 
-/** The value of a coordinator record of type 1. Versions: 0-4. Flexible versions: 4+. */
+/**
+ * A group's committed position in one partition. The group coordinator writes it to
+ * `__consumer_offsets` for OffsetCommit, and for TxnOffsetCommit, where it takes effect only if
+ * the transaction commits. A tombstone means that the offset expired, or that it, its group or
+ * its topic was deleted.
+ *
+ * The value of a coordinator record of type 1. Versions: 0-4. Flexible versions: 4+.
+ */
 export interface OffsetCommitValue {
   /**
+   * Where the group resumes: the offset of the next record to consume, which is usually one more
+   * than that of the last one processed.
+   *
    * Type int64, versions 0+.
    *
    * @generated from OffsetCommitValue.json offset
    */
   offset: bigint;
   /**
+   * The partition leader epoch under which the record before `offset` was written, or -1 if it is
+   * not known. A consumer that resumes here uses it to detect log truncation (KIP-320).
+   *
    * Type int32, versions 3+, default -1, ignorable.
    *
    * @generated from OffsetCommitValue.json leaderEpoch
    */
   leaderEpoch: number;
   /**
+   * Text that the client attached to the commit, or empty. OffsetFetch returns it unchanged, and
+   * `offset.metadata.max.bytes` limits its size.
+   *
    * Type string, versions 0+.
    *
    * @generated from OffsetCommitValue.json metadata
    */
   metadata: string;
   /**
+   * When the coordinator received the commit, in milliseconds since the Unix epoch. For a
+   * standalone consumer or an unsubscribed topic, `offsets.retention.minutes` counts from this
+   * time.
+   *
    * Type int64, versions 0+.
    *
    * @generated from OffsetCommitValue.json commitTimestamp
    */
   commitTimestamp: bigint;
   /**
+   * When the offset expires, in milliseconds since the Unix epoch, or -1 for the usual retention.
+   * Current brokers write it only for an old OffsetCommit request that sets `retentionTimeMs`.
+   *
    * Type int64, versions 1, default -1, ignorable.
    *
    * @generated from OffsetCommitValue.json expireTimestamp
    */
   expireTimestamp: bigint;
   /**
+   * The ID of the topic at the time of the commit, or the zero UUID if it is not known. It
+   * distinguishes the topic from a later one with the same name.
+   *
    * Type uuid, versions 4+, tag 0 in 4+, ignorable.
    *
    * @generated from OffsetCommitValue.json topicId
@@ -122,19 +153,57 @@ export interface OffsetCommitValue {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding OffsetCommitValue. Omitted fields get their default value. */
+/**
+ * A group's committed position in one partition. The group coordinator writes it to
+ * `__consumer_offsets` for OffsetCommit, and for TxnOffsetCommit, where it takes effect only if
+ * the transaction commits. A tombstone means that the offset expired, or that it, its group or
+ * its topic was deleted.
+ *
+ * The input for encoding OffsetCommitValue. Omitted fields get their default value.
+ */
 export interface OffsetCommitValueInit {
-  /** See {@linkcode OffsetCommitValue.offset}. */
+  /**
+   * Where the group resumes: the offset of the next record to consume, which is usually one more
+   * than that of the last one processed.
+   *
+   * See {@linkcode OffsetCommitValue.offset}.
+   */
   offset: bigint;
-  /** See {@linkcode OffsetCommitValue.leaderEpoch}. */
+  /**
+   * The partition leader epoch under which the record before `offset` was written, or -1 if it is
+   * not known. A consumer that resumes here uses it to detect log truncation (KIP-320).
+   *
+   * See {@linkcode OffsetCommitValue.leaderEpoch}.
+   */
   leaderEpoch?: number | undefined;
-  /** See {@linkcode OffsetCommitValue.metadata}. */
+  /**
+   * Text that the client attached to the commit, or empty. OffsetFetch returns it unchanged, and
+   * `offset.metadata.max.bytes` limits its size.
+   *
+   * See {@linkcode OffsetCommitValue.metadata}.
+   */
   metadata: string;
-  /** See {@linkcode OffsetCommitValue.commitTimestamp}. */
+  /**
+   * When the coordinator received the commit, in milliseconds since the Unix epoch. For a
+   * standalone consumer or an unsubscribed topic, `offsets.retention.minutes` counts from this
+   * time.
+   *
+   * See {@linkcode OffsetCommitValue.commitTimestamp}.
+   */
   commitTimestamp: bigint;
-  /** See {@linkcode OffsetCommitValue.expireTimestamp}. */
+  /**
+   * When the offset expires, in milliseconds since the Unix epoch, or -1 for the usual retention.
+   * Current brokers write it only for an old OffsetCommit request that sets `retentionTimeMs`.
+   *
+   * See {@linkcode OffsetCommitValue.expireTimestamp}.
+   */
   expireTimestamp?: bigint | undefined;
-  /** See {@linkcode OffsetCommitValue.topicId}. */
+  /**
+   * The ID of the topic at the time of the commit, or the zero UUID if it is not known. It
+   * distinguishes the topic from a later one with the same name.
+   *
+   * See {@linkcode OffsetCommitValue.topicId}.
+   */
   topicId?: string | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

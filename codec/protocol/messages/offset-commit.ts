@@ -3,6 +3,11 @@
 /**
  * The OffsetCommit API (key 8), versions 0-10.
  *
+ * A consumer or admin client sends this to the group coordinator to store the group's position in
+ * each partition, in `__consumer_offsets`. Whoever is assigned the partition next resumes from
+ * there. Members that use the consumer protocol (KIP-848) need version 9 or later. Kafka 4
+ * removed versions 0 and 1.
+ *
  * @module
  */
 import {
@@ -98,30 +103,45 @@ export const OffsetCommitRequestCodec: MessageCodec<
 /** A struct in OffsetCommitRequest, versions 0-10. */
 export interface OffsetCommitRequestPartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The offset of the next record to read, which is the last processed offset plus 1. The
+   * coordinator does not check it against the partition's log.
+   *
    * Type int64, versions 0+.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestPartition.CommittedOffset
    */
   committedOffset: bigint;
   /**
+   * The leader epoch of the last record that was consumed, or -1 if unknown. A consumer that
+   * resumes from this offset uses it to detect log truncation (KIP-320).
+   *
    * Type int32, versions 6+, default -1, ignorable.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestPartition.CommittedLeaderEpoch
    */
   committedLeaderEpoch: number;
   /**
+   * The time from which the offset's retention is counted, in milliseconds since the Unix epoch, or
+   * -1 for the time at which the broker receives it.
+   *
    * Type int64, versions 1, default -1.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestPartition.CommitTimestamp
    */
   commitTimestamp: bigint;
   /**
+   * Any text to store with the offset, which OffsetFetch returns. Null is stored as an empty
+   * string. Text longer than the broker's `offset.metadata.max.bytes` fails with
+   * OFFSET_METADATA_TOO_LARGE (12).
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestPartition.CommittedMetadata
@@ -135,15 +155,40 @@ export interface OffsetCommitRequestPartition {
  * The input for encoding OffsetCommitRequestPartition. Omitted fields get their default value.
  */
 export interface OffsetCommitRequestPartitionInit {
-  /** See {@linkcode OffsetCommitRequestPartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode OffsetCommitRequestPartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode OffsetCommitRequestPartition.committedOffset}. */
+  /**
+   * The offset of the next record to read, which is the last processed offset plus 1. The
+   * coordinator does not check it against the partition's log.
+   *
+   * See {@linkcode OffsetCommitRequestPartition.committedOffset}.
+   */
   committedOffset: bigint;
-  /** See {@linkcode OffsetCommitRequestPartition.committedLeaderEpoch}. */
+  /**
+   * The leader epoch of the last record that was consumed, or -1 if unknown. A consumer that
+   * resumes from this offset uses it to detect log truncation (KIP-320).
+   *
+   * See {@linkcode OffsetCommitRequestPartition.committedLeaderEpoch}.
+   */
   committedLeaderEpoch?: number | undefined;
-  /** See {@linkcode OffsetCommitRequestPartition.commitTimestamp}. */
+  /**
+   * The time from which the offset's retention is counted, in milliseconds since the Unix epoch, or
+   * -1 for the time at which the broker receives it.
+   *
+   * See {@linkcode OffsetCommitRequestPartition.commitTimestamp}.
+   */
   commitTimestamp?: bigint | undefined;
-  /** See {@linkcode OffsetCommitRequestPartition.committedMetadata}. Default: "". */
+  /**
+   * Any text to store with the offset, which OffsetFetch returns. Null is stored as an empty
+   * string. Text longer than the broker's `offset.metadata.max.bytes` fails with
+   * OFFSET_METADATA_TOO_LARGE (12).
+   *
+   * See {@linkcode OffsetCommitRequestPartition.committedMetadata}. Default: "".
+   */
   committedMetadata?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -152,18 +197,27 @@ export interface OffsetCommitRequestPartitionInit {
 /** A struct in OffsetCommitRequest, versions 0-10. */
 export interface OffsetCommitRequestTopic {
   /**
+   * The topic that was consumed, which must exist and requires READ permission. From version 10,
+   * `topicId` replaces it.
+   *
    * Type string, versions 0-9, ignorable, entity type topicName.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestTopic.Name
    */
   name: string;
   /**
+   * The topic that was consumed, by the UUID that Metadata returns. It replaces `name`. An ID that
+   * the broker does not know fails with UNKNOWN_TOPIC_ID (100).
+   *
    * Type uuid, versions 10+, ignorable.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestTopic.TopicId
    */
   topicId: string;
   /**
+   * One new position for each partition. It replaces the previous offset even if it is lower, which
+   * is how a group is rewound.
+   *
    * Type []OffsetCommitRequestPartition, versions 0+.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestTopic.Partitions
@@ -177,49 +231,89 @@ export interface OffsetCommitRequestTopic {
  * The input for encoding OffsetCommitRequestTopic. Omitted fields get their default value.
  */
 export interface OffsetCommitRequestTopicInit {
-  /** See {@linkcode OffsetCommitRequestTopic.name}. */
+  /**
+   * The topic that was consumed, which must exist and requires READ permission. From version 10,
+   * `topicId` replaces it.
+   *
+   * See {@linkcode OffsetCommitRequestTopic.name}.
+   */
   name?: string | undefined;
-  /** See {@linkcode OffsetCommitRequestTopic.topicId}. */
+  /**
+   * The topic that was consumed, by the UUID that Metadata returns. It replaces `name`. An ID that
+   * the broker does not know fails with UNKNOWN_TOPIC_ID (100).
+   *
+   * See {@linkcode OffsetCommitRequestTopic.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode OffsetCommitRequestTopic.partitions}. */
+  /**
+   * One new position for each partition. It replaces the previous offset even if it is lower, which
+   * is how a group is rewound.
+   *
+   * See {@linkcode OffsetCommitRequestTopic.partitions}.
+   */
   partitions: readonly OffsetCommitRequestPartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 8. Versions: 0-10. Flexible versions: 8+. */
+/**
+ * A consumer or admin client sends this to the group coordinator to store the group's position in
+ * each partition, in `__consumer_offsets`. Whoever is assigned the partition next resumes from
+ * there. Members that use the consumer protocol (KIP-848) need version 9 or later. Kafka 4
+ * removed versions 0 and 1.
+ *
+ * A request with API key 8. Versions: 0-10. Flexible versions: 8+.
+ */
 export interface OffsetCommitRequest {
   /**
+   * The group to store the offsets for. A commit with a `generationIdOrMemberEpoch` of -1 creates
+   * the group if it does not exist.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from OffsetCommitRequest.json GroupId
    */
   groupId: string;
   /**
+   * The generation from JoinGroup, or the member epoch from ConsumerGroupHeartbeat, which fences
+   * outdated members. A non-member sends -1, which is accepted only while the group has no members.
+   *
    * Type int32, versions 1+, default -1, ignorable.
    *
    * @generated from OffsetCommitRequest.json GenerationIdOrMemberEpoch
    */
   generationIdOrMemberEpoch: number;
   /**
+   * The ID under which the consumer joined the group. It is empty for a non-member, such as an
+   * admin client or a consumer that assigns its partitions manually.
+   *
    * Type string, versions 1+, ignorable.
    *
    * @generated from OffsetCommitRequest.json MemberId
    */
   memberId: string;
   /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
    * Type string, versions 7+, nullable in 7+, default null.
    *
    * @generated from OffsetCommitRequest.json GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
+   * How many milliseconds after this commit the offsets expire. With -1, and always from version 5,
+   * `offsets.retention.minutes` applies instead (KIP-211).
+   *
    * Type int64, versions 2-4, default -1, ignorable.
    *
    * @generated from OffsetCommitRequest.json RetentionTimeMs
    */
   retentionTimeMs: bigint;
   /**
+   * The offsets to store, grouped by topic. Offsets of partitions that are not listed stay as they
+   * are.
+   *
    * Type []OffsetCommitRequestTopic, versions 0+.
    *
    * @generated from OffsetCommitRequest.json Topics
@@ -231,19 +325,56 @@ export interface OffsetCommitRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding OffsetCommitRequest. Omitted fields get their default value. */
+/**
+ * A consumer or admin client sends this to the group coordinator to store the group's position in
+ * each partition, in `__consumer_offsets`. Whoever is assigned the partition next resumes from
+ * there. Members that use the consumer protocol (KIP-848) need version 9 or later. Kafka 4
+ * removed versions 0 and 1.
+ *
+ * The input for encoding OffsetCommitRequest. Omitted fields get their default value.
+ */
 export interface OffsetCommitRequestInit {
-  /** See {@linkcode OffsetCommitRequest.groupId}. */
+  /**
+   * The group to store the offsets for. A commit with a `generationIdOrMemberEpoch` of -1 creates
+   * the group if it does not exist.
+   *
+   * See {@linkcode OffsetCommitRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode OffsetCommitRequest.generationIdOrMemberEpoch}. */
+  /**
+   * The generation from JoinGroup, or the member epoch from ConsumerGroupHeartbeat, which fences
+   * outdated members. A non-member sends -1, which is accepted only while the group has no members.
+   *
+   * See {@linkcode OffsetCommitRequest.generationIdOrMemberEpoch}.
+   */
   generationIdOrMemberEpoch?: number | undefined;
-  /** See {@linkcode OffsetCommitRequest.memberId}. */
+  /**
+   * The ID under which the consumer joined the group. It is empty for a non-member, such as an
+   * admin client or a consumer that assigns its partitions manually.
+   *
+   * See {@linkcode OffsetCommitRequest.memberId}.
+   */
   memberId?: string | undefined;
-  /** See {@linkcode OffsetCommitRequest.groupInstanceId}. */
+  /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
+   * See {@linkcode OffsetCommitRequest.groupInstanceId}.
+   */
   groupInstanceId?: string | null | undefined;
-  /** See {@linkcode OffsetCommitRequest.retentionTimeMs}. */
+  /**
+   * How many milliseconds after this commit the offsets expire. With -1, and always from version 5,
+   * `offsets.retention.minutes` applies instead (KIP-211).
+   *
+   * See {@linkcode OffsetCommitRequest.retentionTimeMs}.
+   */
   retentionTimeMs?: bigint | undefined;
-  /** See {@linkcode OffsetCommitRequest.topics}. */
+  /**
+   * The offsets to store, grouped by topic. Offsets of partitions that are not listed stay as they
+   * are.
+   *
+   * See {@linkcode OffsetCommitRequest.topics}.
+   */
   topics: readonly OffsetCommitRequestTopicInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -451,12 +582,18 @@ export const OffsetCommitResponseCodec: MessageCodec<
 /** A struct in OffsetCommitResponse, versions 0-10. */
 export interface OffsetCommitResponsePartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from OffsetCommitResponse.json OffsetCommitResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the offset was stored. Errors include OFFSET_METADATA_TOO_LARGE (12), NOT_COORDINATOR
+   * (16), ILLEGAL_GENERATION (22), UNKNOWN_MEMBER_ID (25), REBALANCE_IN_PROGRESS (27) and
+   * STALE_MEMBER_EPOCH (113).
+   *
    * Type int16, versions 0+.
    *
    * @generated from OffsetCommitResponse.json OffsetCommitResponsePartition.ErrorCode
@@ -470,9 +607,19 @@ export interface OffsetCommitResponsePartition {
  * The input for encoding OffsetCommitResponsePartition. Omitted fields get their default value.
  */
 export interface OffsetCommitResponsePartitionInit {
-  /** See {@linkcode OffsetCommitResponsePartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode OffsetCommitResponsePartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode OffsetCommitResponsePartition.errorCode}. */
+  /**
+   * 0 if the offset was stored. Errors include OFFSET_METADATA_TOO_LARGE (12), NOT_COORDINATOR
+   * (16), ILLEGAL_GENERATION (22), UNKNOWN_MEMBER_ID (25), REBALANCE_IN_PROGRESS (27) and
+   * STALE_MEMBER_EPOCH (113).
+   *
+   * See {@linkcode OffsetCommitResponsePartition.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -481,18 +628,26 @@ export interface OffsetCommitResponsePartitionInit {
 /** A struct in OffsetCommitResponse, versions 0-10. */
 export interface OffsetCommitResponseTopic {
   /**
+   * The topic as it was named in the request. From version 10, `topicId` replaces it.
+   *
    * Type string, versions 0-9, ignorable, entity type topicName.
    *
    * @generated from OffsetCommitResponse.json OffsetCommitResponseTopic.Name
    */
   name: string;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 10+, ignorable.
    *
    * @generated from OffsetCommitResponse.json OffsetCommitResponseTopic.TopicId
    */
   topicId: string;
   /**
+   * The outcome for each partition. Some offsets can be stored while others in the same request are
+   * rejected.
+   *
    * Type []OffsetCommitResponsePartition, versions 0+.
    *
    * @generated from OffsetCommitResponse.json OffsetCommitResponseTopic.Partitions
@@ -506,25 +661,53 @@ export interface OffsetCommitResponseTopic {
  * The input for encoding OffsetCommitResponseTopic. Omitted fields get their default value.
  */
 export interface OffsetCommitResponseTopicInit {
-  /** See {@linkcode OffsetCommitResponseTopic.name}. */
+  /**
+   * The topic as it was named in the request. From version 10, `topicId` replaces it.
+   *
+   * See {@linkcode OffsetCommitResponseTopic.name}.
+   */
   name?: string | undefined;
-  /** See {@linkcode OffsetCommitResponseTopic.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode OffsetCommitResponseTopic.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode OffsetCommitResponseTopic.partitions}. */
+  /**
+   * The outcome for each partition. Some offsets can be stored while others in the same request are
+   * rejected.
+   *
+   * See {@linkcode OffsetCommitResponseTopic.partitions}.
+   */
   partitions: readonly OffsetCommitResponsePartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 8. Versions: 0-10. Flexible versions: 8+. */
+/**
+ * Returns the outcome for each partition; an error for the whole group is repeated in each of
+ * them. After NOT_COORDINATOR (16), the client finds the coordinator again. After
+ * ILLEGAL_GENERATION (22) or UNKNOWN_MEMBER_ID (25), it must rejoin, and after STALE_MEMBER_EPOCH
+ * (113) it can retry with its new epoch.
+ *
+ * A response with API key 8. Versions: 0-10. Flexible versions: 8+.
+ */
 export interface OffsetCommitResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 3+, ignorable.
    *
    * @generated from OffsetCommitResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
    * Type []OffsetCommitResponseTopic, versions 0+.
    *
    * @generated from OffsetCommitResponse.json Topics
@@ -536,11 +719,29 @@ export interface OffsetCommitResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding OffsetCommitResponse. Omitted fields get their default value. */
+/**
+ * Returns the outcome for each partition; an error for the whole group is repeated in each of
+ * them. After NOT_COORDINATOR (16), the client finds the coordinator again. After
+ * ILLEGAL_GENERATION (22) or UNKNOWN_MEMBER_ID (25), it must rejoin, and after STALE_MEMBER_EPOCH
+ * (113) it can retry with its new epoch.
+ *
+ * The input for encoding OffsetCommitResponse. Omitted fields get their default value.
+ */
 export interface OffsetCommitResponseInit {
-  /** See {@linkcode OffsetCommitResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode OffsetCommitResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode OffsetCommitResponse.topics}. */
+  /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
+   * See {@linkcode OffsetCommitResponse.topics}.
+   */
   topics: readonly OffsetCommitResponseTopicInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -659,7 +860,21 @@ function writeOffsetCommitResponse(w: Writer, m: OffsetCommitResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The OffsetCommit API for clients: encodes requests and decodes responses. */
+/**
+ * The OffsetCommit API for clients: encodes requests and decodes responses.
+ *
+ * A consumer or admin client sends this to the group coordinator to store the group's position in
+ * each partition, in `__consumer_offsets`. Whoever is assigned the partition next resumes from
+ * there. Members that use the consumer protocol (KIP-848) need version 9 or later. Kafka 4
+ * removed versions 0 and 1.
+ *
+ * Returns the outcome for each partition; an error for the whole group is repeated in each of
+ * them. After NOT_COORDINATOR (16), the client finds the coordinator again. After
+ * ILLEGAL_GENERATION (22) or UNKNOWN_MEMBER_ID (25), it must rejoin, and after STALE_MEMBER_EPOCH
+ * (113) it can retry with its new epoch.
+ *
+ * See {@linkcode OffsetCommitRequest} and {@linkcode OffsetCommitResponse} for the fields.
+ */
 export const OffsetCommit: Api<OffsetCommitRequestInit, OffsetCommitResponse> = {
   name: "OffsetCommit",
   key: 8,

@@ -3,6 +3,10 @@
 /**
  * The OffsetDelete API (key 47), versions 0.
  *
+ * Deletes a group's committed offsets for some partitions (KIP-496). An admin client sends it to
+ * the group's coordinator, and needs the `DELETE` permission on the group and `READ` on the
+ * topics. A consumer group can have members, provided that none subscribes to those topics.
+ *
  * @module
  */
 import {
@@ -86,6 +90,8 @@ export const OffsetDeleteRequestCodec: MessageCodec<
 /** A struct in OffsetDeleteRequest, versions 0. */
 export interface OffsetDeleteRequestPartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from OffsetDeleteRequest.json OffsetDeleteRequestPartition.PartitionIndex
@@ -97,7 +103,11 @@ export interface OffsetDeleteRequestPartition {
  * The input for encoding OffsetDeleteRequestPartition. Omitted fields get their default value.
  */
 export interface OffsetDeleteRequestPartitionInit {
-  /** See {@linkcode OffsetDeleteRequestPartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode OffsetDeleteRequestPartition.partitionIndex}.
+   */
   partitionIndex: number;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
@@ -106,12 +116,18 @@ export interface OffsetDeleteRequestPartitionInit {
 /** A struct in OffsetDeleteRequest, versions 0. */
 export interface OffsetDeleteRequestTopic {
   /**
+   * The name of the topic. If the group still subscribes to it, its partitions fail with
+   * GROUP_SUBSCRIBED_TO_TOPIC (86).
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from OffsetDeleteRequest.json OffsetDeleteRequestTopic.Name
    */
   name: string;
   /**
+   * The partitions to delete offsets for. One that exists but has no committed offset succeeds
+   * without effect.
+   *
    * Type []OffsetDeleteRequestPartition, versions 0+.
    *
    * @generated from OffsetDeleteRequest.json OffsetDeleteRequestTopic.Partitions
@@ -123,23 +139,44 @@ export interface OffsetDeleteRequestTopic {
  * The input for encoding OffsetDeleteRequestTopic. Omitted fields get their default value.
  */
 export interface OffsetDeleteRequestTopicInit {
-  /** See {@linkcode OffsetDeleteRequestTopic.name}. */
+  /**
+   * The name of the topic. If the group still subscribes to it, its partitions fail with
+   * GROUP_SUBSCRIBED_TO_TOPIC (86).
+   *
+   * See {@linkcode OffsetDeleteRequestTopic.name}.
+   */
   name: string;
-  /** See {@linkcode OffsetDeleteRequestTopic.partitions}. */
+  /**
+   * The partitions to delete offsets for. One that exists but has no committed offset succeeds
+   * without effect.
+   *
+   * See {@linkcode OffsetDeleteRequestTopic.partitions}.
+   */
   partitions: readonly OffsetDeleteRequestPartitionInit[];
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** A request with API key 47. Versions: 0. Flexible versions: none. */
+/**
+ * Deletes a group's committed offsets for some partitions (KIP-496). An admin client sends it to
+ * the group's coordinator, and needs the `DELETE` permission on the group and `READ` on the
+ * topics. A consumer group can have members, provided that none subscribes to those topics.
+ *
+ * A request with API key 47. Versions: 0. Flexible versions: none.
+ */
 export interface OffsetDeleteRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from OffsetDeleteRequest.json GroupId
    */
   groupId: string;
   /**
+   * The partitions whose committed offsets are deleted, grouped by topic. The group's other offsets
+   * are kept.
+   *
    * Type []OffsetDeleteRequestTopic, versions 0+.
    *
    * @generated from OffsetDeleteRequest.json Topics
@@ -149,11 +186,26 @@ export interface OffsetDeleteRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding OffsetDeleteRequest. Omitted fields get their default value. */
+/**
+ * Deletes a group's committed offsets for some partitions (KIP-496). An admin client sends it to
+ * the group's coordinator, and needs the `DELETE` permission on the group and `READ` on the
+ * topics. A consumer group can have members, provided that none subscribes to those topics.
+ *
+ * The input for encoding OffsetDeleteRequest. Omitted fields get their default value.
+ */
 export interface OffsetDeleteRequestInit {
-  /** See {@linkcode OffsetDeleteRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode OffsetDeleteRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode OffsetDeleteRequest.topics}. */
+  /**
+   * The partitions whose committed offsets are deleted, grouped by topic. The group's other offsets
+   * are kept.
+   *
+   * See {@linkcode OffsetDeleteRequest.topics}.
+   */
   topics: readonly OffsetDeleteRequestTopicInit[];
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
@@ -295,12 +347,17 @@ export const OffsetDeleteResponseCodec: MessageCodec<
 /** A struct in OffsetDeleteResponse, versions 0. */
 export interface OffsetDeleteResponsePartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from OffsetDeleteResponse.json OffsetDeleteResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the offset was deleted or there was none. Errors include GROUP_SUBSCRIBED_TO_TOPIC (86),
+   * TOPIC_AUTHORIZATION_FAILED (29) and UNKNOWN_TOPIC_OR_PARTITION (3).
+   *
    * Type int16, versions 0+.
    *
    * @generated from OffsetDeleteResponse.json OffsetDeleteResponsePartition.ErrorCode
@@ -312,9 +369,18 @@ export interface OffsetDeleteResponsePartition {
  * The input for encoding OffsetDeleteResponsePartition. Omitted fields get their default value.
  */
 export interface OffsetDeleteResponsePartitionInit {
-  /** See {@linkcode OffsetDeleteResponsePartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode OffsetDeleteResponsePartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode OffsetDeleteResponsePartition.errorCode}. */
+  /**
+   * 0 if the offset was deleted or there was none. Errors include GROUP_SUBSCRIBED_TO_TOPIC (86),
+   * TOPIC_AUTHORIZATION_FAILED (29) and UNKNOWN_TOPIC_OR_PARTITION (3).
+   *
+   * See {@linkcode OffsetDeleteResponsePartition.errorCode}.
+   */
   errorCode: number;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
@@ -323,12 +389,16 @@ export interface OffsetDeleteResponsePartitionInit {
 /** A struct in OffsetDeleteResponse, versions 0. */
 export interface OffsetDeleteResponseTopic {
   /**
+   * The topic name from the request, by which the client matches these results.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from OffsetDeleteResponse.json OffsetDeleteResponseTopic.Name
    */
   name: string;
   /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
    * Type []OffsetDeleteResponsePartition, versions 0+.
    *
    * @generated from OffsetDeleteResponse.json OffsetDeleteResponseTopic.Partitions
@@ -340,29 +410,54 @@ export interface OffsetDeleteResponseTopic {
  * The input for encoding OffsetDeleteResponseTopic. Omitted fields get their default value.
  */
 export interface OffsetDeleteResponseTopicInit {
-  /** See {@linkcode OffsetDeleteResponseTopic.name}. */
+  /**
+   * The topic name from the request, by which the client matches these results.
+   *
+   * See {@linkcode OffsetDeleteResponseTopic.name}.
+   */
   name: string;
-  /** See {@linkcode OffsetDeleteResponseTopic.partitions}. */
+  /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
+   * See {@linkcode OffsetDeleteResponseTopic.partitions}.
+   */
   partitions: readonly OffsetDeleteResponsePartitionInit[];
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** A response with API key 47. Versions: 0. Flexible versions: none. */
+/**
+ * Returns whether each offset was deleted. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again and retry. After
+ * GROUP_SUBSCRIBED_TO_TOPIC (86), stop or unsubscribe the consumers first.
+ *
+ * A response with API key 47. Versions: 0. Flexible versions: none.
+ */
 export interface OffsetDeleteResponse {
   /**
+   * An error for the whole group, or 0. Errors include GROUP_ID_NOT_FOUND (69),
+   * GROUP_AUTHORIZATION_FAILED (30), NOT_COORDINATOR (16), and NON_EMPTY_GROUP (68) for an active
+   * group that is not a consumer group.
+   *
    * Type int16, versions 0+.
    *
    * @generated from OffsetDeleteResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+, ignorable.
    *
    * @generated from OffsetDeleteResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * The outcome for every requested partition, grouped by topic. It is empty if the top-level
+   * `errorCode` is not 0.
+   *
    * Type []OffsetDeleteResponseTopic, versions 0+.
    *
    * @generated from OffsetDeleteResponse.json Topics
@@ -372,13 +467,36 @@ export interface OffsetDeleteResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding OffsetDeleteResponse. Omitted fields get their default value. */
+/**
+ * Returns whether each offset was deleted. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again and retry. After
+ * GROUP_SUBSCRIBED_TO_TOPIC (86), stop or unsubscribe the consumers first.
+ *
+ * The input for encoding OffsetDeleteResponse. Omitted fields get their default value.
+ */
 export interface OffsetDeleteResponseInit {
-  /** See {@linkcode OffsetDeleteResponse.errorCode}. */
+  /**
+   * An error for the whole group, or 0. Errors include GROUP_ID_NOT_FOUND (69),
+   * GROUP_AUTHORIZATION_FAILED (30), NOT_COORDINATOR (16), and NON_EMPTY_GROUP (68) for an active
+   * group that is not a consumer group.
+   *
+   * See {@linkcode OffsetDeleteResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode OffsetDeleteResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode OffsetDeleteResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode OffsetDeleteResponse.topics}. */
+  /**
+   * The outcome for every requested partition, grouped by topic. It is empty if the top-level
+   * `errorCode` is not 0.
+   *
+   * See {@linkcode OffsetDeleteResponse.topics}.
+   */
   topics: readonly OffsetDeleteResponseTopicInit[];
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
@@ -473,7 +591,19 @@ function writeOffsetDeleteResponse(w: Writer, m: OffsetDeleteResponseInit): void
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The OffsetDelete API for clients: encodes requests and decodes responses. */
+/**
+ * The OffsetDelete API for clients: encodes requests and decodes responses.
+ *
+ * Deletes a group's committed offsets for some partitions (KIP-496). An admin client sends it to
+ * the group's coordinator, and needs the `DELETE` permission on the group and `READ` on the
+ * topics. A consumer group can have members, provided that none subscribes to those topics.
+ *
+ * Returns whether each offset was deleted. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again and retry. After
+ * GROUP_SUBSCRIBED_TO_TOPIC (86), stop or unsubscribe the consumers first.
+ *
+ * See {@linkcode OffsetDeleteRequest} and {@linkcode OffsetDeleteResponse} for the fields.
+ */
 export const OffsetDelete: Api<OffsetDeleteRequestInit, OffsetDeleteResponse> = {
   name: "OffsetDelete",
   key: 47,

@@ -3,6 +3,11 @@
 /**
  * The OffsetFetch API (key 9), versions 0-10.
  *
+ * A consumer sends this to the group coordinator to read the group's committed offsets, usually
+ * to find where to start in newly assigned partitions. Admin clients use it to compute lag. From
+ * version 8, it can cover several groups that have the same coordinator (KIP-709). Kafka 4
+ * removed version 0, which read from ZooKeeper.
+ *
  * @module
  */
 import {
@@ -100,12 +105,17 @@ export const OffsetFetchRequestCodec: MessageCodec<OffsetFetchRequest, OffsetFet
 /** A struct in OffsetFetchRequest, versions 0-7. */
 export interface OffsetFetchRequestTopic {
   /**
+   * The topic to look up. Without DESCRIBE permission on it, its partitions fail with
+   * TOPIC_AUTHORIZATION_FAILED (29).
+   *
    * Type string, versions 0-7, entity type topicName.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestTopic.Name
    */
   name: string;
   /**
+   * The numbers of the partitions to look up. An empty list selects none of them, not all.
+   *
    * Type []int32, versions 0-7.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestTopic.PartitionIndexes
@@ -117,9 +127,18 @@ export interface OffsetFetchRequestTopic {
 
 /** The input for encoding OffsetFetchRequestTopic. Omitted fields get their default value. */
 export interface OffsetFetchRequestTopicInit {
-  /** See {@linkcode OffsetFetchRequestTopic.name}. */
+  /**
+   * The topic to look up. Without DESCRIBE permission on it, its partitions fail with
+   * TOPIC_AUTHORIZATION_FAILED (29).
+   *
+   * See {@linkcode OffsetFetchRequestTopic.name}.
+   */
   name: string;
-  /** See {@linkcode OffsetFetchRequestTopic.partitionIndexes}. */
+  /**
+   * The numbers of the partitions to look up. An empty list selects none of them, not all.
+   *
+   * See {@linkcode OffsetFetchRequestTopic.partitionIndexes}.
+   */
   partitionIndexes: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -128,18 +147,26 @@ export interface OffsetFetchRequestTopicInit {
 /** A struct in OffsetFetchRequest, versions 8-10. */
 export interface OffsetFetchRequestTopics {
   /**
+   * The topic to look up, which requires DESCRIBE permission. From version 10, `topicId` replaces
+   * it.
+   *
    * Type string, versions 8-9, ignorable, entity type topicName.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestTopics.Name
    */
   name: string;
   /**
+   * The topic to look up, by the UUID that Metadata returns. It replaces `name`. An ID that the
+   * broker does not know fails with UNKNOWN_TOPIC_ID (100).
+   *
    * Type uuid, versions 10+, ignorable.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestTopics.TopicId
    */
   topicId: string;
   /**
+   * The numbers of the partitions to look up. An empty list selects none of them, not all.
+   *
    * Type []int32, versions 8+.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestTopics.PartitionIndexes
@@ -153,11 +180,25 @@ export interface OffsetFetchRequestTopics {
  * The input for encoding OffsetFetchRequestTopics. Omitted fields get their default value.
  */
 export interface OffsetFetchRequestTopicsInit {
-  /** See {@linkcode OffsetFetchRequestTopics.name}. */
+  /**
+   * The topic to look up, which requires DESCRIBE permission. From version 10, `topicId` replaces
+   * it.
+   *
+   * See {@linkcode OffsetFetchRequestTopics.name}.
+   */
   name?: string | undefined;
-  /** See {@linkcode OffsetFetchRequestTopics.topicId}. */
+  /**
+   * The topic to look up, by the UUID that Metadata returns. It replaces `name`. An ID that the
+   * broker does not know fails with UNKNOWN_TOPIC_ID (100).
+   *
+   * See {@linkcode OffsetFetchRequestTopics.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode OffsetFetchRequestTopics.partitionIndexes}. */
+  /**
+   * The numbers of the partitions to look up. An empty list selects none of them, not all.
+   *
+   * See {@linkcode OffsetFetchRequestTopics.partitionIndexes}.
+   */
   partitionIndexes: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -166,24 +207,35 @@ export interface OffsetFetchRequestTopicsInit {
 /** A struct in OffsetFetchRequest, versions 8-10. */
 export interface OffsetFetchRequestGroup {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 8+, entity type groupId.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestGroup.GroupId
    */
   groupId: string;
   /**
+   * The sender's member ID if it uses the consumer protocol (KIP-848), and otherwise null. An ID
+   * that is not in the group fails with UNKNOWN_MEMBER_ID (25). Classic groups ignore it.
+   *
    * Type string, versions 9+, nullable in 9+, default null, ignorable.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestGroup.MemberId
    */
   memberId: string | null;
   /**
+   * The sender's current member epoch (KIP-848), or -1 together with a null `memberId` to skip the
+   * check. A wrong epoch fails with STALE_MEMBER_EPOCH (113).
+   *
    * Type int32, versions 9+, default -1, ignorable.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestGroup.MemberEpoch
    */
   memberEpoch: number;
   /**
+   * The partitions to look up, grouped by topic, or null for all offsets that the group has
+   * committed in topics that the client may describe. An empty list requests nothing.
+   *
    * Type []OffsetFetchRequestTopics, versions 8+, nullable in 8+.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestGroup.Topics
@@ -195,39 +247,77 @@ export interface OffsetFetchRequestGroup {
 
 /** The input for encoding OffsetFetchRequestGroup. Omitted fields get their default value. */
 export interface OffsetFetchRequestGroupInit {
-  /** See {@linkcode OffsetFetchRequestGroup.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode OffsetFetchRequestGroup.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode OffsetFetchRequestGroup.memberId}. */
+  /**
+   * The sender's member ID if it uses the consumer protocol (KIP-848), and otherwise null. An ID
+   * that is not in the group fails with UNKNOWN_MEMBER_ID (25). Classic groups ignore it.
+   *
+   * See {@linkcode OffsetFetchRequestGroup.memberId}.
+   */
   memberId?: string | null | undefined;
-  /** See {@linkcode OffsetFetchRequestGroup.memberEpoch}. */
+  /**
+   * The sender's current member epoch (KIP-848), or -1 together with a null `memberId` to skip the
+   * check. A wrong epoch fails with STALE_MEMBER_EPOCH (113).
+   *
+   * See {@linkcode OffsetFetchRequestGroup.memberEpoch}.
+   */
   memberEpoch?: number | undefined;
-  /** See {@linkcode OffsetFetchRequestGroup.topics}. */
+  /**
+   * The partitions to look up, grouped by topic, or null for all offsets that the group has
+   * committed in topics that the client may describe. An empty list requests nothing.
+   *
+   * See {@linkcode OffsetFetchRequestGroup.topics}.
+   */
   topics: readonly OffsetFetchRequestTopicsInit[] | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 9. Versions: 0-10. Flexible versions: 6+. */
+/**
+ * A consumer sends this to the group coordinator to read the group's committed offsets, usually
+ * to find where to start in newly assigned partitions. Admin clients use it to compute lag. From
+ * version 8, it can cover several groups that have the same coordinator (KIP-709). Kafka 4
+ * removed version 0, which read from ZooKeeper.
+ *
+ * A request with API key 9. Versions: 0-10. Flexible versions: 6+.
+ */
 export interface OffsetFetchRequest {
   /**
+   * The group whose committed offsets are requested. From version 8, `groups` replaces it.
+   *
    * Type string, versions 0-7, entity type groupId.
    *
    * @generated from OffsetFetchRequest.json GroupId
    */
   groupId: string;
   /**
+   * The partitions to look up, grouped by topic. From version 2, null requests all offsets that the
+   * group has committed. From version 8, use `groups`.
+   *
    * Type []OffsetFetchRequestTopic, versions 0-7, nullable in 2-7.
    *
    * @generated from OffsetFetchRequest.json Topics
    */
   topics: readonly OffsetFetchRequestTopic[] | null;
   /**
+   * One entry for each group to look up (KIP-709). A group that the receiving broker does not
+   * coordinate fails with NOT_COORDINATOR (16), without affecting the others.
+   *
    * Type []OffsetFetchRequestGroup, versions 8+.
    *
    * @generated from OffsetFetchRequest.json Groups
    */
   groups: readonly OffsetFetchRequestGroup[];
   /**
+   * If true, a partition with an offset pending in an open transaction fails with
+   * UNSTABLE_OFFSET_COMMIT (88), and the client retries (KIP-447). If false, the last committed
+   * offset is returned.
+   *
    * Type bool, versions 7+, default false.
    *
    * @generated from OffsetFetchRequest.json RequireStable
@@ -239,15 +329,42 @@ export interface OffsetFetchRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding OffsetFetchRequest. Omitted fields get their default value. */
+/**
+ * A consumer sends this to the group coordinator to read the group's committed offsets, usually
+ * to find where to start in newly assigned partitions. Admin clients use it to compute lag. From
+ * version 8, it can cover several groups that have the same coordinator (KIP-709). Kafka 4
+ * removed version 0, which read from ZooKeeper.
+ *
+ * The input for encoding OffsetFetchRequest. Omitted fields get their default value.
+ */
 export interface OffsetFetchRequestInit {
-  /** See {@linkcode OffsetFetchRequest.groupId}. */
+  /**
+   * The group whose committed offsets are requested. From version 8, `groups` replaces it.
+   *
+   * See {@linkcode OffsetFetchRequest.groupId}.
+   */
   groupId?: string | undefined;
-  /** See {@linkcode OffsetFetchRequest.topics}. */
+  /**
+   * The partitions to look up, grouped by topic. From version 2, null requests all offsets that the
+   * group has committed. From version 8, use `groups`.
+   *
+   * See {@linkcode OffsetFetchRequest.topics}.
+   */
   topics?: readonly OffsetFetchRequestTopicInit[] | null | undefined;
-  /** See {@linkcode OffsetFetchRequest.groups}. */
+  /**
+   * One entry for each group to look up (KIP-709). A group that the receiving broker does not
+   * coordinate fails with NOT_COORDINATOR (16), without affecting the others.
+   *
+   * See {@linkcode OffsetFetchRequest.groups}.
+   */
   groups?: readonly OffsetFetchRequestGroupInit[] | undefined;
-  /** See {@linkcode OffsetFetchRequest.requireStable}. */
+  /**
+   * If true, a partition with an offset pending in an open transaction fails with
+   * UNSTABLE_OFFSET_COMMIT (88), and the client retries (KIP-447). If false, the last committed
+   * offset is returned.
+   *
+   * See {@linkcode OffsetFetchRequest.requireStable}.
+   */
   requireStable?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -484,30 +601,44 @@ export const OffsetFetchResponseCodec: MessageCodec<
 /** A struct in OffsetFetchResponse, versions 0-7. */
 export interface OffsetFetchResponsePartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0-7.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The offset of the next record that the group should read, or -1 if none was committed or it has
+   * expired. A consumer then applies `auto.offset.reset`.
+   *
    * Type int64, versions 0-7.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartition.CommittedOffset
    */
   committedOffset: bigint;
   /**
+   * The leader epoch that was committed with the offset, or -1 if there is none. A consumer
+   * validates it with OffsetForLeaderEpoch to detect log truncation (KIP-320).
+   *
    * Type int32, versions 5-7, default -1, ignorable.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartition.CommittedLeaderEpoch
    */
   committedLeaderEpoch: number;
   /**
+   * The text that was committed with the offset as `committedMetadata`, which Kafka does not
+   * interpret. It is normally empty, not null, if there is none.
+   *
    * Type string, versions 0-7, nullable in 0-7.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartition.Metadata
    */
   metadata: string | null;
   /**
+   * 0 on success, even if there is no offset. Errors include TOPIC_AUTHORIZATION_FAILED (29) and
+   * UNSTABLE_OFFSET_COMMIT (88). Before version 2, errors for the whole group appear here too.
+   *
    * Type int16, versions 0-7.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartition.ErrorCode
@@ -521,15 +652,39 @@ export interface OffsetFetchResponsePartition {
  * The input for encoding OffsetFetchResponsePartition. Omitted fields get their default value.
  */
 export interface OffsetFetchResponsePartitionInit {
-  /** See {@linkcode OffsetFetchResponsePartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode OffsetFetchResponsePartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode OffsetFetchResponsePartition.committedOffset}. */
+  /**
+   * The offset of the next record that the group should read, or -1 if none was committed or it has
+   * expired. A consumer then applies `auto.offset.reset`.
+   *
+   * See {@linkcode OffsetFetchResponsePartition.committedOffset}.
+   */
   committedOffset: bigint;
-  /** See {@linkcode OffsetFetchResponsePartition.committedLeaderEpoch}. */
+  /**
+   * The leader epoch that was committed with the offset, or -1 if there is none. A consumer
+   * validates it with OffsetForLeaderEpoch to detect log truncation (KIP-320).
+   *
+   * See {@linkcode OffsetFetchResponsePartition.committedLeaderEpoch}.
+   */
   committedLeaderEpoch?: number | undefined;
-  /** See {@linkcode OffsetFetchResponsePartition.metadata}. */
+  /**
+   * The text that was committed with the offset as `committedMetadata`, which Kafka does not
+   * interpret. It is normally empty, not null, if there is none.
+   *
+   * See {@linkcode OffsetFetchResponsePartition.metadata}.
+   */
   metadata: string | null;
-  /** See {@linkcode OffsetFetchResponsePartition.errorCode}. */
+  /**
+   * 0 on success, even if there is no offset. Errors include TOPIC_AUTHORIZATION_FAILED (29) and
+   * UNSTABLE_OFFSET_COMMIT (88). Before version 2, errors for the whole group appear here too.
+   *
+   * See {@linkcode OffsetFetchResponsePartition.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -538,12 +693,18 @@ export interface OffsetFetchResponsePartitionInit {
 /** A struct in OffsetFetchResponse, versions 0-7. */
 export interface OffsetFetchResponseTopic {
   /**
+   * The topic that the offsets belong to. If all offsets were requested, topics that the client may
+   * not describe are omitted.
+   *
    * Type string, versions 0-7, entity type topicName.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseTopic.Name
    */
   name: string;
   /**
+   * One entry for each requested partition, even if it has no offset. If all offsets were
+   * requested, only partitions that have one are listed.
+   *
    * Type []OffsetFetchResponsePartition, versions 0-7.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseTopic.Partitions
@@ -557,9 +718,19 @@ export interface OffsetFetchResponseTopic {
  * The input for encoding OffsetFetchResponseTopic. Omitted fields get their default value.
  */
 export interface OffsetFetchResponseTopicInit {
-  /** See {@linkcode OffsetFetchResponseTopic.name}. */
+  /**
+   * The topic that the offsets belong to. If all offsets were requested, topics that the client may
+   * not describe are omitted.
+   *
+   * See {@linkcode OffsetFetchResponseTopic.name}.
+   */
   name: string;
-  /** See {@linkcode OffsetFetchResponseTopic.partitions}. */
+  /**
+   * One entry for each requested partition, even if it has no offset. If all offsets were
+   * requested, only partitions that have one are listed.
+   *
+   * See {@linkcode OffsetFetchResponseTopic.partitions}.
+   */
   partitions: readonly OffsetFetchResponsePartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -568,30 +739,44 @@ export interface OffsetFetchResponseTopicInit {
 /** A struct in OffsetFetchResponse, versions 8-10. */
 export interface OffsetFetchResponsePartitions {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 8+.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartitions.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The offset of the next record that the group should read, or -1 if none was committed or it has
+   * expired. A consumer then applies `auto.offset.reset`.
+   *
    * Type int64, versions 8+.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartitions.CommittedOffset
    */
   committedOffset: bigint;
   /**
+   * The leader epoch that was committed with the offset, or -1 if there is none. A consumer
+   * validates it with OffsetForLeaderEpoch to detect log truncation (KIP-320).
+   *
    * Type int32, versions 8+, default -1, ignorable.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartitions.CommittedLeaderEpoch
    */
   committedLeaderEpoch: number;
   /**
+   * The text that was committed with the offset as `committedMetadata`, which Kafka does not
+   * interpret. It is normally empty, not null, if there is none.
+   *
    * Type string, versions 8+, nullable in 8+.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartitions.Metadata
    */
   metadata: string | null;
   /**
+   * 0 on success, even if there is no offset. Errors include TOPIC_AUTHORIZATION_FAILED (29),
+   * UNSTABLE_OFFSET_COMMIT (88), which is retriable, and UNKNOWN_TOPIC_ID (100).
+   *
    * Type int16, versions 8+.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartitions.ErrorCode
@@ -605,15 +790,39 @@ export interface OffsetFetchResponsePartitions {
  * The input for encoding OffsetFetchResponsePartitions. Omitted fields get their default value.
  */
 export interface OffsetFetchResponsePartitionsInit {
-  /** See {@linkcode OffsetFetchResponsePartitions.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode OffsetFetchResponsePartitions.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode OffsetFetchResponsePartitions.committedOffset}. */
+  /**
+   * The offset of the next record that the group should read, or -1 if none was committed or it has
+   * expired. A consumer then applies `auto.offset.reset`.
+   *
+   * See {@linkcode OffsetFetchResponsePartitions.committedOffset}.
+   */
   committedOffset: bigint;
-  /** See {@linkcode OffsetFetchResponsePartitions.committedLeaderEpoch}. */
+  /**
+   * The leader epoch that was committed with the offset, or -1 if there is none. A consumer
+   * validates it with OffsetForLeaderEpoch to detect log truncation (KIP-320).
+   *
+   * See {@linkcode OffsetFetchResponsePartitions.committedLeaderEpoch}.
+   */
   committedLeaderEpoch?: number | undefined;
-  /** See {@linkcode OffsetFetchResponsePartitions.metadata}. */
+  /**
+   * The text that was committed with the offset as `committedMetadata`, which Kafka does not
+   * interpret. It is normally empty, not null, if there is none.
+   *
+   * See {@linkcode OffsetFetchResponsePartitions.metadata}.
+   */
   metadata: string | null;
-  /** See {@linkcode OffsetFetchResponsePartitions.errorCode}. */
+  /**
+   * 0 on success, even if there is no offset. Errors include TOPIC_AUTHORIZATION_FAILED (29),
+   * UNSTABLE_OFFSET_COMMIT (88), which is retriable, and UNKNOWN_TOPIC_ID (100).
+   *
+   * See {@linkcode OffsetFetchResponsePartitions.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -622,18 +831,26 @@ export interface OffsetFetchResponsePartitionsInit {
 /** A struct in OffsetFetchResponse, versions 8-10. */
 export interface OffsetFetchResponseTopics {
   /**
+   * The topic that the offsets belong to. From version 10, `topicId` replaces it.
+   *
    * Type string, versions 8-9, ignorable, entity type topicName.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseTopics.Name
    */
   name: string;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 10+, ignorable.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseTopics.TopicId
    */
   topicId: string;
   /**
+   * One entry for each requested partition, even if it has no offset. If all offsets were
+   * requested, only partitions that have one are listed.
+   *
    * Type []OffsetFetchResponsePartitions, versions 8+.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseTopics.Partitions
@@ -647,11 +864,25 @@ export interface OffsetFetchResponseTopics {
  * The input for encoding OffsetFetchResponseTopics. Omitted fields get their default value.
  */
 export interface OffsetFetchResponseTopicsInit {
-  /** See {@linkcode OffsetFetchResponseTopics.name}. */
+  /**
+   * The topic that the offsets belong to. From version 10, `topicId` replaces it.
+   *
+   * See {@linkcode OffsetFetchResponseTopics.name}.
+   */
   name?: string | undefined;
-  /** See {@linkcode OffsetFetchResponseTopics.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode OffsetFetchResponseTopics.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode OffsetFetchResponseTopics.partitions}. */
+  /**
+   * One entry for each requested partition, even if it has no offset. If all offsets were
+   * requested, only partitions that have one are listed.
+   *
+   * See {@linkcode OffsetFetchResponseTopics.partitions}.
+   */
   partitions: readonly OffsetFetchResponsePartitionsInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -660,18 +891,26 @@ export interface OffsetFetchResponseTopicsInit {
 /** A struct in OffsetFetchResponse, versions 8-10. */
 export interface OffsetFetchResponseGroup {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 8+, entity type groupId.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseGroup.GroupId
    */
   groupId: string;
   /**
+   * The group's committed offsets, grouped by topic. It is empty if the group has an error.
+   *
    * Type []OffsetFetchResponseTopics, versions 8+.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseGroup.Topics
    */
   topics: readonly OffsetFetchResponseTopics[];
   /**
+   * An error for the whole group, or 0. Errors include COORDINATOR_LOAD_IN_PROGRESS (14),
+   * NOT_COORDINATOR (16), UNKNOWN_MEMBER_ID (25), GROUP_AUTHORIZATION_FAILED (30) and
+   * STALE_MEMBER_EPOCH (113).
+   *
    * Type int16, versions 8+, default 0.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseGroup.ErrorCode
@@ -685,37 +924,70 @@ export interface OffsetFetchResponseGroup {
  * The input for encoding OffsetFetchResponseGroup. Omitted fields get their default value.
  */
 export interface OffsetFetchResponseGroupInit {
-  /** See {@linkcode OffsetFetchResponseGroup.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode OffsetFetchResponseGroup.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode OffsetFetchResponseGroup.topics}. */
+  /**
+   * The group's committed offsets, grouped by topic. It is empty if the group has an error.
+   *
+   * See {@linkcode OffsetFetchResponseGroup.topics}.
+   */
   topics: readonly OffsetFetchResponseTopicsInit[];
-  /** See {@linkcode OffsetFetchResponseGroup.errorCode}. */
+  /**
+   * An error for the whole group, or 0. Errors include COORDINATOR_LOAD_IN_PROGRESS (14),
+   * NOT_COORDINATOR (16), UNKNOWN_MEMBER_ID (25), GROUP_AUTHORIZATION_FAILED (30) and
+   * STALE_MEMBER_EPOCH (113).
+   *
+   * See {@linkcode OffsetFetchResponseGroup.errorCode}.
+   */
   errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 9. Versions: 0-10. Flexible versions: 6+. */
+/**
+ * Returns the committed offset of each partition, or -1 where there is none, which is not an
+ * error. The client retries after COORDINATOR_LOAD_IN_PROGRESS (14) and UNSTABLE_OFFSET_COMMIT
+ * (88), and finds the coordinator again after NOT_COORDINATOR (16).
+ *
+ * A response with API key 9. Versions: 0-10. Flexible versions: 6+.
+ */
 export interface OffsetFetchResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 3+, ignorable.
    *
    * @generated from OffsetFetchResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * The committed offsets, grouped by topic. From version 8, they are in `groups` instead.
+   *
    * Type []OffsetFetchResponseTopic, versions 0-7.
    *
    * @generated from OffsetFetchResponse.json Topics
    */
   topics: readonly OffsetFetchResponseTopic[];
   /**
+   * An error for the whole group, or 0. Errors include COORDINATOR_LOAD_IN_PROGRESS (14),
+   * NOT_COORDINATOR (16) and GROUP_AUTHORIZATION_FAILED (30). From version 8, each entry of
+   * `groups` has its own.
+   *
    * Type int16, versions 2-7, default 0, ignorable.
    *
    * @generated from OffsetFetchResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * One entry for each requested group, including those that failed. A group that does not exist is
+   * returned as one without committed offsets.
+   *
    * Type []OffsetFetchResponseGroup, versions 8+.
    *
    * @generated from OffsetFetchResponse.json Groups
@@ -727,15 +999,42 @@ export interface OffsetFetchResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding OffsetFetchResponse. Omitted fields get their default value. */
+/**
+ * Returns the committed offset of each partition, or -1 where there is none, which is not an
+ * error. The client retries after COORDINATOR_LOAD_IN_PROGRESS (14) and UNSTABLE_OFFSET_COMMIT
+ * (88), and finds the coordinator again after NOT_COORDINATOR (16).
+ *
+ * The input for encoding OffsetFetchResponse. Omitted fields get their default value.
+ */
 export interface OffsetFetchResponseInit {
-  /** See {@linkcode OffsetFetchResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode OffsetFetchResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode OffsetFetchResponse.topics}. */
+  /**
+   * The committed offsets, grouped by topic. From version 8, they are in `groups` instead.
+   *
+   * See {@linkcode OffsetFetchResponse.topics}.
+   */
   topics?: readonly OffsetFetchResponseTopicInit[] | undefined;
-  /** See {@linkcode OffsetFetchResponse.errorCode}. */
+  /**
+   * An error for the whole group, or 0. Errors include COORDINATOR_LOAD_IN_PROGRESS (14),
+   * NOT_COORDINATOR (16) and GROUP_AUTHORIZATION_FAILED (30). From version 8, each entry of
+   * `groups` has its own.
+   *
+   * See {@linkcode OffsetFetchResponse.errorCode}.
+   */
   errorCode?: number | undefined;
-  /** See {@linkcode OffsetFetchResponse.groups}. */
+  /**
+   * One entry for each requested group, including those that failed. A group that does not exist is
+   * returned as one without committed offsets.
+   *
+   * See {@linkcode OffsetFetchResponse.groups}.
+   */
   groups?: readonly OffsetFetchResponseGroupInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -1034,7 +1333,20 @@ function writeOffsetFetchResponse(w: Writer, m: OffsetFetchResponseInit, version
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The OffsetFetch API for clients: encodes requests and decodes responses. */
+/**
+ * The OffsetFetch API for clients: encodes requests and decodes responses.
+ *
+ * A consumer sends this to the group coordinator to read the group's committed offsets, usually
+ * to find where to start in newly assigned partitions. Admin clients use it to compute lag. From
+ * version 8, it can cover several groups that have the same coordinator (KIP-709). Kafka 4
+ * removed version 0, which read from ZooKeeper.
+ *
+ * Returns the committed offset of each partition, or -1 where there is none, which is not an
+ * error. The client retries after COORDINATOR_LOAD_IN_PROGRESS (14) and UNSTABLE_OFFSET_COMMIT
+ * (88), and finds the coordinator again after NOT_COORDINATOR (16).
+ *
+ * See {@linkcode OffsetFetchRequest} and {@linkcode OffsetFetchResponse} for the fields.
+ */
 export const OffsetFetch: Api<OffsetFetchRequestInit, OffsetFetchResponse> = {
   name: "OffsetFetch",
   key: 9,

@@ -3,6 +3,11 @@
 /**
  * The OffsetForLeaderEpoch API (key 23), versions 0-4.
  *
+ * A follower or consumer sends this to a partition's leader after a leader change to find where
+ * an earlier leader epoch ends in its log. A follower truncates its own log accordingly
+ * (KIP-101), and a consumer detects whether records that it has read were truncated (KIP-320).
+ * Kafka 4 removed versions 0 and 1.
+ *
  * @module
  */
 import {
@@ -106,18 +111,27 @@ export const OffsetForLeaderEpochRequestCodec: MessageCodec<
 /** A struct in OffsetForLeaderEpochRequest, versions 0-4. */
 export interface OffsetForLeaderEpochRequestOffsetForLeaderPartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from OffsetForLeaderEpochRequest.json OffsetForLeaderPartition.Partition
    */
   partition: number;
   /**
+   * The leader epoch in the sender's metadata, or -1 to skip the check (KIP-320). An epoch older
+   * than the broker's fails with FENCED_LEADER_EPOCH (74), and a newer one with
+   * UNKNOWN_LEADER_EPOCH (75).
+   *
    * Type int32, versions 2+, default -1, ignorable.
    *
    * @generated from OffsetForLeaderEpochRequest.json OffsetForLeaderPartition.CurrentLeaderEpoch
    */
   currentLeaderEpoch: number;
   /**
+   * The epoch whose end is requested, normally the partition leader epoch of the last batch that
+   * the sender consumed or replicated.
+   *
    * Type int32, versions 0+.
    *
    * @generated from OffsetForLeaderEpochRequest.json OffsetForLeaderPartition.LeaderEpoch
@@ -131,11 +145,26 @@ export interface OffsetForLeaderEpochRequestOffsetForLeaderPartition {
  * The input for encoding OffsetForLeaderEpochRequestOffsetForLeaderPartition. Omitted fields get their default value.
  */
 export interface OffsetForLeaderEpochRequestOffsetForLeaderPartitionInit {
-  /** See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderPartition.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderPartition.partition}.
+   */
   partition: number;
-  /** See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderPartition.currentLeaderEpoch}. */
+  /**
+   * The leader epoch in the sender's metadata, or -1 to skip the check (KIP-320). An epoch older
+   * than the broker's fails with FENCED_LEADER_EPOCH (74), and a newer one with
+   * UNKNOWN_LEADER_EPOCH (75).
+   *
+   * See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderPartition.currentLeaderEpoch}.
+   */
   currentLeaderEpoch?: number | undefined;
-  /** See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderPartition.leaderEpoch}. */
+  /**
+   * The epoch whose end is requested, normally the partition leader epoch of the last batch that
+   * the sender consumed or replicated.
+   *
+   * See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderPartition.leaderEpoch}.
+   */
   leaderEpoch: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -144,12 +173,17 @@ export interface OffsetForLeaderEpochRequestOffsetForLeaderPartitionInit {
 /** A struct in OffsetForLeaderEpochRequest, versions 0-4. */
 export interface OffsetForLeaderEpochRequestOffsetForLeaderTopic {
   /**
+   * The name of the topic whose log is checked. If it does not exist, its partitions fail with
+   * UNKNOWN_TOPIC_OR_PARTITION (3).
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from OffsetForLeaderEpochRequest.json OffsetForLeaderTopic.Topic
    */
   topic: string;
   /**
+   * One epoch to look up for each partition. The receiving broker must be the leader of each.
+   *
    * Type []OffsetForLeaderPartition, versions 0+.
    *
    * @generated from OffsetForLeaderEpochRequest.json OffsetForLeaderTopic.Partitions
@@ -163,23 +197,45 @@ export interface OffsetForLeaderEpochRequestOffsetForLeaderTopic {
  * The input for encoding OffsetForLeaderEpochRequestOffsetForLeaderTopic. Omitted fields get their default value.
  */
 export interface OffsetForLeaderEpochRequestOffsetForLeaderTopicInit {
-  /** See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderTopic.topic}. */
+  /**
+   * The name of the topic whose log is checked. If it does not exist, its partitions fail with
+   * UNKNOWN_TOPIC_OR_PARTITION (3).
+   *
+   * See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderTopic.topic}.
+   */
   topic: string;
-  /** See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderTopic.partitions}. */
+  /**
+   * One epoch to look up for each partition. The receiving broker must be the leader of each.
+   *
+   * See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderTopic.partitions}.
+   */
   partitions: readonly OffsetForLeaderEpochRequestOffsetForLeaderPartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 23. Versions: 0-4. Flexible versions: 4+. */
+/**
+ * A follower or consumer sends this to a partition's leader after a leader change to find where
+ * an earlier leader epoch ends in its log. A follower truncates its own log accordingly
+ * (KIP-101), and a consumer detects whether records that it has read were truncated (KIP-320).
+ * Kafka 4 removed versions 0 and 1.
+ *
+ * A request with API key 23. Versions: 0-4. Flexible versions: 4+.
+ */
 export interface OffsetForLeaderEpochRequest {
   /**
+   * The node ID of a follower, -1 for a consumer, or -2 for a debugging client. Apache Kafka
+   * returns the same result for all of them.
+   *
    * Type int32, versions 3+, default -2, ignorable, entity type brokerId.
    *
    * @generated from OffsetForLeaderEpochRequest.json ReplicaId
    */
   replicaId: number;
   /**
+   * The epochs to look up, grouped by topic. It requires DESCRIBE permission on each topic, or
+   * CLUSTER_ACTION on the cluster.
+   *
    * Type []OffsetForLeaderTopic, versions 0+.
    *
    * @generated from OffsetForLeaderEpochRequest.json Topics
@@ -192,12 +248,27 @@ export interface OffsetForLeaderEpochRequest {
 }
 
 /**
+ * A follower or consumer sends this to a partition's leader after a leader change to find where
+ * an earlier leader epoch ends in its log. A follower truncates its own log accordingly
+ * (KIP-101), and a consumer detects whether records that it has read were truncated (KIP-320).
+ * Kafka 4 removed versions 0 and 1.
+ *
  * The input for encoding OffsetForLeaderEpochRequest. Omitted fields get their default value.
  */
 export interface OffsetForLeaderEpochRequestInit {
-  /** See {@linkcode OffsetForLeaderEpochRequest.replicaId}. */
+  /**
+   * The node ID of a follower, -1 for a consumer, or -2 for a debugging client. Apache Kafka
+   * returns the same result for all of them.
+   *
+   * See {@linkcode OffsetForLeaderEpochRequest.replicaId}.
+   */
   replicaId?: number | undefined;
-  /** See {@linkcode OffsetForLeaderEpochRequest.topics}. */
+  /**
+   * The epochs to look up, grouped by topic. It requires DESCRIBE permission on each topic, or
+   * CLUSTER_ACTION on the cluster.
+   *
+   * See {@linkcode OffsetForLeaderEpochRequest.topics}.
+   */
   topics: readonly OffsetForLeaderEpochRequestOffsetForLeaderTopicInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -392,24 +463,35 @@ export const OffsetForLeaderEpochResponseCodec: MessageCodec<
 /** A struct in OffsetForLeaderEpochResponse, versions 0-4. */
 export interface OffsetForLeaderEpochResponseEpochEndOffset {
   /**
+   * 0 on success. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), NOT_LEADER_OR_FOLLOWER (6),
+   * TOPIC_AUTHORIZATION_FAILED (29), FENCED_LEADER_EPOCH (74) and UNKNOWN_LEADER_EPOCH (75).
+   *
    * Type int16, versions 0+.
    *
    * @generated from OffsetForLeaderEpochResponse.json EpochEndOffset.ErrorCode
    */
   errorCode: number;
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from OffsetForLeaderEpochResponse.json EpochEndOffset.Partition
    */
   partition: number;
   /**
+   * The epoch that `endOffset` belongs to, or -1 if unknown. It is the requested epoch or, if the
+   * leader's log skips that one, the closest earlier epoch in it (KIP-279).
+   *
    * Type int32, versions 1+, default -1, ignorable.
    *
    * @generated from OffsetForLeaderEpochResponse.json EpochEndOffset.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The first offset of the next later epoch in the leader's log, or the log end offset if the
+   * requested epoch is the current one. It is -1 if unknown.
+   *
    * Type int64, versions 0+, default -1.
    *
    * @generated from OffsetForLeaderEpochResponse.json EpochEndOffset.EndOffset
@@ -423,13 +505,32 @@ export interface OffsetForLeaderEpochResponseEpochEndOffset {
  * The input for encoding OffsetForLeaderEpochResponseEpochEndOffset. Omitted fields get their default value.
  */
 export interface OffsetForLeaderEpochResponseEpochEndOffsetInit {
-  /** See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.errorCode}. */
+  /**
+   * 0 on success. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), NOT_LEADER_OR_FOLLOWER (6),
+   * TOPIC_AUTHORIZATION_FAILED (29), FENCED_LEADER_EPOCH (74) and UNKNOWN_LEADER_EPOCH (75).
+   *
+   * See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.partition}.
+   */
   partition: number;
-  /** See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.leaderEpoch}. */
+  /**
+   * The epoch that `endOffset` belongs to, or -1 if unknown. It is the requested epoch or, if the
+   * leader's log skips that one, the closest earlier epoch in it (KIP-279).
+   *
+   * See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.leaderEpoch}.
+   */
   leaderEpoch?: number | undefined;
-  /** See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.endOffset}. */
+  /**
+   * The first offset of the next later epoch in the leader's log, or the log end offset if the
+   * requested epoch is the current one. It is -1 if unknown.
+   *
+   * See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.endOffset}.
+   */
   endOffset?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -438,12 +539,18 @@ export interface OffsetForLeaderEpochResponseEpochEndOffsetInit {
 /** A struct in OffsetForLeaderEpochResponse, versions 0-4. */
 export interface OffsetForLeaderEpochResponseOffsetForLeaderTopicResult {
   /**
+   * The topic as it was named in the request. Match results to the request by this name, and not by
+   * position.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from OffsetForLeaderEpochResponse.json OffsetForLeaderTopicResult.Topic
    */
   topic: string;
   /**
+   * The result for each requested partition. An epoch that the leader cannot locate is not an
+   * error: `leaderEpoch` and `endOffset` are then -1.
+   *
    * Type []EpochEndOffset, versions 0+.
    *
    * @generated from OffsetForLeaderEpochResponse.json OffsetForLeaderTopicResult.Partitions
@@ -457,23 +564,46 @@ export interface OffsetForLeaderEpochResponseOffsetForLeaderTopicResult {
  * The input for encoding OffsetForLeaderEpochResponseOffsetForLeaderTopicResult. Omitted fields get their default value.
  */
 export interface OffsetForLeaderEpochResponseOffsetForLeaderTopicResultInit {
-  /** See {@linkcode OffsetForLeaderEpochResponseOffsetForLeaderTopicResult.topic}. */
+  /**
+   * The topic as it was named in the request. Match results to the request by this name, and not by
+   * position.
+   *
+   * See {@linkcode OffsetForLeaderEpochResponseOffsetForLeaderTopicResult.topic}.
+   */
   topic: string;
-  /** See {@linkcode OffsetForLeaderEpochResponseOffsetForLeaderTopicResult.partitions}. */
+  /**
+   * The result for each requested partition. An epoch that the leader cannot locate is not an
+   * error: `leaderEpoch` and `endOffset` are then -1.
+   *
+   * See {@linkcode OffsetForLeaderEpochResponseOffsetForLeaderTopicResult.partitions}.
+   */
   partitions: readonly OffsetForLeaderEpochResponseEpochEndOffsetInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 23. Versions: 0-4. Flexible versions: 4+. */
+/**
+ * Returns where each epoch ends in the leader's log. A position above `endOffset` means that the
+ * log was truncated. After NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74), the client
+ * refreshes its metadata, and after UNKNOWN_LEADER_EPOCH (75) it retries.
+ *
+ * A response with API key 23. Versions: 0-4. Flexible versions: 4+.
+ */
 export interface OffsetForLeaderEpochResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 2+, ignorable.
    *
    * @generated from OffsetForLeaderEpochResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
    * Type []OffsetForLeaderTopicResult, versions 0+.
    *
    * @generated from OffsetForLeaderEpochResponse.json Topics
@@ -486,12 +616,27 @@ export interface OffsetForLeaderEpochResponse {
 }
 
 /**
+ * Returns where each epoch ends in the leader's log. A position above `endOffset` means that the
+ * log was truncated. After NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74), the client
+ * refreshes its metadata, and after UNKNOWN_LEADER_EPOCH (75) it retries.
+ *
  * The input for encoding OffsetForLeaderEpochResponse. Omitted fields get their default value.
  */
 export interface OffsetForLeaderEpochResponseInit {
-  /** See {@linkcode OffsetForLeaderEpochResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode OffsetForLeaderEpochResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode OffsetForLeaderEpochResponse.topics}. */
+  /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
+   * See {@linkcode OffsetForLeaderEpochResponse.topics}.
+   */
   topics: readonly OffsetForLeaderEpochResponseOffsetForLeaderTopicResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -630,7 +775,20 @@ function writeOffsetForLeaderEpochResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The OffsetForLeaderEpoch API for clients: encodes requests and decodes responses. */
+/**
+ * The OffsetForLeaderEpoch API for clients: encodes requests and decodes responses.
+ *
+ * A follower or consumer sends this to a partition's leader after a leader change to find where
+ * an earlier leader epoch ends in its log. A follower truncates its own log accordingly
+ * (KIP-101), and a consumer detects whether records that it has read were truncated (KIP-320).
+ * Kafka 4 removed versions 0 and 1.
+ *
+ * Returns where each epoch ends in the leader's log. A position above `endOffset` means that the
+ * log was truncated. After NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74), the client
+ * refreshes its metadata, and after UNKNOWN_LEADER_EPOCH (75) it retries.
+ *
+ * See {@linkcode OffsetForLeaderEpochRequest} and {@linkcode OffsetForLeaderEpochResponse} for the fields.
+ */
 export const OffsetForLeaderEpoch: Api<
   OffsetForLeaderEpochRequestInit,
   OffsetForLeaderEpochResponse

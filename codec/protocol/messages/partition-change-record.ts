@@ -3,6 +3,10 @@
 /**
  * The PartitionChangeRecord message, versions 0-2.
  *
+ * A record in the KRaft metadata log that changes some properties of an existing partition. The
+ * active controller writes it for elections, ISR changes, reassignments and directory
+ * assignments. Each one increases the partition epoch by 1.
+ *
  * @module
  */
 import {
@@ -96,69 +100,106 @@ export const PartitionChangeRecordCodec: MessageCodec<
   write: writePartitionChangeRecord,
 };
 
-/** A metadata record of type 5. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that changes some properties of an existing partition. The
+ * active controller writes it for elections, ISR changes, reassignments and directory
+ * assignments. Each one increases the partition epoch by 1.
+ *
+ * A metadata record of type 5. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface PartitionChangeRecord {
   /**
+   * The index of the partition within its topic. An earlier PartitionRecord must have created it.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from PartitionChangeRecord.json PartitionId
    */
   partitionId: number;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from PartitionChangeRecord.json TopicId
    */
   topicId: string;
   /**
+   * The node IDs of all in-sync replicas after the change, or null if they stay the same.
+   *
    * Type []int32, versions 0+, nullable in 0+, tag 0 in 0+, default null, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json Isr
    */
   isr: readonly number[] | null;
   /**
+   * The node ID of the leader, -1 for no leader, or -2 for no change. Any value but -2 increases
+   * the leader epoch, even if it names the current leader.
+   *
    * Type int32, versions 0+, tag 1 in 0+, default -2, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json Leader
    */
   leader: number;
   /**
+   * The node IDs of all replicas after the change, with the preferred leader first, or null if they
+   * stay the same.
+   *
    * Type []int32, versions 0+, nullable in 0+, tag 2 in 0+, default null, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json Replicas
    */
   replicas: readonly number[] | null;
   /**
+   * The replicas that a reassignment in progress will remove, or null for no change. It is set to
+   * empty when the reassignment ends.
+   *
    * Type []int32, versions 0+, nullable in 0+, tag 3 in 0+, default null, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json RemovingReplicas
    */
   removingReplicas: readonly number[] | null;
   /**
+   * The replicas that a reassignment in progress is adding, or null for no change. It is set to
+   * empty when the reassignment ends.
+   *
    * Type []int32, versions 0+, nullable in 0+, tag 4 in 0+, default null, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json AddingReplicas
    */
   addingReplicas: readonly number[] | null;
   /**
+   * 1 if the leader was elected uncleanly and must recover, 0 once it has recovered, or -1 for no
+   * change (KIP-704).
+   *
    * Type int8, versions 0+, tag 5 in 0+, default -1.
    *
    * @generated from PartitionChangeRecord.json LeaderRecoveryState
    */
   leaderRecoveryState: number;
   /**
+   * For each replica, in the order of the replica list, the ID of the log directory that holds it
+   * (KIP-858). It is null if they stay the same.
+   *
    * Type []uuid, versions 1+, nullable in 1+, tag 8 in 1+, default null.
    *
    * @generated from PartitionChangeRecord.json Directories
    */
   directories: readonly string[] | null;
   /**
+   * The replicas outside the ISR that still have all committed records, and so can be elected
+   * safely (KIP-966). It is null if they stay the same.
+   *
    * Type []int32, versions 2+, nullable in 2+, tag 6 in 2+, default null, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json EligibleLeaderReplicas
    */
   eligibleLeaderReplicas: readonly number[] | null;
   /**
+   * The fallback for an election when the ISR and the eligible leader replicas are empty (KIP-966),
+   * or null for no change. In practice it holds the last leader while the partition has none.
+   *
    * Type []int32, versions 2+, nullable in 2+, tag 7 in 2+, default null, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json LastKnownElr
@@ -170,29 +211,88 @@ export interface PartitionChangeRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding PartitionChangeRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that changes some properties of an existing partition. The
+ * active controller writes it for elections, ISR changes, reassignments and directory
+ * assignments. Each one increases the partition epoch by 1.
+ *
+ * The input for encoding PartitionChangeRecord. Omitted fields get their default value.
+ */
 export interface PartitionChangeRecordInit {
-  /** See {@linkcode PartitionChangeRecord.partitionId}. */
+  /**
+   * The index of the partition within its topic. An earlier PartitionRecord must have created it.
+   *
+   * See {@linkcode PartitionChangeRecord.partitionId}.
+   */
   partitionId?: number | undefined;
-  /** See {@linkcode PartitionChangeRecord.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode PartitionChangeRecord.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode PartitionChangeRecord.isr}. */
+  /**
+   * The node IDs of all in-sync replicas after the change, or null if they stay the same.
+   *
+   * See {@linkcode PartitionChangeRecord.isr}.
+   */
   isr?: readonly number[] | null | undefined;
-  /** See {@linkcode PartitionChangeRecord.leader}. */
+  /**
+   * The node ID of the leader, -1 for no leader, or -2 for no change. Any value but -2 increases
+   * the leader epoch, even if it names the current leader.
+   *
+   * See {@linkcode PartitionChangeRecord.leader}.
+   */
   leader?: number | undefined;
-  /** See {@linkcode PartitionChangeRecord.replicas}. */
+  /**
+   * The node IDs of all replicas after the change, with the preferred leader first, or null if they
+   * stay the same.
+   *
+   * See {@linkcode PartitionChangeRecord.replicas}.
+   */
   replicas?: readonly number[] | null | undefined;
-  /** See {@linkcode PartitionChangeRecord.removingReplicas}. */
+  /**
+   * The replicas that a reassignment in progress will remove, or null for no change. It is set to
+   * empty when the reassignment ends.
+   *
+   * See {@linkcode PartitionChangeRecord.removingReplicas}.
+   */
   removingReplicas?: readonly number[] | null | undefined;
-  /** See {@linkcode PartitionChangeRecord.addingReplicas}. */
+  /**
+   * The replicas that a reassignment in progress is adding, or null for no change. It is set to
+   * empty when the reassignment ends.
+   *
+   * See {@linkcode PartitionChangeRecord.addingReplicas}.
+   */
   addingReplicas?: readonly number[] | null | undefined;
-  /** See {@linkcode PartitionChangeRecord.leaderRecoveryState}. */
+  /**
+   * 1 if the leader was elected uncleanly and must recover, 0 once it has recovered, or -1 for no
+   * change (KIP-704).
+   *
+   * See {@linkcode PartitionChangeRecord.leaderRecoveryState}.
+   */
   leaderRecoveryState?: number | undefined;
-  /** See {@linkcode PartitionChangeRecord.directories}. */
+  /**
+   * For each replica, in the order of the replica list, the ID of the log directory that holds it
+   * (KIP-858). It is null if they stay the same.
+   *
+   * See {@linkcode PartitionChangeRecord.directories}.
+   */
   directories?: readonly string[] | null | undefined;
-  /** See {@linkcode PartitionChangeRecord.eligibleLeaderReplicas}. */
+  /**
+   * The replicas outside the ISR that still have all committed records, and so can be elected
+   * safely (KIP-966). It is null if they stay the same.
+   *
+   * See {@linkcode PartitionChangeRecord.eligibleLeaderReplicas}.
+   */
   eligibleLeaderReplicas?: readonly number[] | null | undefined;
-  /** See {@linkcode PartitionChangeRecord.lastKnownElr}. */
+  /**
+   * The fallback for an election when the ISR and the eligible leader replicas are empty (KIP-966),
+   * or null for no change. In practice it holds the last leader while the partition has none.
+   *
+   * See {@linkcode PartitionChangeRecord.lastKnownElr}.
+   */
   lastKnownElr?: readonly number[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The PartitionRecord message, versions 0-2.
  *
+ * A record in the KRaft metadata log that holds the whole state of one partition. The active
+ * controller writes it for CreateTopics and CreatePartitions, and snapshots have one for each
+ * partition. Later changes are PartitionChangeRecords.
+ *
  * @module
  */
 import {
@@ -88,81 +92,127 @@ export const PartitionRecordCodec: MessageCodec<PartitionRecord, PartitionRecord
   write: writePartitionRecord,
 };
 
-/** A metadata record of type 3. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that holds the whole state of one partition. The active
+ * controller writes it for CreateTopics and CreatePartitions, and snapshots have one for each
+ * partition. Later changes are PartitionChangeRecords.
+ *
+ * A metadata record of type 3. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface PartitionRecord {
   /**
+   * The index of the partition within its topic, counted from 0. The topic's TopicRecord must come
+   * earlier.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from PartitionRecord.json PartitionId
    */
   partitionId: number;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from PartitionRecord.json TopicId
    */
   topicId: string;
   /**
+   * The node IDs of the brokers that host the partition, with the preferred leader first. During a
+   * reassignment, it includes both the old and the new replicas.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from PartitionRecord.json Replicas
    */
   replicas: readonly number[];
   /**
+   * The node IDs of the in-sync replicas: the leader and the followers that keep up with it. A
+   * write with `acks` of -1 waits for all of them.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from PartitionRecord.json Isr
    */
   isr: readonly number[];
   /**
+   * The replicas that a reassignment in progress will remove when it completes. It is empty if
+   * there is no reassignment.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from PartitionRecord.json RemovingReplicas
    */
   removingReplicas: readonly number[];
   /**
+   * The replicas that a reassignment in progress is adding, which are also in `replicas`. It is
+   * empty if there is no reassignment.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from PartitionRecord.json AddingReplicas
    */
   addingReplicas: readonly number[];
   /**
+   * The node ID of the broker that accepts writes for the partition, or -1 if the partition is
+   * offline.
+   *
    * Type int32, versions 0+, default -1, entity type brokerId.
    *
    * @generated from PartitionRecord.json Leader
    */
   leader: number;
   /**
+   * 1 while a leader that was elected from outside the ISR is recovering, and otherwise 0
+   * (KIP-704).
+   *
    * Type int8, versions 0+, tag 0 in 0+, default 0.
    *
    * @generated from PartitionRecord.json LeaderRecoveryState
    */
   leaderRecoveryState: number;
   /**
+   * Starts at 0 and increases with each change of leader, and with some changes of replicas.
+   * Brokers use it to fence stale requests and to truncate diverging logs.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from PartitionRecord.json LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * Starts at 0 and increases with every PartitionChangeRecord. The controller uses it to reject an
+   * AlterPartition request that is based on older state.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from PartitionRecord.json PartitionEpoch
    */
   partitionEpoch: number;
   /**
+   * For each of `replicas`, in the same order, the ID of the log directory that holds it (KIP-858).
+   * Reserved IDs mark a replica whose directory is unassigned, lost or not yet known.
+   *
    * Type []uuid, versions 1+.
    *
    * @generated from PartitionRecord.json Directories
    */
   directories: readonly string[];
   /**
+   * The replicas outside the ISR that still have all committed records, and so can be elected
+   * safely (KIP-966). It is null or empty unless the ISR is smaller than `min.insync.replicas`.
+   *
    * Type []int32, versions 2+, nullable in 2+, tag 1 in 2+, default null, entity type brokerId.
    *
    * @generated from PartitionRecord.json EligibleLeaderReplicas
    */
   eligibleLeaderReplicas: readonly number[] | null;
   /**
+   * The fallback for an election when the ISR and the eligible leader replicas are empty (KIP-966).
+   * In practice it holds the last leader while the partition has none, and is otherwise null or
+   * empty.
+   *
    * Type []int32, versions 2+, nullable in 2+, tag 2 in 2+, default null, entity type brokerId.
    *
    * @generated from PartitionRecord.json LastKnownElr
@@ -174,33 +224,105 @@ export interface PartitionRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding PartitionRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that holds the whole state of one partition. The active
+ * controller writes it for CreateTopics and CreatePartitions, and snapshots have one for each
+ * partition. Later changes are PartitionChangeRecords.
+ *
+ * The input for encoding PartitionRecord. Omitted fields get their default value.
+ */
 export interface PartitionRecordInit {
-  /** See {@linkcode PartitionRecord.partitionId}. */
+  /**
+   * The index of the partition within its topic, counted from 0. The topic's TopicRecord must come
+   * earlier.
+   *
+   * See {@linkcode PartitionRecord.partitionId}.
+   */
   partitionId?: number | undefined;
-  /** See {@linkcode PartitionRecord.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode PartitionRecord.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode PartitionRecord.replicas}. */
+  /**
+   * The node IDs of the brokers that host the partition, with the preferred leader first. During a
+   * reassignment, it includes both the old and the new replicas.
+   *
+   * See {@linkcode PartitionRecord.replicas}.
+   */
   replicas: readonly number[];
-  /** See {@linkcode PartitionRecord.isr}. */
+  /**
+   * The node IDs of the in-sync replicas: the leader and the followers that keep up with it. A
+   * write with `acks` of -1 waits for all of them.
+   *
+   * See {@linkcode PartitionRecord.isr}.
+   */
   isr: readonly number[];
-  /** See {@linkcode PartitionRecord.removingReplicas}. */
+  /**
+   * The replicas that a reassignment in progress will remove when it completes. It is empty if
+   * there is no reassignment.
+   *
+   * See {@linkcode PartitionRecord.removingReplicas}.
+   */
   removingReplicas: readonly number[];
-  /** See {@linkcode PartitionRecord.addingReplicas}. */
+  /**
+   * The replicas that a reassignment in progress is adding, which are also in `replicas`. It is
+   * empty if there is no reassignment.
+   *
+   * See {@linkcode PartitionRecord.addingReplicas}.
+   */
   addingReplicas: readonly number[];
-  /** See {@linkcode PartitionRecord.leader}. */
+  /**
+   * The node ID of the broker that accepts writes for the partition, or -1 if the partition is
+   * offline.
+   *
+   * See {@linkcode PartitionRecord.leader}.
+   */
   leader?: number | undefined;
-  /** See {@linkcode PartitionRecord.leaderRecoveryState}. */
+  /**
+   * 1 while a leader that was elected from outside the ISR is recovering, and otherwise 0
+   * (KIP-704).
+   *
+   * See {@linkcode PartitionRecord.leaderRecoveryState}.
+   */
   leaderRecoveryState?: number | undefined;
-  /** See {@linkcode PartitionRecord.leaderEpoch}. */
+  /**
+   * Starts at 0 and increases with each change of leader, and with some changes of replicas.
+   * Brokers use it to fence stale requests and to truncate diverging logs.
+   *
+   * See {@linkcode PartitionRecord.leaderEpoch}.
+   */
   leaderEpoch?: number | undefined;
-  /** See {@linkcode PartitionRecord.partitionEpoch}. */
+  /**
+   * Starts at 0 and increases with every PartitionChangeRecord. The controller uses it to reject an
+   * AlterPartition request that is based on older state.
+   *
+   * See {@linkcode PartitionRecord.partitionEpoch}.
+   */
   partitionEpoch?: number | undefined;
-  /** See {@linkcode PartitionRecord.directories}. */
+  /**
+   * For each of `replicas`, in the same order, the ID of the log directory that holds it (KIP-858).
+   * Reserved IDs mark a replica whose directory is unassigned, lost or not yet known.
+   *
+   * See {@linkcode PartitionRecord.directories}.
+   */
   directories?: readonly string[] | undefined;
-  /** See {@linkcode PartitionRecord.eligibleLeaderReplicas}. */
+  /**
+   * The replicas outside the ISR that still have all committed records, and so can be elected
+   * safely (KIP-966). It is null or empty unless the ISR is smaller than `min.insync.replicas`.
+   *
+   * See {@linkcode PartitionRecord.eligibleLeaderReplicas}.
+   */
   eligibleLeaderReplicas?: readonly number[] | null | undefined;
-  /** See {@linkcode PartitionRecord.lastKnownElr}. */
+  /**
+   * The fallback for an election when the ISR and the eligible leader replicas are empty (KIP-966).
+   * In practice it holds the last leader while the partition has none, and is otherwise null or
+   * empty.
+   *
+   * See {@linkcode PartitionRecord.lastKnownElr}.
+   */
   lastKnownElr?: readonly number[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The Produce API (key 0), versions 0-13.
  *
+ * A producer sends this to the leader of each partition to append record batches. It carries
+ * plain, idempotent and transactional writes (KIP-98). From version 12, a transactional write
+ * also adds its partitions to the transaction (KIP-890). Kafka 4 removed versions 0 to 2.
+ *
  * @module
  */
 import {
@@ -104,12 +108,19 @@ export const ProduceRequestCodec: MessageCodec<ProduceRequest, ProduceRequestIni
 /** A struct in ProduceRequest, versions 0-13. */
 export interface ProduceRequestPartitionProduceData {
   /**
+   * The number of the partition, counted from 0. The producer chooses it, usually from a hash of
+   * the record key; the broker does no partitioning.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ProduceRequest.json PartitionProduceData.Index
    */
   index: number;
   /**
+   * The encoded records. From version 3, this must be exactly one batch in format v2, and zstd
+   * requires version 7. A batch larger than the topic's `max.message.bytes` fails with
+   * MESSAGE_TOO_LARGE (10).
+   *
    * Type records, versions 0+, nullable in 0+.
    *
    * @generated from ProduceRequest.json PartitionProduceData.Records
@@ -123,9 +134,20 @@ export interface ProduceRequestPartitionProduceData {
  * The input for encoding ProduceRequestPartitionProduceData. Omitted fields get their default value.
  */
 export interface ProduceRequestPartitionProduceDataInit {
-  /** See {@linkcode ProduceRequestPartitionProduceData.index}. */
+  /**
+   * The number of the partition, counted from 0. The producer chooses it, usually from a hash of
+   * the record key; the broker does no partitioning.
+   *
+   * See {@linkcode ProduceRequestPartitionProduceData.index}.
+   */
   index: number;
-  /** See {@linkcode ProduceRequestPartitionProduceData.records}. */
+  /**
+   * The encoded records. From version 3, this must be exactly one batch in format v2, and zstd
+   * requires version 7. A batch larger than the topic's `max.message.bytes` fails with
+   * MESSAGE_TOO_LARGE (10).
+   *
+   * See {@linkcode ProduceRequestPartitionProduceData.records}.
+   */
   records: Uint8Array | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -134,18 +156,27 @@ export interface ProduceRequestPartitionProduceDataInit {
 /** A struct in ProduceRequest, versions 0-13. */
 export interface ProduceRequestTopicProduceData {
   /**
+   * The topic to append to, which this request never creates. From version 13, `topicId` replaces
+   * it.
+   *
    * Type string, versions 0-12, ignorable, entity type topicName.
    *
    * @generated from ProduceRequest.json TopicProduceData.Name
    */
   name: string;
   /**
+   * The topic to append to, by the UUID that Metadata returns (KIP-516). It replaces `name`. An ID
+   * that the broker does not know fails with UNKNOWN_TOPIC_ID (100).
+   *
    * Type uuid, versions 13+, ignorable.
    *
    * @generated from ProduceRequest.json TopicProduceData.TopicId
    */
   topicId: string;
   /**
+   * One entry for each partition to append to. The receiving broker must be the leader, or the
+   * entry fails with NOT_LEADER_OR_FOLLOWER (6).
+   *
    * Type []PartitionProduceData, versions 0+.
    *
    * @generated from ProduceRequest.json TopicProduceData.PartitionData
@@ -159,37 +190,73 @@ export interface ProduceRequestTopicProduceData {
  * The input for encoding ProduceRequestTopicProduceData. Omitted fields get their default value.
  */
 export interface ProduceRequestTopicProduceDataInit {
-  /** See {@linkcode ProduceRequestTopicProduceData.name}. */
+  /**
+   * The topic to append to, which this request never creates. From version 13, `topicId` replaces
+   * it.
+   *
+   * See {@linkcode ProduceRequestTopicProduceData.name}.
+   */
   name?: string | undefined;
-  /** See {@linkcode ProduceRequestTopicProduceData.topicId}. */
+  /**
+   * The topic to append to, by the UUID that Metadata returns (KIP-516). It replaces `name`. An ID
+   * that the broker does not know fails with UNKNOWN_TOPIC_ID (100).
+   *
+   * See {@linkcode ProduceRequestTopicProduceData.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode ProduceRequestTopicProduceData.partitionData}. */
+  /**
+   * One entry for each partition to append to. The receiving broker must be the leader, or the
+   * entry fails with NOT_LEADER_OR_FOLLOWER (6).
+   *
+   * See {@linkcode ProduceRequestTopicProduceData.partitionData}.
+   */
   partitionData: readonly ProduceRequestPartitionProduceDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 0. Versions: 0-13. Flexible versions: 9+. */
+/**
+ * A producer sends this to the leader of each partition to append record batches. It carries
+ * plain, idempotent and transactional writes (KIP-98). From version 12, a transactional write
+ * also adds its partitions to the transaction (KIP-890). Kafka 4 removed versions 0 to 2.
+ *
+ * A request with API key 0. Versions: 0-13. Flexible versions: 9+.
+ */
 export interface ProduceRequest {
   /**
+   * The producer's `transactional.id` config, or null if it is not transactional. Transactional
+   * batches require it, and WRITE permission on it, or they fail with
+   * TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53).
+   *
    * Type string, versions 3+, nullable in 3+, default null, entity type transactionalId.
    *
    * @generated from ProduceRequest.json TransactionalId
    */
   transactionalId: string | null;
   /**
+   * When the leader responds: -1 after all in-sync replicas have the records, 1 after it has them
+   * itself, and 0 never. Idempotent and transactional producers must use -1. Only -1 enforces
+   * `min.insync.replicas` on the write.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ProduceRequest.json Acks
    */
   acks: number;
   /**
+   * How long the leader waits for replication when `acks` is -1, in milliseconds. It then returns
+   * REQUEST_TIMED_OUT (7), but the records stay in its log. The Java producer sends
+   * `request.timeout.ms`.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ProduceRequest.json TimeoutMs
    */
   timeoutMs: number;
   /**
+   * The records to append, grouped by topic. Each partition succeeds or fails independently of the
+   * others.
+   *
    * Type []TopicProduceData, versions 0+.
    *
    * @generated from ProduceRequest.json TopicData
@@ -201,15 +268,44 @@ export interface ProduceRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ProduceRequest. Omitted fields get their default value. */
+/**
+ * A producer sends this to the leader of each partition to append record batches. It carries
+ * plain, idempotent and transactional writes (KIP-98). From version 12, a transactional write
+ * also adds its partitions to the transaction (KIP-890). Kafka 4 removed versions 0 to 2.
+ *
+ * The input for encoding ProduceRequest. Omitted fields get their default value.
+ */
 export interface ProduceRequestInit {
-  /** See {@linkcode ProduceRequest.transactionalId}. */
+  /**
+   * The producer's `transactional.id` config, or null if it is not transactional. Transactional
+   * batches require it, and WRITE permission on it, or they fail with
+   * TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53).
+   *
+   * See {@linkcode ProduceRequest.transactionalId}.
+   */
   transactionalId?: string | null | undefined;
-  /** See {@linkcode ProduceRequest.acks}. */
+  /**
+   * When the leader responds: -1 after all in-sync replicas have the records, 1 after it has them
+   * itself, and 0 never. Idempotent and transactional producers must use -1. Only -1 enforces
+   * `min.insync.replicas` on the write.
+   *
+   * See {@linkcode ProduceRequest.acks}.
+   */
   acks: number;
-  /** See {@linkcode ProduceRequest.timeoutMs}. */
+  /**
+   * How long the leader waits for replication when `acks` is -1, in milliseconds. It then returns
+   * REQUEST_TIMED_OUT (7), but the records stay in its log. The Java producer sends
+   * `request.timeout.ms`.
+   *
+   * See {@linkcode ProduceRequest.timeoutMs}.
+   */
   timeoutMs: number;
-  /** See {@linkcode ProduceRequest.topicData}. */
+  /**
+   * The records to append, grouped by topic. Each partition succeeds or fails independently of the
+   * others.
+   *
+   * See {@linkcode ProduceRequest.topicData}.
+   */
   topicData: readonly ProduceRequestTopicProduceDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -385,12 +481,16 @@ export const ProduceResponseCodec: MessageCodec<ProduceResponse, ProduceResponse
 /** A struct in ProduceResponse, versions 8-13. */
 export interface ProduceResponseBatchIndexAndErrorMessage {
   /**
+   * The position of the invalid record within its batch, counted from 0.
+   *
    * Type int32, versions 8+.
    *
    * @generated from ProduceResponse.json BatchIndexAndErrorMessage.BatchIndex
    */
   batchIndex: number;
   /**
+   * Why this record is invalid, for people to read, or null if there are no details.
+   *
    * Type string, versions 8+, nullable in 8+, default null.
    *
    * @generated from ProduceResponse.json BatchIndexAndErrorMessage.BatchIndexErrorMessage
@@ -404,9 +504,17 @@ export interface ProduceResponseBatchIndexAndErrorMessage {
  * The input for encoding ProduceResponseBatchIndexAndErrorMessage. Omitted fields get their default value.
  */
 export interface ProduceResponseBatchIndexAndErrorMessageInit {
-  /** See {@linkcode ProduceResponseBatchIndexAndErrorMessage.batchIndex}. */
+  /**
+   * The position of the invalid record within its batch, counted from 0.
+   *
+   * See {@linkcode ProduceResponseBatchIndexAndErrorMessage.batchIndex}.
+   */
   batchIndex: number;
-  /** See {@linkcode ProduceResponseBatchIndexAndErrorMessage.batchIndexErrorMessage}. */
+  /**
+   * Why this record is invalid, for people to read, or null if there are no details.
+   *
+   * See {@linkcode ProduceResponseBatchIndexAndErrorMessage.batchIndexErrorMessage}.
+   */
   batchIndexErrorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -415,12 +523,18 @@ export interface ProduceResponseBatchIndexAndErrorMessageInit {
 /** A struct in ProduceResponse, versions 10-13. */
 export interface ProduceResponseLeaderIdAndEpoch {
   /**
+   * The node ID of the broker to retry on, or -1 if none is known. Its address is in
+   * `nodeEndpoints`.
+   *
    * Type int32, versions 10+, default -1, entity type brokerId.
    *
    * @generated from ProduceResponse.json LeaderIdAndEpoch.LeaderId
    */
   leaderId: number;
   /**
+   * The epoch of that leader, or -1 if unknown. The producer should switch only if this is newer
+   * than the epoch in its own metadata.
+   *
    * Type int32, versions 10+, default -1.
    *
    * @generated from ProduceResponse.json LeaderIdAndEpoch.LeaderEpoch
@@ -434,9 +548,19 @@ export interface ProduceResponseLeaderIdAndEpoch {
  * The input for encoding ProduceResponseLeaderIdAndEpoch. Omitted fields get their default value.
  */
 export interface ProduceResponseLeaderIdAndEpochInit {
-  /** See {@linkcode ProduceResponseLeaderIdAndEpoch.leaderId}. */
+  /**
+   * The node ID of the broker to retry on, or -1 if none is known. Its address is in
+   * `nodeEndpoints`.
+   *
+   * See {@linkcode ProduceResponseLeaderIdAndEpoch.leaderId}.
+   */
   leaderId?: number | undefined;
-  /** See {@linkcode ProduceResponseLeaderIdAndEpoch.leaderEpoch}. */
+  /**
+   * The epoch of that leader, or -1 if unknown. The producer should switch only if this is newer
+   * than the epoch in its own metadata.
+   *
+   * See {@linkcode ProduceResponseLeaderIdAndEpoch.leaderEpoch}.
+   */
   leaderEpoch?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -445,48 +569,74 @@ export interface ProduceResponseLeaderIdAndEpochInit {
 /** A struct in ProduceResponse, versions 0-13. */
 export interface ProduceResponsePartitionProduceResponse {
   /**
+   * The number of the partition that the batch was sent to, as in the request.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.Index
    */
   index: number;
   /**
+   * 0 on success. NOT_LEADER_OR_FOLLOWER (6), REQUEST_TIMED_OUT (7) and NOT_ENOUGH_REPLICAS (19)
+   * are retriable. Other errors include MESSAGE_TOO_LARGE (10), OUT_OF_ORDER_SEQUENCE_NUMBER (45),
+   * INVALID_PRODUCER_EPOCH (47) and INVALID_RECORD (87).
+   *
    * Type int16, versions 0+.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.ErrorCode
    */
   errorCode: number;
   /**
+   * The offset assigned to the first record of the batch, or -1 if it was rejected. The other
+   * records follow consecutively. A retry that the broker recognizes as a duplicate returns the
+   * original offset.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.BaseOffset
    */
   baseOffset: bigint;
   /**
+   * The timestamp that the broker assigned to the records, in milliseconds since the Unix epoch, if
+   * the topic's `message.timestamp.type` is LogAppendTime. With CreateTime, it is normally -1 and
+   * the producer's timestamps apply.
+   *
    * Type int64, versions 2+, default -1, ignorable.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.LogAppendTimeMs
    */
   logAppendTimeMs: bigint;
   /**
+   * The earliest offset that the partition retains, or -1 if unknown. After UNKNOWN_PRODUCER_ID
+   * (59), the producer uses it to detect that retention removed its earlier records.
+   *
    * Type int64, versions 5+, default -1, ignorable.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.LogStartOffset
    */
   logStartOffset: bigint;
   /**
+   * The records that failed validation, such as those without a key on a compacted topic (KIP-467).
+   * If there are any, the valid records of the batch were not appended either.
+   *
    * Type []BatchIndexAndErrorMessage, versions 8+, ignorable.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.RecordErrors
    */
   recordErrors: readonly ProduceResponseBatchIndexAndErrorMessage[];
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 8+, nullable in 8+, default null, ignorable.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The leader that this broker knows of, set with NOT_LEADER_OR_FOLLOWER (6) so that the producer
+   * can retry without waiting for new metadata (KIP-951).
+   *
    * Type LeaderIdAndEpoch, versions 10+, tag 0 in 10+.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.CurrentLeader
@@ -500,21 +650,63 @@ export interface ProduceResponsePartitionProduceResponse {
  * The input for encoding ProduceResponsePartitionProduceResponse. Omitted fields get their default value.
  */
 export interface ProduceResponsePartitionProduceResponseInit {
-  /** See {@linkcode ProduceResponsePartitionProduceResponse.index}. */
+  /**
+   * The number of the partition that the batch was sent to, as in the request.
+   *
+   * See {@linkcode ProduceResponsePartitionProduceResponse.index}.
+   */
   index: number;
-  /** See {@linkcode ProduceResponsePartitionProduceResponse.errorCode}. */
+  /**
+   * 0 on success. NOT_LEADER_OR_FOLLOWER (6), REQUEST_TIMED_OUT (7) and NOT_ENOUGH_REPLICAS (19)
+   * are retriable. Other errors include MESSAGE_TOO_LARGE (10), OUT_OF_ORDER_SEQUENCE_NUMBER (45),
+   * INVALID_PRODUCER_EPOCH (47) and INVALID_RECORD (87).
+   *
+   * See {@linkcode ProduceResponsePartitionProduceResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ProduceResponsePartitionProduceResponse.baseOffset}. */
+  /**
+   * The offset assigned to the first record of the batch, or -1 if it was rejected. The other
+   * records follow consecutively. A retry that the broker recognizes as a duplicate returns the
+   * original offset.
+   *
+   * See {@linkcode ProduceResponsePartitionProduceResponse.baseOffset}.
+   */
   baseOffset: bigint;
-  /** See {@linkcode ProduceResponsePartitionProduceResponse.logAppendTimeMs}. */
+  /**
+   * The timestamp that the broker assigned to the records, in milliseconds since the Unix epoch, if
+   * the topic's `message.timestamp.type` is LogAppendTime. With CreateTime, it is normally -1 and
+   * the producer's timestamps apply.
+   *
+   * See {@linkcode ProduceResponsePartitionProduceResponse.logAppendTimeMs}.
+   */
   logAppendTimeMs?: bigint | undefined;
-  /** See {@linkcode ProduceResponsePartitionProduceResponse.logStartOffset}. */
+  /**
+   * The earliest offset that the partition retains, or -1 if unknown. After UNKNOWN_PRODUCER_ID
+   * (59), the producer uses it to detect that retention removed its earlier records.
+   *
+   * See {@linkcode ProduceResponsePartitionProduceResponse.logStartOffset}.
+   */
   logStartOffset?: bigint | undefined;
-  /** See {@linkcode ProduceResponsePartitionProduceResponse.recordErrors}. */
+  /**
+   * The records that failed validation, such as those without a key on a compacted topic (KIP-467).
+   * If there are any, the valid records of the batch were not appended either.
+   *
+   * See {@linkcode ProduceResponsePartitionProduceResponse.recordErrors}.
+   */
   recordErrors?: readonly ProduceResponseBatchIndexAndErrorMessageInit[] | undefined;
-  /** See {@linkcode ProduceResponsePartitionProduceResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ProduceResponsePartitionProduceResponse.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode ProduceResponsePartitionProduceResponse.currentLeader}. */
+  /**
+   * The leader that this broker knows of, set with NOT_LEADER_OR_FOLLOWER (6) so that the producer
+   * can retry without waiting for new metadata (KIP-951).
+   *
+   * See {@linkcode ProduceResponsePartitionProduceResponse.currentLeader}.
+   */
   currentLeader?: ProduceResponseLeaderIdAndEpochInit | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -523,18 +715,25 @@ export interface ProduceResponsePartitionProduceResponseInit {
 /** A struct in ProduceResponse, versions 0-13. */
 export interface ProduceResponseTopicProduceResponse {
   /**
+   * The topic as it was named in the request. From version 13, `topicId` replaces it.
+   *
    * Type string, versions 0-12, ignorable, entity type topicName.
    *
    * @generated from ProduceResponse.json TopicProduceResponse.Name
    */
   name: string;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 13+, ignorable.
    *
    * @generated from ProduceResponse.json TopicProduceResponse.TopicId
    */
   topicId: string;
   /**
+   * The outcome for each partition of this topic. A batch is appended whole or not at all.
+   *
    * Type []PartitionProduceResponse, versions 0+.
    *
    * @generated from ProduceResponse.json TopicProduceResponse.PartitionResponses
@@ -548,11 +747,24 @@ export interface ProduceResponseTopicProduceResponse {
  * The input for encoding ProduceResponseTopicProduceResponse. Omitted fields get their default value.
  */
 export interface ProduceResponseTopicProduceResponseInit {
-  /** See {@linkcode ProduceResponseTopicProduceResponse.name}. */
+  /**
+   * The topic as it was named in the request. From version 13, `topicId` replaces it.
+   *
+   * See {@linkcode ProduceResponseTopicProduceResponse.name}.
+   */
   name?: string | undefined;
-  /** See {@linkcode ProduceResponseTopicProduceResponse.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ProduceResponseTopicProduceResponse.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode ProduceResponseTopicProduceResponse.partitionResponses}. */
+  /**
+   * The outcome for each partition of this topic. A batch is appended whole or not at all.
+   *
+   * See {@linkcode ProduceResponseTopicProduceResponse.partitionResponses}.
+   */
   partitionResponses: readonly ProduceResponsePartitionProduceResponseInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -561,24 +773,32 @@ export interface ProduceResponseTopicProduceResponseInit {
 /** A struct in ProduceResponse, versions 10-13. */
 export interface ProduceResponseNodeEndpoint {
   /**
+   * The ID by which `currentLeader.leaderId` refers to this broker.
+   *
    * Type int32, versions 10+, entity type brokerId.
    *
    * @generated from ProduceResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
+   * The host name or IP address that the node advertises.
+   *
    * Type string, versions 10+.
    *
    * @generated from ProduceResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
+   * The TCP port that the node advertises.
+   *
    * Type int32, versions 10+.
    *
    * @generated from ProduceResponse.json NodeEndpoint.Port
    */
   port: number;
   /**
+   * The node's `broker.rack` config, or null if it is not set.
+   *
    * Type string, versions 10+, nullable in 10+, default null.
    *
    * @generated from ProduceResponse.json NodeEndpoint.Rack
@@ -592,33 +812,66 @@ export interface ProduceResponseNodeEndpoint {
  * The input for encoding ProduceResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface ProduceResponseNodeEndpointInit {
-  /** See {@linkcode ProduceResponseNodeEndpoint.nodeId}. */
+  /**
+   * The ID by which `currentLeader.leaderId` refers to this broker.
+   *
+   * See {@linkcode ProduceResponseNodeEndpoint.nodeId}.
+   */
   nodeId: number;
-  /** See {@linkcode ProduceResponseNodeEndpoint.host}. */
+  /**
+   * The host name or IP address that the node advertises.
+   *
+   * See {@linkcode ProduceResponseNodeEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode ProduceResponseNodeEndpoint.port}. */
+  /**
+   * The TCP port that the node advertises.
+   *
+   * See {@linkcode ProduceResponseNodeEndpoint.port}.
+   */
   port: number;
-  /** See {@linkcode ProduceResponseNodeEndpoint.rack}. */
+  /**
+   * The node's `broker.rack` config, or null if it is not set.
+   *
+   * See {@linkcode ProduceResponseNodeEndpoint.rack}.
+   */
   rack?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 0. Versions: 0-13. Flexible versions: 9+. */
+/**
+ * Returns the offset at which each batch was appended, or its error. After NOT_LEADER_OR_FOLLOWER
+ * (6), the producer finds the new leader and retries. Retrying after REQUEST_TIMED_OUT (7) can
+ * duplicate records unless the producer is idempotent. If `acks` is 0, there is no response, and
+ * the broker closes the connection on an error.
+ *
+ * A response with API key 0. Versions: 0-13. Flexible versions: 9+.
+ */
 export interface ProduceResponse {
   /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
    * Type []TopicProduceResponse, versions 0+.
    *
    * @generated from ProduceResponse.json Responses
    */
   responses: readonly ProduceResponseTopicProduceResponse[];
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 1+, default 0, ignorable.
    *
    * @generated from ProduceResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * The addresses of the live brokers that `currentLeader` fields refer to, for the listener that
+   * received the request (KIP-951). It is empty if no partition was redirected.
+   *
    * Type []NodeEndpoint, versions 10+, tag 0 in 10+.
    *
    * @generated from ProduceResponse.json NodeEndpoints
@@ -630,13 +883,36 @@ export interface ProduceResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ProduceResponse. Omitted fields get their default value. */
+/**
+ * Returns the offset at which each batch was appended, or its error. After NOT_LEADER_OR_FOLLOWER
+ * (6), the producer finds the new leader and retries. Retrying after REQUEST_TIMED_OUT (7) can
+ * duplicate records unless the producer is idempotent. If `acks` is 0, there is no response, and
+ * the broker closes the connection on an error.
+ *
+ * The input for encoding ProduceResponse. Omitted fields get their default value.
+ */
 export interface ProduceResponseInit {
-  /** See {@linkcode ProduceResponse.responses}. */
+  /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
+   * See {@linkcode ProduceResponse.responses}.
+   */
   responses: readonly ProduceResponseTopicProduceResponseInit[];
-  /** See {@linkcode ProduceResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ProduceResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode ProduceResponse.nodeEndpoints}. */
+  /**
+   * The addresses of the live brokers that `currentLeader` fields refer to, for the listener that
+   * received the request (KIP-951). It is empty if no partition was redirected.
+   *
+   * See {@linkcode ProduceResponse.nodeEndpoints}.
+   */
   nodeEndpoints?: readonly ProduceResponseNodeEndpointInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -981,7 +1257,20 @@ function newProduceResponseLeaderIdAndEpoch(): ProduceResponseLeaderIdAndEpoch {
   };
 }
 
-/** The Produce API for clients: encodes requests and decodes responses. */
+/**
+ * The Produce API for clients: encodes requests and decodes responses.
+ *
+ * A producer sends this to the leader of each partition to append record batches. It carries
+ * plain, idempotent and transactional writes (KIP-98). From version 12, a transactional write
+ * also adds its partitions to the transaction (KIP-890). Kafka 4 removed versions 0 to 2.
+ *
+ * Returns the offset at which each batch was appended, or its error. After NOT_LEADER_OR_FOLLOWER
+ * (6), the producer finds the new leader and retries. Retrying after REQUEST_TIMED_OUT (7) can
+ * duplicate records unless the producer is idempotent. If `acks` is 0, there is no response, and
+ * the broker closes the connection on an error.
+ *
+ * See {@linkcode ProduceRequest} and {@linkcode ProduceResponse} for the fields.
+ */
 export const Produce: Api<ProduceRequestInit, ProduceResponse> = {
   name: "Produce",
   key: 0,

@@ -3,6 +3,10 @@
 /**
  * The ProducerIdsRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that reserves a block of 1,000 producer IDs for a broker
+ * (KIP-730). The active controller writes it for AllocateProducerIds, so that no ID is assigned
+ * twice, even after a failover.
+ *
  * @module
  */
 import {
@@ -69,21 +73,34 @@ export const ProducerIdsRecordCodec: MessageCodec<ProducerIdsRecord, ProducerIds
   write: writeProducerIdsRecord,
 };
 
-/** A metadata record of type 15. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that reserves a block of 1,000 producer IDs for a broker
+ * (KIP-730). The active controller writes it for AllocateProducerIds, so that no ID is assigned
+ * twice, even after a failover.
+ *
+ * A metadata record of type 15. Versions: 0. Flexible versions: 0+.
+ */
 export interface ProducerIdsRecord {
   /**
+   * The node ID of the broker that received the block. It is -1 in a snapshot.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from ProducerIdsRecord.json BrokerId
    */
   brokerId: number;
   /**
+   * The epoch of that broker's registration when it requested the block. It is -1 in a snapshot.
+   *
    * Type int64, versions 0+, default -1.
    *
    * @generated from ProducerIdsRecord.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
+   * The first ID after the reserved block, where the next block will start. It must increase with
+   * each record.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ProducerIdsRecord.json NextProducerId
@@ -95,13 +112,32 @@ export interface ProducerIdsRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ProducerIdsRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that reserves a block of 1,000 producer IDs for a broker
+ * (KIP-730). The active controller writes it for AllocateProducerIds, so that no ID is assigned
+ * twice, even after a failover.
+ *
+ * The input for encoding ProducerIdsRecord. Omitted fields get their default value.
+ */
 export interface ProducerIdsRecordInit {
-  /** See {@linkcode ProducerIdsRecord.brokerId}. */
+  /**
+   * The node ID of the broker that received the block. It is -1 in a snapshot.
+   *
+   * See {@linkcode ProducerIdsRecord.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode ProducerIdsRecord.brokerEpoch}. */
+  /**
+   * The epoch of that broker's registration when it requested the block. It is -1 in a snapshot.
+   *
+   * See {@linkcode ProducerIdsRecord.brokerEpoch}.
+   */
   brokerEpoch?: bigint | undefined;
-  /** See {@linkcode ProducerIdsRecord.nextProducerId}. */
+  /**
+   * The first ID after the reserved block, where the next block will start. It must increase with
+   * each record.
+   *
+   * See {@linkcode ProducerIdsRecord.nextProducerId}.
+   */
   nextProducerId: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The ProducerSnapshot message, versions 1.
  *
+ * The state of a partition's idempotent and transactional producers, stored after an int16
+ * version in a `.snapshot` file that is named after a log offset (KIP-98). A broker writes one
+ * when it rolls a segment or shuts down, so that it can recover that state without reading the
+ * whole log.
+ *
  * @module
  */
 import {
@@ -79,48 +84,71 @@ export const ProducerSnapshotCodec: MessageCodec<ProducerSnapshot, ProducerSnaps
 /** A struct in ProducerSnapshot, versions 1. */
 export interface ProducerSnapshotProducerEntry {
   /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
    * Type int64, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.ProducerId
    */
   producerId: bigint;
   /**
+   * The producer's latest epoch in this partition. Batches with a lower one are rejected with
+   * INVALID_PRODUCER_EPOCH (47).
+   *
    * Type int16, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.Epoch
    */
   epoch: number;
   /**
+   * The sequence number of the last record in the producer's last batch, or -1 if there is none.
+   * Its next batch must start with the following number.
+   *
    * Type int32, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.LastSequence
    */
   lastSequence: number;
   /**
+   * The offset of the last record in the producer's last data batch, or -1 if there is none.
+   *
    * Type int64, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.LastOffset
    */
   lastOffset: bigint;
   /**
+   * The last offset of that batch minus its first. From it, the broker recovers the batch's first
+   * sequence number and offset, to recognize a retry.
+   *
    * Type int32, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.OffsetDelta
    */
   offsetDelta: number;
   /**
+   * The timestamp of the producer's last batch or transaction marker, in milliseconds since the
+   * Unix epoch. The entry expires `producer.id.expiration.ms` later, unless a transaction is open.
+   *
    * Type int64, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.Timestamp
    */
   timestamp: bigint;
   /**
+   * The coordinator epoch in the producer's last transaction marker, or -1 if there was none.
+   * Markers from a coordinator with a lower epoch are rejected.
+   *
    * Type int32, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.CoordinatorEpoch
    */
   coordinatorEpoch: number;
   /**
+   * Where the producer's open transaction starts in this partition, or -1 if none is open. The last
+   * stable offset cannot advance past it.
+   *
    * Type int64, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.CurrentTxnFirstOffset
@@ -132,35 +160,87 @@ export interface ProducerSnapshotProducerEntry {
  * The input for encoding ProducerSnapshotProducerEntry. Omitted fields get their default value.
  */
 export interface ProducerSnapshotProducerEntryInit {
-  /** See {@linkcode ProducerSnapshotProducerEntry.producerId}. */
+  /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
+   * See {@linkcode ProducerSnapshotProducerEntry.producerId}.
+   */
   producerId: bigint;
-  /** See {@linkcode ProducerSnapshotProducerEntry.epoch}. */
+  /**
+   * The producer's latest epoch in this partition. Batches with a lower one are rejected with
+   * INVALID_PRODUCER_EPOCH (47).
+   *
+   * See {@linkcode ProducerSnapshotProducerEntry.epoch}.
+   */
   epoch: number;
-  /** See {@linkcode ProducerSnapshotProducerEntry.lastSequence}. */
+  /**
+   * The sequence number of the last record in the producer's last batch, or -1 if there is none.
+   * Its next batch must start with the following number.
+   *
+   * See {@linkcode ProducerSnapshotProducerEntry.lastSequence}.
+   */
   lastSequence: number;
-  /** See {@linkcode ProducerSnapshotProducerEntry.lastOffset}. */
+  /**
+   * The offset of the last record in the producer's last data batch, or -1 if there is none.
+   *
+   * See {@linkcode ProducerSnapshotProducerEntry.lastOffset}.
+   */
   lastOffset: bigint;
-  /** See {@linkcode ProducerSnapshotProducerEntry.offsetDelta}. */
+  /**
+   * The last offset of that batch minus its first. From it, the broker recovers the batch's first
+   * sequence number and offset, to recognize a retry.
+   *
+   * See {@linkcode ProducerSnapshotProducerEntry.offsetDelta}.
+   */
   offsetDelta: number;
-  /** See {@linkcode ProducerSnapshotProducerEntry.timestamp}. */
+  /**
+   * The timestamp of the producer's last batch or transaction marker, in milliseconds since the
+   * Unix epoch. The entry expires `producer.id.expiration.ms` later, unless a transaction is open.
+   *
+   * See {@linkcode ProducerSnapshotProducerEntry.timestamp}.
+   */
   timestamp: bigint;
-  /** See {@linkcode ProducerSnapshotProducerEntry.coordinatorEpoch}. */
+  /**
+   * The coordinator epoch in the producer's last transaction marker, or -1 if there was none.
+   * Markers from a coordinator with a lower epoch are rejected.
+   *
+   * See {@linkcode ProducerSnapshotProducerEntry.coordinatorEpoch}.
+   */
   coordinatorEpoch: number;
-  /** See {@linkcode ProducerSnapshotProducerEntry.currentTxnFirstOffset}. */
+  /**
+   * Where the producer's open transaction starts in this partition, or -1 if none is open. The last
+   * stable offset cannot advance past it.
+   *
+   * See {@linkcode ProducerSnapshotProducerEntry.currentTxnFirstOffset}.
+   */
   currentTxnFirstOffset: bigint;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** A message without an API key. Versions: 1. Flexible versions: none. */
+/**
+ * The state of a partition's idempotent and transactional producers, stored after an int16
+ * version in a `.snapshot` file that is named after a log offset (KIP-98). A broker writes one
+ * when it rolls a segment or shuts down, so that it can recover that state without reading the
+ * whole log.
+ *
+ * A message without an API key. Versions: 1. Flexible versions: none.
+ */
 export interface ProducerSnapshot {
   /**
+   * The CRC-32C checksum of all bytes after this field. If it does not match, the broker discards
+   * the file and recovers from an older snapshot or the log.
+   *
    * Type uint32, versions 1.
    *
    * @generated from ProducerSnapshot.json Crc
    */
   crc: number;
   /**
+   * One entry for each producer ID that has written to the partition and has not expired. Only the
+   * producer's last batch is described.
+   *
    * Type []ProducerEntry, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntries
@@ -170,11 +250,28 @@ export interface ProducerSnapshot {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ProducerSnapshot. Omitted fields get their default value. */
+/**
+ * The state of a partition's idempotent and transactional producers, stored after an int16
+ * version in a `.snapshot` file that is named after a log offset (KIP-98). A broker writes one
+ * when it rolls a segment or shuts down, so that it can recover that state without reading the
+ * whole log.
+ *
+ * The input for encoding ProducerSnapshot. Omitted fields get their default value.
+ */
 export interface ProducerSnapshotInit {
-  /** See {@linkcode ProducerSnapshot.crc}. */
+  /**
+   * The CRC-32C checksum of all bytes after this field. If it does not match, the broker discards
+   * the file and recovers from an older snapshot or the log.
+   *
+   * See {@linkcode ProducerSnapshot.crc}.
+   */
   crc?: number | undefined;
-  /** See {@linkcode ProducerSnapshot.producerEntries}. */
+  /**
+   * One entry for each producer ID that has written to the partition and has not expired. Only the
+   * producer's last batch is described.
+   *
+   * See {@linkcode ProducerSnapshot.producerEntries}.
+   */
   producerEntries?: readonly ProducerSnapshotProducerEntryInit[] | undefined;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

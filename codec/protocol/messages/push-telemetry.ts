@@ -3,6 +3,10 @@
 /**
  * The PushTelemetry API (key 72), versions 0.
  *
+ * A client sends this to any broker, once per push interval, with the metrics that
+ * GetTelemetrySubscriptions requested (KIP-714). The broker passes them to its client telemetry
+ * plugin. Java clients do this unless `enable.metrics.push` is false.
+ *
  * @module
  */
 import {
@@ -85,33 +89,53 @@ export const PushTelemetryRequestCodec: MessageCodec<
   write: writePushTelemetryRequest,
 };
 
-/** A request with API key 72. Versions: 0. Flexible versions: 0+. */
+/**
+ * A client sends this to any broker, once per push interval, with the metrics that
+ * GetTelemetrySubscriptions requested (KIP-714). The broker passes them to its client telemetry
+ * plugin. Java clients do this unless `enable.metrics.push` is false.
+ *
+ * A request with API key 72. Versions: 0. Flexible versions: 0+.
+ */
 export interface PushTelemetryRequest {
   /**
+   * The ID that GetTelemetrySubscriptions returned. The zero UUID fails with INVALID_REQUEST (42).
+   *
    * Type uuid, versions 0+.
    *
    * @generated from PushTelemetryRequest.json ClientInstanceId
    */
   clientInstanceId: string;
   /**
+   * The value from the latest GetTelemetrySubscriptions response. If the subscription has changed
+   * since then, the request fails with UNKNOWN_SUBSCRIPTION_ID (117).
+   *
    * Type int32, versions 0+.
    *
    * @generated from PushTelemetryRequest.json SubscriptionId
    */
   subscriptionId: number;
   /**
+   * Set this to true in the last push of a client that is closing. The broker accepts that push
+   * before the interval has passed, and rejects later ones with INVALID_REQUEST (42).
+   *
    * Type bool, versions 0+.
    *
    * @generated from PushTelemetryRequest.json Terminating
    */
   terminating: boolean;
   /**
+   * How `metrics` is compressed: 0 for not at all, or one of the `acceptedCompressionTypes`, which
+   * are 1 for gzip, 2 for snappy, 3 for lz4 and 4 for zstd.
+   *
    * Type int8, versions 0+.
    *
    * @generated from PushTelemetryRequest.json CompressionType
    */
   compressionType: number;
   /**
+   * An OpenTelemetry (OTLP) `MetricsData` message, serialized with Protocol Buffers and then
+   * compressed. Its size must not exceed `telemetryMaxBytes`.
+   *
    * Type bytes, versions 0+, secret.
    *
    * @generated from PushTelemetryRequest.json Metrics
@@ -123,17 +147,47 @@ export interface PushTelemetryRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding PushTelemetryRequest. Omitted fields get their default value. */
+/**
+ * A client sends this to any broker, once per push interval, with the metrics that
+ * GetTelemetrySubscriptions requested (KIP-714). The broker passes them to its client telemetry
+ * plugin. Java clients do this unless `enable.metrics.push` is false.
+ *
+ * The input for encoding PushTelemetryRequest. Omitted fields get their default value.
+ */
 export interface PushTelemetryRequestInit {
-  /** See {@linkcode PushTelemetryRequest.clientInstanceId}. */
+  /**
+   * The ID that GetTelemetrySubscriptions returned. The zero UUID fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode PushTelemetryRequest.clientInstanceId}.
+   */
   clientInstanceId: string;
-  /** See {@linkcode PushTelemetryRequest.subscriptionId}. */
+  /**
+   * The value from the latest GetTelemetrySubscriptions response. If the subscription has changed
+   * since then, the request fails with UNKNOWN_SUBSCRIPTION_ID (117).
+   *
+   * See {@linkcode PushTelemetryRequest.subscriptionId}.
+   */
   subscriptionId: number;
-  /** See {@linkcode PushTelemetryRequest.terminating}. */
+  /**
+   * Set this to true in the last push of a client that is closing. The broker accepts that push
+   * before the interval has passed, and rejects later ones with INVALID_REQUEST (42).
+   *
+   * See {@linkcode PushTelemetryRequest.terminating}.
+   */
   terminating: boolean;
-  /** See {@linkcode PushTelemetryRequest.compressionType}. */
+  /**
+   * How `metrics` is compressed: 0 for not at all, or one of the `acceptedCompressionTypes`, which
+   * are 1 for gzip, 2 for snappy, 3 for lz4 and 4 for zstd.
+   *
+   * See {@linkcode PushTelemetryRequest.compressionType}.
+   */
   compressionType: number;
-  /** See {@linkcode PushTelemetryRequest.metrics}. */
+  /**
+   * An OpenTelemetry (OTLP) `MetricsData` message, serialized with Protocol Buffers and then
+   * compressed. Its size must not exceed `telemetryMaxBytes`.
+   *
+   * See {@linkcode PushTelemetryRequest.metrics}.
+   */
   metrics: Uint8Array;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -227,15 +281,29 @@ export const PushTelemetryResponseCodec: MessageCodec<
   write: writePushTelemetryResponse,
 };
 
-/** A response with API key 72. Versions: 0. Flexible versions: 0+. */
+/**
+ * Reports whether the broker accepted the metrics. After UNKNOWN_SUBSCRIPTION_ID (117) or
+ * UNSUPPORTED_COMPRESSION_TYPE (76), the client requests its subscription again at once. After
+ * INVALID_REQUEST (42) or INVALID_RECORD (87), it stops pushing.
+ *
+ * A response with API key 72. Versions: 0. Flexible versions: 0+.
+ */
 export interface PushTelemetryResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from PushTelemetryResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the metrics were accepted. Errors include UNKNOWN_SUBSCRIPTION_ID (117),
+   * TELEMETRY_TOO_LARGE (118), THROTTLING_QUOTA_EXCEEDED (89) for an early push, and INVALID_RECORD
+   * (87) if the plugin could not process the payload.
+   *
    * Type int16, versions 0+.
    *
    * @generated from PushTelemetryResponse.json ErrorCode
@@ -247,11 +315,29 @@ export interface PushTelemetryResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding PushTelemetryResponse. Omitted fields get their default value. */
+/**
+ * Reports whether the broker accepted the metrics. After UNKNOWN_SUBSCRIPTION_ID (117) or
+ * UNSUPPORTED_COMPRESSION_TYPE (76), the client requests its subscription again at once. After
+ * INVALID_REQUEST (42) or INVALID_RECORD (87), it stops pushing.
+ *
+ * The input for encoding PushTelemetryResponse. Omitted fields get their default value.
+ */
 export interface PushTelemetryResponseInit {
-  /** See {@linkcode PushTelemetryResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode PushTelemetryResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode PushTelemetryResponse.errorCode}. */
+  /**
+   * 0 if the metrics were accepted. Errors include UNKNOWN_SUBSCRIPTION_ID (117),
+   * TELEMETRY_TOO_LARGE (118), THROTTLING_QUOTA_EXCEEDED (89) for an early push, and INVALID_RECORD
+   * (87) if the plugin could not process the payload.
+   *
+   * See {@linkcode PushTelemetryResponse.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -274,7 +360,19 @@ function writePushTelemetryResponse(w: Writer, m: PushTelemetryResponseInit): vo
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The PushTelemetry API for clients: encodes requests and decodes responses. */
+/**
+ * The PushTelemetry API for clients: encodes requests and decodes responses.
+ *
+ * A client sends this to any broker, once per push interval, with the metrics that
+ * GetTelemetrySubscriptions requested (KIP-714). The broker passes them to its client telemetry
+ * plugin. Java clients do this unless `enable.metrics.push` is false.
+ *
+ * Reports whether the broker accepted the metrics. After UNKNOWN_SUBSCRIPTION_ID (117) or
+ * UNSUPPORTED_COMPRESSION_TYPE (76), the client requests its subscription again at once. After
+ * INVALID_REQUEST (42) or INVALID_RECORD (87), it stops pushing.
+ *
+ * See {@linkcode PushTelemetryRequest} and {@linkcode PushTelemetryResponse} for the fields.
+ */
 export const PushTelemetry: Api<PushTelemetryRequestInit, PushTelemetryResponse> = {
   name: "PushTelemetry",
   key: 72,

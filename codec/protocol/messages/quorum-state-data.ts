@@ -3,6 +3,10 @@
 /**
  * The QuorumStateData message, versions 0-1.
  *
+ * A KRaft replica's election state, which it stores as JSON in the `quorum-state` file of its
+ * metadata log's directory (KIP-595). It survives restarts, so that a voter never votes twice in
+ * one epoch. Version 1 is used when `kraft.version` is 1 (KIP-853).
+ *
  * @module
  */
 import {
@@ -87,6 +91,8 @@ export const QuorumStateDataCodec: MessageCodec<QuorumStateData, QuorumStateData
 /** A struct in QuorumStateData, versions 0. */
 export interface QuorumStateDataVoter {
   /**
+   * The node ID of a voting controller, as listed in `controller.quorum.voters`.
+   *
    * Type int32, versions 0.
    *
    * @generated from QuorumStateData.json Voter.VoterId
@@ -98,51 +104,79 @@ export interface QuorumStateDataVoter {
 
 /** The input for encoding QuorumStateDataVoter. Omitted fields get their default value. */
 export interface QuorumStateDataVoterInit {
-  /** See {@linkcode QuorumStateDataVoter.voterId}. */
+  /**
+   * The node ID of a voting controller, as listed in `controller.quorum.voters`.
+   *
+   * See {@linkcode QuorumStateDataVoter.voterId}.
+   */
   voterId: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A message without an API key. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * A KRaft replica's election state, which it stores as JSON in the `quorum-state` file of its
+ * metadata log's directory (KIP-595). It survives restarts, so that a voter never votes twice in
+ * one epoch. Version 1 is used when `kraft.version` is 1 (KIP-853).
+ *
+ * A message without an API key. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface QuorumStateData {
   /**
+   * Unused. Kafka leaves it empty, and keeps the cluster ID in `meta.properties` instead.
+   *
    * Type string, versions 0.
    *
    * @generated from QuorumStateData.json ClusterId
    */
   clusterId: string;
   /**
+   * The node ID of the leader of `leaderEpoch`, or -1 if this replica does not know of one.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from QuorumStateData.json LeaderId
    */
   leaderId: number;
   /**
+   * The latest election epoch that this replica knows of. Each new election increases it, whether
+   * or not a leader is elected.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from QuorumStateData.json LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The node ID of the candidate that this replica voted for in `leaderEpoch`, or -1 if no vote is
+   * recorded.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from QuorumStateData.json VotedId
    */
   votedId: number;
   /**
+   * The metadata log directory ID of the candidate in `votedId`. It is the zero UUID if there is no
+   * vote or the ID is not known.
+   *
    * Type uuid, versions 1+.
    *
    * @generated from QuorumStateData.json VotedDirectoryId
    */
   votedDirectoryId: string;
   /**
+   * Unused. Kafka leaves it at 0, and version 1 omits it.
+   *
    * Type int64, versions 0.
    *
    * @generated from QuorumStateData.json AppliedOffset
    */
   appliedOffset: bigint;
   /**
+   * The voters of the quorum when the file was written. Version 1 omits them, because they are then
+   * stored in a VotersRecord in the log.
+   *
    * Type []Voter, versions 0, nullable in 0.
    *
    * @generated from QuorumStateData.json CurrentVoters
@@ -154,21 +188,59 @@ export interface QuorumStateData {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding QuorumStateData. Omitted fields get their default value. */
+/**
+ * A KRaft replica's election state, which it stores as JSON in the `quorum-state` file of its
+ * metadata log's directory (KIP-595). It survives restarts, so that a voter never votes twice in
+ * one epoch. Version 1 is used when `kraft.version` is 1 (KIP-853).
+ *
+ * The input for encoding QuorumStateData. Omitted fields get their default value.
+ */
 export interface QuorumStateDataInit {
-  /** See {@linkcode QuorumStateData.clusterId}. */
+  /**
+   * Unused. Kafka leaves it empty, and keeps the cluster ID in `meta.properties` instead.
+   *
+   * See {@linkcode QuorumStateData.clusterId}.
+   */
   clusterId?: string | undefined;
-  /** See {@linkcode QuorumStateData.leaderId}. */
+  /**
+   * The node ID of the leader of `leaderEpoch`, or -1 if this replica does not know of one.
+   *
+   * See {@linkcode QuorumStateData.leaderId}.
+   */
   leaderId?: number | undefined;
-  /** See {@linkcode QuorumStateData.leaderEpoch}. */
+  /**
+   * The latest election epoch that this replica knows of. Each new election increases it, whether
+   * or not a leader is elected.
+   *
+   * See {@linkcode QuorumStateData.leaderEpoch}.
+   */
   leaderEpoch?: number | undefined;
-  /** See {@linkcode QuorumStateData.votedId}. */
+  /**
+   * The node ID of the candidate that this replica voted for in `leaderEpoch`, or -1 if no vote is
+   * recorded.
+   *
+   * See {@linkcode QuorumStateData.votedId}.
+   */
   votedId?: number | undefined;
-  /** See {@linkcode QuorumStateData.votedDirectoryId}. */
+  /**
+   * The metadata log directory ID of the candidate in `votedId`. It is the zero UUID if there is no
+   * vote or the ID is not known.
+   *
+   * See {@linkcode QuorumStateData.votedDirectoryId}.
+   */
   votedDirectoryId?: string | undefined;
-  /** See {@linkcode QuorumStateData.appliedOffset}. */
+  /**
+   * Unused. Kafka leaves it at 0, and version 1 omits it.
+   *
+   * See {@linkcode QuorumStateData.appliedOffset}.
+   */
   appliedOffset?: bigint | undefined;
-  /** See {@linkcode QuorumStateData.currentVoters}. */
+  /**
+   * The voters of the quorum when the file was written. Version 1 omits them, because they are then
+   * stored in a VotersRecord in the log.
+   *
+   * See {@linkcode QuorumStateData.currentVoters}.
+   */
   currentVoters?: readonly QuorumStateDataVoterInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ReadShareGroupStateSummary API (key 87), versions 0-1.
  *
+ * A group coordinator sends this to a share coordinator to get a share group's start offsets for
+ * DescribeShareGroupOffsets (KIP-932). Unlike ReadShareGroupState, it returns no record states
+ * and does not fence partition leaders. It requires `CLUSTER_ACTION` on the cluster.
+ *
  * @module
  */
 import {
@@ -111,12 +115,17 @@ export const ReadShareGroupStateSummaryRequestCodec: MessageCodec<
 /** A struct in ReadShareGroupStateSummaryRequest, versions 0-1. */
 export interface ReadShareGroupStateSummaryRequestPartitionData {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryRequest.json PartitionData.Partition
    */
   partition: number;
   /**
+   * A leader epoch of the partition, which Kafka's share coordinator neither checks nor stores for
+   * this request.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryRequest.json PartitionData.LeaderEpoch
@@ -130,9 +139,18 @@ export interface ReadShareGroupStateSummaryRequestPartitionData {
  * The input for encoding ReadShareGroupStateSummaryRequestPartitionData. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateSummaryRequestPartitionDataInit {
-  /** See {@linkcode ReadShareGroupStateSummaryRequestPartitionData.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryRequestPartitionData.partition}.
+   */
   partition: number;
-  /** See {@linkcode ReadShareGroupStateSummaryRequestPartitionData.leaderEpoch}. */
+  /**
+   * A leader epoch of the partition, which Kafka's share coordinator neither checks nor stores for
+   * this request.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryRequestPartitionData.leaderEpoch}.
+   */
   leaderEpoch: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -141,12 +159,18 @@ export interface ReadShareGroupStateSummaryRequestPartitionDataInit {
 /** A struct in ReadShareGroupStateSummaryRequest, versions 0-1. */
 export interface ReadShareGroupStateSummaryRequestReadStateSummaryData {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryRequest.json ReadStateSummaryData.TopicId
    */
   topicId: string;
   /**
+   * The partitions of this topic to summarize. One for which the group has no state is not an
+   * error, and returns start offset -1.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryRequest.json ReadStateSummaryData.Partitions
@@ -160,23 +184,44 @@ export interface ReadShareGroupStateSummaryRequestReadStateSummaryData {
  * The input for encoding ReadShareGroupStateSummaryRequestReadStateSummaryData. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateSummaryRequestReadStateSummaryDataInit {
-  /** See {@linkcode ReadShareGroupStateSummaryRequestReadStateSummaryData.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryRequestReadStateSummaryData.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ReadShareGroupStateSummaryRequestReadStateSummaryData.partitions}. */
+  /**
+   * The partitions of this topic to summarize. One for which the group has no state is not an
+   * error, and returns start offset -1.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryRequestReadStateSummaryData.partitions}.
+   */
   partitions: readonly ReadShareGroupStateSummaryRequestPartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 87. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * A group coordinator sends this to a share coordinator to get a share group's start offsets for
+ * DescribeShareGroupOffsets (KIP-932). Unlike ReadShareGroupState, it returns no record states
+ * and does not fence partition leaders. It requires `CLUSTER_ACTION` on the cluster.
+ *
+ * A request with API key 87. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface ReadShareGroupStateSummaryRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryRequest.json GroupId
    */
   groupId: string;
   /**
+   * The partitions to summarize, grouped by topic ID. The receiver must be the share coordinator of
+   * each one.
+   *
    * Type []ReadStateSummaryData, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryRequest.json Topics
@@ -189,12 +234,25 @@ export interface ReadShareGroupStateSummaryRequest {
 }
 
 /**
+ * A group coordinator sends this to a share coordinator to get a share group's start offsets for
+ * DescribeShareGroupOffsets (KIP-932). Unlike ReadShareGroupState, it returns no record states
+ * and does not fence partition leaders. It requires `CLUSTER_ACTION` on the cluster.
+ *
  * The input for encoding ReadShareGroupStateSummaryRequest. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateSummaryRequestInit {
-  /** See {@linkcode ReadShareGroupStateSummaryRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ReadShareGroupStateSummaryRequest.topics}. */
+  /**
+   * The partitions to summarize, grouped by topic ID. The receiver must be the share coordinator of
+   * each one.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryRequest.topics}.
+   */
   topics: readonly ReadShareGroupStateSummaryRequestReadStateSummaryDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -372,42 +430,62 @@ export const ReadShareGroupStateSummaryResponseCodec: MessageCodec<
 /** A struct in ReadShareGroupStateSummaryResponse, versions 0-1. */
 export interface ReadShareGroupStateSummaryResponsePartitionResult {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.Partition
    */
   partition: number;
   /**
+   * 0 on success, even if the group has no state for the partition. Errors include
+   * UNKNOWN_TOPIC_OR_PARTITION (3), NOT_COORDINATOR (16) and CLUSTER_AUTHORIZATION_FAILED (31).
+   *
    * Type int16, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The epoch with which the state was last initialized, or 0 if the group has no state for the
+   * partition.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.StateEpoch
    */
   stateEpoch: number;
   /**
+   * The partition leader epoch that is stored with the state, which can be older than the current
+   * one. It is 0 if the group has no state for the partition.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The share-partition start offset, before which no record is delivered any more. It is -1 if
+   * there is no state or no offset has been stored yet.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.StartOffset
    */
   startOffset: bigint;
   /**
+   * How many offsets from `startOffset` on are already acknowledged or archived, and so do not
+   * count as lag (KIP-1226). It is -1 if it is not known.
+   *
    * Type int32, versions 1+, default -1, ignorable.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.DeliveryCompleteCount
@@ -421,19 +499,51 @@ export interface ReadShareGroupStateSummaryResponsePartitionResult {
  * The input for encoding ReadShareGroupStateSummaryResponsePartitionResult. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateSummaryResponsePartitionResultInit {
-  /** See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.partition}.
+   */
   partition: number;
-  /** See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.errorCode}. */
+  /**
+   * 0 on success, even if the group has no state for the partition. Errors include
+   * UNKNOWN_TOPIC_OR_PARTITION (3), NOT_COORDINATOR (16) and CLUSTER_AUTHORIZATION_FAILED (31).
+   *
+   * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.stateEpoch}. */
+  /**
+   * The epoch with which the state was last initialized, or 0 if the group has no state for the
+   * partition.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.stateEpoch}.
+   */
   stateEpoch: number;
-  /** See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.leaderEpoch}. */
+  /**
+   * The partition leader epoch that is stored with the state, which can be older than the current
+   * one. It is 0 if the group has no state for the partition.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.leaderEpoch}.
+   */
   leaderEpoch: number;
-  /** See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.startOffset}. */
+  /**
+   * The share-partition start offset, before which no record is delivered any more. It is -1 if
+   * there is no state or no offset has been stored yet.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.startOffset}.
+   */
   startOffset: bigint;
   /**
+   * How many offsets from `startOffset` on are already acknowledged or archived, and so do not
+   * count as lag (KIP-1226). It is -1 if it is not known.
+   *
    * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.deliveryCompleteCount}.
    */
   deliveryCompleteCount?: number | undefined;
@@ -444,12 +554,17 @@ export interface ReadShareGroupStateSummaryResponsePartitionResultInit {
 /** A struct in ReadShareGroupStateSummaryResponse, versions 0-1. */
 export interface ReadShareGroupStateSummaryResponseReadStateSummaryResult {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json ReadStateSummaryResult.TopicId
    */
   topicId: string;
   /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
    * Type []PartitionResult, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json ReadStateSummaryResult.Partitions
@@ -463,17 +578,36 @@ export interface ReadShareGroupStateSummaryResponseReadStateSummaryResult {
  * The input for encoding ReadShareGroupStateSummaryResponseReadStateSummaryResult. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateSummaryResponseReadStateSummaryResultInit {
-  /** See {@linkcode ReadShareGroupStateSummaryResponseReadStateSummaryResult.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryResponseReadStateSummaryResult.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ReadShareGroupStateSummaryResponseReadStateSummaryResult.partitions}. */
+  /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryResponseReadStateSummaryResult.partitions}.
+   */
   partitions: readonly ReadShareGroupStateSummaryResponsePartitionResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 87. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Returns the start offset and epochs of each partition and, from version 1, the count needed to
+ * compute lag (KIP-1226). After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), the
+ * sender finds the share coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), it
+ * retries.
+ *
+ * A response with API key 87. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface ReadShareGroupStateSummaryResponse {
   /**
+   * The outcome for each requested topic. It is empty if the request had an empty group ID, no
+   * topics, or a topic without partitions.
+   *
    * Type []ReadStateSummaryResult, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json Results
@@ -486,10 +620,20 @@ export interface ReadShareGroupStateSummaryResponse {
 }
 
 /**
+ * Returns the start offset and epochs of each partition and, from version 1, the count needed to
+ * compute lag (KIP-1226). After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), the
+ * sender finds the share coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), it
+ * retries.
+ *
  * The input for encoding ReadShareGroupStateSummaryResponse. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateSummaryResponseInit {
-  /** See {@linkcode ReadShareGroupStateSummaryResponse.results}. */
+  /**
+   * The outcome for each requested topic. It is empty if the request had an empty group ID, no
+   * topics, or a topic without partitions.
+   *
+   * See {@linkcode ReadShareGroupStateSummaryResponse.results}.
+   */
   results: readonly ReadShareGroupStateSummaryResponseReadStateSummaryResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -627,7 +771,20 @@ function writeReadShareGroupStateSummaryResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The ReadShareGroupStateSummary API for clients: encodes requests and decodes responses. */
+/**
+ * The ReadShareGroupStateSummary API for clients: encodes requests and decodes responses.
+ *
+ * A group coordinator sends this to a share coordinator to get a share group's start offsets for
+ * DescribeShareGroupOffsets (KIP-932). Unlike ReadShareGroupState, it returns no record states
+ * and does not fence partition leaders. It requires `CLUSTER_ACTION` on the cluster.
+ *
+ * Returns the start offset and epochs of each partition and, from version 1, the count needed to
+ * compute lag (KIP-1226). After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), the
+ * sender finds the share coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), it
+ * retries.
+ *
+ * See {@linkcode ReadShareGroupStateSummaryRequest} and {@linkcode ReadShareGroupStateSummaryResponse} for the fields.
+ */
 export const ReadShareGroupStateSummary: Api<
   ReadShareGroupStateSummaryRequestInit,
   ReadShareGroupStateSummaryResponse

@@ -3,6 +3,10 @@
 /**
  * The ReadShareGroupState API (key 84), versions 0.
  *
+ * A partition leader sends this to a share coordinator to load a share group's delivery state
+ * before it serves ShareFetch for the partition (KIP-932). The coordinator also records the
+ * leader's epoch, which fences earlier leaders. It requires `CLUSTER_ACTION` on the cluster.
+ *
  * @module
  */
 import {
@@ -110,12 +114,17 @@ export const ReadShareGroupStateRequestCodec: MessageCodec<
 /** A struct in ReadShareGroupStateRequest, versions 0. */
 export interface ReadShareGroupStateRequestPartitionData {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateRequest.json PartitionData.Partition
    */
   partition: number;
   /**
+   * The sender's leader epoch for the partition. The coordinator stores a higher one than it has,
+   * and rejects a lower one with FENCED_LEADER_EPOCH (74). With -1, it does neither.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateRequest.json PartitionData.LeaderEpoch
@@ -129,9 +138,18 @@ export interface ReadShareGroupStateRequestPartitionData {
  * The input for encoding ReadShareGroupStateRequestPartitionData. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateRequestPartitionDataInit {
-  /** See {@linkcode ReadShareGroupStateRequestPartitionData.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ReadShareGroupStateRequestPartitionData.partition}.
+   */
   partition: number;
-  /** See {@linkcode ReadShareGroupStateRequestPartitionData.leaderEpoch}. */
+  /**
+   * The sender's leader epoch for the partition. The coordinator stores a higher one than it has,
+   * and rejects a lower one with FENCED_LEADER_EPOCH (74). With -1, it does neither.
+   *
+   * See {@linkcode ReadShareGroupStateRequestPartitionData.leaderEpoch}.
+   */
   leaderEpoch: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -140,12 +158,18 @@ export interface ReadShareGroupStateRequestPartitionDataInit {
 /** A struct in ReadShareGroupStateRequest, versions 0. */
 export interface ReadShareGroupStateRequestReadStateData {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ReadShareGroupStateRequest.json ReadStateData.TopicId
    */
   topicId: string;
   /**
+   * The partitions of this topic to read. One whose state has not been initialized fails with
+   * INVALID_REQUEST (42).
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from ReadShareGroupStateRequest.json ReadStateData.Partitions
@@ -159,23 +183,44 @@ export interface ReadShareGroupStateRequestReadStateData {
  * The input for encoding ReadShareGroupStateRequestReadStateData. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateRequestReadStateDataInit {
-  /** See {@linkcode ReadShareGroupStateRequestReadStateData.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ReadShareGroupStateRequestReadStateData.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ReadShareGroupStateRequestReadStateData.partitions}. */
+  /**
+   * The partitions of this topic to read. One whose state has not been initialized fails with
+   * INVALID_REQUEST (42).
+   *
+   * See {@linkcode ReadShareGroupStateRequestReadStateData.partitions}.
+   */
   partitions: readonly ReadShareGroupStateRequestPartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 84. Versions: 0. Flexible versions: 0+. */
+/**
+ * A partition leader sends this to a share coordinator to load a share group's delivery state
+ * before it serves ShareFetch for the partition (KIP-932). The coordinator also records the
+ * leader's epoch, which fences earlier leaders. It requires `CLUSTER_ACTION` on the cluster.
+ *
+ * A request with API key 84. Versions: 0. Flexible versions: 0+.
+ */
 export interface ReadShareGroupStateRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+.
    *
    * @generated from ReadShareGroupStateRequest.json GroupId
    */
   groupId: string;
   /**
+   * The partitions whose state to load, grouped by topic ID. The receiver must be the share
+   * coordinator of each one.
+   *
    * Type []ReadStateData, versions 0+.
    *
    * @generated from ReadShareGroupStateRequest.json Topics
@@ -188,12 +233,25 @@ export interface ReadShareGroupStateRequest {
 }
 
 /**
+ * A partition leader sends this to a share coordinator to load a share group's delivery state
+ * before it serves ShareFetch for the partition (KIP-932). The coordinator also records the
+ * leader's epoch, which fences earlier leaders. It requires `CLUSTER_ACTION` on the cluster.
+ *
  * The input for encoding ReadShareGroupStateRequest. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateRequestInit {
-  /** See {@linkcode ReadShareGroupStateRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ReadShareGroupStateRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ReadShareGroupStateRequest.topics}. */
+  /**
+   * The partitions whose state to load, grouped by topic ID. The receiver must be the share
+   * coordinator of each one.
+   *
+   * See {@linkcode ReadShareGroupStateRequest.topics}.
+   */
   topics: readonly ReadShareGroupStateRequestReadStateDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -363,24 +421,36 @@ export const ReadShareGroupStateResponseCodec: MessageCodec<
 /** A struct in ReadShareGroupStateResponse, versions 0. */
 export interface ReadShareGroupStateResponseStateBatch {
   /**
+   * The offset at which this range of records with the same state and delivery count starts,
+   * inclusive.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json StateBatch.FirstOffset
    */
   firstOffset: bigint;
   /**
+   * The offset at which the range ends, inclusive. It equals `firstOffset` for a single record.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json StateBatch.LastOffset
    */
   lastOffset: bigint;
   /**
+   * 0 if the records are available for delivery, 2 if they are acknowledged, 3 if they are being
+   * archived to a dead-letter queue (KIP-1191), and 4 if they are archived and will not be
+   * delivered again. The acquired state, 1, is not stored.
+   *
    * Type int8, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json StateBatch.DeliveryState
    */
   deliveryState: number;
   /**
+   * How many delivery attempts have been made for these records. The leader archives a record that
+   * reaches `group.share.delivery.count.limit`, or the group's own limit, without being accepted.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json StateBatch.DeliveryCount
@@ -394,13 +464,33 @@ export interface ReadShareGroupStateResponseStateBatch {
  * The input for encoding ReadShareGroupStateResponseStateBatch. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateResponseStateBatchInit {
-  /** See {@linkcode ReadShareGroupStateResponseStateBatch.firstOffset}. */
+  /**
+   * The offset at which this range of records with the same state and delivery count starts,
+   * inclusive.
+   *
+   * See {@linkcode ReadShareGroupStateResponseStateBatch.firstOffset}.
+   */
   firstOffset: bigint;
-  /** See {@linkcode ReadShareGroupStateResponseStateBatch.lastOffset}. */
+  /**
+   * The offset at which the range ends, inclusive. It equals `firstOffset` for a single record.
+   *
+   * See {@linkcode ReadShareGroupStateResponseStateBatch.lastOffset}.
+   */
   lastOffset: bigint;
-  /** See {@linkcode ReadShareGroupStateResponseStateBatch.deliveryState}. */
+  /**
+   * 0 if the records are available for delivery, 2 if they are acknowledged, 3 if they are being
+   * archived to a dead-letter queue (KIP-1191), and 4 if they are archived and will not be
+   * delivered again. The acquired state, 1, is not stored.
+   *
+   * See {@linkcode ReadShareGroupStateResponseStateBatch.deliveryState}.
+   */
   deliveryState: number;
-  /** See {@linkcode ReadShareGroupStateResponseStateBatch.deliveryCount}. */
+  /**
+   * How many delivery attempts have been made for these records. The leader archives a record that
+   * reaches `group.share.delivery.count.limit`, or the group's own limit, without being accepted.
+   *
+   * See {@linkcode ReadShareGroupStateResponseStateBatch.deliveryCount}.
+   */
   deliveryCount: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -409,36 +499,53 @@ export interface ReadShareGroupStateResponseStateBatchInit {
 /** A struct in ReadShareGroupStateResponse, versions 0. */
 export interface ReadShareGroupStateResponsePartitionResult {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json PartitionResult.Partition
    */
   partition: number;
   /**
+   * 0 if the state was read. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), NOT_COORDINATOR (16),
+   * FENCED_LEADER_EPOCH (74), and INVALID_REQUEST (42) if the state has not been initialized.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json PartitionResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ReadShareGroupStateResponse.json PartitionResult.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The epoch with which the state was last initialized. The leader repeats it in
+   * WriteShareGroupState, so that writes from before a reset can be rejected.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json PartitionResult.StateEpoch
    */
   stateEpoch: number;
   /**
+   * The share-partition start offset, before which no record is delivered any more. With -1, the
+   * leader chooses it by the group's `share.auto.offset.reset` config.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json PartitionResult.StartOffset
    */
   startOffset: bigint;
   /**
+   * The stored states of ranges of records from `startOffset` on. Records that no range covers are
+   * available and have no recorded delivery attempts.
+   *
    * Type []StateBatch, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json PartitionResult.StateBatches
@@ -452,17 +559,46 @@ export interface ReadShareGroupStateResponsePartitionResult {
  * The input for encoding ReadShareGroupStateResponsePartitionResult. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateResponsePartitionResultInit {
-  /** See {@linkcode ReadShareGroupStateResponsePartitionResult.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ReadShareGroupStateResponsePartitionResult.partition}.
+   */
   partition: number;
-  /** See {@linkcode ReadShareGroupStateResponsePartitionResult.errorCode}. */
+  /**
+   * 0 if the state was read. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), NOT_COORDINATOR (16),
+   * FENCED_LEADER_EPOCH (74), and INVALID_REQUEST (42) if the state has not been initialized.
+   *
+   * See {@linkcode ReadShareGroupStateResponsePartitionResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ReadShareGroupStateResponsePartitionResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ReadShareGroupStateResponsePartitionResult.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode ReadShareGroupStateResponsePartitionResult.stateEpoch}. */
+  /**
+   * The epoch with which the state was last initialized. The leader repeats it in
+   * WriteShareGroupState, so that writes from before a reset can be rejected.
+   *
+   * See {@linkcode ReadShareGroupStateResponsePartitionResult.stateEpoch}.
+   */
   stateEpoch: number;
-  /** See {@linkcode ReadShareGroupStateResponsePartitionResult.startOffset}. */
+  /**
+   * The share-partition start offset, before which no record is delivered any more. With -1, the
+   * leader chooses it by the group's `share.auto.offset.reset` config.
+   *
+   * See {@linkcode ReadShareGroupStateResponsePartitionResult.startOffset}.
+   */
   startOffset: bigint;
-  /** See {@linkcode ReadShareGroupStateResponsePartitionResult.stateBatches}. */
+  /**
+   * The stored states of ranges of records from `startOffset` on. Records that no range covers are
+   * available and have no recorded delivery attempts.
+   *
+   * See {@linkcode ReadShareGroupStateResponsePartitionResult.stateBatches}.
+   */
   stateBatches: readonly ReadShareGroupStateResponseStateBatchInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -471,12 +607,17 @@ export interface ReadShareGroupStateResponsePartitionResultInit {
 /** A struct in ReadShareGroupStateResponse, versions 0. */
 export interface ReadShareGroupStateResponseReadStateResult {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json ReadStateResult.TopicId
    */
   topicId: string;
   /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
    * Type []PartitionResult, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json ReadStateResult.Partitions
@@ -490,17 +631,35 @@ export interface ReadShareGroupStateResponseReadStateResult {
  * The input for encoding ReadShareGroupStateResponseReadStateResult. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateResponseReadStateResultInit {
-  /** See {@linkcode ReadShareGroupStateResponseReadStateResult.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ReadShareGroupStateResponseReadStateResult.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ReadShareGroupStateResponseReadStateResult.partitions}. */
+  /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
+   * See {@linkcode ReadShareGroupStateResponseReadStateResult.partitions}.
+   */
   partitions: readonly ReadShareGroupStateResponsePartitionResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 84. Versions: 0. Flexible versions: 0+. */
+/**
+ * Returns the start offset and the stored record states of each partition. After NOT_COORDINATOR
+ * (16) or COORDINATOR_NOT_AVAILABLE (15), the sender finds the share coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), it retries.
+ *
+ * A response with API key 84. Versions: 0. Flexible versions: 0+.
+ */
 export interface ReadShareGroupStateResponse {
   /**
+   * The outcome for each requested topic. It is empty if the request had an empty group ID, no
+   * topics, or a topic without partitions.
+   *
    * Type []ReadStateResult, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json Results
@@ -513,10 +672,19 @@ export interface ReadShareGroupStateResponse {
 }
 
 /**
+ * Returns the start offset and the stored record states of each partition. After NOT_COORDINATOR
+ * (16) or COORDINATOR_NOT_AVAILABLE (15), the sender finds the share coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), it retries.
+ *
  * The input for encoding ReadShareGroupStateResponse. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateResponseInit {
-  /** See {@linkcode ReadShareGroupStateResponse.results}. */
+  /**
+   * The outcome for each requested topic. It is empty if the request had an empty group ID, no
+   * topics, or a topic without partitions.
+   *
+   * See {@linkcode ReadShareGroupStateResponse.results}.
+   */
   results: readonly ReadShareGroupStateResponseReadStateResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -682,7 +850,19 @@ function writeReadShareGroupStateResponse(w: Writer, m: ReadShareGroupStateRespo
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The ReadShareGroupState API for clients: encodes requests and decodes responses. */
+/**
+ * The ReadShareGroupState API for clients: encodes requests and decodes responses.
+ *
+ * A partition leader sends this to a share coordinator to load a share group's delivery state
+ * before it serves ShareFetch for the partition (KIP-932). The coordinator also records the
+ * leader's epoch, which fences earlier leaders. It requires `CLUSTER_ACTION` on the cluster.
+ *
+ * Returns the start offset and the stored record states of each partition. After NOT_COORDINATOR
+ * (16) or COORDINATOR_NOT_AVAILABLE (15), the sender finds the share coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), it retries.
+ *
+ * See {@linkcode ReadShareGroupStateRequest} and {@linkcode ReadShareGroupStateResponse} for the fields.
+ */
 export const ReadShareGroupState: Api<
   ReadShareGroupStateRequestInit,
   ReadShareGroupStateResponse

@@ -3,6 +3,10 @@
 /**
  * The RegisterControllerRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that stores a controller's endpoints and supported features
+ * (KIP-919). The active controller writes it for ControllerRegistration. It does not make the
+ * controller a voter.
+ *
  * @module
  */
 import {
@@ -106,24 +110,33 @@ export const RegisterControllerRecordCodec: MessageCodec<
 /** A struct in RegisterControllerRecord, versions 0. */
 export interface RegisterControllerRecordControllerEndpoint {
   /**
+   * The listener's name in `controller.listener.names`, such as `CONTROLLER`.
+   *
    * Type string, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerEndpoint.Name
    */
   name: string;
   /**
+   * The host name or IP address that the node advertises.
+   *
    * Type string, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerEndpoint.Host
    */
   host: string;
   /**
+   * The TCP port that the node advertises.
+   *
    * Type uint16, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerEndpoint.Port
    */
   port: number;
   /**
+   * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
+   * or 3 for SASL_SSL.
+   *
    * Type int16, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerEndpoint.SecurityProtocol
@@ -137,13 +150,30 @@ export interface RegisterControllerRecordControllerEndpoint {
  * The input for encoding RegisterControllerRecordControllerEndpoint. Omitted fields get their default value.
  */
 export interface RegisterControllerRecordControllerEndpointInit {
-  /** See {@linkcode RegisterControllerRecordControllerEndpoint.name}. */
+  /**
+   * The listener's name in `controller.listener.names`, such as `CONTROLLER`.
+   *
+   * See {@linkcode RegisterControllerRecordControllerEndpoint.name}.
+   */
   name: string;
-  /** See {@linkcode RegisterControllerRecordControllerEndpoint.host}. */
+  /**
+   * The host name or IP address that the node advertises.
+   *
+   * See {@linkcode RegisterControllerRecordControllerEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode RegisterControllerRecordControllerEndpoint.port}. */
+  /**
+   * The TCP port that the node advertises.
+   *
+   * See {@linkcode RegisterControllerRecordControllerEndpoint.port}.
+   */
   port: number;
-  /** See {@linkcode RegisterControllerRecordControllerEndpoint.securityProtocol}. */
+  /**
+   * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
+   * or 3 for SASL_SSL.
+   *
+   * See {@linkcode RegisterControllerRecordControllerEndpoint.securityProtocol}.
+   */
   securityProtocol: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -152,18 +182,26 @@ export interface RegisterControllerRecordControllerEndpointInit {
 /** A struct in RegisterControllerRecord, versions 0. */
 export interface RegisterControllerRecordControllerFeature {
   /**
+   * Identifies the feature, for example `metadata.version`.
+   *
    * Type string, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerFeature.Name
    */
   name: string;
   /**
+   * The lowest level of the feature that the controller can run. 0 means that it can also run with
+   * the feature disabled.
+   *
    * Type int16, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerFeature.MinSupportedVersion
    */
   minSupportedVersion: number;
   /**
+   * The highest level of the feature that the controller can run, and so the highest to which the
+   * cluster can be upgraded.
+   *
    * Type int16, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerFeature.MaxSupportedVersion
@@ -177,43 +215,77 @@ export interface RegisterControllerRecordControllerFeature {
  * The input for encoding RegisterControllerRecordControllerFeature. Omitted fields get their default value.
  */
 export interface RegisterControllerRecordControllerFeatureInit {
-  /** See {@linkcode RegisterControllerRecordControllerFeature.name}. */
+  /**
+   * Identifies the feature, for example `metadata.version`.
+   *
+   * See {@linkcode RegisterControllerRecordControllerFeature.name}.
+   */
   name: string;
-  /** See {@linkcode RegisterControllerRecordControllerFeature.minSupportedVersion}. */
+  /**
+   * The lowest level of the feature that the controller can run. 0 means that it can also run with
+   * the feature disabled.
+   *
+   * See {@linkcode RegisterControllerRecordControllerFeature.minSupportedVersion}.
+   */
   minSupportedVersion: number;
-  /** See {@linkcode RegisterControllerRecordControllerFeature.maxSupportedVersion}. */
+  /**
+   * The highest level of the feature that the controller can run, and so the highest to which the
+   * cluster can be upgraded.
+   *
+   * See {@linkcode RegisterControllerRecordControllerFeature.maxSupportedVersion}.
+   */
   maxSupportedVersion: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A metadata record of type 27. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that stores a controller's endpoints and supported features
+ * (KIP-919). The active controller writes it for ControllerRegistration. It does not make the
+ * controller a voter.
+ *
+ * A metadata record of type 27. Versions: 0. Flexible versions: 0+.
+ */
 export interface RegisterControllerRecord {
   /**
+   * The controller's `node.id` config. A later record with the same ID replaces this registration.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerId
    */
   controllerId: number;
   /**
+   * A random UUID that the controller generates each time it starts. It distinguishes two processes
+   * with the same node ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from RegisterControllerRecord.json IncarnationId
    */
   incarnationId: string;
   /**
+   * Whether the controller is configured to migrate a cluster from ZooKeeper (KIP-866). Kafka 4
+   * always writes false.
+   *
    * Type bool, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ZkMigrationReady
    */
   zkMigrationReady: boolean;
   /**
+   * The controller's addresses, one for each controller listener. DescribeCluster returns them to
+   * admin clients that use `bootstrap.controllers`.
+   *
    * Type []ControllerEndpoint, versions 0+.
    *
    * @generated from RegisterControllerRecord.json EndPoints
    */
   endPoints: readonly RegisterControllerRecordControllerEndpoint[];
   /**
+   * The range of levels that the controller can run for each feature. The active controller rejects
+   * an update to a level outside that range.
+   *
    * Type []ControllerFeature, versions 0+.
    *
    * @generated from RegisterControllerRecord.json Features
@@ -226,18 +298,46 @@ export interface RegisterControllerRecord {
 }
 
 /**
+ * A record in the KRaft metadata log that stores a controller's endpoints and supported features
+ * (KIP-919). The active controller writes it for ControllerRegistration. It does not make the
+ * controller a voter.
+ *
  * The input for encoding RegisterControllerRecord. Omitted fields get their default value.
  */
 export interface RegisterControllerRecordInit {
-  /** See {@linkcode RegisterControllerRecord.controllerId}. */
+  /**
+   * The controller's `node.id` config. A later record with the same ID replaces this registration.
+   *
+   * See {@linkcode RegisterControllerRecord.controllerId}.
+   */
   controllerId: number;
-  /** See {@linkcode RegisterControllerRecord.incarnationId}. */
+  /**
+   * A random UUID that the controller generates each time it starts. It distinguishes two processes
+   * with the same node ID.
+   *
+   * See {@linkcode RegisterControllerRecord.incarnationId}.
+   */
   incarnationId: string;
-  /** See {@linkcode RegisterControllerRecord.zkMigrationReady}. */
+  /**
+   * Whether the controller is configured to migrate a cluster from ZooKeeper (KIP-866). Kafka 4
+   * always writes false.
+   *
+   * See {@linkcode RegisterControllerRecord.zkMigrationReady}.
+   */
   zkMigrationReady: boolean;
-  /** See {@linkcode RegisterControllerRecord.endPoints}. */
+  /**
+   * The controller's addresses, one for each controller listener. DescribeCluster returns them to
+   * admin clients that use `bootstrap.controllers`.
+   *
+   * See {@linkcode RegisterControllerRecord.endPoints}.
+   */
   endPoints: readonly RegisterControllerRecordControllerEndpointInit[];
-  /** See {@linkcode RegisterControllerRecord.features}. */
+  /**
+   * The range of levels that the controller can run for each feature. The active controller rejects
+   * an update to a level outside that range.
+   *
+   * See {@linkcode RegisterControllerRecord.features}.
+   */
   features: readonly RegisterControllerRecordControllerFeatureInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

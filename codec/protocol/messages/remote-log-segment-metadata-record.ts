@@ -3,6 +3,10 @@
 /**
  * The RemoteLogSegmentMetadataRecord message, versions 0.
  *
+ * Describes a log segment that is being copied to tiered storage (KIP-405). With the default
+ * metadata manager, the partition's leader writes it to `__remote_log_metadata` before the copy
+ * starts. Later changes of state are RemoteLogSegmentMetadataUpdateRecords.
+ *
  * @module
  */
 import {
@@ -115,18 +119,26 @@ export const RemoteLogSegmentMetadataRecordCodec: MessageCodec<
 /** A struct in RemoteLogSegmentMetadataRecord, versions 0. */
 export interface RemoteLogSegmentMetadataRecordTopicIdPartitionEntry {
   /**
+   * The name of the topic that the data belongs to. A topic that is created again has the same name
+   * but a different `id`.
+   *
    * Type string, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json TopicIdPartitionEntry.Name
    */
   name: string;
   /**
+   * The UUID of the topic (KIP-516), which keeps its remote data apart from that of an earlier
+   * topic with the same name.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json TopicIdPartitionEntry.Id
    */
   id: string;
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json TopicIdPartitionEntry.Partition
@@ -140,11 +152,25 @@ export interface RemoteLogSegmentMetadataRecordTopicIdPartitionEntry {
  * The input for encoding RemoteLogSegmentMetadataRecordTopicIdPartitionEntry. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataRecordTopicIdPartitionEntryInit {
-  /** See {@linkcode RemoteLogSegmentMetadataRecordTopicIdPartitionEntry.name}. */
+  /**
+   * The name of the topic that the data belongs to. A topic that is created again has the same name
+   * but a different `id`.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecordTopicIdPartitionEntry.name}.
+   */
   name: string;
-  /** See {@linkcode RemoteLogSegmentMetadataRecordTopicIdPartitionEntry.id}. */
+  /**
+   * The UUID of the topic (KIP-516), which keeps its remote data apart from that of an earlier
+   * topic with the same name.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecordTopicIdPartitionEntry.id}.
+   */
   id: string;
-  /** See {@linkcode RemoteLogSegmentMetadataRecordTopicIdPartitionEntry.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecordTopicIdPartitionEntry.partition}.
+   */
   partition: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -153,12 +179,18 @@ export interface RemoteLogSegmentMetadataRecordTopicIdPartitionEntryInit {
 /** A struct in RemoteLogSegmentMetadataRecord, versions 0. */
 export interface RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry {
   /**
+   * The partition whose log the segment is part of. It determines which partition of
+   * `__remote_log_metadata` holds this record.
+   *
    * Type TopicIdPartitionEntry, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json RemoteLogSegmentIdEntry.TopicIdPartition
    */
   topicIdPartition: RemoteLogSegmentMetadataRecordTopicIdPartitionEntry;
   /**
+   * A random UUID that the leader generates for each attempt to copy a segment, so that a retry
+   * never overwrites an earlier copy.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json RemoteLogSegmentIdEntry.Id
@@ -172,9 +204,19 @@ export interface RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry {
  * The input for encoding RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntryInit {
-  /** See {@linkcode RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry.topicIdPartition}. */
+  /**
+   * The partition whose log the segment is part of. It determines which partition of
+   * `__remote_log_metadata` holds this record.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry.topicIdPartition}.
+   */
   topicIdPartition: RemoteLogSegmentMetadataRecordTopicIdPartitionEntryInit;
-  /** See {@linkcode RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry.id}. */
+  /**
+   * A random UUID that the leader generates for each attempt to copy a segment, so that a retry
+   * never overwrites an earlier copy.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry.id}.
+   */
   id: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -183,12 +225,17 @@ export interface RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntryInit {
 /** A struct in RemoteLogSegmentMetadataRecord, versions 0. */
 export interface RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry {
   /**
+   * An epoch of the partition's leader that covers some of the segment's offsets.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json SegmentLeaderEpochEntry.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * Where this epoch begins within the segment. For an epoch that began in an earlier segment, it
+   * is `startOffset`.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json SegmentLeaderEpochEntry.Offset
@@ -202,77 +249,123 @@ export interface RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry {
  * The input for encoding RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryInit {
-  /** See {@linkcode RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry.leaderEpoch}. */
+  /**
+   * An epoch of the partition's leader that covers some of the segment's offsets.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry.leaderEpoch}.
+   */
   leaderEpoch: number;
-  /** See {@linkcode RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry.offset}. */
+  /**
+   * Where this epoch begins within the segment. For an epoch that began in an earlier segment, it
+   * is `startOffset`.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry.offset}.
+   */
   offset: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A metadata record of type 0. Versions: 0. Flexible versions: 0+. */
+/**
+ * Describes a log segment that is being copied to tiered storage (KIP-405). With the default
+ * metadata manager, the partition's leader writes it to `__remote_log_metadata` before the copy
+ * starts. Later changes of state are RemoteLogSegmentMetadataUpdateRecords.
+ *
+ * A metadata record of type 0. Versions: 0. Flexible versions: 0+.
+ */
 export interface RemoteLogSegmentMetadataRecord {
   /**
+   * Identifies this copy of the segment in remote storage. Later updates refer to the segment by
+   * it.
+   *
    * Type RemoteLogSegmentIdEntry, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json RemoteLogSegmentId
    */
   remoteLogSegmentId: RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry;
   /**
+   * The segment's base offset, which is the lowest offset that it can contain.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json StartOffset
    */
   startOffset: bigint;
   /**
+   * The last offset that the segment covers, inclusive. It is one less than the base offset of the
+   * next segment.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json EndOffset
    */
   endOffset: bigint;
   /**
+   * The node ID of the broker that copies the segment, which led the partition at that time.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json BrokerId
    */
   brokerId: number;
   /**
+   * The largest record timestamp in the segment, in milliseconds since the Unix epoch. It is used
+   * for `retention.ms` and to look up offsets by time.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json MaxTimestampMs
    */
   maxTimestampMs: bigint;
   /**
+   * When the broker created this record, in milliseconds since the Unix epoch. It is unrelated to
+   * the timestamps in the segment.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json EventTimestampMs
    */
   eventTimestampMs: bigint;
   /**
+   * The leader epochs that the segment spans, with the offset at which each begins. A broker uses
+   * them to check that the segment belongs to its log's history.
+   *
    * Type []SegmentLeaderEpochEntry, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json SegmentLeaderEpochs
    */
   segmentLeaderEpochs: readonly RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry[];
   /**
+   * The size of the segment's log file, without its indexes. It counts toward the topic's
+   * `retention.bytes`.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json SegmentSizeInBytes
    */
   segmentSizeInBytes: number;
   /**
+   * Opaque data from the remote storage plugin, or null. It is normally null here, because the
+   * plugin returns it only when the copy finishes.
+   *
    * Type bytes, versions 0+, nullable in 0+, default null.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json CustomMetadata
    */
   customMetadata: Uint8Array | null;
   /**
+   * One of 0 (copy started), 1 (copy finished), 2 (deletion started) or 3 (deletion finished). A
+   * new segment must be in state 0, and cannot be read until it reaches 1.
+   *
    * Type int8, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json RemoteLogSegmentState
    */
   remoteLogSegmentState: number;
   /**
+   * True if the segment has no index of aborted transactions, so that `read_committed` fetches need
+   * not download one. It is false in older records, even if there is no index.
+   *
    * Type bool, versions 0+, tag 0 in 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json TxnIndexEmpty
@@ -285,30 +378,87 @@ export interface RemoteLogSegmentMetadataRecord {
 }
 
 /**
+ * Describes a log segment that is being copied to tiered storage (KIP-405). With the default
+ * metadata manager, the partition's leader writes it to `__remote_log_metadata` before the copy
+ * starts. Later changes of state are RemoteLogSegmentMetadataUpdateRecords.
+ *
  * The input for encoding RemoteLogSegmentMetadataRecord. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataRecordInit {
-  /** See {@linkcode RemoteLogSegmentMetadataRecord.remoteLogSegmentId}. */
+  /**
+   * Identifies this copy of the segment in remote storage. Later updates refer to the segment by
+   * it.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecord.remoteLogSegmentId}.
+   */
   remoteLogSegmentId: RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntryInit;
-  /** See {@linkcode RemoteLogSegmentMetadataRecord.startOffset}. */
+  /**
+   * The segment's base offset, which is the lowest offset that it can contain.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecord.startOffset}.
+   */
   startOffset: bigint;
-  /** See {@linkcode RemoteLogSegmentMetadataRecord.endOffset}. */
+  /**
+   * The last offset that the segment covers, inclusive. It is one less than the base offset of the
+   * next segment.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecord.endOffset}.
+   */
   endOffset: bigint;
-  /** See {@linkcode RemoteLogSegmentMetadataRecord.brokerId}. */
+  /**
+   * The node ID of the broker that copies the segment, which led the partition at that time.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecord.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode RemoteLogSegmentMetadataRecord.maxTimestampMs}. */
+  /**
+   * The largest record timestamp in the segment, in milliseconds since the Unix epoch. It is used
+   * for `retention.ms` and to look up offsets by time.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecord.maxTimestampMs}.
+   */
   maxTimestampMs: bigint;
-  /** See {@linkcode RemoteLogSegmentMetadataRecord.eventTimestampMs}. */
+  /**
+   * When the broker created this record, in milliseconds since the Unix epoch. It is unrelated to
+   * the timestamps in the segment.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecord.eventTimestampMs}.
+   */
   eventTimestampMs: bigint;
-  /** See {@linkcode RemoteLogSegmentMetadataRecord.segmentLeaderEpochs}. */
+  /**
+   * The leader epochs that the segment spans, with the offset at which each begins. A broker uses
+   * them to check that the segment belongs to its log's history.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecord.segmentLeaderEpochs}.
+   */
   segmentLeaderEpochs: readonly RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryInit[];
-  /** See {@linkcode RemoteLogSegmentMetadataRecord.segmentSizeInBytes}. */
+  /**
+   * The size of the segment's log file, without its indexes. It counts toward the topic's
+   * `retention.bytes`.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecord.segmentSizeInBytes}.
+   */
   segmentSizeInBytes: number;
-  /** See {@linkcode RemoteLogSegmentMetadataRecord.customMetadata}. */
+  /**
+   * Opaque data from the remote storage plugin, or null. It is normally null here, because the
+   * plugin returns it only when the copy finishes.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecord.customMetadata}.
+   */
   customMetadata?: Uint8Array | null | undefined;
-  /** See {@linkcode RemoteLogSegmentMetadataRecord.remoteLogSegmentState}. */
+  /**
+   * One of 0 (copy started), 1 (copy finished), 2 (deletion started) or 3 (deletion finished). A
+   * new segment must be in state 0, and cannot be read until it reaches 1.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecord.remoteLogSegmentState}.
+   */
   remoteLogSegmentState: number;
-  /** See {@linkcode RemoteLogSegmentMetadataRecord.txnIndexEmpty}. */
+  /**
+   * True if the segment has no index of aborted transactions, so that `read_committed` fetches need
+   * not download one. It is false in older records, even if there is no index.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataRecord.txnIndexEmpty}.
+   */
   txnIndexEmpty?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The RemoteLogSegmentMetadataSnapshotRecord message, versions 0.
  *
+ * The metadata of one segment in tiered storage, with all its updates applied and without its
+ * topic and partition (KIP-405). It was designed for a broker's local snapshot files of
+ * `__remote_log_metadata`, which current brokers do not write.
+ *
  * @module
  */
 import {
@@ -112,12 +116,17 @@ export const RemoteLogSegmentMetadataSnapshotRecordCodec: MessageCodec<
 /** A struct in RemoteLogSegmentMetadataSnapshotRecord, versions 0. */
 export interface RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry {
   /**
+   * An epoch of the partition's leader that covers some of the segment's offsets.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json SegmentLeaderEpochEntry.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * Where this epoch begins within the segment. For an epoch that began in an earlier segment, it
+   * is `startOffset`.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json SegmentLeaderEpochEntry.Offset
@@ -132,78 +141,121 @@ export interface RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry {
  */
 export interface RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryInit {
   /**
+   * An epoch of the partition's leader that covers some of the segment's offsets.
+   *
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry.leaderEpoch}.
    */
   leaderEpoch: number;
-  /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry.offset}. */
+  /**
+   * Where this epoch begins within the segment. For an epoch that began in an earlier segment, it
+   * is `startOffset`.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry.offset}.
+   */
   offset: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A metadata record of type 3. Versions: 0. Flexible versions: 0+. */
+/**
+ * The metadata of one segment in tiered storage, with all its updates applied and without its
+ * topic and partition (KIP-405). It was designed for a broker's local snapshot files of
+ * `__remote_log_metadata`, which current brokers do not write.
+ *
+ * A metadata record of type 3. Versions: 0. Flexible versions: 0+.
+ */
 export interface RemoteLogSegmentMetadataSnapshotRecord {
   /**
+   * The random UUID of this copy of the segment, as in `remoteLogSegmentId` of its
+   * RemoteLogSegmentMetadataRecord.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json SegmentId
    */
   segmentId: string;
   /**
+   * The segment's base offset, which is the lowest offset that it can contain.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json StartOffset
    */
   startOffset: bigint;
   /**
+   * The last offset that the segment covers, inclusive. It is one less than the base offset of the
+   * next segment.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json EndOffset
    */
   endOffset: bigint;
   /**
+   * The node ID of the broker that made the latest change to the segment's state.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json BrokerId
    */
   brokerId: number;
   /**
+   * The largest record timestamp in the segment, in milliseconds since the Unix epoch. It is used
+   * for `retention.ms` and to look up offsets by time.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json MaxTimestampMs
    */
   maxTimestampMs: bigint;
   /**
+   * When the segment's state last changed, in milliseconds since the Unix epoch.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json EventTimestampMs
    */
   eventTimestampMs: bigint;
   /**
+   * The leader epochs that the segment spans, with the offset at which each begins. A broker uses
+   * them to check that the segment belongs to its log's history.
+   *
    * Type []SegmentLeaderEpochEntry, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json SegmentLeaderEpochs
    */
   segmentLeaderEpochs: readonly RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry[];
   /**
+   * The size of the segment's log file, without its indexes. It counts toward the topic's
+   * `retention.bytes`.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json SegmentSizeInBytes
    */
   segmentSizeInBytes: number;
   /**
+   * Opaque data that the remote storage plugin returned when it copied the segment, such as a
+   * location, or null if it returned none.
+   *
    * Type bytes, versions 0+, nullable in 0+, default null.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json CustomMetadata
    */
   customMetadata: Uint8Array | null;
   /**
+   * The segment's state at the time of the snapshot: 0 (copy started), 1 (copy finished), 2
+   * (deletion started) or 3 (deletion finished).
+   *
    * Type int8, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json RemoteLogSegmentState
    */
   remoteLogSegmentState: number;
   /**
+   * True if the segment has no index of aborted transactions, so that `read_committed` fetches need
+   * not download one. It is false in older records, even if there is no index.
+   *
    * Type bool, versions 0+, tag 0 in 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json TxnIndexEmpty
@@ -216,30 +268,86 @@ export interface RemoteLogSegmentMetadataSnapshotRecord {
 }
 
 /**
+ * The metadata of one segment in tiered storage, with all its updates applied and without its
+ * topic and partition (KIP-405). It was designed for a broker's local snapshot files of
+ * `__remote_log_metadata`, which current brokers do not write.
+ *
  * The input for encoding RemoteLogSegmentMetadataSnapshotRecord. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataSnapshotRecordInit {
-  /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.segmentId}. */
+  /**
+   * The random UUID of this copy of the segment, as in `remoteLogSegmentId` of its
+   * RemoteLogSegmentMetadataRecord.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.segmentId}.
+   */
   segmentId: string;
-  /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.startOffset}. */
+  /**
+   * The segment's base offset, which is the lowest offset that it can contain.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.startOffset}.
+   */
   startOffset: bigint;
-  /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.endOffset}. */
+  /**
+   * The last offset that the segment covers, inclusive. It is one less than the base offset of the
+   * next segment.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.endOffset}.
+   */
   endOffset: bigint;
-  /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.brokerId}. */
+  /**
+   * The node ID of the broker that made the latest change to the segment's state.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.maxTimestampMs}. */
+  /**
+   * The largest record timestamp in the segment, in milliseconds since the Unix epoch. It is used
+   * for `retention.ms` and to look up offsets by time.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.maxTimestampMs}.
+   */
   maxTimestampMs: bigint;
-  /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.eventTimestampMs}. */
+  /**
+   * When the segment's state last changed, in milliseconds since the Unix epoch.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.eventTimestampMs}.
+   */
   eventTimestampMs: bigint;
-  /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.segmentLeaderEpochs}. */
+  /**
+   * The leader epochs that the segment spans, with the offset at which each begins. A broker uses
+   * them to check that the segment belongs to its log's history.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.segmentLeaderEpochs}.
+   */
   segmentLeaderEpochs: readonly RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryInit[];
-  /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.segmentSizeInBytes}. */
+  /**
+   * The size of the segment's log file, without its indexes. It counts toward the topic's
+   * `retention.bytes`.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.segmentSizeInBytes}.
+   */
   segmentSizeInBytes: number;
-  /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.customMetadata}. */
+  /**
+   * Opaque data that the remote storage plugin returned when it copied the segment, such as a
+   * location, or null if it returned none.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.customMetadata}.
+   */
   customMetadata?: Uint8Array | null | undefined;
-  /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.remoteLogSegmentState}. */
+  /**
+   * The segment's state at the time of the snapshot: 0 (copy started), 1 (copy finished), 2
+   * (deletion started) or 3 (deletion finished).
+   *
+   * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.remoteLogSegmentState}.
+   */
   remoteLogSegmentState: number;
-  /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.txnIndexEmpty}. */
+  /**
+   * True if the segment has no index of aborted transactions, so that `read_committed` fetches need
+   * not download one. It is false in older records, even if there is no index.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.txnIndexEmpty}.
+   */
   txnIndexEmpty?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

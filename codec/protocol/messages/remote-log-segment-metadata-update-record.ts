@@ -3,6 +3,10 @@
 /**
  * The RemoteLogSegmentMetadataUpdateRecord message, versions 0.
  *
+ * Moves a segment in tiered storage to a new state (KIP-405). With the default metadata manager,
+ * the partition's leader writes it to `__remote_log_metadata` when a copy finishes, and before
+ * and after it deletes the segment.
+ *
  * @module
  */
 import {
@@ -107,18 +111,26 @@ export const RemoteLogSegmentMetadataUpdateRecordCodec: MessageCodec<
 /** A struct in RemoteLogSegmentMetadataUpdateRecord, versions 0. */
 export interface RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry {
   /**
+   * The name of the topic that the data belongs to. A topic that is created again has the same name
+   * but a different `id`.
+   *
    * Type string, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json TopicIdPartitionEntry.Name
    */
   name: string;
   /**
+   * The UUID of the topic (KIP-516), which keeps its remote data apart from that of an earlier
+   * topic with the same name.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json TopicIdPartitionEntry.Id
    */
   id: string;
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json TopicIdPartitionEntry.Partition
@@ -132,11 +144,25 @@ export interface RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry {
  * The input for encoding RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryInit {
-  /** See {@linkcode RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry.name}. */
+  /**
+   * The name of the topic that the data belongs to. A topic that is created again has the same name
+   * but a different `id`.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry.name}.
+   */
   name: string;
-  /** See {@linkcode RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry.id}. */
+  /**
+   * The UUID of the topic (KIP-516), which keeps its remote data apart from that of an earlier
+   * topic with the same name.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry.id}.
+   */
   id: string;
-  /** See {@linkcode RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry.partition}.
+   */
   partition: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -145,12 +171,18 @@ export interface RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryInit {
 /** A struct in RemoteLogSegmentMetadataUpdateRecord, versions 0. */
 export interface RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry {
   /**
+   * The partition whose log the segment is part of. It determines which partition of
+   * `__remote_log_metadata` holds this record.
+   *
    * Type TopicIdPartitionEntry, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json RemoteLogSegmentIdEntry.TopicIdPartition
    */
   topicIdPartition: RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry;
   /**
+   * A random UUID that the leader generates for each attempt to copy a segment, so that a retry
+   * never overwrites an earlier copy.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json RemoteLogSegmentIdEntry.Id
@@ -165,42 +197,69 @@ export interface RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry {
  */
 export interface RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryInit {
   /**
+   * The partition whose log the segment is part of. It determines which partition of
+   * `__remote_log_metadata` holds this record.
+   *
    * See {@linkcode RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry.topicIdPartition}.
    */
   topicIdPartition: RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryInit;
-  /** See {@linkcode RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry.id}. */
+  /**
+   * A random UUID that the leader generates for each attempt to copy a segment, so that a retry
+   * never overwrites an earlier copy.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry.id}.
+   */
   id: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A metadata record of type 1. Versions: 0. Flexible versions: 0+. */
+/**
+ * Moves a segment in tiered storage to a new state (KIP-405). With the default metadata manager,
+ * the partition's leader writes it to `__remote_log_metadata` when a copy finishes, and before
+ * and after it deletes the segment.
+ *
+ * A metadata record of type 1. Versions: 0. Flexible versions: 0+.
+ */
 export interface RemoteLogSegmentMetadataUpdateRecord {
   /**
+   * The segment to update, exactly as in the RemoteLogSegmentMetadataRecord that added it.
+   *
    * Type RemoteLogSegmentIdEntry, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json RemoteLogSegmentId
    */
   remoteLogSegmentId: RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry;
   /**
+   * The node ID of the broker that made this change. It need not be the one that copied the
+   * segment.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json BrokerId
    */
   brokerId: number;
   /**
+   * When the broker made this change, in milliseconds since the Unix epoch.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json EventTimestampMs
    */
   eventTimestampMs: bigint;
   /**
+   * Opaque data that the remote storage plugin returned for the copy, or null. It replaces the
+   * earlier value, and `remote.log.metadata.custom.metadata.max.bytes` limits its size.
+   *
    * Type bytes, versions 0+, nullable in 0+, default null.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json CustomMetadata
    */
   customMetadata: Uint8Array | null;
   /**
+   * The new state: 1 when the copy has finished and can be read, 2 when deletion has started, or 3
+   * when it has finished.
+   *
    * Type int8, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json RemoteLogSegmentState
@@ -213,18 +272,45 @@ export interface RemoteLogSegmentMetadataUpdateRecord {
 }
 
 /**
+ * Moves a segment in tiered storage to a new state (KIP-405). With the default metadata manager,
+ * the partition's leader writes it to `__remote_log_metadata` when a copy finishes, and before
+ * and after it deletes the segment.
+ *
  * The input for encoding RemoteLogSegmentMetadataUpdateRecord. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataUpdateRecordInit {
-  /** See {@linkcode RemoteLogSegmentMetadataUpdateRecord.remoteLogSegmentId}. */
+  /**
+   * The segment to update, exactly as in the RemoteLogSegmentMetadataRecord that added it.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataUpdateRecord.remoteLogSegmentId}.
+   */
   remoteLogSegmentId: RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryInit;
-  /** See {@linkcode RemoteLogSegmentMetadataUpdateRecord.brokerId}. */
+  /**
+   * The node ID of the broker that made this change. It need not be the one that copied the
+   * segment.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataUpdateRecord.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode RemoteLogSegmentMetadataUpdateRecord.eventTimestampMs}. */
+  /**
+   * When the broker made this change, in milliseconds since the Unix epoch.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataUpdateRecord.eventTimestampMs}.
+   */
   eventTimestampMs: bigint;
-  /** See {@linkcode RemoteLogSegmentMetadataUpdateRecord.customMetadata}. */
+  /**
+   * Opaque data that the remote storage plugin returned for the copy, or null. It replaces the
+   * earlier value, and `remote.log.metadata.custom.metadata.max.bytes` limits its size.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataUpdateRecord.customMetadata}.
+   */
   customMetadata?: Uint8Array | null | undefined;
-  /** See {@linkcode RemoteLogSegmentMetadataUpdateRecord.remoteLogSegmentState}. */
+  /**
+   * The new state: 1 when the copy has finished and can be read, 2 when deletion has started, or 3
+   * when it has finished.
+   *
+   * See {@linkcode RemoteLogSegmentMetadataUpdateRecord.remoteLogSegmentState}.
+   */
   remoteLogSegmentState: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

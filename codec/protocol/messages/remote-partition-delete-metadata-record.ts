@@ -3,6 +3,10 @@
 /**
  * The RemotePartitionDeleteMetadataRecord message, versions 0.
  *
+ * Tracks the removal of all of a partition's data from tiered storage, in `__remote_log_metadata`
+ * (KIP-405). The default metadata manager can store and apply it, but Kafka's brokers delete
+ * segments one by one and do not write it.
+ *
  * @module
  */
 import {
@@ -104,18 +108,26 @@ export const RemotePartitionDeleteMetadataRecordCodec: MessageCodec<
 /** A struct in RemotePartitionDeleteMetadataRecord, versions 0. */
 export interface RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry {
   /**
+   * The name of the topic that the data belongs to. A topic that is created again has the same name
+   * but a different `id`.
+   *
    * Type string, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json TopicIdPartitionEntry.Name
    */
   name: string;
   /**
+   * The UUID of the topic (KIP-516), which keeps its remote data apart from that of an earlier
+   * topic with the same name.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json TopicIdPartitionEntry.Id
    */
   id: string;
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json TopicIdPartitionEntry.Partition
@@ -129,37 +141,66 @@ export interface RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry {
  * The input for encoding RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry. Omitted fields get their default value.
  */
 export interface RemotePartitionDeleteMetadataRecordTopicIdPartitionEntryInit {
-  /** See {@linkcode RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry.name}. */
+  /**
+   * The name of the topic that the data belongs to. A topic that is created again has the same name
+   * but a different `id`.
+   *
+   * See {@linkcode RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry.name}.
+   */
   name: string;
-  /** See {@linkcode RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry.id}. */
+  /**
+   * The UUID of the topic (KIP-516), which keeps its remote data apart from that of an earlier
+   * topic with the same name.
+   *
+   * See {@linkcode RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry.id}.
+   */
   id: string;
-  /** See {@linkcode RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry.partition}.
+   */
   partition: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A metadata record of type 2. Versions: 0. Flexible versions: 0+. */
+/**
+ * Tracks the removal of all of a partition's data from tiered storage, in `__remote_log_metadata`
+ * (KIP-405). The default metadata manager can store and apply it, but Kafka's brokers delete
+ * segments one by one and do not write it.
+ *
+ * A metadata record of type 2. Versions: 0. Flexible versions: 0+.
+ */
 export interface RemotePartitionDeleteMetadataRecord {
   /**
+   * The partition whose remote segments are all to be deleted.
+   *
    * Type TopicIdPartitionEntry, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json TopicIdPartition
    */
   topicIdPartition: RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry;
   /**
+   * The ID of the node that moved the deletion to this state.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json BrokerId
    */
   brokerId: number;
   /**
+   * When the deletion reached this state, in milliseconds since the Unix epoch.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json EventTimestampMs
    */
   eventTimestampMs: bigint;
   /**
+   * 0 if the partition is marked for deletion, 1 if deletion of its segments has started, or 2 if
+   * it has finished.
+   *
    * Type int8, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json RemotePartitionDeleteState
@@ -172,16 +213,37 @@ export interface RemotePartitionDeleteMetadataRecord {
 }
 
 /**
+ * Tracks the removal of all of a partition's data from tiered storage, in `__remote_log_metadata`
+ * (KIP-405). The default metadata manager can store and apply it, but Kafka's brokers delete
+ * segments one by one and do not write it.
+ *
  * The input for encoding RemotePartitionDeleteMetadataRecord. Omitted fields get their default value.
  */
 export interface RemotePartitionDeleteMetadataRecordInit {
-  /** See {@linkcode RemotePartitionDeleteMetadataRecord.topicIdPartition}. */
+  /**
+   * The partition whose remote segments are all to be deleted.
+   *
+   * See {@linkcode RemotePartitionDeleteMetadataRecord.topicIdPartition}.
+   */
   topicIdPartition: RemotePartitionDeleteMetadataRecordTopicIdPartitionEntryInit;
-  /** See {@linkcode RemotePartitionDeleteMetadataRecord.brokerId}. */
+  /**
+   * The ID of the node that moved the deletion to this state.
+   *
+   * See {@linkcode RemotePartitionDeleteMetadataRecord.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode RemotePartitionDeleteMetadataRecord.eventTimestampMs}. */
+  /**
+   * When the deletion reached this state, in milliseconds since the Unix epoch.
+   *
+   * See {@linkcode RemotePartitionDeleteMetadataRecord.eventTimestampMs}.
+   */
   eventTimestampMs: bigint;
-  /** See {@linkcode RemotePartitionDeleteMetadataRecord.remotePartitionDeleteState}. */
+  /**
+   * 0 if the partition is marked for deletion, 1 if deletion of its segments has started, or 2 if
+   * it has finished.
+   *
+   * See {@linkcode RemotePartitionDeleteMetadataRecord.remotePartitionDeleteState}.
+   */
   remotePartitionDeleteState: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,9 @@
 /**
  * The RemoveAccessControlEntryRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that deletes one ACL (KIP-801). For DeleteAcls, the active
+ * controller writes one for each ACL that matches a filter.
+ *
  * @module
  */
 import {
@@ -87,9 +90,16 @@ export const RemoveAccessControlEntryRecordCodec: MessageCodec<
   write: writeRemoveAccessControlEntryRecord,
 };
 
-/** A metadata record of type 19. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that deletes one ACL (KIP-801). For DeleteAcls, the active
+ * controller writes one for each ACL that matches a filter.
+ *
+ * A metadata record of type 19. Versions: 0. Flexible versions: 0+.
+ */
 export interface RemoveAccessControlEntryRecord {
   /**
+   * The `id` of the AccessControlEntryRecord that created the ACL, which must still exist.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from RemoveAccessControlEntryRecord.json Id
@@ -102,10 +112,17 @@ export interface RemoveAccessControlEntryRecord {
 }
 
 /**
+ * A record in the KRaft metadata log that deletes one ACL (KIP-801). For DeleteAcls, the active
+ * controller writes one for each ACL that matches a filter.
+ *
  * The input for encoding RemoveAccessControlEntryRecord. Omitted fields get their default value.
  */
 export interface RemoveAccessControlEntryRecordInit {
-  /** See {@linkcode RemoveAccessControlEntryRecord.id}. */
+  /**
+   * The `id` of the AccessControlEntryRecord that created the ACL, which must still exist.
+   *
+   * See {@linkcode RemoveAccessControlEntryRecord.id}.
+   */
   id: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

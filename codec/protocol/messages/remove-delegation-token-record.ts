@@ -3,6 +3,10 @@
 /**
  * The RemoveDelegationTokenRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that deletes a delegation token. The active controller
+ * writes it when ExpireDelegationToken expires a token immediately, and when its periodic check
+ * finds an expired token.
+ *
  * @module
  */
 import {
@@ -88,9 +92,18 @@ export const RemoveDelegationTokenRecordCodec: MessageCodec<
   write: writeRemoveDelegationTokenRecord,
 };
 
-/** A metadata record of type 26. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that deletes a delegation token. The active controller
+ * writes it when ExpireDelegationToken expires a token immediately, and when its periodic check
+ * finds an expired token.
+ *
+ * A metadata record of type 26. Versions: 0. Flexible versions: 0+.
+ */
 export interface RemoveDelegationTokenRecord {
   /**
+   * The `tokenId` of the DelegationTokenRecord that created the token. Clients can no longer
+   * authenticate with it.
+   *
    * Type string, versions 0+.
    *
    * @generated from RemoveDelegationTokenRecord.json TokenId
@@ -103,10 +116,19 @@ export interface RemoveDelegationTokenRecord {
 }
 
 /**
+ * A record in the KRaft metadata log that deletes a delegation token. The active controller
+ * writes it when ExpireDelegationToken expires a token immediately, and when its periodic check
+ * finds an expired token.
+ *
  * The input for encoding RemoveDelegationTokenRecord. Omitted fields get their default value.
  */
 export interface RemoveDelegationTokenRecordInit {
-  /** See {@linkcode RemoveDelegationTokenRecord.tokenId}. */
+  /**
+   * The `tokenId` of the DelegationTokenRecord that created the token. Clients can no longer
+   * authenticate with it.
+   *
+   * See {@linkcode RemoveDelegationTokenRecord.tokenId}.
+   */
   tokenId: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

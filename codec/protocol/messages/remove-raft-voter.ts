@@ -3,6 +3,11 @@
 /**
  * The RemoveRaftVoter API (key 81), versions 0.
  *
+ * An admin client sends this to remove a controller from the voters of the KRaft quorum
+ * (KIP-853). The quorum leader handles it, and a broker forwards it there. A leader that removes
+ * itself resigns once the change is committed. It requires `ALTER` on the cluster, and
+ * `kraft.version` 1 or later.
+ *
  * @module
  */
 import {
@@ -90,21 +95,36 @@ export const RemoveRaftVoterRequestCodec: MessageCodec<
   write: writeRemoveRaftVoterRequest,
 };
 
-/** A request with API key 81. Versions: 0. Flexible versions: 0+. */
+/**
+ * An admin client sends this to remove a controller from the voters of the KRaft quorum
+ * (KIP-853). The quorum leader handles it, and a broker forwards it there. A leader that removes
+ * itself resigns once the change is committed. It requires `ALTER` on the cluster, and
+ * `kraft.version` 1 or later.
+ *
+ * A request with API key 81. Versions: 0. Flexible versions: 0+.
+ */
 export interface RemoveRaftVoterRequest {
   /**
+   * Guards against reaching the wrong cluster: a different ID fails with INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from RemoveRaftVoterRequest.json ClusterId
    */
   clusterId: string | null;
   /**
+   * The `node.id` config of the controller to remove. The only remaining voter cannot be removed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RemoveRaftVoterRequest.json VoterId
    */
   voterId: number;
   /**
+   * The directory ID with which the voter is recorded, as DescribeQuorum returns it. If it does not
+   * match, the request fails with VOTER_NOT_FOUND (127).
+   *
    * Type uuid, versions 0+.
    *
    * @generated from RemoveRaftVoterRequest.json VoterDirectoryId
@@ -116,13 +136,34 @@ export interface RemoveRaftVoterRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding RemoveRaftVoterRequest. Omitted fields get their default value. */
+/**
+ * An admin client sends this to remove a controller from the voters of the KRaft quorum
+ * (KIP-853). The quorum leader handles it, and a broker forwards it there. A leader that removes
+ * itself resigns once the change is committed. It requires `ALTER` on the cluster, and
+ * `kraft.version` 1 or later.
+ *
+ * The input for encoding RemoveRaftVoterRequest. Omitted fields get their default value.
+ */
 export interface RemoveRaftVoterRequestInit {
-  /** See {@linkcode RemoveRaftVoterRequest.clusterId}. */
+  /**
+   * Guards against reaching the wrong cluster: a different ID fails with INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
+   * See {@linkcode RemoveRaftVoterRequest.clusterId}.
+   */
   clusterId: string | null;
-  /** See {@linkcode RemoveRaftVoterRequest.voterId}. */
+  /**
+   * The `node.id` config of the controller to remove. The only remaining voter cannot be removed.
+   *
+   * See {@linkcode RemoveRaftVoterRequest.voterId}.
+   */
   voterId: number;
-  /** See {@linkcode RemoveRaftVoterRequest.voterDirectoryId}. */
+  /**
+   * The directory ID with which the voter is recorded, as DescribeQuorum returns it. If it does not
+   * match, the request fails with VOTER_NOT_FOUND (127).
+   *
+   * See {@linkcode RemoveRaftVoterRequest.voterDirectoryId}.
+   */
   voterDirectoryId: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -205,21 +246,38 @@ export const RemoveRaftVoterResponseCodec: MessageCodec<
   write: writeRemoveRaftVoterResponse,
 };
 
-/** A response with API key 81. Versions: 0. Flexible versions: 0+. */
+/**
+ * Reports whether the voter set without the controller was committed. After
+ * NOT_LEADER_OR_FOLLOWER (6), retry with the current leader. REQUEST_TIMED_OUT (7) can also mean
+ * that another voter change is in progress.
+ *
+ * A response with API key 81. Versions: 0. Flexible versions: 0+.
+ */
 export interface RemoveRaftVoterResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RemoveRaftVoterResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the voter was removed. Errors include NOT_LEADER_OR_FOLLOWER (6), REQUEST_TIMED_OUT (7),
+   * VOTER_NOT_FOUND (127), and UNSUPPORTED_VERSION (35) if the quorum is static (`kraft.version`
+   * 0).
+   *
    * Type int16, versions 0+.
    *
    * @generated from RemoveRaftVoterResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, ignorable.
    *
    * @generated from RemoveRaftVoterResponse.json ErrorMessage
@@ -231,13 +289,36 @@ export interface RemoveRaftVoterResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding RemoveRaftVoterResponse. Omitted fields get their default value. */
+/**
+ * Reports whether the voter set without the controller was committed. After
+ * NOT_LEADER_OR_FOLLOWER (6), retry with the current leader. REQUEST_TIMED_OUT (7) can also mean
+ * that another voter change is in progress.
+ *
+ * The input for encoding RemoveRaftVoterResponse. Omitted fields get their default value.
+ */
 export interface RemoveRaftVoterResponseInit {
-  /** See {@linkcode RemoveRaftVoterResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode RemoveRaftVoterResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode RemoveRaftVoterResponse.errorCode}. */
+  /**
+   * 0 if the voter was removed. Errors include NOT_LEADER_OR_FOLLOWER (6), REQUEST_TIMED_OUT (7),
+   * VOTER_NOT_FOUND (127), and UNSUPPORTED_VERSION (35) if the quorum is static (`kraft.version`
+   * 0).
+   *
+   * See {@linkcode RemoveRaftVoterResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode RemoveRaftVoterResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode RemoveRaftVoterResponse.errorMessage}.
+   */
   errorMessage: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -262,7 +343,20 @@ function writeRemoveRaftVoterResponse(w: Writer, m: RemoveRaftVoterResponseInit)
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The RemoveRaftVoter API for clients: encodes requests and decodes responses. */
+/**
+ * The RemoveRaftVoter API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to remove a controller from the voters of the KRaft quorum
+ * (KIP-853). The quorum leader handles it, and a broker forwards it there. A leader that removes
+ * itself resigns once the change is committed. It requires `ALTER` on the cluster, and
+ * `kraft.version` 1 or later.
+ *
+ * Reports whether the voter set without the controller was committed. After
+ * NOT_LEADER_OR_FOLLOWER (6), retry with the current leader. REQUEST_TIMED_OUT (7) can also mean
+ * that another voter change is in progress.
+ *
+ * See {@linkcode RemoveRaftVoterRequest} and {@linkcode RemoveRaftVoterResponse} for the fields.
+ */
 export const RemoveRaftVoter: Api<RemoveRaftVoterRequestInit, RemoveRaftVoterResponse> = {
   name: "RemoveRaftVoter",
   key: 81,

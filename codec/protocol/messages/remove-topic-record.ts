@@ -3,6 +3,10 @@
 /**
  * The RemoveTopicRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that deletes a topic with its partitions and configs. The
+ * active controller writes it for DeleteTopics, and each broker deletes its replicas when it
+ * applies the record.
+ *
  * @module
  */
 import {
@@ -66,9 +70,18 @@ export const RemoveTopicRecordCodec: MessageCodec<RemoveTopicRecord, RemoveTopic
   write: writeRemoveTopicRecord,
 };
 
-/** A metadata record of type 9. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that deletes a topic with its partitions and configs. The
+ * active controller writes it for DeleteTopics, and each broker deletes its replicas when it
+ * applies the record.
+ *
+ * A metadata record of type 9. Versions: 0. Flexible versions: 0+.
+ */
 export interface RemoveTopicRecord {
   /**
+   * The ID from the TopicRecord of the topic to delete. The name becomes free for a new topic,
+   * which gets a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from RemoveTopicRecord.json TopicId
@@ -80,9 +93,20 @@ export interface RemoveTopicRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding RemoveTopicRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that deletes a topic with its partitions and configs. The
+ * active controller writes it for DeleteTopics, and each broker deletes its replicas when it
+ * applies the record.
+ *
+ * The input for encoding RemoveTopicRecord. Omitted fields get their default value.
+ */
 export interface RemoveTopicRecordInit {
-  /** See {@linkcode RemoveTopicRecord.topicId}. */
+  /**
+   * The ID from the TopicRecord of the topic to delete. The name becomes free for a new topic,
+   * which gets a new ID.
+   *
+   * See {@linkcode RemoveTopicRecord.topicId}.
+   */
   topicId: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,9 @@
 /**
  * The RemoveUserScramCredentialRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that deletes one SCRAM credential. The active controller
+ * writes it for a deletion in AlterUserScramCredentials (KIP-554).
+ *
  * @module
  */
 import {
@@ -90,15 +93,25 @@ export const RemoveUserScramCredentialRecordCodec: MessageCodec<
   write: writeRemoveUserScramCredentialRecord,
 };
 
-/** A metadata record of type 22. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that deletes one SCRAM credential. The active controller
+ * writes it for a deletion in AlterUserScramCredentials (KIP-554).
+ *
+ * A metadata record of type 22. Versions: 0. Flexible versions: 0+.
+ */
 export interface RemoveUserScramCredentialRecord {
   /**
+   * The user whose credential is deleted, without a `User:` prefix.
+   *
    * Type string, versions 0+.
    *
    * @generated from RemoveUserScramCredentialRecord.json Name
    */
   name: string;
   /**
+   * Which credential to delete: 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512. The user's credential
+   * for the other mechanism remains.
+   *
    * Type int8, versions 0+.
    *
    * @generated from RemoveUserScramCredentialRecord.json Mechanism
@@ -111,12 +124,24 @@ export interface RemoveUserScramCredentialRecord {
 }
 
 /**
+ * A record in the KRaft metadata log that deletes one SCRAM credential. The active controller
+ * writes it for a deletion in AlterUserScramCredentials (KIP-554).
+ *
  * The input for encoding RemoveUserScramCredentialRecord. Omitted fields get their default value.
  */
 export interface RemoveUserScramCredentialRecordInit {
-  /** See {@linkcode RemoveUserScramCredentialRecord.name}. */
+  /**
+   * The user whose credential is deleted, without a `User:` prefix.
+   *
+   * See {@linkcode RemoveUserScramCredentialRecord.name}.
+   */
   name: string;
-  /** See {@linkcode RemoveUserScramCredentialRecord.mechanism}. */
+  /**
+   * Which credential to delete: 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512. The user's credential
+   * for the other mechanism remains.
+   *
+   * See {@linkcode RemoveUserScramCredentialRecord.mechanism}.
+   */
   mechanism: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

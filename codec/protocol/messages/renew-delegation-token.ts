@@ -3,6 +3,10 @@
 /**
  * The RenewDelegationToken API (key 39), versions 0-2.
  *
+ * Extends a delegation token that has not expired yet, up to its maximum lifetime (KIP-48). The
+ * owner or a renewer sends it to any broker, which forwards it to the active controller. The
+ * connection must be authenticated, and not with a token.
+ *
  * @module
  */
 import {
@@ -98,15 +102,27 @@ export const RenewDelegationTokenRequestCodec: MessageCodec<
   write: writeRenewDelegationTokenRequest,
 };
 
-/** A request with API key 39. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Extends a delegation token that has not expired yet, up to its maximum lifetime (KIP-48). The
+ * owner or a renewer sends it to any broker, which forwards it to the active controller. The
+ * connection must be authenticated, and not with a token.
+ *
+ * A request with API key 39. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface RenewDelegationTokenRequest {
   /**
+   * The secret that identifies the token, as the raw bytes that CreateDelegationToken returned and
+   * not their Base64 form. An unknown value fails with DELEGATION_TOKEN_NOT_FOUND (62).
+   *
    * Type bytes, versions 0+, secret.
    *
    * @generated from RenewDelegationTokenRequest.json Hmac
    */
   hmac: Uint8Array;
   /**
+   * How long the token should remain valid from now, in milliseconds. In KRaft, it is capped at
+   * `delegation.token.expiry.time.ms`, and -1 selects that value.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RenewDelegationTokenRequest.json RenewPeriodMs
@@ -119,12 +135,26 @@ export interface RenewDelegationTokenRequest {
 }
 
 /**
+ * Extends a delegation token that has not expired yet, up to its maximum lifetime (KIP-48). The
+ * owner or a renewer sends it to any broker, which forwards it to the active controller. The
+ * connection must be authenticated, and not with a token.
+ *
  * The input for encoding RenewDelegationTokenRequest. Omitted fields get their default value.
  */
 export interface RenewDelegationTokenRequestInit {
-  /** See {@linkcode RenewDelegationTokenRequest.hmac}. */
+  /**
+   * The secret that identifies the token, as the raw bytes that CreateDelegationToken returned and
+   * not their Base64 form. An unknown value fails with DELEGATION_TOKEN_NOT_FOUND (62).
+   *
+   * See {@linkcode RenewDelegationTokenRequest.hmac}.
+   */
   hmac: Uint8Array;
-  /** See {@linkcode RenewDelegationTokenRequest.renewPeriodMs}. Default: -1. */
+  /**
+   * How long the token should remain valid from now, in milliseconds. In KRaft, it is capped at
+   * `delegation.token.expiry.time.ms`, and -1 selects that value.
+   *
+   * See {@linkcode RenewDelegationTokenRequest.renewPeriodMs}. Default: -1.
+   */
   renewPeriodMs?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -218,21 +248,37 @@ export const RenewDelegationTokenResponseCodec: MessageCodec<
   write: writeRenewDelegationTokenResponse,
 };
 
-/** A response with API key 39. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Returns the token's new expiry time. After DELEGATION_TOKEN_EXPIRED (66) or
+ * DELEGATION_TOKEN_NOT_FOUND (62), the client needs a new token.
+ *
+ * A response with API key 39. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface RenewDelegationTokenResponse {
   /**
+   * 0 if the token was renewed. Errors include DELEGATION_TOKEN_NOT_FOUND (62),
+   * DELEGATION_TOKEN_EXPIRED (66), and DELEGATION_TOKEN_OWNER_MISMATCH (63) if the sender is
+   * neither the owner nor a renewer.
+   *
    * Type int16, versions 0+.
    *
    * @generated from RenewDelegationTokenResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * When the token now expires, in milliseconds since the Unix epoch. It is never later than the
+   * token's maximum timestamp, and is meaningless on an error.
+   *
    * Type int64, versions 0+.
    *
    * @generated from RenewDelegationTokenResponse.json ExpiryTimestampMs
    */
   expiryTimestampMs: bigint;
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from RenewDelegationTokenResponse.json ThrottleTimeMs
@@ -245,14 +291,34 @@ export interface RenewDelegationTokenResponse {
 }
 
 /**
+ * Returns the token's new expiry time. After DELEGATION_TOKEN_EXPIRED (66) or
+ * DELEGATION_TOKEN_NOT_FOUND (62), the client needs a new token.
+ *
  * The input for encoding RenewDelegationTokenResponse. Omitted fields get their default value.
  */
 export interface RenewDelegationTokenResponseInit {
-  /** See {@linkcode RenewDelegationTokenResponse.errorCode}. */
+  /**
+   * 0 if the token was renewed. Errors include DELEGATION_TOKEN_NOT_FOUND (62),
+   * DELEGATION_TOKEN_EXPIRED (66), and DELEGATION_TOKEN_OWNER_MISMATCH (63) if the sender is
+   * neither the owner nor a renewer.
+   *
+   * See {@linkcode RenewDelegationTokenResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode RenewDelegationTokenResponse.expiryTimestampMs}. */
+  /**
+   * When the token now expires, in milliseconds since the Unix epoch. It is never later than the
+   * token's maximum timestamp, and is meaningless on an error.
+   *
+   * See {@linkcode RenewDelegationTokenResponse.expiryTimestampMs}.
+   */
   expiryTimestampMs: bigint;
-  /** See {@linkcode RenewDelegationTokenResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode RenewDelegationTokenResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -287,7 +353,18 @@ function writeRenewDelegationTokenResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The RenewDelegationToken API for clients: encodes requests and decodes responses. */
+/**
+ * The RenewDelegationToken API for clients: encodes requests and decodes responses.
+ *
+ * Extends a delegation token that has not expired yet, up to its maximum lifetime (KIP-48). The
+ * owner or a renewer sends it to any broker, which forwards it to the active controller. The
+ * connection must be authenticated, and not with a token.
+ *
+ * Returns the token's new expiry time. After DELEGATION_TOKEN_EXPIRED (66) or
+ * DELEGATION_TOKEN_NOT_FOUND (62), the client needs a new token.
+ *
+ * See {@linkcode RenewDelegationTokenRequest} and {@linkcode RenewDelegationTokenResponse} for the fields.
+ */
 export const RenewDelegationToken: Api<
   RenewDelegationTokenRequestInit,
   RenewDelegationTokenResponse

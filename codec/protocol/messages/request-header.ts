@@ -3,6 +3,10 @@
 /**
  * The RequestHeader message, versions 0-2.
  *
+ * Precedes the body of every request, after the int32 size of the frame. Flexible request
+ * versions use header version 2, which adds tagged fields (KIP-482), and others use version 1.
+ * Only version 0 of ControlledShutdown uses version 0, which Kafka 4 removed.
+ *
  * @module
  */
 import {
@@ -72,7 +76,13 @@ export const RequestHeaderCodec: MessageCodec<RequestHeader, RequestHeaderInit> 
   write: writeRequestHeader,
 };
 
-/** A frame header. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Precedes the body of every request, after the int32 size of the frame. Flexible request
+ * versions use header version 2, which adds tagged fields (KIP-482), and others use version 1.
+ * Only version 0 of ControlledShutdown uses version 0, which Kafka 4 removed.
+ *
+ * A frame header. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface RequestHeader {
   /**
    * The number of the API that the request body belongs to, such as 3 for Metadata.
@@ -115,15 +125,40 @@ export interface RequestHeader {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding RequestHeader. Omitted fields get their default value. */
+/**
+ * Precedes the body of every request, after the int32 size of the frame. Flexible request
+ * versions use header version 2, which adds tagged fields (KIP-482), and others use version 1.
+ * Only version 0 of ControlledShutdown uses version 0, which Kafka 4 removed.
+ *
+ * The input for encoding RequestHeader. Omitted fields get their default value.
+ */
 export interface RequestHeaderInit {
-  /** See {@linkcode RequestHeader.requestApiKey}. */
+  /**
+   * The number of the API that the request body belongs to, such as 3 for Metadata.
+   *
+   * See {@linkcode RequestHeader.requestApiKey}.
+   */
   requestApiKey: number;
-  /** See {@linkcode RequestHeader.requestApiVersion}. */
+  /**
+   * The version of the request body. Together with the API key, it determines the version of this
+   * header.
+   *
+   * See {@linkcode RequestHeader.requestApiVersion}.
+   */
   requestApiVersion: number;
-  /** See {@linkcode RequestHeader.correlationId}. */
+  /**
+   * A number that the client chooses. The broker copies it into the response, so that the client
+   * can match the two.
+   *
+   * See {@linkcode RequestHeader.correlationId}.
+   */
   correlationId: number;
-  /** See {@linkcode RequestHeader.clientId}. */
+  /**
+   * A name that the client chooses for itself, used in the broker's logs and quotas. Kafka treats
+   * null as an empty string.
+   *
+   * See {@linkcode RequestHeader.clientId}.
+   */
   clientId?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The ResponseHeader message, versions 0-1.
  *
+ * Precedes the body of every response, after the int32 size of the frame. Flexible response
+ * versions use header version 1, which adds tagged fields (KIP-482), and others use version 0.
+ * ApiVersions always uses version 0, so that a client can decode it before it knows the broker's
+ * versions.
+ *
  * @module
  */
 import {
@@ -67,7 +72,14 @@ export const ResponseHeaderCodec: MessageCodec<ResponseHeader, ResponseHeaderIni
   write: writeResponseHeader,
 };
 
-/** A frame header. Versions: 0-1. Flexible versions: 1+. */
+/**
+ * Precedes the body of every response, after the int32 size of the frame. Flexible response
+ * versions use header version 1, which adds tagged fields (KIP-482), and others use version 0.
+ * ApiVersions always uses version 0, so that a client can decode it before it knows the broker's
+ * versions.
+ *
+ * A frame header. Versions: 0-1. Flexible versions: 1+.
+ */
 export interface ResponseHeader {
   /**
    * The number from the request's header. A response contains no API key or version, so the client
@@ -84,9 +96,21 @@ export interface ResponseHeader {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ResponseHeader. Omitted fields get their default value. */
+/**
+ * Precedes the body of every response, after the int32 size of the frame. Flexible response
+ * versions use header version 1, which adds tagged fields (KIP-482), and others use version 0.
+ * ApiVersions always uses version 0, so that a client can decode it before it knows the broker's
+ * versions.
+ *
+ * The input for encoding ResponseHeader. Omitted fields get their default value.
+ */
 export interface ResponseHeaderInit {
-  /** See {@linkcode ResponseHeader.correlationId}. */
+  /**
+   * The number from the request's header. A response contains no API key or version, so the client
+   * needs the matching request to decode it.
+   *
+   * See {@linkcode ResponseHeader.correlationId}.
+   */
   correlationId: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The SaslAuthenticate API (key 36), versions 0-2.
  *
+ * Carries one step of a SASL exchange from a client to the node that it is connected to
+ * (KIP-152). It follows version 1 of SaslHandshake and is repeated until the mechanism completes.
+ * The same exchange re-authenticates an open connection (KIP-368).
+ *
  * @module
  */
 import {
@@ -89,9 +93,18 @@ export const SaslAuthenticateRequestCodec: MessageCodec<
   write: writeSaslAuthenticateRequest,
 };
 
-/** A request with API key 36. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Carries one step of a SASL exchange from a client to the node that it is connected to
+ * (KIP-152). It follows version 1 of SaslHandshake and is repeated until the mechanism completes.
+ * The same exchange re-authenticates an open connection (KIP-368).
+ *
+ * A request with API key 36. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface SaslAuthenticateRequest {
   /**
+   * The client's next message in the format of the chosen mechanism, such as the user name and
+   * password for PLAIN or the client-first message for SCRAM.
+   *
    * Type bytes, versions 0+, secret.
    *
    * @generated from SaslAuthenticateRequest.json AuthBytes
@@ -103,9 +116,20 @@ export interface SaslAuthenticateRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding SaslAuthenticateRequest. Omitted fields get their default value. */
+/**
+ * Carries one step of a SASL exchange from a client to the node that it is connected to
+ * (KIP-152). It follows version 1 of SaslHandshake and is repeated until the mechanism completes.
+ * The same exchange re-authenticates an open connection (KIP-368).
+ *
+ * The input for encoding SaslAuthenticateRequest. Omitted fields get their default value.
+ */
 export interface SaslAuthenticateRequestInit {
-  /** See {@linkcode SaslAuthenticateRequest.authBytes}. */
+  /**
+   * The client's next message in the format of the chosen mechanism, such as the user name and
+   * password for PLAIN or the client-first message for SCRAM.
+   *
+   * See {@linkcode SaslAuthenticateRequest.authBytes}.
+   */
   authBytes: Uint8Array;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -197,27 +221,46 @@ export const SaslAuthenticateResponseCodec: MessageCodec<
   write: writeSaslAuthenticateResponse,
 };
 
-/** A response with API key 36. Versions: 0-2. Flexible versions: 2+. */
+/**
+ * Returns the server's next SASL message, or the reason why authentication failed. After
+ * SASL_AUTHENTICATION_FAILED (58), the server closes the connection, and the client should not
+ * retry with the same credentials.
+ *
+ * A response with API key 36. Versions: 0-2. Flexible versions: 2+.
+ */
 export interface SaslAuthenticateResponse {
   /**
+   * 0 if this step succeeded, although more may follow. Errors are SASL_AUTHENTICATION_FAILED (58)
+   * for rejected credentials and ILLEGAL_SASL_STATE (34) for a request that is out of sequence.
+   *
    * Type int16, versions 0+.
    *
    * @generated from SaslAuthenticateResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from SaslAuthenticateResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The server's challenge or final message, in the format of the mechanism. It is empty if the
+   * mechanism has nothing to send, as when PLAIN succeeds.
+   *
    * Type bytes, versions 0+, secret.
    *
    * @generated from SaslAuthenticateResponse.json AuthBytes
    */
   authBytes: Uint8Array;
   /**
+   * How soon the client must re-authenticate, in milliseconds, or 0 for no limit (KIP-368). It is
+   * set only in the last step, and is limited by `connections.max.reauth.ms` and the expiry of the
+   * credential.
+   *
    * Type int64, versions 1+, default 0, ignorable.
    *
    * @generated from SaslAuthenticateResponse.json SessionLifetimeMs
@@ -230,16 +273,41 @@ export interface SaslAuthenticateResponse {
 }
 
 /**
+ * Returns the server's next SASL message, or the reason why authentication failed. After
+ * SASL_AUTHENTICATION_FAILED (58), the server closes the connection, and the client should not
+ * retry with the same credentials.
+ *
  * The input for encoding SaslAuthenticateResponse. Omitted fields get their default value.
  */
 export interface SaslAuthenticateResponseInit {
-  /** See {@linkcode SaslAuthenticateResponse.errorCode}. */
+  /**
+   * 0 if this step succeeded, although more may follow. Errors are SASL_AUTHENTICATION_FAILED (58)
+   * for rejected credentials and ILLEGAL_SASL_STATE (34) for a request that is out of sequence.
+   *
+   * See {@linkcode SaslAuthenticateResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode SaslAuthenticateResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode SaslAuthenticateResponse.errorMessage}.
+   */
   errorMessage: string | null;
-  /** See {@linkcode SaslAuthenticateResponse.authBytes}. */
+  /**
+   * The server's challenge or final message, in the format of the mechanism. It is empty if the
+   * mechanism has nothing to send, as when PLAIN succeeds.
+   *
+   * See {@linkcode SaslAuthenticateResponse.authBytes}.
+   */
   authBytes: Uint8Array;
-  /** See {@linkcode SaslAuthenticateResponse.sessionLifetimeMs}. */
+  /**
+   * How soon the client must re-authenticate, in milliseconds, or 0 for no limit (KIP-368). It is
+   * set only in the last step, and is limited by `connections.max.reauth.ms` and the expiry of the
+   * credential.
+   *
+   * See {@linkcode SaslAuthenticateResponse.sessionLifetimeMs}.
+   */
   sessionLifetimeMs?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -272,7 +340,19 @@ function writeSaslAuthenticateResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The SaslAuthenticate API for clients: encodes requests and decodes responses. */
+/**
+ * The SaslAuthenticate API for clients: encodes requests and decodes responses.
+ *
+ * Carries one step of a SASL exchange from a client to the node that it is connected to
+ * (KIP-152). It follows version 1 of SaslHandshake and is repeated until the mechanism completes.
+ * The same exchange re-authenticates an open connection (KIP-368).
+ *
+ * Returns the server's next SASL message, or the reason why authentication failed. After
+ * SASL_AUTHENTICATION_FAILED (58), the server closes the connection, and the client should not
+ * retry with the same credentials.
+ *
+ * See {@linkcode SaslAuthenticateRequest} and {@linkcode SaslAuthenticateResponse} for the fields.
+ */
 export const SaslAuthenticate: Api<SaslAuthenticateRequestInit, SaslAuthenticateResponse> = {
   name: "SaslAuthenticate",
   key: 36,

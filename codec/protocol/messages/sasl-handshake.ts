@@ -3,6 +3,11 @@
 /**
  * The SaslHandshake API (key 17), versions 0-1.
  *
+ * A client sends this on a SASL listener to select the authentication mechanism, before any other
+ * request except ApiVersions (KIP-43). After version 1, the SASL tokens are carried in
+ * SaslAuthenticate requests (KIP-152); after version 0, they are sent as size-prefixed bytes
+ * without Kafka headers. It also starts re-authentication (KIP-368).
+ *
  * @module
  */
 import {
@@ -80,9 +85,19 @@ export const SaslHandshakeRequestCodec: MessageCodec<
   write: writeSaslHandshakeRequest,
 };
 
-/** A request with API key 17. Versions: 0-1. Flexible versions: none. */
+/**
+ * A client sends this on a SASL listener to select the authentication mechanism, before any other
+ * request except ApiVersions (KIP-43). After version 1, the SASL tokens are carried in
+ * SaslAuthenticate requests (KIP-152); after version 0, they are sent as size-prefixed bytes
+ * without Kafka headers. It also starts re-authentication (KIP-368).
+ *
+ * A request with API key 17. Versions: 0-1. Flexible versions: none.
+ */
 export interface SaslHandshakeRequest {
   /**
+   * The mechanism to authenticate with, such as `PLAIN`, `SCRAM-SHA-256`, `SCRAM-SHA-512`,
+   * `OAUTHBEARER` or `GSSAPI`. It must be in the listener's `sasl.enabled.mechanisms`.
+   *
    * Type string, versions 0+.
    *
    * @generated from SaslHandshakeRequest.json Mechanism
@@ -92,9 +107,21 @@ export interface SaslHandshakeRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding SaslHandshakeRequest. Omitted fields get their default value. */
+/**
+ * A client sends this on a SASL listener to select the authentication mechanism, before any other
+ * request except ApiVersions (KIP-43). After version 1, the SASL tokens are carried in
+ * SaslAuthenticate requests (KIP-152); after version 0, they are sent as size-prefixed bytes
+ * without Kafka headers. It also starts re-authentication (KIP-368).
+ *
+ * The input for encoding SaslHandshakeRequest. Omitted fields get their default value.
+ */
 export interface SaslHandshakeRequestInit {
-  /** See {@linkcode SaslHandshakeRequest.mechanism}. */
+  /**
+   * The mechanism to authenticate with, such as `PLAIN`, `SCRAM-SHA-256`, `SCRAM-SHA-512`,
+   * `OAUTHBEARER` or `GSSAPI`. It must be in the listener's `sasl.enabled.mechanisms`.
+   *
+   * See {@linkcode SaslHandshakeRequest.mechanism}.
+   */
   mechanism: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
@@ -171,15 +198,28 @@ export const SaslHandshakeResponseCodec: MessageCodec<
   write: writeSaslHandshakeResponse,
 };
 
-/** A response with API key 17. Versions: 0-1. Flexible versions: none. */
+/**
+ * Reports whether the server accepts the mechanism, and lists those that are enabled. After
+ * UNSUPPORTED_SASL_MECHANISM (33), the server closes the connection, and retrying with the same
+ * mechanism does not help.
+ *
+ * A response with API key 17. Versions: 0-1. Flexible versions: none.
+ */
 export interface SaslHandshakeResponse {
   /**
+   * 0 if authentication can begin, UNSUPPORTED_SASL_MECHANISM (33) if the mechanism is not enabled,
+   * or ILLEGAL_SASL_STATE (34) if no handshake is expected, as on a listener that does not use
+   * SASL.
+   *
    * Type int16, versions 0+.
    *
    * @generated from SaslHandshakeResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The listener's `sasl.enabled.mechanisms`. They are also returned with
+   * UNSUPPORTED_SASL_MECHANISM (33), so that the client can report the alternatives.
+   *
    * Type []string, versions 0+.
    *
    * @generated from SaslHandshakeResponse.json Mechanisms
@@ -189,11 +229,28 @@ export interface SaslHandshakeResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding SaslHandshakeResponse. Omitted fields get their default value. */
+/**
+ * Reports whether the server accepts the mechanism, and lists those that are enabled. After
+ * UNSUPPORTED_SASL_MECHANISM (33), the server closes the connection, and retrying with the same
+ * mechanism does not help.
+ *
+ * The input for encoding SaslHandshakeResponse. Omitted fields get their default value.
+ */
 export interface SaslHandshakeResponseInit {
-  /** See {@linkcode SaslHandshakeResponse.errorCode}. */
+  /**
+   * 0 if authentication can begin, UNSUPPORTED_SASL_MECHANISM (33) if the mechanism is not enabled,
+   * or ILLEGAL_SASL_STATE (34) if no handshake is expected, as on a listener that does not use
+   * SASL.
+   *
+   * See {@linkcode SaslHandshakeResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode SaslHandshakeResponse.mechanisms}. */
+  /**
+   * The listener's `sasl.enabled.mechanisms`. They are also returned with
+   * UNSUPPORTED_SASL_MECHANISM (33), so that the client can report the alternatives.
+   *
+   * See {@linkcode SaslHandshakeResponse.mechanisms}.
+   */
   mechanisms: readonly string[];
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
@@ -223,7 +280,20 @@ function writeSaslHandshakeResponse(w: Writer, m: SaslHandshakeResponseInit): vo
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The SaslHandshake API for clients: encodes requests and decodes responses. */
+/**
+ * The SaslHandshake API for clients: encodes requests and decodes responses.
+ *
+ * A client sends this on a SASL listener to select the authentication mechanism, before any other
+ * request except ApiVersions (KIP-43). After version 1, the SASL tokens are carried in
+ * SaslAuthenticate requests (KIP-152); after version 0, they are sent as size-prefixed bytes
+ * without Kafka headers. It also starts re-authentication (KIP-368).
+ *
+ * Reports whether the server accepts the mechanism, and lists those that are enabled. After
+ * UNSUPPORTED_SASL_MECHANISM (33), the server closes the connection, and retrying with the same
+ * mechanism does not help.
+ *
+ * See {@linkcode SaslHandshakeRequest} and {@linkcode SaslHandshakeResponse} for the fields.
+ */
 export const SaslHandshake: Api<SaslHandshakeRequestInit, SaslHandshakeResponse> = {
   name: "SaslHandshake",
   key: 17,

@@ -3,6 +3,10 @@
 /**
  * The ShareAcknowledge API (key 79), versions 0-2.
  *
+ * A share consumer sends this to the leader of its partitions to accept, release, reject or renew
+ * acquired records without fetching more (KIP-932). It uses the share session that ShareFetch
+ * opened, and can also close it.
+ *
  * @module
  */
 import {
@@ -110,18 +114,28 @@ export const ShareAcknowledgeRequestCodec: MessageCodec<
 /** A struct in ShareAcknowledgeRequest, versions 0-2. */
 export interface ShareAcknowledgeRequestAcknowledgementBatch {
   /**
+   * The offset at which the acknowledged range starts, inclusive. It must not be greater than
+   * `lastOffset`.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgementBatch.FirstOffset
    */
   firstOffset: bigint;
   /**
+   * The offset at which the acknowledged range ends, inclusive. It equals `firstOffset` for a
+   * single record.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgementBatch.LastOffset
    */
   lastOffset: bigint;
   /**
+   * One value for the whole range, or one for each offset in it: 0 for a gap with no record, 1 to
+   * accept, 2 to release for redelivery, 3 to reject for good, and, from version 2, 4 to renew the
+   * acquisition lock.
+   *
    * Type []int8, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgementBatch.AcknowledgeTypes
@@ -135,11 +149,27 @@ export interface ShareAcknowledgeRequestAcknowledgementBatch {
  * The input for encoding ShareAcknowledgeRequestAcknowledgementBatch. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeRequestAcknowledgementBatchInit {
-  /** See {@linkcode ShareAcknowledgeRequestAcknowledgementBatch.firstOffset}. */
+  /**
+   * The offset at which the acknowledged range starts, inclusive. It must not be greater than
+   * `lastOffset`.
+   *
+   * See {@linkcode ShareAcknowledgeRequestAcknowledgementBatch.firstOffset}.
+   */
   firstOffset: bigint;
-  /** See {@linkcode ShareAcknowledgeRequestAcknowledgementBatch.lastOffset}. */
+  /**
+   * The offset at which the acknowledged range ends, inclusive. It equals `firstOffset` for a
+   * single record.
+   *
+   * See {@linkcode ShareAcknowledgeRequestAcknowledgementBatch.lastOffset}.
+   */
   lastOffset: bigint;
-  /** See {@linkcode ShareAcknowledgeRequestAcknowledgementBatch.acknowledgeTypes}. */
+  /**
+   * One value for the whole range, or one for each offset in it: 0 for a gap with no record, 1 to
+   * accept, 2 to release for redelivery, 3 to reject for good, and, from version 2, 4 to renew the
+   * acquisition lock.
+   *
+   * See {@linkcode ShareAcknowledgeRequestAcknowledgementBatch.acknowledgeTypes}.
+   */
   acknowledgeTypes: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -148,12 +178,17 @@ export interface ShareAcknowledgeRequestAcknowledgementBatchInit {
 /** A struct in ShareAcknowledgeRequest, versions 0-2. */
 export interface ShareAcknowledgeRequestAcknowledgePartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The outcomes of records that the member holds, as ranges in ascending order that do not
+   * overlap. A malformed range fails the whole partition with INVALID_REQUEST (42).
+   *
    * Type []AcknowledgementBatch, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgePartition.AcknowledgementBatches
@@ -167,9 +202,18 @@ export interface ShareAcknowledgeRequestAcknowledgePartition {
  * The input for encoding ShareAcknowledgeRequestAcknowledgePartition. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeRequestAcknowledgePartitionInit {
-  /** See {@linkcode ShareAcknowledgeRequestAcknowledgePartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ShareAcknowledgeRequestAcknowledgePartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode ShareAcknowledgeRequestAcknowledgePartition.acknowledgementBatches}. */
+  /**
+   * The outcomes of records that the member holds, as ranges in ascending order that do not
+   * overlap. A malformed range fails the whole partition with INVALID_REQUEST (42).
+   *
+   * See {@linkcode ShareAcknowledgeRequestAcknowledgePartition.acknowledgementBatches}.
+   */
   acknowledgementBatches: readonly ShareAcknowledgeRequestAcknowledgementBatchInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -178,12 +222,18 @@ export interface ShareAcknowledgeRequestAcknowledgePartitionInit {
 /** A struct in ShareAcknowledgeRequest, versions 0-2. */
 export interface ShareAcknowledgeRequestAcknowledgeTopic {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgeTopic.TopicId
    */
   topicId: string;
   /**
+   * The partitions of this topic in which the member acknowledges records. Each succeeds or fails
+   * on its own.
+   *
    * Type []AcknowledgePartition, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgeTopic.Partitions
@@ -197,41 +247,73 @@ export interface ShareAcknowledgeRequestAcknowledgeTopic {
  * The input for encoding ShareAcknowledgeRequestAcknowledgeTopic. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeRequestAcknowledgeTopicInit {
-  /** See {@linkcode ShareAcknowledgeRequestAcknowledgeTopic.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareAcknowledgeRequestAcknowledgeTopic.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareAcknowledgeRequestAcknowledgeTopic.partitions}. */
+  /**
+   * The partitions of this topic in which the member acknowledges records. Each succeeds or fails
+   * on its own.
+   *
+   * See {@linkcode ShareAcknowledgeRequestAcknowledgeTopic.partitions}.
+   */
   partitions: readonly ShareAcknowledgeRequestAcknowledgePartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 79. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * A share consumer sends this to the leader of its partitions to accept, release, reject or renew
+ * acquired records without fetching more (KIP-932). It uses the share session that ShareFetch
+ * opened, and can also close it.
+ *
+ * A request with API key 79. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface ShareAcknowledgeRequest {
   /**
+   * The share group of the consumer, from its `group.id` config. Although the type allows null, the
+   * broker rejects it with INVALID_REQUEST (42).
+   *
    * Type string, versions 0+, nullable in 0+, default null, entity type groupId.
    *
    * @generated from ShareAcknowledgeRequest.json GroupId
    */
   groupId: string | null;
   /**
+   * The ID that the consumer uses in ShareGroupHeartbeat. With `groupId`, it identifies the share
+   * session and the holder of acquired records. It must have 1 to 36 characters.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ShareAcknowledgeRequest.json MemberId
    */
   memberId: string | null;
   /**
+   * One more than in the last ShareFetch or ShareAcknowledge to this broker, or -1 to close the
+   * session and release the records that the member still holds. 0 fails with
+   * INVALID_SHARE_SESSION_EPOCH (123), because only ShareFetch opens a session.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json ShareSessionEpoch
    */
   shareSessionEpoch: number;
   /**
+   * Must be true if any acknowledgement has type 4, which renews a lock (KIP-1222). Otherwise that
+   * partition fails with INVALID_REQUEST (42).
+   *
    * Type bool, versions 2+, default false.
    *
    * @generated from ShareAcknowledgeRequest.json IsRenewAck
    */
   isRenewAck: boolean;
   /**
+   * The acknowledgements, grouped by topic ID. It can be empty in a request that only closes the
+   * session.
+   *
    * Type []AcknowledgeTopic, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json Topics
@@ -243,17 +325,49 @@ export interface ShareAcknowledgeRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ShareAcknowledgeRequest. Omitted fields get their default value. */
+/**
+ * A share consumer sends this to the leader of its partitions to accept, release, reject or renew
+ * acquired records without fetching more (KIP-932). It uses the share session that ShareFetch
+ * opened, and can also close it.
+ *
+ * The input for encoding ShareAcknowledgeRequest. Omitted fields get their default value.
+ */
 export interface ShareAcknowledgeRequestInit {
-  /** See {@linkcode ShareAcknowledgeRequest.groupId}. */
+  /**
+   * The share group of the consumer, from its `group.id` config. Although the type allows null, the
+   * broker rejects it with INVALID_REQUEST (42).
+   *
+   * See {@linkcode ShareAcknowledgeRequest.groupId}.
+   */
   groupId?: string | null | undefined;
-  /** See {@linkcode ShareAcknowledgeRequest.memberId}. */
+  /**
+   * The ID that the consumer uses in ShareGroupHeartbeat. With `groupId`, it identifies the share
+   * session and the holder of acquired records. It must have 1 to 36 characters.
+   *
+   * See {@linkcode ShareAcknowledgeRequest.memberId}.
+   */
   memberId: string | null;
-  /** See {@linkcode ShareAcknowledgeRequest.shareSessionEpoch}. */
+  /**
+   * One more than in the last ShareFetch or ShareAcknowledge to this broker, or -1 to close the
+   * session and release the records that the member still holds. 0 fails with
+   * INVALID_SHARE_SESSION_EPOCH (123), because only ShareFetch opens a session.
+   *
+   * See {@linkcode ShareAcknowledgeRequest.shareSessionEpoch}.
+   */
   shareSessionEpoch: number;
-  /** See {@linkcode ShareAcknowledgeRequest.isRenewAck}. */
+  /**
+   * Must be true if any acknowledgement has type 4, which renews a lock (KIP-1222). Otherwise that
+   * partition fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode ShareAcknowledgeRequest.isRenewAck}.
+   */
   isRenewAck?: boolean | undefined;
-  /** See {@linkcode ShareAcknowledgeRequest.topics}. */
+  /**
+   * The acknowledgements, grouped by topic ID. It can be empty in a request that only closes the
+   * session.
+   *
+   * See {@linkcode ShareAcknowledgeRequest.topics}.
+   */
   topics: readonly ShareAcknowledgeRequestAcknowledgeTopicInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -489,12 +603,18 @@ export const ShareAcknowledgeResponseCodec: MessageCodec<
 /** A struct in ShareAcknowledgeResponse, versions 0-2. */
 export interface ShareAcknowledgeResponseLeaderIdAndEpoch {
   /**
+   * The node ID of the new leader, whose address is in `nodeEndpoints`, or -1 if the broker does
+   * not know it.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json LeaderIdAndEpoch.LeaderId
    */
   leaderId: number;
   /**
+   * The epoch of that leader, or -1 if it is not known. A client should ignore the leader if it
+   * already knows a later epoch.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json LeaderIdAndEpoch.LeaderEpoch
@@ -508,9 +628,19 @@ export interface ShareAcknowledgeResponseLeaderIdAndEpoch {
  * The input for encoding ShareAcknowledgeResponseLeaderIdAndEpoch. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeResponseLeaderIdAndEpochInit {
-  /** See {@linkcode ShareAcknowledgeResponseLeaderIdAndEpoch.leaderId}. */
+  /**
+   * The node ID of the new leader, whose address is in `nodeEndpoints`, or -1 if the broker does
+   * not know it.
+   *
+   * See {@linkcode ShareAcknowledgeResponseLeaderIdAndEpoch.leaderId}.
+   */
   leaderId: number;
-  /** See {@linkcode ShareAcknowledgeResponseLeaderIdAndEpoch.leaderEpoch}. */
+  /**
+   * The epoch of that leader, or -1 if it is not known. A client should ignore the leader if it
+   * already knows a later epoch.
+   *
+   * See {@linkcode ShareAcknowledgeResponseLeaderIdAndEpoch.leaderEpoch}.
+   */
   leaderEpoch: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -519,24 +649,36 @@ export interface ShareAcknowledgeResponseLeaderIdAndEpochInit {
 /** A struct in ShareAcknowledgeResponse, versions 0-2. */
 export interface ShareAcknowledgeResponsePartitionData {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the acknowledgements were applied. Errors include NOT_LEADER_OR_FOLLOWER (6),
+   * INVALID_REQUEST (42), and INVALID_RECORD_STATE (121) if the member does not hold a record, for
+   * example because its lock expired.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareAcknowledgeResponse.json PartitionData.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * Where the partition's leader is now, so that the client can switch without a Metadata request.
+   * It is meaningful only if `errorCode` is NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74).
+   *
    * Type LeaderIdAndEpoch, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json PartitionData.CurrentLeader
@@ -550,13 +692,33 @@ export interface ShareAcknowledgeResponsePartitionData {
  * The input for encoding ShareAcknowledgeResponsePartitionData. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeResponsePartitionDataInit {
-  /** See {@linkcode ShareAcknowledgeResponsePartitionData.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ShareAcknowledgeResponsePartitionData.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode ShareAcknowledgeResponsePartitionData.errorCode}. */
+  /**
+   * 0 if the acknowledgements were applied. Errors include NOT_LEADER_OR_FOLLOWER (6),
+   * INVALID_REQUEST (42), and INVALID_RECORD_STATE (121) if the member does not hold a record, for
+   * example because its lock expired.
+   *
+   * See {@linkcode ShareAcknowledgeResponsePartitionData.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ShareAcknowledgeResponsePartitionData.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ShareAcknowledgeResponsePartitionData.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode ShareAcknowledgeResponsePartitionData.currentLeader}. */
+  /**
+   * Where the partition's leader is now, so that the client can switch without a Metadata request.
+   * It is meaningful only if `errorCode` is NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74).
+   *
+   * See {@linkcode ShareAcknowledgeResponsePartitionData.currentLeader}.
+   */
   currentLeader: ShareAcknowledgeResponseLeaderIdAndEpochInit;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -565,12 +727,17 @@ export interface ShareAcknowledgeResponsePartitionDataInit {
 /** A struct in ShareAcknowledgeResponse, versions 0-2. */
 export interface ShareAcknowledgeResponseTopicResponse {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json ShareAcknowledgeTopicResponse.TopicId
    */
   topicId: string;
   /**
+   * One outcome for each partition, which covers all of its acknowledgement batches.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json ShareAcknowledgeTopicResponse.Partitions
@@ -584,9 +751,18 @@ export interface ShareAcknowledgeResponseTopicResponse {
  * The input for encoding ShareAcknowledgeResponseTopicResponse. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeResponseTopicResponseInit {
-  /** See {@linkcode ShareAcknowledgeResponseTopicResponse.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareAcknowledgeResponseTopicResponse.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareAcknowledgeResponseTopicResponse.partitions}. */
+  /**
+   * One outcome for each partition, which covers all of its acknowledgement batches.
+   *
+   * See {@linkcode ShareAcknowledgeResponseTopicResponse.partitions}.
+   */
   partitions: readonly ShareAcknowledgeResponsePartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -595,24 +771,32 @@ export interface ShareAcknowledgeResponseTopicResponseInit {
 /** A struct in ShareAcknowledgeResponse, versions 0-2. */
 export interface ShareAcknowledgeResponseNodeEndpoint {
   /**
+   * The ID by which `currentLeader.leaderId` refers to this broker.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from ShareAcknowledgeResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
+   * The host name or IP address that the node advertises.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
+   * The TCP port that the node advertises.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json NodeEndpoint.Port
    */
   port: number;
   /**
+   * The node's `broker.rack` config, or null if it is not set.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareAcknowledgeResponse.json NodeEndpoint.Rack
@@ -626,51 +810,93 @@ export interface ShareAcknowledgeResponseNodeEndpoint {
  * The input for encoding ShareAcknowledgeResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeResponseNodeEndpointInit {
-  /** See {@linkcode ShareAcknowledgeResponseNodeEndpoint.nodeId}. */
+  /**
+   * The ID by which `currentLeader.leaderId` refers to this broker.
+   *
+   * See {@linkcode ShareAcknowledgeResponseNodeEndpoint.nodeId}.
+   */
   nodeId: number;
-  /** See {@linkcode ShareAcknowledgeResponseNodeEndpoint.host}. */
+  /**
+   * The host name or IP address that the node advertises.
+   *
+   * See {@linkcode ShareAcknowledgeResponseNodeEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode ShareAcknowledgeResponseNodeEndpoint.port}. */
+  /**
+   * The TCP port that the node advertises.
+   *
+   * See {@linkcode ShareAcknowledgeResponseNodeEndpoint.port}.
+   */
   port: number;
-  /** See {@linkcode ShareAcknowledgeResponseNodeEndpoint.rack}. */
+  /**
+   * The node's `broker.rack` config, or null if it is not set.
+   *
+   * See {@linkcode ShareAcknowledgeResponseNodeEndpoint.rack}.
+   */
   rack?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 79. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * Reports for each partition whether the acknowledgements were applied. Records whose
+ * acknowledgement failed can be delivered again. After SHARE_SESSION_NOT_FOUND (122) or
+ * INVALID_SHARE_SESSION_EPOCH (123), open a new session with ShareFetch.
+ *
+ * A response with API key 79. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface ShareAcknowledgeResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error that applies to the whole request, or 0. Errors include GROUP_AUTHORIZATION_FAILED
+   * (30), SHARE_SESSION_NOT_FOUND (122) and INVALID_SHARE_SESSION_EPOCH (123).
+   *
    * Type int16, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareAcknowledgeResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * How long a renewed lock lasts, in milliseconds (KIP-1222). It comes from the group's
+   * `share.record.lock.duration.ms` config, or else the broker's
+   * `group.share.record.lock.duration.ms`.
+   *
    * Type int32, versions 2+, ignorable.
    *
    * @generated from ShareAcknowledgeResponse.json AcquisitionLockTimeoutMs
    */
   acquisitionLockTimeoutMs: number;
   /**
+   * The outcomes of the acknowledgements, grouped by topic ID. It is empty if the whole request
+   * failed.
+   *
    * Type []ShareAcknowledgeTopicResponse, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json Responses
    */
   responses: readonly ShareAcknowledgeResponseTopicResponse[];
   /**
+   * The addresses of the brokers named in `currentLeader` fields, for the listener that received
+   * the request. It is empty if no partition failed because of a leader change.
+   *
    * Type []NodeEndpoint, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json NodeEndpoints
@@ -683,20 +909,56 @@ export interface ShareAcknowledgeResponse {
 }
 
 /**
+ * Reports for each partition whether the acknowledgements were applied. Records whose
+ * acknowledgement failed can be delivered again. After SHARE_SESSION_NOT_FOUND (122) or
+ * INVALID_SHARE_SESSION_EPOCH (123), open a new session with ShareFetch.
+ *
  * The input for encoding ShareAcknowledgeResponse. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeResponseInit {
-  /** See {@linkcode ShareAcknowledgeResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ShareAcknowledgeResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode ShareAcknowledgeResponse.errorCode}. */
+  /**
+   * An error that applies to the whole request, or 0. Errors include GROUP_AUTHORIZATION_FAILED
+   * (30), SHARE_SESSION_NOT_FOUND (122) and INVALID_SHARE_SESSION_EPOCH (123).
+   *
+   * See {@linkcode ShareAcknowledgeResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ShareAcknowledgeResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ShareAcknowledgeResponse.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode ShareAcknowledgeResponse.acquisitionLockTimeoutMs}. */
+  /**
+   * How long a renewed lock lasts, in milliseconds (KIP-1222). It comes from the group's
+   * `share.record.lock.duration.ms` config, or else the broker's
+   * `group.share.record.lock.duration.ms`.
+   *
+   * See {@linkcode ShareAcknowledgeResponse.acquisitionLockTimeoutMs}.
+   */
   acquisitionLockTimeoutMs?: number | undefined;
-  /** See {@linkcode ShareAcknowledgeResponse.responses}. */
+  /**
+   * The outcomes of the acknowledgements, grouped by topic ID. It is empty if the whole request
+   * failed.
+   *
+   * See {@linkcode ShareAcknowledgeResponse.responses}.
+   */
   responses: readonly ShareAcknowledgeResponseTopicResponseInit[];
-  /** See {@linkcode ShareAcknowledgeResponse.nodeEndpoints}. */
+  /**
+   * The addresses of the brokers named in `currentLeader` fields, for the listener that received
+   * the request. It is empty if no partition failed because of a leader change.
+   *
+   * See {@linkcode ShareAcknowledgeResponse.nodeEndpoints}.
+   */
   nodeEndpoints: readonly ShareAcknowledgeResponseNodeEndpointInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -905,7 +1167,19 @@ function writeShareAcknowledgeResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The ShareAcknowledge API for clients: encodes requests and decodes responses. */
+/**
+ * The ShareAcknowledge API for clients: encodes requests and decodes responses.
+ *
+ * A share consumer sends this to the leader of its partitions to accept, release, reject or renew
+ * acquired records without fetching more (KIP-932). It uses the share session that ShareFetch
+ * opened, and can also close it.
+ *
+ * Reports for each partition whether the acknowledgements were applied. Records whose
+ * acknowledgement failed can be delivered again. After SHARE_SESSION_NOT_FOUND (122) or
+ * INVALID_SHARE_SESSION_EPOCH (123), open a new session with ShareFetch.
+ *
+ * See {@linkcode ShareAcknowledgeRequest} and {@linkcode ShareAcknowledgeResponse} for the fields.
+ */
 export const ShareAcknowledge: Api<ShareAcknowledgeRequestInit, ShareAcknowledgeResponse> = {
   name: "ShareAcknowledge",
   key: 79,

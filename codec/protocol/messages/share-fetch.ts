@@ -3,6 +3,11 @@
 /**
  * The ShareFetch API (key 78), versions 0-2.
  *
+ * A share consumer sends this to the leader of its partitions to acquire records, and optionally
+ * to acknowledge records from earlier fetches (KIP-932). It has no fetch offsets: the broker
+ * selects available records and locks them for this member for a limited time. Requests belong to
+ * a share session, which remembers the partitions and ends if the connection closes.
+ *
  * @module
  */
 import {
@@ -104,18 +109,28 @@ export const ShareFetchRequestCodec: MessageCodec<ShareFetchRequest, ShareFetchR
 /** A struct in ShareFetchRequest, versions 0-2. */
 export interface ShareFetchRequestAcknowledgementBatch {
   /**
+   * The offset at which the acknowledged range starts, inclusive. It must not be greater than
+   * `lastOffset`.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareFetchRequest.json AcknowledgementBatch.FirstOffset
    */
   firstOffset: bigint;
   /**
+   * The offset at which the acknowledged range ends, inclusive. It equals `firstOffset` for a
+   * single record.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareFetchRequest.json AcknowledgementBatch.LastOffset
    */
   lastOffset: bigint;
   /**
+   * One value for the whole range, or one for each offset in it: 0 for a gap with no record, 1 to
+   * accept, 2 to release for redelivery, 3 to reject for good, and, from version 2, 4 to renew the
+   * acquisition lock.
+   *
    * Type []int8, versions 0+.
    *
    * @generated from ShareFetchRequest.json AcknowledgementBatch.AcknowledgeTypes
@@ -129,11 +144,27 @@ export interface ShareFetchRequestAcknowledgementBatch {
  * The input for encoding ShareFetchRequestAcknowledgementBatch. Omitted fields get their default value.
  */
 export interface ShareFetchRequestAcknowledgementBatchInit {
-  /** See {@linkcode ShareFetchRequestAcknowledgementBatch.firstOffset}. */
+  /**
+   * The offset at which the acknowledged range starts, inclusive. It must not be greater than
+   * `lastOffset`.
+   *
+   * See {@linkcode ShareFetchRequestAcknowledgementBatch.firstOffset}.
+   */
   firstOffset: bigint;
-  /** See {@linkcode ShareFetchRequestAcknowledgementBatch.lastOffset}. */
+  /**
+   * The offset at which the acknowledged range ends, inclusive. It equals `firstOffset` for a
+   * single record.
+   *
+   * See {@linkcode ShareFetchRequestAcknowledgementBatch.lastOffset}.
+   */
   lastOffset: bigint;
-  /** See {@linkcode ShareFetchRequestAcknowledgementBatch.acknowledgeTypes}. */
+  /**
+   * One value for the whole range, or one for each offset in it: 0 for a gap with no record, 1 to
+   * accept, 2 to release for redelivery, 3 to reject for good, and, from version 2, 4 to renew the
+   * acquisition lock.
+   *
+   * See {@linkcode ShareFetchRequestAcknowledgementBatch.acknowledgeTypes}.
+   */
   acknowledgeTypes: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -142,18 +173,26 @@ export interface ShareFetchRequestAcknowledgementBatchInit {
 /** A struct in ShareFetchRequest, versions 0-2. */
 export interface ShareFetchRequestFetchPartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareFetchRequest.json FetchPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The limit on record data from this partition, in bytes, in the early access protocol of Kafka
+   * 4.0. In later versions, the broker divides `maxBytes` among the partitions.
+   *
    * Type int32, versions 0.
    *
    * @generated from ShareFetchRequest.json FetchPartition.PartitionMaxBytes
    */
   partitionMaxBytes: number;
   /**
+   * The outcomes of records that the member acquired earlier, as ranges in ascending order that do
+   * not overlap. Leave it empty to only fetch. Failures are reported in `acknowledgeErrorCode`.
+   *
    * Type []AcknowledgementBatch, versions 0+.
    *
    * @generated from ShareFetchRequest.json FetchPartition.AcknowledgementBatches
@@ -167,11 +206,25 @@ export interface ShareFetchRequestFetchPartition {
  * The input for encoding ShareFetchRequestFetchPartition. Omitted fields get their default value.
  */
 export interface ShareFetchRequestFetchPartitionInit {
-  /** See {@linkcode ShareFetchRequestFetchPartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ShareFetchRequestFetchPartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode ShareFetchRequestFetchPartition.partitionMaxBytes}. */
+  /**
+   * The limit on record data from this partition, in bytes, in the early access protocol of Kafka
+   * 4.0. In later versions, the broker divides `maxBytes` among the partitions.
+   *
+   * See {@linkcode ShareFetchRequestFetchPartition.partitionMaxBytes}.
+   */
   partitionMaxBytes?: number | undefined;
-  /** See {@linkcode ShareFetchRequestFetchPartition.acknowledgementBatches}. Default: empty. */
+  /**
+   * The outcomes of records that the member acquired earlier, as ranges in ascending order that do
+   * not overlap. Leave it empty to only fetch. Failures are reported in `acknowledgeErrorCode`.
+   *
+   * See {@linkcode ShareFetchRequestFetchPartition.acknowledgementBatches}. Default: empty.
+   */
   acknowledgementBatches?: readonly ShareFetchRequestAcknowledgementBatchInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -180,12 +233,18 @@ export interface ShareFetchRequestFetchPartitionInit {
 /** A struct in ShareFetchRequest, versions 0-2. */
 export interface ShareFetchRequestFetchTopic {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ShareFetchRequest.json FetchTopic.TopicId
    */
   topicId: string;
   /**
+   * The partitions of this topic to add to the session or to acknowledge records in. The broker
+   * must be their leader.
+   *
    * Type []FetchPartition, versions 0+.
    *
    * @generated from ShareFetchRequest.json FetchTopic.Partitions
@@ -199,9 +258,19 @@ export interface ShareFetchRequestFetchTopic {
  * The input for encoding ShareFetchRequestFetchTopic. Omitted fields get their default value.
  */
 export interface ShareFetchRequestFetchTopicInit {
-  /** See {@linkcode ShareFetchRequestFetchTopic.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareFetchRequestFetchTopic.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareFetchRequestFetchTopic.partitions}. */
+  /**
+   * The partitions of this topic to add to the session or to acknowledge records in. The broker
+   * must be their leader.
+   *
+   * See {@linkcode ShareFetchRequestFetchTopic.partitions}.
+   */
   partitions: readonly ShareFetchRequestFetchPartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -210,12 +279,17 @@ export interface ShareFetchRequestFetchTopicInit {
 /** A struct in ShareFetchRequest, versions 0-2. */
 export interface ShareFetchRequestForgottenTopic {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ShareFetchRequest.json ForgottenTopic.TopicId
    */
   topicId: string;
   /**
+   * The numbers of this topic's partitions that the broker should drop from the session.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ShareFetchRequest.json ForgottenTopic.Partitions
@@ -229,83 +303,136 @@ export interface ShareFetchRequestForgottenTopic {
  * The input for encoding ShareFetchRequestForgottenTopic. Omitted fields get their default value.
  */
 export interface ShareFetchRequestForgottenTopicInit {
-  /** See {@linkcode ShareFetchRequestForgottenTopic.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareFetchRequestForgottenTopic.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareFetchRequestForgottenTopic.partitions}. */
+  /**
+   * The numbers of this topic's partitions that the broker should drop from the session.
+   *
+   * See {@linkcode ShareFetchRequestForgottenTopic.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 78. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * A share consumer sends this to the leader of its partitions to acquire records, and optionally
+ * to acknowledge records from earlier fetches (KIP-932). It has no fetch offsets: the broker
+ * selects available records and locks them for this member for a limited time. Requests belong to
+ * a share session, which remembers the partitions and ends if the connection closes.
+ *
+ * A request with API key 78. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface ShareFetchRequest {
   /**
+   * The share group of the consumer, from its `group.id` config. Although the type allows null, the
+   * broker rejects it with INVALID_REQUEST (42).
+   *
    * Type string, versions 0+, nullable in 0+, default null, entity type groupId.
    *
    * @generated from ShareFetchRequest.json GroupId
    */
   groupId: string | null;
   /**
+   * The ID that the consumer uses in ShareGroupHeartbeat. With `groupId`, it identifies the share
+   * session and the holder of acquired records. It must have 1 to 36 characters.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ShareFetchRequest.json MemberId
    */
   memberId: string | null;
   /**
+   * 0 opens a share session, and -1 closes it and releases the records that the member still holds.
+   * Otherwise it is one more than in the last ShareFetch or ShareAcknowledge to this broker. A
+   * request with 0 cannot have acknowledgements.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareFetchRequest.json ShareSessionEpoch
    */
   shareSessionEpoch: number;
   /**
+   * How long the broker may hold the request while fewer than `minBytes` are available, in
+   * milliseconds. It comes from `fetch.max.wait.ms`.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareFetchRequest.json MaxWaitMs
    */
   maxWaitMs: number;
   /**
+   * How much data must be available for the broker to respond before `maxWaitMs` has passed, in
+   * bytes. It comes from `fetch.min.bytes`.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareFetchRequest.json MinBytes
    */
   minBytes: number;
   /**
+   * The limit on record data across all partitions, in bytes, from `fetch.max.bytes`. The broker
+   * can exceed it to return at least one batch.
+   *
    * Type int32, versions 0+, default 2147483647.
    *
    * @generated from ShareFetchRequest.json MaxBytes
    */
   maxBytes: number;
   /**
+   * How many records to acquire at most, from `max.poll.records`. Unless `shareAcquireMode` is 1,
+   * the broker can exceed it to reach the end of a record batch.
+   *
    * Type int32, versions 1+.
    *
    * @generated from ShareFetchRequest.json MaxRecords
    */
   maxRecords: number;
   /**
+   * The preferred number of records in each range of `acquiredRecords`. The broker splits ranges
+   * only between record batches. The Java consumer sends `max.poll.records`.
+   *
    * Type int32, versions 1+.
    *
    * @generated from ShareFetchRequest.json BatchSize
    */
   batchSize: number;
   /**
+   * The consumer's `share.acquire.mode` config (KIP-1206): 0 for `batch_optimized`, which acquires
+   * whole record batches, or 1 for `record_limit`, which never acquires more than `maxRecords`.
+   *
    * Type int8, versions 2+, default 0, ignorable.
    *
    * @generated from ShareFetchRequest.json ShareAcquireMode
    */
   shareAcquireMode: number;
   /**
+   * Must be true if any acknowledgement renews a lock (KIP-1222). The broker then fetches nothing,
+   * and `maxWaitMs`, `minBytes`, `maxBytes` and `maxRecords` must all be 0.
+   *
    * Type bool, versions 2+, default false.
    *
    * @generated from ShareFetchRequest.json IsRenewAck
    */
   isRenewAck: boolean;
   /**
+   * The partitions to add to the share session, and those with acknowledgements, grouped by topic.
+   * The broker fetches from all partitions in the session, even if they are not repeated here.
+   *
    * Type []FetchTopic, versions 0+.
    *
    * @generated from ShareFetchRequest.json Topics
    */
   topics: readonly ShareFetchRequestFetchTopic[];
   /**
+   * The partitions to stop fetching from in this share session, such as those that are no longer
+   * assigned or have a new leader, grouped by topic.
+   *
    * Type []ForgottenTopic, versions 0+.
    *
    * @generated from ShareFetchRequest.json ForgottenTopicsData
@@ -317,31 +444,99 @@ export interface ShareFetchRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ShareFetchRequest. Omitted fields get their default value. */
+/**
+ * A share consumer sends this to the leader of its partitions to acquire records, and optionally
+ * to acknowledge records from earlier fetches (KIP-932). It has no fetch offsets: the broker
+ * selects available records and locks them for this member for a limited time. Requests belong to
+ * a share session, which remembers the partitions and ends if the connection closes.
+ *
+ * The input for encoding ShareFetchRequest. Omitted fields get their default value.
+ */
 export interface ShareFetchRequestInit {
-  /** See {@linkcode ShareFetchRequest.groupId}. */
+  /**
+   * The share group of the consumer, from its `group.id` config. Although the type allows null, the
+   * broker rejects it with INVALID_REQUEST (42).
+   *
+   * See {@linkcode ShareFetchRequest.groupId}.
+   */
   groupId?: string | null | undefined;
-  /** See {@linkcode ShareFetchRequest.memberId}. */
+  /**
+   * The ID that the consumer uses in ShareGroupHeartbeat. With `groupId`, it identifies the share
+   * session and the holder of acquired records. It must have 1 to 36 characters.
+   *
+   * See {@linkcode ShareFetchRequest.memberId}.
+   */
   memberId: string | null;
-  /** See {@linkcode ShareFetchRequest.shareSessionEpoch}. */
+  /**
+   * 0 opens a share session, and -1 closes it and releases the records that the member still holds.
+   * Otherwise it is one more than in the last ShareFetch or ShareAcknowledge to this broker. A
+   * request with 0 cannot have acknowledgements.
+   *
+   * See {@linkcode ShareFetchRequest.shareSessionEpoch}.
+   */
   shareSessionEpoch: number;
-  /** See {@linkcode ShareFetchRequest.maxWaitMs}. */
+  /**
+   * How long the broker may hold the request while fewer than `minBytes` are available, in
+   * milliseconds. It comes from `fetch.max.wait.ms`.
+   *
+   * See {@linkcode ShareFetchRequest.maxWaitMs}.
+   */
   maxWaitMs: number;
-  /** See {@linkcode ShareFetchRequest.minBytes}. */
+  /**
+   * How much data must be available for the broker to respond before `maxWaitMs` has passed, in
+   * bytes. It comes from `fetch.min.bytes`.
+   *
+   * See {@linkcode ShareFetchRequest.minBytes}.
+   */
   minBytes: number;
-  /** See {@linkcode ShareFetchRequest.maxBytes}. */
+  /**
+   * The limit on record data across all partitions, in bytes, from `fetch.max.bytes`. The broker
+   * can exceed it to return at least one batch.
+   *
+   * See {@linkcode ShareFetchRequest.maxBytes}.
+   */
   maxBytes?: number | undefined;
-  /** See {@linkcode ShareFetchRequest.maxRecords}. */
+  /**
+   * How many records to acquire at most, from `max.poll.records`. Unless `shareAcquireMode` is 1,
+   * the broker can exceed it to reach the end of a record batch.
+   *
+   * See {@linkcode ShareFetchRequest.maxRecords}.
+   */
   maxRecords?: number | undefined;
-  /** See {@linkcode ShareFetchRequest.batchSize}. */
+  /**
+   * The preferred number of records in each range of `acquiredRecords`. The broker splits ranges
+   * only between record batches. The Java consumer sends `max.poll.records`.
+   *
+   * See {@linkcode ShareFetchRequest.batchSize}.
+   */
   batchSize?: number | undefined;
-  /** See {@linkcode ShareFetchRequest.shareAcquireMode}. */
+  /**
+   * The consumer's `share.acquire.mode` config (KIP-1206): 0 for `batch_optimized`, which acquires
+   * whole record batches, or 1 for `record_limit`, which never acquires more than `maxRecords`.
+   *
+   * See {@linkcode ShareFetchRequest.shareAcquireMode}.
+   */
   shareAcquireMode?: number | undefined;
-  /** See {@linkcode ShareFetchRequest.isRenewAck}. */
+  /**
+   * Must be true if any acknowledgement renews a lock (KIP-1222). The broker then fetches nothing,
+   * and `maxWaitMs`, `minBytes`, `maxBytes` and `maxRecords` must all be 0.
+   *
+   * See {@linkcode ShareFetchRequest.isRenewAck}.
+   */
   isRenewAck?: boolean | undefined;
-  /** See {@linkcode ShareFetchRequest.topics}. */
+  /**
+   * The partitions to add to the share session, and those with acknowledgements, grouped by topic.
+   * The broker fetches from all partitions in the session, even if they are not repeated here.
+   *
+   * See {@linkcode ShareFetchRequest.topics}.
+   */
   topics: readonly ShareFetchRequestFetchTopicInit[];
-  /** See {@linkcode ShareFetchRequest.forgottenTopicsData}. Default: empty. */
+  /**
+   * The partitions to stop fetching from in this share session, such as those that are no longer
+   * assigned or have a new leader, grouped by topic.
+   *
+   * See {@linkcode ShareFetchRequest.forgottenTopicsData}. Default: empty.
+   */
   forgottenTopicsData?: readonly ShareFetchRequestForgottenTopicInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -632,12 +827,18 @@ export const ShareFetchResponseCodec: MessageCodec<ShareFetchResponse, ShareFetc
 /** A struct in ShareFetchResponse, versions 0-2. */
 export interface ShareFetchResponseLeaderIdAndEpoch {
   /**
+   * The node ID of the new leader, whose address is in `nodeEndpoints`, or -1 if the broker does
+   * not know it.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareFetchResponse.json LeaderIdAndEpoch.LeaderId
    */
   leaderId: number;
   /**
+   * The epoch of that leader, or -1 if it is not known. A client should ignore the leader if it
+   * already knows a later epoch.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareFetchResponse.json LeaderIdAndEpoch.LeaderEpoch
@@ -651,9 +852,19 @@ export interface ShareFetchResponseLeaderIdAndEpoch {
  * The input for encoding ShareFetchResponseLeaderIdAndEpoch. Omitted fields get their default value.
  */
 export interface ShareFetchResponseLeaderIdAndEpochInit {
-  /** See {@linkcode ShareFetchResponseLeaderIdAndEpoch.leaderId}. */
+  /**
+   * The node ID of the new leader, whose address is in `nodeEndpoints`, or -1 if the broker does
+   * not know it.
+   *
+   * See {@linkcode ShareFetchResponseLeaderIdAndEpoch.leaderId}.
+   */
   leaderId: number;
-  /** See {@linkcode ShareFetchResponseLeaderIdAndEpoch.leaderEpoch}. */
+  /**
+   * The epoch of that leader, or -1 if it is not known. A client should ignore the leader if it
+   * already knows a later epoch.
+   *
+   * See {@linkcode ShareFetchResponseLeaderIdAndEpoch.leaderEpoch}.
+   */
   leaderEpoch: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -662,18 +873,27 @@ export interface ShareFetchResponseLeaderIdAndEpochInit {
 /** A struct in ShareFetchResponse, versions 0-2. */
 export interface ShareFetchResponseAcquiredRecords {
   /**
+   * The offset at which the acquired range starts, inclusive. It can be in the middle of a record
+   * batch.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareFetchResponse.json AcquiredRecords.FirstOffset
    */
   firstOffset: bigint;
   /**
+   * The offset at which the acquired range ends, inclusive. A range can span several record
+   * batches.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareFetchResponse.json AcquiredRecords.LastOffset
    */
   lastOffset: bigint;
   /**
+   * Which delivery attempt this is for the records in the range, starting at 1. They are not
+   * delivered again after `group.share.delivery.count.limit` attempts, or the group's own limit.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ShareFetchResponse.json AcquiredRecords.DeliveryCount
@@ -687,11 +907,26 @@ export interface ShareFetchResponseAcquiredRecords {
  * The input for encoding ShareFetchResponseAcquiredRecords. Omitted fields get their default value.
  */
 export interface ShareFetchResponseAcquiredRecordsInit {
-  /** See {@linkcode ShareFetchResponseAcquiredRecords.firstOffset}. */
+  /**
+   * The offset at which the acquired range starts, inclusive. It can be in the middle of a record
+   * batch.
+   *
+   * See {@linkcode ShareFetchResponseAcquiredRecords.firstOffset}.
+   */
   firstOffset: bigint;
-  /** See {@linkcode ShareFetchResponseAcquiredRecords.lastOffset}. */
+  /**
+   * The offset at which the acquired range ends, inclusive. A range can span several record
+   * batches.
+   *
+   * See {@linkcode ShareFetchResponseAcquiredRecords.lastOffset}.
+   */
   lastOffset: bigint;
-  /** See {@linkcode ShareFetchResponseAcquiredRecords.deliveryCount}. */
+  /**
+   * Which delivery attempt this is for the records in the range, starting at 1. They are not
+   * delivered again after `group.share.delivery.count.limit` attempts, or the group's own limit.
+   *
+   * See {@linkcode ShareFetchResponseAcquiredRecords.deliveryCount}.
+   */
   deliveryCount: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -700,48 +935,72 @@ export interface ShareFetchResponseAcquiredRecordsInit {
 /** A struct in ShareFetchResponse, versions 0-2. */
 export interface ShareFetchResponsePartitionData {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareFetchResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The outcome of the fetch, or 0. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
+   * NOT_LEADER_OR_FOLLOWER (6), TOPIC_AUTHORIZATION_FAILED (29) and UNKNOWN_TOPIC_ID (100).
+   *
    * Type int16, versions 0+.
    *
    * @generated from ShareFetchResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareFetchResponse.json PartitionData.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The outcome of the partition's acknowledgements, or 0 if they succeeded or there were none.
+   * INVALID_RECORD_STATE (121) means that the member does not hold a record, for example because
+   * its lock expired.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ShareFetchResponse.json PartitionData.AcknowledgeErrorCode
    */
   acknowledgeErrorCode: number;
   /**
+   * Details of `acknowledgeErrorCode`, for people to read. It can be null even if there is an
+   * error, and its wording is not stable.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareFetchResponse.json PartitionData.AcknowledgeErrorMessage
    */
   acknowledgeErrorMessage: string | null;
   /**
+   * Where the partition's leader is now, so that the client can switch without a Metadata request.
+   * It is meaningful only if `errorCode` is NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74).
+   *
    * Type LeaderIdAndEpoch, versions 0+.
    *
    * @generated from ShareFetchResponse.json PartitionData.CurrentLeader
    */
   currentLeader: ShareFetchResponseLeaderIdAndEpoch;
   /**
+   * Whole record batches, as they are stored in the log. They can contain records that this member
+   * did not acquire, so process only the offsets in `acquiredRecords`.
+   *
    * Type records, versions 0+, nullable in 0.
    *
    * @generated from ShareFetchResponse.json PartitionData.Records
    */
   records: Uint8Array | null;
   /**
+   * The ranges of offsets that are now locked for this member, in ascending order. An offset in a
+   * range can lack a record, as after compaction, and the consumer acknowledges it as a gap.
+   *
    * Type []AcquiredRecords, versions 0+.
    *
    * @generated from ShareFetchResponse.json PartitionData.AcquiredRecords
@@ -755,21 +1014,61 @@ export interface ShareFetchResponsePartitionData {
  * The input for encoding ShareFetchResponsePartitionData. Omitted fields get their default value.
  */
 export interface ShareFetchResponsePartitionDataInit {
-  /** See {@linkcode ShareFetchResponsePartitionData.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ShareFetchResponsePartitionData.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode ShareFetchResponsePartitionData.errorCode}. */
+  /**
+   * The outcome of the fetch, or 0. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
+   * NOT_LEADER_OR_FOLLOWER (6), TOPIC_AUTHORIZATION_FAILED (29) and UNKNOWN_TOPIC_ID (100).
+   *
+   * See {@linkcode ShareFetchResponsePartitionData.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ShareFetchResponsePartitionData.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ShareFetchResponsePartitionData.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode ShareFetchResponsePartitionData.acknowledgeErrorCode}. */
+  /**
+   * The outcome of the partition's acknowledgements, or 0 if they succeeded or there were none.
+   * INVALID_RECORD_STATE (121) means that the member does not hold a record, for example because
+   * its lock expired.
+   *
+   * See {@linkcode ShareFetchResponsePartitionData.acknowledgeErrorCode}.
+   */
   acknowledgeErrorCode: number;
-  /** See {@linkcode ShareFetchResponsePartitionData.acknowledgeErrorMessage}. */
+  /**
+   * Details of `acknowledgeErrorCode`, for people to read. It can be null even if there is an
+   * error, and its wording is not stable.
+   *
+   * See {@linkcode ShareFetchResponsePartitionData.acknowledgeErrorMessage}.
+   */
   acknowledgeErrorMessage?: string | null | undefined;
-  /** See {@linkcode ShareFetchResponsePartitionData.currentLeader}. */
+  /**
+   * Where the partition's leader is now, so that the client can switch without a Metadata request.
+   * It is meaningful only if `errorCode` is NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74).
+   *
+   * See {@linkcode ShareFetchResponsePartitionData.currentLeader}.
+   */
   currentLeader: ShareFetchResponseLeaderIdAndEpochInit;
-  /** See {@linkcode ShareFetchResponsePartitionData.records}. */
+  /**
+   * Whole record batches, as they are stored in the log. They can contain records that this member
+   * did not acquire, so process only the offsets in `acquiredRecords`.
+   *
+   * See {@linkcode ShareFetchResponsePartitionData.records}.
+   */
   records: Uint8Array | null;
-  /** See {@linkcode ShareFetchResponsePartitionData.acquiredRecords}. */
+  /**
+   * The ranges of offsets that are now locked for this member, in ascending order. An offset in a
+   * range can lack a record, as after compaction, and the consumer acknowledges it as a gap.
+   *
+   * See {@linkcode ShareFetchResponsePartitionData.acquiredRecords}.
+   */
   acquiredRecords: readonly ShareFetchResponseAcquiredRecordsInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -778,12 +1077,18 @@ export interface ShareFetchResponsePartitionDataInit {
 /** A struct in ShareFetchResponse, versions 0-2. */
 export interface ShareFetchResponseShareFetchableTopicResponse {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ShareFetchResponse.json ShareFetchableTopicResponse.TopicId
    */
   topicId: string;
   /**
+   * The fetch and acknowledgement results for this topic's partitions. The two succeed or fail
+   * independently.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from ShareFetchResponse.json ShareFetchableTopicResponse.Partitions
@@ -797,9 +1102,19 @@ export interface ShareFetchResponseShareFetchableTopicResponse {
  * The input for encoding ShareFetchResponseShareFetchableTopicResponse. Omitted fields get their default value.
  */
 export interface ShareFetchResponseShareFetchableTopicResponseInit {
-  /** See {@linkcode ShareFetchResponseShareFetchableTopicResponse.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareFetchResponseShareFetchableTopicResponse.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareFetchResponseShareFetchableTopicResponse.partitions}. */
+  /**
+   * The fetch and acknowledgement results for this topic's partitions. The two succeed or fail
+   * independently.
+   *
+   * See {@linkcode ShareFetchResponseShareFetchableTopicResponse.partitions}.
+   */
   partitions: readonly ShareFetchResponsePartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -808,24 +1123,32 @@ export interface ShareFetchResponseShareFetchableTopicResponseInit {
 /** A struct in ShareFetchResponse, versions 0-2. */
 export interface ShareFetchResponseNodeEndpoint {
   /**
+   * The ID by which `currentLeader.leaderId` refers to this broker.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from ShareFetchResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
+   * The host name or IP address that the node advertises.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareFetchResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
+   * The TCP port that the node advertises.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareFetchResponse.json NodeEndpoint.Port
    */
   port: number;
   /**
+   * The node's `broker.rack` config, or null if it is not set.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareFetchResponse.json NodeEndpoint.Rack
@@ -839,51 +1162,95 @@ export interface ShareFetchResponseNodeEndpoint {
  * The input for encoding ShareFetchResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface ShareFetchResponseNodeEndpointInit {
-  /** See {@linkcode ShareFetchResponseNodeEndpoint.nodeId}. */
+  /**
+   * The ID by which `currentLeader.leaderId` refers to this broker.
+   *
+   * See {@linkcode ShareFetchResponseNodeEndpoint.nodeId}.
+   */
   nodeId: number;
-  /** See {@linkcode ShareFetchResponseNodeEndpoint.host}. */
+  /**
+   * The host name or IP address that the node advertises.
+   *
+   * See {@linkcode ShareFetchResponseNodeEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode ShareFetchResponseNodeEndpoint.port}. */
+  /**
+   * The TCP port that the node advertises.
+   *
+   * See {@linkcode ShareFetchResponseNodeEndpoint.port}.
+   */
   port: number;
-  /** See {@linkcode ShareFetchResponseNodeEndpoint.rack}. */
+  /**
+   * The node's `broker.rack` config, or null if it is not set.
+   *
+   * See {@linkcode ShareFetchResponseNodeEndpoint.rack}.
+   */
   rack?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 78. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * Returns record batches, the offsets in them that the member acquired, and the outcome of its
+ * acknowledgements. After SHARE_SESSION_NOT_FOUND (122) or INVALID_SHARE_SESSION_EPOCH (123),
+ * open a new session with epoch 0. After NOT_LEADER_OR_FOLLOWER (6) for a partition, fetch from
+ * its new leader.
+ *
+ * A response with API key 78. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface ShareFetchResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareFetchResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error that applies to the whole request, or 0. Errors include GROUP_AUTHORIZATION_FAILED
+   * (30), SHARE_SESSION_NOT_FOUND (122), INVALID_SHARE_SESSION_EPOCH (123) and
+   * SHARE_SESSION_LIMIT_REACHED (133).
+   *
    * Type int16, versions 0+.
    *
    * @generated from ShareFetchResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareFetchResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * How long the member has to acknowledge the acquired records before they can be delivered again,
+   * in milliseconds. It comes from the group's `share.record.lock.duration.ms` config, or else the
+   * broker's `group.share.record.lock.duration.ms`.
+   *
    * Type int32, versions 1+.
    *
    * @generated from ShareFetchResponse.json AcquisitionLockTimeoutMs
    */
   acquisitionLockTimeoutMs: number;
   /**
+   * The results, grouped by topic ID. Partitions with no records, errors or acknowledgement results
+   * can be omitted.
+   *
    * Type []ShareFetchableTopicResponse, versions 0+.
    *
    * @generated from ShareFetchResponse.json Responses
    */
   responses: readonly ShareFetchResponseShareFetchableTopicResponse[];
   /**
+   * The addresses of the brokers named in `currentLeader` fields, for the listener that received
+   * the request. It is empty if no partition failed because of a leader change.
+   *
    * Type []NodeEndpoint, versions 0+.
    *
    * @generated from ShareFetchResponse.json NodeEndpoints
@@ -895,19 +1262,59 @@ export interface ShareFetchResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ShareFetchResponse. Omitted fields get their default value. */
+/**
+ * Returns record batches, the offsets in them that the member acquired, and the outcome of its
+ * acknowledgements. After SHARE_SESSION_NOT_FOUND (122) or INVALID_SHARE_SESSION_EPOCH (123),
+ * open a new session with epoch 0. After NOT_LEADER_OR_FOLLOWER (6) for a partition, fetch from
+ * its new leader.
+ *
+ * The input for encoding ShareFetchResponse. Omitted fields get their default value.
+ */
 export interface ShareFetchResponseInit {
-  /** See {@linkcode ShareFetchResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ShareFetchResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode ShareFetchResponse.errorCode}. */
+  /**
+   * An error that applies to the whole request, or 0. Errors include GROUP_AUTHORIZATION_FAILED
+   * (30), SHARE_SESSION_NOT_FOUND (122), INVALID_SHARE_SESSION_EPOCH (123) and
+   * SHARE_SESSION_LIMIT_REACHED (133).
+   *
+   * See {@linkcode ShareFetchResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ShareFetchResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ShareFetchResponse.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode ShareFetchResponse.acquisitionLockTimeoutMs}. */
+  /**
+   * How long the member has to acknowledge the acquired records before they can be delivered again,
+   * in milliseconds. It comes from the group's `share.record.lock.duration.ms` config, or else the
+   * broker's `group.share.record.lock.duration.ms`.
+   *
+   * See {@linkcode ShareFetchResponse.acquisitionLockTimeoutMs}.
+   */
   acquisitionLockTimeoutMs?: number | undefined;
-  /** See {@linkcode ShareFetchResponse.responses}. */
+  /**
+   * The results, grouped by topic ID. Partitions with no records, errors or acknowledgement results
+   * can be omitted.
+   *
+   * See {@linkcode ShareFetchResponse.responses}.
+   */
   responses: readonly ShareFetchResponseShareFetchableTopicResponseInit[];
-  /** See {@linkcode ShareFetchResponse.nodeEndpoints}. */
+  /**
+   * The addresses of the brokers named in `currentLeader` fields, for the listener that received
+   * the request. It is empty if no partition failed because of a leader change.
+   *
+   * See {@linkcode ShareFetchResponse.nodeEndpoints}.
+   */
   nodeEndpoints: readonly ShareFetchResponseNodeEndpointInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -1179,7 +1586,21 @@ function writeShareFetchResponse(w: Writer, m: ShareFetchResponseInit, version: 
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The ShareFetch API for clients: encodes requests and decodes responses. */
+/**
+ * The ShareFetch API for clients: encodes requests and decodes responses.
+ *
+ * A share consumer sends this to the leader of its partitions to acquire records, and optionally
+ * to acknowledge records from earlier fetches (KIP-932). It has no fetch offsets: the broker
+ * selects available records and locks them for this member for a limited time. Requests belong to
+ * a share session, which remembers the partitions and ends if the connection closes.
+ *
+ * Returns record batches, the offsets in them that the member acquired, and the outcome of its
+ * acknowledgements. After SHARE_SESSION_NOT_FOUND (122) or INVALID_SHARE_SESSION_EPOCH (123),
+ * open a new session with epoch 0. After NOT_LEADER_OR_FOLLOWER (6) for a partition, fetch from
+ * its new leader.
+ *
+ * See {@linkcode ShareFetchRequest} and {@linkcode ShareFetchResponse} for the fields.
+ */
 export const ShareFetch: Api<ShareFetchRequestInit, ShareFetchResponse> = {
   name: "ShareFetch",
   key: 78,

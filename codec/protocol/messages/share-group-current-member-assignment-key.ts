@@ -3,6 +3,10 @@
 /**
  * The ShareGroupCurrentMemberAssignmentKey message, versions 0.
  *
+ * The key of a ShareGroupCurrentMemberAssignmentValue in `__consumer_offsets`, which holds the
+ * epoch and current partitions of one member of a share group (KIP-932). A tombstone with this
+ * key is written when the member is removed.
+ *
  * @module
  */
 import {
@@ -89,15 +93,26 @@ export const ShareGroupCurrentMemberAssignmentKeyCodec: MessageCodec<
   write: writeShareGroupCurrentMemberAssignmentKey,
 };
 
-/** The key of a coordinator record of type 14. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ShareGroupCurrentMemberAssignmentValue in `__consumer_offsets`, which holds the
+ * epoch and current partitions of one member of a share group (KIP-932). A tombstone with this
+ * key is written when the member is removed.
+ *
+ * The key of a coordinator record of type 14. Versions: 0. Flexible versions: none.
+ */
 export interface ShareGroupCurrentMemberAssignmentKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ShareGroupCurrentMemberAssignmentKey.json GroupId
    */
   groupId: string;
   /**
+   * Identifies the member within the group. The share consumer generates it, and keeps it for its
+   * lifetime.
+   *
    * Type string, versions 0.
    *
    * @generated from ShareGroupCurrentMemberAssignmentKey.json MemberId
@@ -108,12 +123,25 @@ export interface ShareGroupCurrentMemberAssignmentKey {
 }
 
 /**
+ * The key of a ShareGroupCurrentMemberAssignmentValue in `__consumer_offsets`, which holds the
+ * epoch and current partitions of one member of a share group (KIP-932). A tombstone with this
+ * key is written when the member is removed.
+ *
  * The input for encoding ShareGroupCurrentMemberAssignmentKey. Omitted fields get their default value.
  */
 export interface ShareGroupCurrentMemberAssignmentKeyInit {
-  /** See {@linkcode ShareGroupCurrentMemberAssignmentKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ShareGroupCurrentMemberAssignmentKey.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ShareGroupCurrentMemberAssignmentKey.memberId}. */
+  /**
+   * Identifies the member within the group. The share consumer generates it, and keeps it for its
+   * lifetime.
+   *
+   * See {@linkcode ShareGroupCurrentMemberAssignmentKey.memberId}.
+   */
   memberId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ShareGroupCurrentMemberAssignmentValue message, versions 0.
  *
+ * The epoch and current partitions of one member of a share group (KIP-932). The group
+ * coordinator writes it to `__consumer_offsets` when either changes. A tombstone is written when
+ * the member is removed.
+ *
  * @module
  */
 import {
@@ -103,12 +107,17 @@ export const ShareGroupCurrentMemberAssignmentValueCodec: MessageCodec<
 /** A struct in ShareGroupCurrentMemberAssignmentValue, versions 0. */
 export interface ShareGroupCurrentMemberAssignmentValueTopicPartitions {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ShareGroupCurrentMemberAssignmentValue.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
+   * The indexes of this topic's partitions that the member may fetch from, in no particular order.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ShareGroupCurrentMemberAssignmentValue.json TopicPartitions.Partitions
@@ -122,35 +131,62 @@ export interface ShareGroupCurrentMemberAssignmentValueTopicPartitions {
  * The input for encoding ShareGroupCurrentMemberAssignmentValueTopicPartitions. Omitted fields get their default value.
  */
 export interface ShareGroupCurrentMemberAssignmentValueTopicPartitionsInit {
-  /** See {@linkcode ShareGroupCurrentMemberAssignmentValueTopicPartitions.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareGroupCurrentMemberAssignmentValueTopicPartitions.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareGroupCurrentMemberAssignmentValueTopicPartitions.partitions}. */
+  /**
+   * The indexes of this topic's partitions that the member may fetch from, in no particular order.
+   *
+   * See {@linkcode ShareGroupCurrentMemberAssignmentValueTopicPartitions.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 14. Versions: 0. Flexible versions: 0+. */
+/**
+ * The epoch and current partitions of one member of a share group (KIP-932). The group
+ * coordinator writes it to `__consumer_offsets` when either changes. A tombstone is written when
+ * the member is removed.
+ *
+ * The value of a coordinator record of type 14. Versions: 0. Flexible versions: 0+.
+ */
 export interface ShareGroupCurrentMemberAssignmentValue {
   /**
+   * The epoch that the member must send in its heartbeats. It moves to the assignment epoch when
+   * the member receives its target assignment.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareGroupCurrentMemberAssignmentValue.json MemberEpoch
    */
   memberEpoch: number;
   /**
+   * The member's epoch before the last update. The coordinator still accepts it in a heartbeat, in
+   * case the response with the new epoch was lost.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareGroupCurrentMemberAssignmentValue.json PreviousMemberEpoch
    */
   previousMemberEpoch: number;
   /**
+   * The member's reconciliation state, which is 0 for stable. Members of a share group never wait
+   * for a revocation, so the other states of consumer groups do not occur.
+   *
    * Type int8, versions 0+.
    *
    * @generated from ShareGroupCurrentMemberAssignmentValue.json State
    */
   state: number;
   /**
+   * The partitions that the member may fetch from, with one entry for each topic. Other members can
+   * have the same partitions.
+   *
    * Type []TopicPartitions, versions 0+.
    *
    * @generated from ShareGroupCurrentMemberAssignmentValue.json AssignedPartitions
@@ -163,16 +199,40 @@ export interface ShareGroupCurrentMemberAssignmentValue {
 }
 
 /**
+ * The epoch and current partitions of one member of a share group (KIP-932). The group
+ * coordinator writes it to `__consumer_offsets` when either changes. A tombstone is written when
+ * the member is removed.
+ *
  * The input for encoding ShareGroupCurrentMemberAssignmentValue. Omitted fields get their default value.
  */
 export interface ShareGroupCurrentMemberAssignmentValueInit {
-  /** See {@linkcode ShareGroupCurrentMemberAssignmentValue.memberEpoch}. */
+  /**
+   * The epoch that the member must send in its heartbeats. It moves to the assignment epoch when
+   * the member receives its target assignment.
+   *
+   * See {@linkcode ShareGroupCurrentMemberAssignmentValue.memberEpoch}.
+   */
   memberEpoch: number;
-  /** See {@linkcode ShareGroupCurrentMemberAssignmentValue.previousMemberEpoch}. */
+  /**
+   * The member's epoch before the last update. The coordinator still accepts it in a heartbeat, in
+   * case the response with the new epoch was lost.
+   *
+   * See {@linkcode ShareGroupCurrentMemberAssignmentValue.previousMemberEpoch}.
+   */
   previousMemberEpoch: number;
-  /** See {@linkcode ShareGroupCurrentMemberAssignmentValue.state}. */
+  /**
+   * The member's reconciliation state, which is 0 for stable. Members of a share group never wait
+   * for a revocation, so the other states of consumer groups do not occur.
+   *
+   * See {@linkcode ShareGroupCurrentMemberAssignmentValue.state}.
+   */
   state: number;
-  /** See {@linkcode ShareGroupCurrentMemberAssignmentValue.assignedPartitions}. */
+  /**
+   * The partitions that the member may fetch from, with one entry for each topic. Other members can
+   * have the same partitions.
+   *
+   * See {@linkcode ShareGroupCurrentMemberAssignmentValue.assignedPartitions}.
+   */
   assignedPartitions: readonly ShareGroupCurrentMemberAssignmentValueTopicPartitionsInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

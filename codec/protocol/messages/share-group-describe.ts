@@ -3,6 +3,10 @@
 /**
  * The ShareGroupDescribe API (key 77), versions 0-1.
  *
+ * An admin client sends this to a group coordinator to get the state, members and assignments of
+ * share groups (KIP-932). For their progress in each partition, use DescribeShareGroupOffsets. It
+ * requires `DESCRIBE` on each group.
+ *
  * @module
  */
 import {
@@ -111,15 +115,26 @@ export const ShareGroupDescribeRequestCodec: MessageCodec<
   write: writeShareGroupDescribeRequest,
 };
 
-/** A request with API key 77. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * An admin client sends this to a group coordinator to get the state, members and assignments of
+ * share groups (KIP-932). For their progress in each partition, use DescribeShareGroupOffsets. It
+ * requires `DESCRIBE` on each group.
+ *
+ * A request with API key 77. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface ShareGroupDescribeRequest {
   /**
+   * The share groups to describe. A group that another broker coordinates fails with
+   * NOT_COORDINATOR (16), without affecting the others.
+   *
    * Type []string, versions 0+, entity type groupId.
    *
    * @generated from ShareGroupDescribeRequest.json GroupIds
    */
   groupIds: readonly string[];
   /**
+   * Set this to true to receive `authorizedOperations` for each group.
+   *
    * Type bool, versions 0+.
    *
    * @generated from ShareGroupDescribeRequest.json IncludeAuthorizedOperations
@@ -132,12 +147,25 @@ export interface ShareGroupDescribeRequest {
 }
 
 /**
+ * An admin client sends this to a group coordinator to get the state, members and assignments of
+ * share groups (KIP-932). For their progress in each partition, use DescribeShareGroupOffsets. It
+ * requires `DESCRIBE` on each group.
+ *
  * The input for encoding ShareGroupDescribeRequest. Omitted fields get their default value.
  */
 export interface ShareGroupDescribeRequestInit {
-  /** See {@linkcode ShareGroupDescribeRequest.groupIds}. */
+  /**
+   * The share groups to describe. A group that another broker coordinates fails with
+   * NOT_COORDINATOR (16), without affecting the others.
+   *
+   * See {@linkcode ShareGroupDescribeRequest.groupIds}.
+   */
   groupIds: readonly string[];
-  /** See {@linkcode ShareGroupDescribeRequest.includeAuthorizedOperations}. Default: false. */
+  /**
+   * Set this to true to receive `authorizedOperations` for each group.
+   *
+   * See {@linkcode ShareGroupDescribeRequest.includeAuthorizedOperations}. Default: false.
+   */
   includeAuthorizedOperations?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -236,18 +264,26 @@ export const ShareGroupDescribeResponseCodec: MessageCodec<
 /** A struct in ShareGroupDescribeResponse, versions 0-1. */
 export interface ShareGroupDescribeResponseTopicPartitions {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from ShareGroupDescribeResponse.json TopicPartitions.TopicName
    */
   topicName: string;
   /**
+   * The numbers of this topic's partitions that are part of the assignment, in no particular order.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json TopicPartitions.Partitions
@@ -261,11 +297,25 @@ export interface ShareGroupDescribeResponseTopicPartitions {
  * The input for encoding ShareGroupDescribeResponseTopicPartitions. Omitted fields get their default value.
  */
 export interface ShareGroupDescribeResponseTopicPartitionsInit {
-  /** See {@linkcode ShareGroupDescribeResponseTopicPartitions.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareGroupDescribeResponseTopicPartitions.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareGroupDescribeResponseTopicPartitions.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode ShareGroupDescribeResponseTopicPartitions.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode ShareGroupDescribeResponseTopicPartitions.partitions}. */
+  /**
+   * The numbers of this topic's partitions that are part of the assignment, in no particular order.
+   *
+   * See {@linkcode ShareGroupDescribeResponseTopicPartitions.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -274,6 +324,9 @@ export interface ShareGroupDescribeResponseTopicPartitionsInit {
 /** A struct in ShareGroupDescribeResponse, versions 0-1. */
 export interface ShareGroupDescribeResponseAssignment {
   /**
+   * The partitions of the assignment, grouped by topic. It is empty if the member has none, and
+   * omits topics that no longer exist.
+   *
    * Type []TopicPartitions, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Assignment.TopicPartitions
@@ -287,7 +340,12 @@ export interface ShareGroupDescribeResponseAssignment {
  * The input for encoding ShareGroupDescribeResponseAssignment. Omitted fields get their default value.
  */
 export interface ShareGroupDescribeResponseAssignmentInit {
-  /** See {@linkcode ShareGroupDescribeResponseAssignment.topicPartitions}. */
+  /**
+   * The partitions of the assignment, grouped by topic. It is empty if the member has none, and
+   * omits topics that no longer exist.
+   *
+   * See {@linkcode ShareGroupDescribeResponseAssignment.topicPartitions}.
+   */
   topicPartitions: readonly ShareGroupDescribeResponseTopicPartitionsInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -296,42 +354,60 @@ export interface ShareGroupDescribeResponseAssignmentInit {
 /** A struct in ShareGroupDescribeResponse, versions 0-1. */
 export interface ShareGroupDescribeResponseMember {
   /**
+   * The ID that the consumer generated for itself, which it sends in its heartbeats, fetches and
+   * acknowledgements.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Member.MemberId
    */
   memberId: string;
   /**
+   * The consumer's `client.rack` config, or null if it did not send one.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareGroupDescribeResponse.json Member.RackId
    */
   rackId: string | null;
   /**
+   * The assignment epoch that the member has reached. It catches up with `assignmentEpoch` at the
+   * member's next heartbeat.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Member.MemberEpoch
    */
   memberEpoch: number;
   /**
+   * The client ID in the header of the member's requests, which is its `client.id` config.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Member.ClientId
    */
   clientId: string;
   /**
+   * The IP address from which the member connected to the coordinator, with a leading slash, such
+   * as `/10.0.0.5`.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Member.ClientHost
    */
   clientHost: string;
   /**
+   * The topics that the member subscribes to, whether or not they exist or are assigned to it.
+   *
    * Type []string, versions 0+, entity type topicName.
    *
    * @generated from ShareGroupDescribeResponse.json Member.SubscribedTopicNames
    */
   subscribedTopicNames: readonly string[];
   /**
+   * The partitions from which the member currently fetches. The same partition can appear in the
+   * assignments of several members.
+   *
    * Type Assignment, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Member.Assignment
@@ -345,19 +421,51 @@ export interface ShareGroupDescribeResponseMember {
  * The input for encoding ShareGroupDescribeResponseMember. Omitted fields get their default value.
  */
 export interface ShareGroupDescribeResponseMemberInit {
-  /** See {@linkcode ShareGroupDescribeResponseMember.memberId}. */
+  /**
+   * The ID that the consumer generated for itself, which it sends in its heartbeats, fetches and
+   * acknowledgements.
+   *
+   * See {@linkcode ShareGroupDescribeResponseMember.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode ShareGroupDescribeResponseMember.rackId}. */
+  /**
+   * The consumer's `client.rack` config, or null if it did not send one.
+   *
+   * See {@linkcode ShareGroupDescribeResponseMember.rackId}.
+   */
   rackId?: string | null | undefined;
-  /** See {@linkcode ShareGroupDescribeResponseMember.memberEpoch}. */
+  /**
+   * The assignment epoch that the member has reached. It catches up with `assignmentEpoch` at the
+   * member's next heartbeat.
+   *
+   * See {@linkcode ShareGroupDescribeResponseMember.memberEpoch}.
+   */
   memberEpoch: number;
-  /** See {@linkcode ShareGroupDescribeResponseMember.clientId}. */
+  /**
+   * The client ID in the header of the member's requests, which is its `client.id` config.
+   *
+   * See {@linkcode ShareGroupDescribeResponseMember.clientId}.
+   */
   clientId: string;
-  /** See {@linkcode ShareGroupDescribeResponseMember.clientHost}. */
+  /**
+   * The IP address from which the member connected to the coordinator, with a leading slash, such
+   * as `/10.0.0.5`.
+   *
+   * See {@linkcode ShareGroupDescribeResponseMember.clientHost}.
+   */
   clientHost: string;
-  /** See {@linkcode ShareGroupDescribeResponseMember.subscribedTopicNames}. */
+  /**
+   * The topics that the member subscribes to, whether or not they exist or are assigned to it.
+   *
+   * See {@linkcode ShareGroupDescribeResponseMember.subscribedTopicNames}.
+   */
   subscribedTopicNames: readonly string[];
-  /** See {@linkcode ShareGroupDescribeResponseMember.assignment}. */
+  /**
+   * The partitions from which the member currently fetches. The same partition can appear in the
+   * assignments of several members.
+   *
+   * See {@linkcode ShareGroupDescribeResponseMember.assignment}.
+   */
   assignment: ShareGroupDescribeResponseAssignmentInit;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -366,54 +474,80 @@ export interface ShareGroupDescribeResponseMemberInit {
 /** A struct in ShareGroupDescribeResponse, versions 0-1. */
 export interface ShareGroupDescribeResponseDescribedGroup {
   /**
+   * 0 if the group was described. Errors include NOT_COORDINATOR (16), GROUP_AUTHORIZATION_FAILED
+   * (30), GROUP_ID_NOT_FOUND (69), and TOPIC_AUTHORIZATION_FAILED (29) if the client may not
+   * describe one of the group's topics.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.GroupId
    */
   groupId: string;
   /**
+   * `Empty` if the group has no members, `Stable` if it has some, or `Dead`. Share groups have no
+   * rebalancing states.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.GroupState
    */
   groupState: string;
   /**
+   * Increases whenever the group needs a new assignment, such as when its members, their
+   * subscriptions or the subscribed topics change.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.GroupEpoch
    */
   groupEpoch: number;
   /**
+   * The group epoch for which the target assignment was computed. It is lower than `groupEpoch`
+   * while a new assignment is pending.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.AssignmentEpoch
    */
   assignmentEpoch: number;
   /**
+   * The server-side assignor that distributes partitions among the members, which is `simple`
+   * unless the broker is configured with another. Members cannot choose it.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.AssignorName
    */
   assignorName: string;
   /**
+   * The current members, in no particular order. It is empty if the group has none or has an error.
+   *
    * Type []Member, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.Members
    */
   members: readonly ShareGroupDescribeResponseMember[];
   /**
+   * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is -2147483648 if it was not requested.
+   *
    * Type int32, versions 0+, default -2147483648.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.AuthorizedOperations
@@ -427,37 +561,95 @@ export interface ShareGroupDescribeResponseDescribedGroup {
  * The input for encoding ShareGroupDescribeResponseDescribedGroup. Omitted fields get their default value.
  */
 export interface ShareGroupDescribeResponseDescribedGroupInit {
-  /** See {@linkcode ShareGroupDescribeResponseDescribedGroup.errorCode}. */
+  /**
+   * 0 if the group was described. Errors include NOT_COORDINATOR (16), GROUP_AUTHORIZATION_FAILED
+   * (30), GROUP_ID_NOT_FOUND (69), and TOPIC_AUTHORIZATION_FAILED (29) if the client may not
+   * describe one of the group's topics.
+   *
+   * See {@linkcode ShareGroupDescribeResponseDescribedGroup.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ShareGroupDescribeResponseDescribedGroup.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ShareGroupDescribeResponseDescribedGroup.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode ShareGroupDescribeResponseDescribedGroup.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ShareGroupDescribeResponseDescribedGroup.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ShareGroupDescribeResponseDescribedGroup.groupState}. */
+  /**
+   * `Empty` if the group has no members, `Stable` if it has some, or `Dead`. Share groups have no
+   * rebalancing states.
+   *
+   * See {@linkcode ShareGroupDescribeResponseDescribedGroup.groupState}.
+   */
   groupState: string;
-  /** See {@linkcode ShareGroupDescribeResponseDescribedGroup.groupEpoch}. */
+  /**
+   * Increases whenever the group needs a new assignment, such as when its members, their
+   * subscriptions or the subscribed topics change.
+   *
+   * See {@linkcode ShareGroupDescribeResponseDescribedGroup.groupEpoch}.
+   */
   groupEpoch: number;
-  /** See {@linkcode ShareGroupDescribeResponseDescribedGroup.assignmentEpoch}. */
+  /**
+   * The group epoch for which the target assignment was computed. It is lower than `groupEpoch`
+   * while a new assignment is pending.
+   *
+   * See {@linkcode ShareGroupDescribeResponseDescribedGroup.assignmentEpoch}.
+   */
   assignmentEpoch: number;
-  /** See {@linkcode ShareGroupDescribeResponseDescribedGroup.assignorName}. */
+  /**
+   * The server-side assignor that distributes partitions among the members, which is `simple`
+   * unless the broker is configured with another. Members cannot choose it.
+   *
+   * See {@linkcode ShareGroupDescribeResponseDescribedGroup.assignorName}.
+   */
   assignorName: string;
-  /** See {@linkcode ShareGroupDescribeResponseDescribedGroup.members}. */
+  /**
+   * The current members, in no particular order. It is empty if the group has none or has an error.
+   *
+   * See {@linkcode ShareGroupDescribeResponseDescribedGroup.members}.
+   */
   members: readonly ShareGroupDescribeResponseMemberInit[];
-  /** See {@linkcode ShareGroupDescribeResponseDescribedGroup.authorizedOperations}. */
+  /**
+   * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is -2147483648 if it was not requested.
+   *
+   * See {@linkcode ShareGroupDescribeResponseDescribedGroup.authorizedOperations}.
+   */
   authorizedOperations?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 77. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Returns the state, epochs and members of each share group. GROUP_ID_NOT_FOUND (69) means that
+ * the group does not exist or has another type. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * A response with API key 77. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface ShareGroupDescribeResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each requested group, including those that failed. Match them by `groupId`,
+   * because the order can differ from the request.
+   *
    * Type []DescribedGroup, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Groups
@@ -470,12 +662,28 @@ export interface ShareGroupDescribeResponse {
 }
 
 /**
+ * Returns the state, epochs and members of each share group. GROUP_ID_NOT_FOUND (69) means that
+ * the group does not exist or has another type. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
  * The input for encoding ShareGroupDescribeResponse. Omitted fields get their default value.
  */
 export interface ShareGroupDescribeResponseInit {
-  /** See {@linkcode ShareGroupDescribeResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ShareGroupDescribeResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode ShareGroupDescribeResponse.groups}. */
+  /**
+   * One entry for each requested group, including those that failed. Match them by `groupId`,
+   * because the order can differ from the request.
+   *
+   * See {@linkcode ShareGroupDescribeResponse.groups}.
+   */
   groups: readonly ShareGroupDescribeResponseDescribedGroupInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -698,7 +906,20 @@ function writeShareGroupDescribeResponse(w: Writer, m: ShareGroupDescribeRespons
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The ShareGroupDescribe API for clients: encodes requests and decodes responses. */
+/**
+ * The ShareGroupDescribe API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to a group coordinator to get the state, members and assignments of
+ * share groups (KIP-932). For their progress in each partition, use DescribeShareGroupOffsets. It
+ * requires `DESCRIBE` on each group.
+ *
+ * Returns the state, epochs and members of each share group. GROUP_ID_NOT_FOUND (69) means that
+ * the group does not exist or has another type. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * See {@linkcode ShareGroupDescribeRequest} and {@linkcode ShareGroupDescribeResponse} for the fields.
+ */
 export const ShareGroupDescribe: Api<ShareGroupDescribeRequestInit, ShareGroupDescribeResponse> = {
   name: "ShareGroupDescribe",
   key: 77,

@@ -3,6 +3,11 @@
 /**
  * The ShareGroupHeartbeat API (key 76), versions 0-1.
  *
+ * A share consumer sends this to its group coordinator to join a share group, stay in it, receive
+ * its assignment and leave (KIP-932). Several members can be assigned the same partition, so
+ * there is no revocation to confirm. Version 0 was early access in Kafka 4.0, and later brokers
+ * do not support it.
+ *
  * @module
  */
 import {
@@ -114,33 +119,54 @@ export const ShareGroupHeartbeatRequestCodec: MessageCodec<
   write: writeShareGroupHeartbeatRequest,
 };
 
-/** A request with API key 76. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * A share consumer sends this to its group coordinator to join a share group, stay in it, receive
+ * its assignment and leave (KIP-932). Several members can be assigned the same partition, so
+ * there is no revocation to confirm. Version 0 was early access in Kafka 4.0, and later brokers
+ * do not support it.
+ *
+ * A request with API key 76. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface ShareGroupHeartbeatRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from ShareGroupHeartbeatRequest.json GroupId
    */
   groupId: string;
   /**
+   * An ID that the consumer generates, normally a UUID, and keeps for the life of its process. It
+   * must not be empty, and is also sent in ShareFetch and ShareAcknowledge.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareGroupHeartbeatRequest.json MemberId
    */
   memberId: string;
   /**
+   * The epoch from the last response, or a `MemberEpoch` constant: `JOIN_GROUP` (0) or
+   * `LEAVE_GROUP` (-1). Share groups have no static members, so -2 is invalid.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareGroupHeartbeatRequest.json MemberEpoch
    */
   memberEpoch: number;
   /**
+   * The consumer's `client.rack` config, which is made available to the assignor. Null means that
+   * there is none or keeps the last value. An empty string is rejected.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareGroupHeartbeatRequest.json RackId
    */
   rackId: string | null;
   /**
+   * The complete list of topics that the member subscribes to, or null to keep the last list. When
+   * joining, it must have at least one topic.
+   *
    * Type []string, versions 0+, nullable in 0+, default null, entity type topicName.
    *
    * @generated from ShareGroupHeartbeatRequest.json SubscribedTopicNames
@@ -153,18 +179,47 @@ export interface ShareGroupHeartbeatRequest {
 }
 
 /**
+ * A share consumer sends this to its group coordinator to join a share group, stay in it, receive
+ * its assignment and leave (KIP-932). Several members can be assigned the same partition, so
+ * there is no revocation to confirm. Version 0 was early access in Kafka 4.0, and later brokers
+ * do not support it.
+ *
  * The input for encoding ShareGroupHeartbeatRequest. Omitted fields get their default value.
  */
 export interface ShareGroupHeartbeatRequestInit {
-  /** See {@linkcode ShareGroupHeartbeatRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ShareGroupHeartbeatRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ShareGroupHeartbeatRequest.memberId}. */
+  /**
+   * An ID that the consumer generates, normally a UUID, and keeps for the life of its process. It
+   * must not be empty, and is also sent in ShareFetch and ShareAcknowledge.
+   *
+   * See {@linkcode ShareGroupHeartbeatRequest.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode ShareGroupHeartbeatRequest.memberEpoch}. */
+  /**
+   * The epoch from the last response, or a `MemberEpoch` constant: `JOIN_GROUP` (0) or
+   * `LEAVE_GROUP` (-1). Share groups have no static members, so -2 is invalid.
+   *
+   * See {@linkcode ShareGroupHeartbeatRequest.memberEpoch}.
+   */
   memberEpoch: number;
-  /** See {@linkcode ShareGroupHeartbeatRequest.rackId}. */
+  /**
+   * The consumer's `client.rack` config, which is made available to the assignor. Null means that
+   * there is none or keeps the last value. An empty string is rejected.
+   *
+   * See {@linkcode ShareGroupHeartbeatRequest.rackId}.
+   */
   rackId?: string | null | undefined;
-  /** See {@linkcode ShareGroupHeartbeatRequest.subscribedTopicNames}. */
+  /**
+   * The complete list of topics that the member subscribes to, or null to keep the last list. When
+   * joining, it must have at least one topic.
+   *
+   * See {@linkcode ShareGroupHeartbeatRequest.subscribedTopicNames}.
+   */
   subscribedTopicNames?: readonly string[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -275,12 +330,17 @@ export const ShareGroupHeartbeatResponseCodec: MessageCodec<
 /** A struct in ShareGroupHeartbeatResponse, versions 0-1. */
 export interface ShareGroupHeartbeatResponseTopicPartitions {
   /**
+   * The UUID of an assigned topic. The response has no topic names, so the consumer resolves the ID
+   * with Metadata.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
+   * The numbers of this topic's partitions from which the member may fetch, in no particular order.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json TopicPartitions.Partitions
@@ -294,9 +354,18 @@ export interface ShareGroupHeartbeatResponseTopicPartitions {
  * The input for encoding ShareGroupHeartbeatResponseTopicPartitions. Omitted fields get their default value.
  */
 export interface ShareGroupHeartbeatResponseTopicPartitionsInit {
-  /** See {@linkcode ShareGroupHeartbeatResponseTopicPartitions.topicId}. */
+  /**
+   * The UUID of an assigned topic. The response has no topic names, so the consumer resolves the ID
+   * with Metadata.
+   *
+   * See {@linkcode ShareGroupHeartbeatResponseTopicPartitions.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareGroupHeartbeatResponseTopicPartitions.partitions}. */
+  /**
+   * The numbers of this topic's partitions from which the member may fetch, in no particular order.
+   *
+   * See {@linkcode ShareGroupHeartbeatResponseTopicPartitions.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -305,6 +374,9 @@ export interface ShareGroupHeartbeatResponseTopicPartitionsInit {
 /** A struct in ShareGroupHeartbeatResponse, versions 0-1. */
 export interface ShareGroupHeartbeatResponseAssignment {
   /**
+   * The complete assignment, not a difference, grouped by topic ID. A partition is assigned only
+   * after its share state has been initialized, so the first assignment can be empty.
+   *
    * Type []TopicPartitions, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json Assignment.TopicPartitions
@@ -318,51 +390,85 @@ export interface ShareGroupHeartbeatResponseAssignment {
  * The input for encoding ShareGroupHeartbeatResponseAssignment. Omitted fields get their default value.
  */
 export interface ShareGroupHeartbeatResponseAssignmentInit {
-  /** See {@linkcode ShareGroupHeartbeatResponseAssignment.topicPartitions}. */
+  /**
+   * The complete assignment, not a difference, grouped by topic ID. A partition is assigned only
+   * after its share state has been initialized, so the first assignment can be empty.
+   *
+   * See {@linkcode ShareGroupHeartbeatResponseAssignment.topicPartitions}.
+   */
   topicPartitions: readonly ShareGroupHeartbeatResponseTopicPartitionsInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 76. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Returns the member's epoch, the heartbeat interval and, when needed, its assignment. After
+ * FENCED_MEMBER_EPOCH (110) or UNKNOWN_MEMBER_ID (25), the consumer rejoins with epoch 0. After
+ * NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * A response with API key 76. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface ShareGroupHeartbeatResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the heartbeat was accepted. Besides coordinator and fencing errors, there are
+   * GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81), and GROUP_ID_NOT_FOUND (69) if
+   * the ID belongs to another type of group.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareGroupHeartbeatResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The ID that the member sent, repeated by the coordinator. It is null after an error.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareGroupHeartbeatResponse.json MemberId
    */
   memberId: string | null;
   /**
+   * The epoch that the member must send in its next heartbeat. It increases as the member moves to
+   * newer assignments. It is -1 after the member leaves.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json MemberEpoch
    */
   memberEpoch: number;
   /**
+   * How long to wait before the next heartbeat, in milliseconds. It comes from the group's
+   * `share.heartbeat.interval.ms` config, or else the broker's `group.share.heartbeat.interval.ms`.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json HeartbeatIntervalMs
    */
   heartbeatIntervalMs: number;
   /**
+   * The partitions from which the member should fetch with ShareFetch, or null if they are
+   * unchanged. Other members can be assigned the same partitions.
+   *
    * Type Assignment, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareGroupHeartbeatResponse.json Assignment
@@ -375,22 +481,63 @@ export interface ShareGroupHeartbeatResponse {
 }
 
 /**
+ * Returns the member's epoch, the heartbeat interval and, when needed, its assignment. After
+ * FENCED_MEMBER_EPOCH (110) or UNKNOWN_MEMBER_ID (25), the consumer rejoins with epoch 0. After
+ * NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
  * The input for encoding ShareGroupHeartbeatResponse. Omitted fields get their default value.
  */
 export interface ShareGroupHeartbeatResponseInit {
-  /** See {@linkcode ShareGroupHeartbeatResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode ShareGroupHeartbeatResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode ShareGroupHeartbeatResponse.errorCode}. */
+  /**
+   * 0 if the heartbeat was accepted. Besides coordinator and fencing errors, there are
+   * GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81), and GROUP_ID_NOT_FOUND (69) if
+   * the ID belongs to another type of group.
+   *
+   * See {@linkcode ShareGroupHeartbeatResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode ShareGroupHeartbeatResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode ShareGroupHeartbeatResponse.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode ShareGroupHeartbeatResponse.memberId}. */
+  /**
+   * The ID that the member sent, repeated by the coordinator. It is null after an error.
+   *
+   * See {@linkcode ShareGroupHeartbeatResponse.memberId}.
+   */
   memberId?: string | null | undefined;
-  /** See {@linkcode ShareGroupHeartbeatResponse.memberEpoch}. */
+  /**
+   * The epoch that the member must send in its next heartbeat. It increases as the member moves to
+   * newer assignments. It is -1 after the member leaves.
+   *
+   * See {@linkcode ShareGroupHeartbeatResponse.memberEpoch}.
+   */
   memberEpoch: number;
-  /** See {@linkcode ShareGroupHeartbeatResponse.heartbeatIntervalMs}. */
+  /**
+   * How long to wait before the next heartbeat, in milliseconds. It comes from the group's
+   * `share.heartbeat.interval.ms` config, or else the broker's `group.share.heartbeat.interval.ms`.
+   *
+   * See {@linkcode ShareGroupHeartbeatResponse.heartbeatIntervalMs}.
+   */
   heartbeatIntervalMs: number;
-  /** See {@linkcode ShareGroupHeartbeatResponse.assignment}. */
+  /**
+   * The partitions from which the member should fetch with ShareFetch, or null if they are
+   * unchanged. Other members can be assigned the same partitions.
+   *
+   * See {@linkcode ShareGroupHeartbeatResponse.assignment}.
+   */
   assignment?: ShareGroupHeartbeatResponseAssignmentInit | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -505,7 +652,21 @@ function writeShareGroupHeartbeatResponse(w: Writer, m: ShareGroupHeartbeatRespo
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The ShareGroupHeartbeat API for clients: encodes requests and decodes responses. */
+/**
+ * The ShareGroupHeartbeat API for clients: encodes requests and decodes responses.
+ *
+ * A share consumer sends this to its group coordinator to join a share group, stay in it, receive
+ * its assignment and leave (KIP-932). Several members can be assigned the same partition, so
+ * there is no revocation to confirm. Version 0 was early access in Kafka 4.0, and later brokers
+ * do not support it.
+ *
+ * Returns the member's epoch, the heartbeat interval and, when needed, its assignment. After
+ * FENCED_MEMBER_EPOCH (110) or UNKNOWN_MEMBER_ID (25), the consumer rejoins with epoch 0. After
+ * NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * See {@linkcode ShareGroupHeartbeatRequest} and {@linkcode ShareGroupHeartbeatResponse} for the fields.
+ */
 export const ShareGroupHeartbeat: Api<
   ShareGroupHeartbeatRequestInit,
   ShareGroupHeartbeatResponse

@@ -3,6 +3,10 @@
 /**
  * The ShareGroupMemberMetadataKey message, versions 0.
  *
+ * The key of a ShareGroupMemberMetadataValue in `__consumer_offsets`, which holds the
+ * subscription and client details of one member of a share group (KIP-932). A tombstone with this
+ * key removes the member from the group.
+ *
  * @module
  */
 import {
@@ -87,15 +91,26 @@ export const ShareGroupMemberMetadataKeyCodec: MessageCodec<
   write: writeShareGroupMemberMetadataKey,
 };
 
-/** The key of a coordinator record of type 10. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ShareGroupMemberMetadataValue in `__consumer_offsets`, which holds the
+ * subscription and client details of one member of a share group (KIP-932). A tombstone with this
+ * key removes the member from the group.
+ *
+ * The key of a coordinator record of type 10. Versions: 0. Flexible versions: none.
+ */
 export interface ShareGroupMemberMetadataKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ShareGroupMemberMetadataKey.json GroupId
    */
   groupId: string;
   /**
+   * Identifies the member within the group. The share consumer generates it, and keeps it for its
+   * lifetime.
+   *
    * Type string, versions 0.
    *
    * @generated from ShareGroupMemberMetadataKey.json MemberId
@@ -106,12 +121,25 @@ export interface ShareGroupMemberMetadataKey {
 }
 
 /**
+ * The key of a ShareGroupMemberMetadataValue in `__consumer_offsets`, which holds the
+ * subscription and client details of one member of a share group (KIP-932). A tombstone with this
+ * key removes the member from the group.
+ *
  * The input for encoding ShareGroupMemberMetadataKey. Omitted fields get their default value.
  */
 export interface ShareGroupMemberMetadataKeyInit {
-  /** See {@linkcode ShareGroupMemberMetadataKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ShareGroupMemberMetadataKey.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ShareGroupMemberMetadataKey.memberId}. */
+  /**
+   * Identifies the member within the group. The share consumer generates it, and keeps it for its
+   * lifetime.
+   *
+   * See {@linkcode ShareGroupMemberMetadataKey.memberId}.
+   */
   memberId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

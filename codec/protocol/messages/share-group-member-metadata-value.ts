@@ -3,6 +3,10 @@
 /**
  * The ShareGroupMemberMetadataValue message, versions 0.
  *
+ * The subscription and client details of one member of a share group (KIP-932). The group
+ * coordinator writes it to `__consumer_offsets` when the member joins or changes them. A
+ * tombstone means that the member left or its session expired.
+ *
  * @module
  */
 import {
@@ -95,27 +99,43 @@ export const ShareGroupMemberMetadataValueCodec: MessageCodec<
   write: writeShareGroupMemberMetadataValue,
 };
 
-/** The value of a coordinator record of type 10. Versions: 0. Flexible versions: 0+. */
+/**
+ * The subscription and client details of one member of a share group (KIP-932). The group
+ * coordinator writes it to `__consumer_offsets` when the member joins or changes them. A
+ * tombstone means that the member left or its session expired.
+ *
+ * The value of a coordinator record of type 10. Versions: 0. Flexible versions: 0+.
+ */
 export interface ShareGroupMemberMetadataValue {
   /**
+   * The share consumer's `client.rack` config, or null if it is not set.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ShareGroupMemberMetadataValue.json RackId
    */
   rackId: string | null;
   /**
+   * The `client.id` from the header of the member's request. It is reported when the group is
+   * described, and need not be unique.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareGroupMemberMetadataValue.json ClientId
    */
   clientId: string;
   /**
+   * The IP address from which the member connected, in Java's format, such as `/10.0.0.7`.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareGroupMemberMetadataValue.json ClientHost
    */
   clientHost: string;
   /**
+   * The topics that the member subscribes to, sorted. They need not exist. Share groups do not
+   * support patterns.
+   *
    * Type []string, versions 0+.
    *
    * @generated from ShareGroupMemberMetadataValue.json SubscribedTopicNames
@@ -128,16 +148,38 @@ export interface ShareGroupMemberMetadataValue {
 }
 
 /**
+ * The subscription and client details of one member of a share group (KIP-932). The group
+ * coordinator writes it to `__consumer_offsets` when the member joins or changes them. A
+ * tombstone means that the member left or its session expired.
+ *
  * The input for encoding ShareGroupMemberMetadataValue. Omitted fields get their default value.
  */
 export interface ShareGroupMemberMetadataValueInit {
-  /** See {@linkcode ShareGroupMemberMetadataValue.rackId}. */
+  /**
+   * The share consumer's `client.rack` config, or null if it is not set.
+   *
+   * See {@linkcode ShareGroupMemberMetadataValue.rackId}.
+   */
   rackId: string | null;
-  /** See {@linkcode ShareGroupMemberMetadataValue.clientId}. */
+  /**
+   * The `client.id` from the header of the member's request. It is reported when the group is
+   * described, and need not be unique.
+   *
+   * See {@linkcode ShareGroupMemberMetadataValue.clientId}.
+   */
   clientId: string;
-  /** See {@linkcode ShareGroupMemberMetadataValue.clientHost}. */
+  /**
+   * The IP address from which the member connected, in Java's format, such as `/10.0.0.7`.
+   *
+   * See {@linkcode ShareGroupMemberMetadataValue.clientHost}.
+   */
   clientHost: string;
-  /** See {@linkcode ShareGroupMemberMetadataValue.subscribedTopicNames}. */
+  /**
+   * The topics that the member subscribes to, sorted. They need not exist. Share groups do not
+   * support patterns.
+   *
+   * See {@linkcode ShareGroupMemberMetadataValue.subscribedTopicNames}.
+   */
   subscribedTopicNames: readonly string[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

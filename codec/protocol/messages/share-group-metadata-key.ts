@@ -3,6 +3,9 @@
 /**
  * The ShareGroupMetadataKey message, versions 0.
  *
+ * The key of a ShareGroupMetadataValue in `__consumer_offsets`, which holds a share group's epoch
+ * (KIP-932). A tombstone with this key deletes the group.
+ *
  * @module
  */
 import {
@@ -80,9 +83,16 @@ export const ShareGroupMetadataKeyCodec: MessageCodec<
   write: writeShareGroupMetadataKey,
 };
 
-/** The key of a coordinator record of type 11. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ShareGroupMetadataValue in `__consumer_offsets`, which holds a share group's epoch
+ * (KIP-932). A tombstone with this key deletes the group.
+ *
+ * The key of a coordinator record of type 11. Versions: 0. Flexible versions: none.
+ */
 export interface ShareGroupMetadataKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ShareGroupMetadataKey.json GroupId
@@ -92,9 +102,18 @@ export interface ShareGroupMetadataKey {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ShareGroupMetadataKey. Omitted fields get their default value. */
+/**
+ * The key of a ShareGroupMetadataValue in `__consumer_offsets`, which holds a share group's epoch
+ * (KIP-932). A tombstone with this key deletes the group.
+ *
+ * The input for encoding ShareGroupMetadataKey. Omitted fields get their default value.
+ */
 export interface ShareGroupMetadataKeyInit {
-  /** See {@linkcode ShareGroupMetadataKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ShareGroupMetadataKey.groupId}.
+   */
   groupId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

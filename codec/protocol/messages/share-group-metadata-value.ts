@@ -3,6 +3,9 @@
 /**
  * The ShareGroupMetadataValue message, versions 0.
  *
+ * The epoch of a share group (KIP-932). The group coordinator writes it to `__consumer_offsets`
+ * whenever the group needs a new assignment. A tombstone means that the group was deleted.
+ *
  * @module
  */
 import {
@@ -82,15 +85,26 @@ export const ShareGroupMetadataValueCodec: MessageCodec<
   write: writeShareGroupMetadataValue,
 };
 
-/** The value of a coordinator record of type 11. Versions: 0. Flexible versions: 0+. */
+/**
+ * The epoch of a share group (KIP-932). The group coordinator writes it to `__consumer_offsets`
+ * whenever the group needs a new assignment. A tombstone means that the group was deleted.
+ *
+ * The value of a coordinator record of type 11. Versions: 0. Flexible versions: 0+.
+ */
 export interface ShareGroupMetadataValue {
   /**
+   * The group epoch, which increases when members join or leave, or when subscriptions or the
+   * subscribed topics change. Each increase calls for a new target assignment.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareGroupMetadataValue.json Epoch
    */
   epoch: number;
   /**
+   * A hash of the IDs, names, partition counts and replica racks of the subscribed topics
+   * (KIP-1101). When it changes, the coordinator increases the group epoch.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareGroupMetadataValue.json MetadataHash
@@ -102,11 +116,26 @@ export interface ShareGroupMetadataValue {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ShareGroupMetadataValue. Omitted fields get their default value. */
+/**
+ * The epoch of a share group (KIP-932). The group coordinator writes it to `__consumer_offsets`
+ * whenever the group needs a new assignment. A tombstone means that the group was deleted.
+ *
+ * The input for encoding ShareGroupMetadataValue. Omitted fields get their default value.
+ */
 export interface ShareGroupMetadataValueInit {
-  /** See {@linkcode ShareGroupMetadataValue.epoch}. */
+  /**
+   * The group epoch, which increases when members join or leave, or when subscriptions or the
+   * subscribed topics change. Each increase calls for a new target assignment.
+   *
+   * See {@linkcode ShareGroupMetadataValue.epoch}.
+   */
   epoch: number;
-  /** See {@linkcode ShareGroupMetadataValue.metadataHash}. */
+  /**
+   * A hash of the IDs, names, partition counts and replica racks of the subscribed topics
+   * (KIP-1101). When it changes, the coordinator increases the group epoch.
+   *
+   * See {@linkcode ShareGroupMetadataValue.metadataHash}.
+   */
   metadataHash: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ShareGroupPartitionMetadataKey message, versions 0.
  *
+ * The key of a ShareGroupPartitionMetadataValue in `__consumer_offsets`. Kafka 3.9 defined it for
+ * the unfinished share groups of KIP-932. It does not exist in Kafka 4, which has
+ * ShareGroupStatePartitionMetadataKey for this purpose.
+ *
  * @module
  */
 import {
@@ -87,9 +91,17 @@ export const ShareGroupPartitionMetadataKeyCodec: MessageCodec<
   write: writeShareGroupPartitionMetadataKey,
 };
 
-/** The key of a coordinator record of type 9. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ShareGroupPartitionMetadataValue in `__consumer_offsets`. Kafka 3.9 defined it for
+ * the unfinished share groups of KIP-932. It does not exist in Kafka 4, which has
+ * ShareGroupStatePartitionMetadataKey for this purpose.
+ *
+ * The key of a coordinator record of type 9. Versions: 0. Flexible versions: none.
+ */
 export interface ShareGroupPartitionMetadataKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ShareGroupPartitionMetadataKey.json GroupId
@@ -100,10 +112,18 @@ export interface ShareGroupPartitionMetadataKey {
 }
 
 /**
+ * The key of a ShareGroupPartitionMetadataValue in `__consumer_offsets`. Kafka 3.9 defined it for
+ * the unfinished share groups of KIP-932. It does not exist in Kafka 4, which has
+ * ShareGroupStatePartitionMetadataKey for this purpose.
+ *
  * The input for encoding ShareGroupPartitionMetadataKey. Omitted fields get their default value.
  */
 export interface ShareGroupPartitionMetadataKeyInit {
-  /** See {@linkcode ShareGroupPartitionMetadataKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ShareGroupPartitionMetadataKey.groupId}.
+   */
   groupId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

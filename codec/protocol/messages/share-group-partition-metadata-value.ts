@@ -3,6 +3,10 @@
 /**
  * The ShareGroupPartitionMetadataValue message, versions 0.
  *
+ * Lists the partitions for which a share group has state in the share coordinator. Kafka 3.9
+ * defined it as a record in `__consumer_offsets` for the unfinished share groups of KIP-932. It
+ * does not exist in Kafka 4, which uses ShareGroupStatePartitionMetadataValue.
+ *
  * @module
  */
 import {
@@ -102,18 +106,26 @@ export const ShareGroupPartitionMetadataValueCodec: MessageCodec<
 /** A struct in ShareGroupPartitionMetadataValue, versions 0. */
 export interface ShareGroupPartitionMetadataValueTopicPartitionsInfo {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json TopicPartitionsInfo.TopicId
    */
   topicId: string;
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json TopicPartitionsInfo.TopicName
    */
   topicName: string;
   /**
+   * The indexes of this topic's partitions for which the group has state.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json TopicPartitionsInfo.Partitions
@@ -127,11 +139,25 @@ export interface ShareGroupPartitionMetadataValueTopicPartitionsInfo {
  * The input for encoding ShareGroupPartitionMetadataValueTopicPartitionsInfo. Omitted fields get their default value.
  */
 export interface ShareGroupPartitionMetadataValueTopicPartitionsInfoInit {
-  /** See {@linkcode ShareGroupPartitionMetadataValueTopicPartitionsInfo.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareGroupPartitionMetadataValueTopicPartitionsInfo.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareGroupPartitionMetadataValueTopicPartitionsInfo.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode ShareGroupPartitionMetadataValueTopicPartitionsInfo.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode ShareGroupPartitionMetadataValueTopicPartitionsInfo.partitions}. */
+  /**
+   * The indexes of this topic's partitions for which the group has state.
+   *
+   * See {@linkcode ShareGroupPartitionMetadataValueTopicPartitionsInfo.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -140,12 +166,18 @@ export interface ShareGroupPartitionMetadataValueTopicPartitionsInfoInit {
 /** A struct in ShareGroupPartitionMetadataValue, versions 0. */
 export interface ShareGroupPartitionMetadataValueTopicInfo {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json TopicInfo.TopicId
    */
   topicId: string;
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json TopicInfo.TopicName
@@ -159,23 +191,44 @@ export interface ShareGroupPartitionMetadataValueTopicInfo {
  * The input for encoding ShareGroupPartitionMetadataValueTopicInfo. Omitted fields get their default value.
  */
 export interface ShareGroupPartitionMetadataValueTopicInfoInit {
-  /** See {@linkcode ShareGroupPartitionMetadataValueTopicInfo.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareGroupPartitionMetadataValueTopicInfo.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareGroupPartitionMetadataValueTopicInfo.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode ShareGroupPartitionMetadataValueTopicInfo.topicName}.
+   */
   topicName: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 9. Versions: 0. Flexible versions: 0+. */
+/**
+ * Lists the partitions for which a share group has state in the share coordinator. Kafka 3.9
+ * defined it as a record in `__consumer_offsets` for the unfinished share groups of KIP-932. It
+ * does not exist in Kafka 4, which uses ShareGroupStatePartitionMetadataValue.
+ *
+ * The value of a coordinator record of type 9. Versions: 0. Flexible versions: 0+.
+ */
 export interface ShareGroupPartitionMetadataValue {
   /**
+   * The partitions whose state the share coordinator has created for this group, with one entry for
+   * each topic.
+   *
    * Type []TopicPartitionsInfo, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json InitializedTopics
    */
   initializedTopics: readonly ShareGroupPartitionMetadataValueTopicPartitionsInfo[];
   /**
+   * The topics whose state for this group the share coordinator has yet to delete.
+   *
    * Type []TopicInfo, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json DeletingTopics
@@ -188,12 +241,25 @@ export interface ShareGroupPartitionMetadataValue {
 }
 
 /**
+ * Lists the partitions for which a share group has state in the share coordinator. Kafka 3.9
+ * defined it as a record in `__consumer_offsets` for the unfinished share groups of KIP-932. It
+ * does not exist in Kafka 4, which uses ShareGroupStatePartitionMetadataValue.
+ *
  * The input for encoding ShareGroupPartitionMetadataValue. Omitted fields get their default value.
  */
 export interface ShareGroupPartitionMetadataValueInit {
-  /** See {@linkcode ShareGroupPartitionMetadataValue.initializedTopics}. */
+  /**
+   * The partitions whose state the share coordinator has created for this group, with one entry for
+   * each topic.
+   *
+   * See {@linkcode ShareGroupPartitionMetadataValue.initializedTopics}.
+   */
   initializedTopics: readonly ShareGroupPartitionMetadataValueTopicPartitionsInfoInit[];
-  /** See {@linkcode ShareGroupPartitionMetadataValue.deletingTopics}. */
+  /**
+   * The topics whose state for this group the share coordinator has yet to delete.
+   *
+   * See {@linkcode ShareGroupPartitionMetadataValue.deletingTopics}.
+   */
   deletingTopics: readonly ShareGroupPartitionMetadataValueTopicInfoInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ShareGroupStatePartitionMetadataKey message, versions 0.
  *
+ * The key of a ShareGroupStatePartitionMetadataValue in `__consumer_offsets`, which holds the
+ * partitions for which a share group has state in the share coordinator (KIP-932). A tombstone
+ * with this key is written when the group is deleted.
+ *
  * @module
  */
 import {
@@ -89,9 +93,17 @@ export const ShareGroupStatePartitionMetadataKeyCodec: MessageCodec<
   write: writeShareGroupStatePartitionMetadataKey,
 };
 
-/** The key of a coordinator record of type 15. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ShareGroupStatePartitionMetadataValue in `__consumer_offsets`, which holds the
+ * partitions for which a share group has state in the share coordinator (KIP-932). A tombstone
+ * with this key is written when the group is deleted.
+ *
+ * The key of a coordinator record of type 15. Versions: 0. Flexible versions: none.
+ */
 export interface ShareGroupStatePartitionMetadataKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ShareGroupStatePartitionMetadataKey.json GroupId
@@ -102,10 +114,18 @@ export interface ShareGroupStatePartitionMetadataKey {
 }
 
 /**
+ * The key of a ShareGroupStatePartitionMetadataValue in `__consumer_offsets`, which holds the
+ * partitions for which a share group has state in the share coordinator (KIP-932). A tombstone
+ * with this key is written when the group is deleted.
+ *
  * The input for encoding ShareGroupStatePartitionMetadataKey. Omitted fields get their default value.
  */
 export interface ShareGroupStatePartitionMetadataKeyInit {
-  /** See {@linkcode ShareGroupStatePartitionMetadataKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ShareGroupStatePartitionMetadataKey.groupId}.
+   */
   groupId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

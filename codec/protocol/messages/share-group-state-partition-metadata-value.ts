@@ -3,6 +3,11 @@
 /**
  * The ShareGroupStatePartitionMetadataValue message, versions 0.
  *
+ * Tracks the partitions for which a share group has state in the share coordinator (KIP-932). The
+ * group coordinator writes it to `__consumer_offsets` before and after it initializes or deletes
+ * that state, so that unfinished work is known after a failover. A tombstone is written when the
+ * group is deleted.
+ *
  * @module
  */
 import {
@@ -102,18 +107,27 @@ export const ShareGroupStatePartitionMetadataValueCodec: MessageCodec<
 /** A struct in ShareGroupStatePartitionMetadataValue, versions 0. */
 export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfo {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json TopicPartitionsInfo.TopicId
    */
   topicId: string;
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json TopicPartitionsInfo.TopicName
    */
   topicName: string;
   /**
+   * The indexes of this topic's partitions that are at this stage. A topic can be in both lists,
+   * for example after partitions were added to it.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json TopicPartitionsInfo.Partitions
@@ -127,11 +141,26 @@ export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfo {
  * The input for encoding ShareGroupStatePartitionMetadataValueTopicPartitionsInfo. Omitted fields get their default value.
  */
 export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit {
-  /** See {@linkcode ShareGroupStatePartitionMetadataValueTopicPartitionsInfo.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareGroupStatePartitionMetadataValueTopicPartitionsInfo.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareGroupStatePartitionMetadataValueTopicPartitionsInfo.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode ShareGroupStatePartitionMetadataValueTopicPartitionsInfo.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode ShareGroupStatePartitionMetadataValueTopicPartitionsInfo.partitions}. */
+  /**
+   * The indexes of this topic's partitions that are at this stage. A topic can be in both lists,
+   * for example after partitions were added to it.
+   *
+   * See {@linkcode ShareGroupStatePartitionMetadataValueTopicPartitionsInfo.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -140,12 +169,18 @@ export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit {
 /** A struct in ShareGroupStatePartitionMetadataValue, versions 0. */
 export interface ShareGroupStatePartitionMetadataValueTopicInfo {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json TopicInfo.TopicId
    */
   topicId: string;
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json TopicInfo.TopicName
@@ -159,29 +194,55 @@ export interface ShareGroupStatePartitionMetadataValueTopicInfo {
  * The input for encoding ShareGroupStatePartitionMetadataValueTopicInfo. Omitted fields get their default value.
  */
 export interface ShareGroupStatePartitionMetadataValueTopicInfoInit {
-  /** See {@linkcode ShareGroupStatePartitionMetadataValueTopicInfo.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareGroupStatePartitionMetadataValueTopicInfo.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareGroupStatePartitionMetadataValueTopicInfo.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode ShareGroupStatePartitionMetadataValueTopicInfo.topicName}.
+   */
   topicName: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 15. Versions: 0. Flexible versions: 0+. */
+/**
+ * Tracks the partitions for which a share group has state in the share coordinator (KIP-932). The
+ * group coordinator writes it to `__consumer_offsets` before and after it initializes or deletes
+ * that state, so that unfinished work is known after a failover. A tombstone is written when the
+ * group is deleted.
+ *
+ * The value of a coordinator record of type 15. Versions: 0. Flexible versions: 0+.
+ */
 export interface ShareGroupStatePartitionMetadataValue {
   /**
+   * The partitions for which InitializeShareGroupState has not yet succeeded, by topic. They move
+   * to `initializedTopics` when it does.
+   *
    * Type []TopicPartitionsInfo, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json InitializingTopics
    */
   initializingTopics: readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfo[];
   /**
+   * The partitions whose state the share coordinator has created, by topic. Only these are assigned
+   * to members.
+   *
    * Type []TopicPartitionsInfo, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json InitializedTopics
    */
   initializedTopics: readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfo[];
   /**
+   * The topics for which DeleteShareGroupState is pending, because the group or its offsets are
+   * being deleted.
+   *
    * Type []TopicInfo, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json DeletingTopics
@@ -194,14 +255,34 @@ export interface ShareGroupStatePartitionMetadataValue {
 }
 
 /**
+ * Tracks the partitions for which a share group has state in the share coordinator (KIP-932). The
+ * group coordinator writes it to `__consumer_offsets` before and after it initializes or deletes
+ * that state, so that unfinished work is known after a failover. A tombstone is written when the
+ * group is deleted.
+ *
  * The input for encoding ShareGroupStatePartitionMetadataValue. Omitted fields get their default value.
  */
 export interface ShareGroupStatePartitionMetadataValueInit {
-  /** See {@linkcode ShareGroupStatePartitionMetadataValue.initializingTopics}. */
+  /**
+   * The partitions for which InitializeShareGroupState has not yet succeeded, by topic. They move
+   * to `initializedTopics` when it does.
+   *
+   * See {@linkcode ShareGroupStatePartitionMetadataValue.initializingTopics}.
+   */
   initializingTopics: readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit[];
-  /** See {@linkcode ShareGroupStatePartitionMetadataValue.initializedTopics}. */
+  /**
+   * The partitions whose state the share coordinator has created, by topic. Only these are assigned
+   * to members.
+   *
+   * See {@linkcode ShareGroupStatePartitionMetadataValue.initializedTopics}.
+   */
   initializedTopics: readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit[];
-  /** See {@linkcode ShareGroupStatePartitionMetadataValue.deletingTopics}. */
+  /**
+   * The topics for which DeleteShareGroupState is pending, because the group or its offsets are
+   * being deleted.
+   *
+   * See {@linkcode ShareGroupStatePartitionMetadataValue.deletingTopics}.
+   */
   deletingTopics: readonly ShareGroupStatePartitionMetadataValueTopicInfoInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

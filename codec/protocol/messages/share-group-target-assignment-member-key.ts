@@ -3,6 +3,10 @@
 /**
  * The ShareGroupTargetAssignmentMemberKey message, versions 0.
  *
+ * The key of a ShareGroupTargetAssignmentMemberValue in `__consumer_offsets`, which holds the
+ * partitions that the assignor chose for one member of a share group (KIP-932). A tombstone with
+ * this key removes the member's target assignment.
+ *
  * @module
  */
 import {
@@ -89,15 +93,26 @@ export const ShareGroupTargetAssignmentMemberKeyCodec: MessageCodec<
   write: writeShareGroupTargetAssignmentMemberKey,
 };
 
-/** The key of a coordinator record of type 13. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ShareGroupTargetAssignmentMemberValue in `__consumer_offsets`, which holds the
+ * partitions that the assignor chose for one member of a share group (KIP-932). A tombstone with
+ * this key removes the member's target assignment.
+ *
+ * The key of a coordinator record of type 13. Versions: 0. Flexible versions: none.
+ */
 export interface ShareGroupTargetAssignmentMemberKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ShareGroupTargetAssignmentMemberKey.json GroupId
    */
   groupId: string;
   /**
+   * Identifies the member within the group. The share consumer generates it, and keeps it for its
+   * lifetime.
+   *
    * Type string, versions 0.
    *
    * @generated from ShareGroupTargetAssignmentMemberKey.json MemberId
@@ -108,12 +123,25 @@ export interface ShareGroupTargetAssignmentMemberKey {
 }
 
 /**
+ * The key of a ShareGroupTargetAssignmentMemberValue in `__consumer_offsets`, which holds the
+ * partitions that the assignor chose for one member of a share group (KIP-932). A tombstone with
+ * this key removes the member's target assignment.
+ *
  * The input for encoding ShareGroupTargetAssignmentMemberKey. Omitted fields get their default value.
  */
 export interface ShareGroupTargetAssignmentMemberKeyInit {
-  /** See {@linkcode ShareGroupTargetAssignmentMemberKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ShareGroupTargetAssignmentMemberKey.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ShareGroupTargetAssignmentMemberKey.memberId}. */
+  /**
+   * Identifies the member within the group. The share consumer generates it, and keeps it for its
+   * lifetime.
+   *
+   * See {@linkcode ShareGroupTargetAssignmentMemberKey.memberId}.
+   */
   memberId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The ShareGroupTargetAssignmentMemberValue message, versions 0.
  *
+ * The partitions that the server-side assignor chose for one member of a share group (KIP-932).
+ * The group coordinator writes it to `__consumer_offsets` when the member's target changes, and
+ * the member converges to it through its heartbeats. A tombstone is written when the member is
+ * removed.
+ *
  * @module
  */
 import {
@@ -99,12 +104,18 @@ export const ShareGroupTargetAssignmentMemberValueCodec: MessageCodec<
 /** A struct in ShareGroupTargetAssignmentMemberValue, versions 0. */
 export interface ShareGroupTargetAssignmentMemberValueTopicPartition {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from ShareGroupTargetAssignmentMemberValue.json TopicPartition.TopicId
    */
   topicId: string;
   /**
+   * The indexes of the partitions that the member should fetch from. Several members of a share
+   * group can have the same partition.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from ShareGroupTargetAssignmentMemberValue.json TopicPartition.Partitions
@@ -118,17 +129,37 @@ export interface ShareGroupTargetAssignmentMemberValueTopicPartition {
  * The input for encoding ShareGroupTargetAssignmentMemberValueTopicPartition. Omitted fields get their default value.
  */
 export interface ShareGroupTargetAssignmentMemberValueTopicPartitionInit {
-  /** See {@linkcode ShareGroupTargetAssignmentMemberValueTopicPartition.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareGroupTargetAssignmentMemberValueTopicPartition.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareGroupTargetAssignmentMemberValueTopicPartition.partitions}. */
+  /**
+   * The indexes of the partitions that the member should fetch from. Several members of a share
+   * group can have the same partition.
+   *
+   * See {@linkcode ShareGroupTargetAssignmentMemberValueTopicPartition.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 13. Versions: 0. Flexible versions: 0+. */
+/**
+ * The partitions that the server-side assignor chose for one member of a share group (KIP-932).
+ * The group coordinator writes it to `__consumer_offsets` when the member's target changes, and
+ * the member converges to it through its heartbeats. A tombstone is written when the member is
+ * removed.
+ *
+ * The value of a coordinator record of type 13. Versions: 0. Flexible versions: 0+.
+ */
 export interface ShareGroupTargetAssignmentMemberValue {
   /**
+   * The member's whole target, with one entry for each topic. It is empty if the assignor chose no
+   * partitions for the member.
+   *
    * Type []TopicPartition, versions 0+.
    *
    * @generated from ShareGroupTargetAssignmentMemberValue.json TopicPartitions
@@ -141,10 +172,20 @@ export interface ShareGroupTargetAssignmentMemberValue {
 }
 
 /**
+ * The partitions that the server-side assignor chose for one member of a share group (KIP-932).
+ * The group coordinator writes it to `__consumer_offsets` when the member's target changes, and
+ * the member converges to it through its heartbeats. A tombstone is written when the member is
+ * removed.
+ *
  * The input for encoding ShareGroupTargetAssignmentMemberValue. Omitted fields get their default value.
  */
 export interface ShareGroupTargetAssignmentMemberValueInit {
-  /** See {@linkcode ShareGroupTargetAssignmentMemberValue.topicPartitions}. */
+  /**
+   * The member's whole target, with one entry for each topic. It is empty if the assignor chose no
+   * partitions for the member.
+   *
+   * See {@linkcode ShareGroupTargetAssignmentMemberValue.topicPartitions}.
+   */
   topicPartitions: readonly ShareGroupTargetAssignmentMemberValueTopicPartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

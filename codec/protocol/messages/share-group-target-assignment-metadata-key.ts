@@ -3,6 +3,10 @@
 /**
  * The ShareGroupTargetAssignmentMetadataKey message, versions 0.
  *
+ * The key of a ShareGroupTargetAssignmentMetadataValue in `__consumer_offsets`, which holds the
+ * epoch of a share group's target assignment (KIP-932). A tombstone with this key is written when
+ * the group is deleted.
+ *
  * @module
  */
 import {
@@ -89,9 +93,17 @@ export const ShareGroupTargetAssignmentMetadataKeyCodec: MessageCodec<
   write: writeShareGroupTargetAssignmentMetadataKey,
 };
 
-/** The key of a coordinator record of type 12. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ShareGroupTargetAssignmentMetadataValue in `__consumer_offsets`, which holds the
+ * epoch of a share group's target assignment (KIP-932). A tombstone with this key is written when
+ * the group is deleted.
+ *
+ * The key of a coordinator record of type 12. Versions: 0. Flexible versions: none.
+ */
 export interface ShareGroupTargetAssignmentMetadataKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ShareGroupTargetAssignmentMetadataKey.json GroupId
@@ -102,10 +114,18 @@ export interface ShareGroupTargetAssignmentMetadataKey {
 }
 
 /**
+ * The key of a ShareGroupTargetAssignmentMetadataValue in `__consumer_offsets`, which holds the
+ * epoch of a share group's target assignment (KIP-932). A tombstone with this key is written when
+ * the group is deleted.
+ *
  * The input for encoding ShareGroupTargetAssignmentMetadataKey. Omitted fields get their default value.
  */
 export interface ShareGroupTargetAssignmentMetadataKeyInit {
-  /** See {@linkcode ShareGroupTargetAssignmentMetadataKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ShareGroupTargetAssignmentMetadataKey.groupId}.
+   */
   groupId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

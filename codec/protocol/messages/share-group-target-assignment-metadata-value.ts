@@ -3,6 +3,10 @@
 /**
  * The ShareGroupTargetAssignmentMetadataValue message, versions 0.
  *
+ * The epoch of a share group's target assignment (KIP-932). The group coordinator writes it to
+ * `__consumer_offsets` after the members' targets, each time it computes an assignment. A
+ * tombstone is written when the group is deleted.
+ *
  * @module
  */
 import {
@@ -94,15 +98,28 @@ export const ShareGroupTargetAssignmentMetadataValueCodec: MessageCodec<
   write: writeShareGroupTargetAssignmentMetadataValue,
 };
 
-/** The value of a coordinator record of type 12. Versions: 0. Flexible versions: 0+. */
+/**
+ * The epoch of a share group's target assignment (KIP-932). The group coordinator writes it to
+ * `__consumer_offsets` after the members' targets, each time it computes an assignment. A
+ * tombstone is written when the group is deleted.
+ *
+ * The value of a coordinator record of type 12. Versions: 0. Flexible versions: 0+.
+ */
 export interface ShareGroupTargetAssignmentMetadataValue {
   /**
+   * The group epoch for which the target assignment was computed. While the group epoch is higher,
+   * a new assignment is due. Members reach this epoch as they reconcile.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareGroupTargetAssignmentMetadataValue.json AssignmentEpoch
    */
   assignmentEpoch: number;
   /**
+   * When the assignment was computed, in milliseconds since the Unix epoch, or 0 if it is not
+   * known. The next one is not computed until `group.share.assignment.interval.ms` has passed
+   * (KIP-1263).
+   *
    * Type int64, versions 0+, tag 0 in 0+, default 0, ignorable.
    *
    * @generated from ShareGroupTargetAssignmentMetadataValue.json AssignmentTimestamp
@@ -115,12 +132,27 @@ export interface ShareGroupTargetAssignmentMetadataValue {
 }
 
 /**
+ * The epoch of a share group's target assignment (KIP-932). The group coordinator writes it to
+ * `__consumer_offsets` after the members' targets, each time it computes an assignment. A
+ * tombstone is written when the group is deleted.
+ *
  * The input for encoding ShareGroupTargetAssignmentMetadataValue. Omitted fields get their default value.
  */
 export interface ShareGroupTargetAssignmentMetadataValueInit {
-  /** See {@linkcode ShareGroupTargetAssignmentMetadataValue.assignmentEpoch}. */
+  /**
+   * The group epoch for which the target assignment was computed. While the group epoch is higher,
+   * a new assignment is due. Members reach this epoch as they reconcile.
+   *
+   * See {@linkcode ShareGroupTargetAssignmentMetadataValue.assignmentEpoch}.
+   */
   assignmentEpoch: number;
-  /** See {@linkcode ShareGroupTargetAssignmentMetadataValue.assignmentTimestamp}. */
+  /**
+   * When the assignment was computed, in milliseconds since the Unix epoch, or 0 if it is not
+   * known. The next one is not computed until `group.share.assignment.interval.ms` has passed
+   * (KIP-1263).
+   *
+   * See {@linkcode ShareGroupTargetAssignmentMetadataValue.assignmentTimestamp}.
+   */
   assignmentTimestamp?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ShareSnapshotKey message, versions 0.
  *
+ * The key of a ShareSnapshotValue in `__share_group_state`. It identifies a share-partition,
+ * which is one share group's view of one partition (KIP-932). A tombstone with this key deletes
+ * the share-partition's state.
+ *
  * @module
  */
 import {
@@ -70,21 +74,34 @@ export const ShareSnapshotKeyCodec: MessageCodec<ShareSnapshotKey, ShareSnapshot
   write: writeShareSnapshotKey,
 };
 
-/** The key of a coordinator record of type 0. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ShareSnapshotValue in `__share_group_state`. It identifies a share-partition,
+ * which is one share group's view of one partition (KIP-932). A tombstone with this key deletes
+ * the share-partition's state.
+ *
+ * The key of a coordinator record of type 0. Versions: 0. Flexible versions: none.
+ */
 export interface ShareSnapshotKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ShareSnapshotKey.json GroupId
    */
   groupId: string;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0.
    *
    * @generated from ShareSnapshotKey.json TopicId
    */
   topicId: string;
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0.
    *
    * @generated from ShareSnapshotKey.json Partition
@@ -94,13 +111,32 @@ export interface ShareSnapshotKey {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ShareSnapshotKey. Omitted fields get their default value. */
+/**
+ * The key of a ShareSnapshotValue in `__share_group_state`. It identifies a share-partition,
+ * which is one share group's view of one partition (KIP-932). A tombstone with this key deletes
+ * the share-partition's state.
+ *
+ * The input for encoding ShareSnapshotKey. Omitted fields get their default value.
+ */
 export interface ShareSnapshotKeyInit {
-  /** See {@linkcode ShareSnapshotKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ShareSnapshotKey.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ShareSnapshotKey.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareSnapshotKey.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareSnapshotKey.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ShareSnapshotKey.partition}.
+   */
   partition: number;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

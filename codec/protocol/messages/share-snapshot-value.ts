@@ -3,6 +3,11 @@
 /**
  * The ShareSnapshotValue message, versions 0.
  *
+ * The whole delivery state of one share-partition (KIP-932). The share coordinator writes it to
+ * `__share_group_state` on initialization, after
+ * `share.coordinator.snapshot.update.records.per.snapshot` updates, and periodically for idle
+ * partitions, so that older records can be pruned. A tombstone deletes the state.
+ *
  * @module
  */
 import {
@@ -85,24 +90,35 @@ export const ShareSnapshotValueCodec: MessageCodec<ShareSnapshotValue, ShareSnap
 /** A struct in ShareSnapshotValue, versions 0. */
 export interface ShareSnapshotValueStateBatch {
   /**
+   * The offset at which this range starts, inclusive. All records in the range have the same state
+   * and delivery count.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StateBatch.FirstOffset
    */
   firstOffset: bigint;
   /**
+   * The offset at which this range ends, inclusive. It equals `firstOffset` for a single record.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StateBatch.LastOffset
    */
   lastOffset: bigint;
   /**
+   * 0 if the records are available for delivery, 2 if they were acknowledged, or 4 if they are
+   * archived and will not be delivered again. 3 means that they are being archived (KIP-1191).
+   *
    * Type int8, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StateBatch.DeliveryState
    */
   deliveryState: number;
   /**
+   * How many times delivery of these records has been attempted. At
+   * `group.share.delivery.count.limit`, they are archived instead of being delivered again.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StateBatch.DeliveryCount
@@ -116,63 +132,114 @@ export interface ShareSnapshotValueStateBatch {
  * The input for encoding ShareSnapshotValueStateBatch. Omitted fields get their default value.
  */
 export interface ShareSnapshotValueStateBatchInit {
-  /** See {@linkcode ShareSnapshotValueStateBatch.firstOffset}. */
+  /**
+   * The offset at which this range starts, inclusive. All records in the range have the same state
+   * and delivery count.
+   *
+   * See {@linkcode ShareSnapshotValueStateBatch.firstOffset}.
+   */
   firstOffset: bigint;
-  /** See {@linkcode ShareSnapshotValueStateBatch.lastOffset}. */
+  /**
+   * The offset at which this range ends, inclusive. It equals `firstOffset` for a single record.
+   *
+   * See {@linkcode ShareSnapshotValueStateBatch.lastOffset}.
+   */
   lastOffset: bigint;
-  /** See {@linkcode ShareSnapshotValueStateBatch.deliveryState}. */
+  /**
+   * 0 if the records are available for delivery, 2 if they were acknowledged, or 4 if they are
+   * archived and will not be delivered again. 3 means that they are being archived (KIP-1191).
+   *
+   * See {@linkcode ShareSnapshotValueStateBatch.deliveryState}.
+   */
   deliveryState: number;
-  /** See {@linkcode ShareSnapshotValueStateBatch.deliveryCount}. */
+  /**
+   * How many times delivery of these records has been attempted. At
+   * `group.share.delivery.count.limit`, they are archived instead of being delivered again.
+   *
+   * See {@linkcode ShareSnapshotValueStateBatch.deliveryCount}.
+   */
   deliveryCount: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 0. Versions: 0. Flexible versions: 0+. */
+/**
+ * The whole delivery state of one share-partition (KIP-932). The share coordinator writes it to
+ * `__share_group_state` on initialization, after
+ * `share.coordinator.snapshot.update.records.per.snapshot` updates, and periodically for idle
+ * partitions, so that older records can be pruned. A tombstone deletes the state.
+ *
+ * The value of a coordinator record of type 0. Versions: 0. Flexible versions: 0+.
+ */
 export interface ShareSnapshotValue {
   /**
+   * Starts at 0 and increases with each snapshot of this share-partition. The ShareUpdateValue
+   * records that follow have the same number.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareSnapshotValue.json SnapshotEpoch
    */
   snapshotEpoch: number;
   /**
+   * Set by the group coordinator when it initializes or resets the share-partition. A write with a
+   * lower epoch fails with FENCED_STATE_EPOCH (124).
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StateEpoch
    */
   stateEpoch: number;
   /**
+   * The latest known epoch of the partition's leader, which manages delivery. Reads and writes with
+   * a lower epoch fail with FENCED_LEADER_EPOCH (74).
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareSnapshotValue.json LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The share-partition start offset: no record before it will be delivered again. It is -1 until
+   * the leader has chosen one according to `share.auto.offset.reset`.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StartOffset
    */
   startOffset: bigint;
   /**
+   * How many records from the start offset onward are already acknowledged or archived, or -1 if it
+   * is not known. It is subtracted when the lag is computed (KIP-1226).
+   *
    * Type int32, versions 0+, tag 0 in 0+, default -1.
    *
    * @generated from ShareSnapshotValue.json DeliveryCompleteCount
    */
   deliveryCompleteCount: number;
   /**
+   * When this snapshot was first written, in milliseconds since the Unix epoch. It is kept when the
+   * snapshot is written again because the partition is idle.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareSnapshotValue.json CreateTimestamp
    */
   createTimestamp: bigint;
   /**
+   * When this record was written, in milliseconds since the Unix epoch. After
+   * `share.coordinator.cold.partition.snapshot.interval.ms` without a snapshot, the coordinator can
+   * write another.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareSnapshotValue.json WriteTimestamp
    */
   writeTimestamp: bigint;
   /**
+   * The state of the records from `startOffset` onward, as ranges of offsets that do not overlap.
+   * Offsets that no range covers are available for delivery.
+   *
    * Type []StateBatch, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StateBatches
@@ -184,23 +251,71 @@ export interface ShareSnapshotValue {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ShareSnapshotValue. Omitted fields get their default value. */
+/**
+ * The whole delivery state of one share-partition (KIP-932). The share coordinator writes it to
+ * `__share_group_state` on initialization, after
+ * `share.coordinator.snapshot.update.records.per.snapshot` updates, and periodically for idle
+ * partitions, so that older records can be pruned. A tombstone deletes the state.
+ *
+ * The input for encoding ShareSnapshotValue. Omitted fields get their default value.
+ */
 export interface ShareSnapshotValueInit {
-  /** See {@linkcode ShareSnapshotValue.snapshotEpoch}. */
+  /**
+   * Starts at 0 and increases with each snapshot of this share-partition. The ShareUpdateValue
+   * records that follow have the same number.
+   *
+   * See {@linkcode ShareSnapshotValue.snapshotEpoch}.
+   */
   snapshotEpoch: number;
-  /** See {@linkcode ShareSnapshotValue.stateEpoch}. */
+  /**
+   * Set by the group coordinator when it initializes or resets the share-partition. A write with a
+   * lower epoch fails with FENCED_STATE_EPOCH (124).
+   *
+   * See {@linkcode ShareSnapshotValue.stateEpoch}.
+   */
   stateEpoch: number;
-  /** See {@linkcode ShareSnapshotValue.leaderEpoch}. */
+  /**
+   * The latest known epoch of the partition's leader, which manages delivery. Reads and writes with
+   * a lower epoch fail with FENCED_LEADER_EPOCH (74).
+   *
+   * See {@linkcode ShareSnapshotValue.leaderEpoch}.
+   */
   leaderEpoch: number;
-  /** See {@linkcode ShareSnapshotValue.startOffset}. */
+  /**
+   * The share-partition start offset: no record before it will be delivered again. It is -1 until
+   * the leader has chosen one according to `share.auto.offset.reset`.
+   *
+   * See {@linkcode ShareSnapshotValue.startOffset}.
+   */
   startOffset: bigint;
-  /** See {@linkcode ShareSnapshotValue.deliveryCompleteCount}. */
+  /**
+   * How many records from the start offset onward are already acknowledged or archived, or -1 if it
+   * is not known. It is subtracted when the lag is computed (KIP-1226).
+   *
+   * See {@linkcode ShareSnapshotValue.deliveryCompleteCount}.
+   */
   deliveryCompleteCount?: number | undefined;
-  /** See {@linkcode ShareSnapshotValue.createTimestamp}. */
+  /**
+   * When this snapshot was first written, in milliseconds since the Unix epoch. It is kept when the
+   * snapshot is written again because the partition is idle.
+   *
+   * See {@linkcode ShareSnapshotValue.createTimestamp}.
+   */
   createTimestamp: bigint;
-  /** See {@linkcode ShareSnapshotValue.writeTimestamp}. */
+  /**
+   * When this record was written, in milliseconds since the Unix epoch. After
+   * `share.coordinator.cold.partition.snapshot.interval.ms` without a snapshot, the coordinator can
+   * write another.
+   *
+   * See {@linkcode ShareSnapshotValue.writeTimestamp}.
+   */
   writeTimestamp: bigint;
-  /** See {@linkcode ShareSnapshotValue.stateBatches}. */
+  /**
+   * The state of the records from `startOffset` onward, as ranges of offsets that do not overlap.
+   * Offsets that no range covers are available for delivery.
+   *
+   * See {@linkcode ShareSnapshotValue.stateBatches}.
+   */
   stateBatches: readonly ShareSnapshotValueStateBatchInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The ShareUpdateKey message, versions 0.
  *
+ * The key of a ShareUpdateValue in `__share_group_state`. It identifies a share-partition, which
+ * is one share group's view of one partition (KIP-932). Many updates have the same key, and all
+ * those since the last snapshot are needed.
+ *
  * @module
  */
 import {
@@ -70,21 +74,34 @@ export const ShareUpdateKeyCodec: MessageCodec<ShareUpdateKey, ShareUpdateKeyIni
   write: writeShareUpdateKey,
 };
 
-/** The key of a coordinator record of type 1. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a ShareUpdateValue in `__share_group_state`. It identifies a share-partition, which
+ * is one share group's view of one partition (KIP-932). Many updates have the same key, and all
+ * those since the last snapshot are needed.
+ *
+ * The key of a coordinator record of type 1. Versions: 0. Flexible versions: none.
+ */
 export interface ShareUpdateKey {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0.
    *
    * @generated from ShareUpdateKey.json GroupId
    */
   groupId: string;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0.
    *
    * @generated from ShareUpdateKey.json TopicId
    */
   topicId: string;
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0.
    *
    * @generated from ShareUpdateKey.json Partition
@@ -94,13 +111,32 @@ export interface ShareUpdateKey {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ShareUpdateKey. Omitted fields get their default value. */
+/**
+ * The key of a ShareUpdateValue in `__share_group_state`. It identifies a share-partition, which
+ * is one share group's view of one partition (KIP-932). Many updates have the same key, and all
+ * those since the last snapshot are needed.
+ *
+ * The input for encoding ShareUpdateKey. Omitted fields get their default value.
+ */
 export interface ShareUpdateKeyInit {
-  /** See {@linkcode ShareUpdateKey.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode ShareUpdateKey.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode ShareUpdateKey.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode ShareUpdateKey.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode ShareUpdateKey.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode ShareUpdateKey.partition}.
+   */
   partition: number;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The ShareUpdateValue message, versions 0.
  *
+ * A change to the delivery state of one share-partition, which applies on top of the last
+ * ShareSnapshotValue (KIP-932). The share coordinator writes it to `__share_group_state` for
+ * WriteShareGroupState, and when it learns of a new leader epoch. State is deleted by a tombstone
+ * for the ShareSnapshotKey.
+ *
  * @module
  */
 import {
@@ -85,24 +90,35 @@ export const ShareUpdateValueCodec: MessageCodec<ShareUpdateValue, ShareUpdateVa
 /** A struct in ShareUpdateValue, versions 0. */
 export interface ShareUpdateValueStateBatch {
   /**
+   * The offset at which this range starts, inclusive. All records in the range have the same state
+   * and delivery count.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareUpdateValue.json StateBatch.FirstOffset
    */
   firstOffset: bigint;
   /**
+   * The offset at which this range ends, inclusive. It equals `firstOffset` for a single record.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareUpdateValue.json StateBatch.LastOffset
    */
   lastOffset: bigint;
   /**
+   * 0 if the records are available for delivery, 2 if they were acknowledged, or 4 if they are
+   * archived and will not be delivered again. 3 means that they are being archived (KIP-1191).
+   *
    * Type int8, versions 0+.
    *
    * @generated from ShareUpdateValue.json StateBatch.DeliveryState
    */
   deliveryState: number;
   /**
+   * How many times delivery of these records has been attempted. At
+   * `group.share.delivery.count.limit`, they are archived instead of being delivered again.
+   *
    * Type int16, versions 0+.
    *
    * @generated from ShareUpdateValue.json StateBatch.DeliveryCount
@@ -116,45 +132,85 @@ export interface ShareUpdateValueStateBatch {
  * The input for encoding ShareUpdateValueStateBatch. Omitted fields get their default value.
  */
 export interface ShareUpdateValueStateBatchInit {
-  /** See {@linkcode ShareUpdateValueStateBatch.firstOffset}. */
+  /**
+   * The offset at which this range starts, inclusive. All records in the range have the same state
+   * and delivery count.
+   *
+   * See {@linkcode ShareUpdateValueStateBatch.firstOffset}.
+   */
   firstOffset: bigint;
-  /** See {@linkcode ShareUpdateValueStateBatch.lastOffset}. */
+  /**
+   * The offset at which this range ends, inclusive. It equals `firstOffset` for a single record.
+   *
+   * See {@linkcode ShareUpdateValueStateBatch.lastOffset}.
+   */
   lastOffset: bigint;
-  /** See {@linkcode ShareUpdateValueStateBatch.deliveryState}. */
+  /**
+   * 0 if the records are available for delivery, 2 if they were acknowledged, or 4 if they are
+   * archived and will not be delivered again. 3 means that they are being archived (KIP-1191).
+   *
+   * See {@linkcode ShareUpdateValueStateBatch.deliveryState}.
+   */
   deliveryState: number;
-  /** See {@linkcode ShareUpdateValueStateBatch.deliveryCount}. */
+  /**
+   * How many times delivery of these records has been attempted. At
+   * `group.share.delivery.count.limit`, they are archived instead of being delivered again.
+   *
+   * See {@linkcode ShareUpdateValueStateBatch.deliveryCount}.
+   */
   deliveryCount: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 1. Versions: 0. Flexible versions: 0+. */
+/**
+ * A change to the delivery state of one share-partition, which applies on top of the last
+ * ShareSnapshotValue (KIP-932). The share coordinator writes it to `__share_group_state` for
+ * WriteShareGroupState, and when it learns of a new leader epoch. State is deleted by a tombstone
+ * for the ShareSnapshotKey.
+ *
+ * The value of a coordinator record of type 1. Versions: 0. Flexible versions: 0+.
+ */
 export interface ShareUpdateValue {
   /**
+   * The `snapshotEpoch` of the ShareSnapshotValue that this update follows.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareUpdateValue.json SnapshotEpoch
    */
   snapshotEpoch: number;
   /**
+   * The latest known epoch of the partition's leader, by which the coordinator fences earlier
+   * leaders. -1 keeps the previous value.
+   *
    * Type int32, versions 0+.
    *
    * @generated from ShareUpdateValue.json LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The new share-partition start offset, or -1 to keep the previous one. The state of all earlier
+   * offsets is discarded.
+   *
    * Type int64, versions 0+.
    *
    * @generated from ShareUpdateValue.json StartOffset
    */
   startOffset: bigint;
   /**
+   * How many records from the start offset onward are already acknowledged or archived, or -1 if it
+   * is not known. It is subtracted when the lag is computed (KIP-1226).
+   *
    * Type int32, versions 0+, tag 0 in 0+, default -1.
    *
    * @generated from ShareUpdateValue.json DeliveryCompleteCount
    */
   deliveryCompleteCount: number;
   /**
+   * The ranges of offsets that this update reports. They are merged into the existing state, and
+   * other offsets keep theirs.
+   *
    * Type []StateBatch, versions 0+.
    *
    * @generated from ShareUpdateValue.json StateBatches
@@ -166,17 +222,48 @@ export interface ShareUpdateValue {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ShareUpdateValue. Omitted fields get their default value. */
+/**
+ * A change to the delivery state of one share-partition, which applies on top of the last
+ * ShareSnapshotValue (KIP-932). The share coordinator writes it to `__share_group_state` for
+ * WriteShareGroupState, and when it learns of a new leader epoch. State is deleted by a tombstone
+ * for the ShareSnapshotKey.
+ *
+ * The input for encoding ShareUpdateValue. Omitted fields get their default value.
+ */
 export interface ShareUpdateValueInit {
-  /** See {@linkcode ShareUpdateValue.snapshotEpoch}. */
+  /**
+   * The `snapshotEpoch` of the ShareSnapshotValue that this update follows.
+   *
+   * See {@linkcode ShareUpdateValue.snapshotEpoch}.
+   */
   snapshotEpoch: number;
-  /** See {@linkcode ShareUpdateValue.leaderEpoch}. */
+  /**
+   * The latest known epoch of the partition's leader, by which the coordinator fences earlier
+   * leaders. -1 keeps the previous value.
+   *
+   * See {@linkcode ShareUpdateValue.leaderEpoch}.
+   */
   leaderEpoch: number;
-  /** See {@linkcode ShareUpdateValue.startOffset}. */
+  /**
+   * The new share-partition start offset, or -1 to keep the previous one. The state of all earlier
+   * offsets is discarded.
+   *
+   * See {@linkcode ShareUpdateValue.startOffset}.
+   */
   startOffset: bigint;
-  /** See {@linkcode ShareUpdateValue.deliveryCompleteCount}. */
+  /**
+   * How many records from the start offset onward are already acknowledged or archived, or -1 if it
+   * is not known. It is subtracted when the lag is computed (KIP-1226).
+   *
+   * See {@linkcode ShareUpdateValue.deliveryCompleteCount}.
+   */
   deliveryCompleteCount?: number | undefined;
-  /** See {@linkcode ShareUpdateValue.stateBatches}. */
+  /**
+   * The ranges of offsets that this update reports. They are merged into the existing state, and
+   * other offsets keep theirs.
+   *
+   * See {@linkcode ShareUpdateValue.stateBatches}.
+   */
   stateBatches: readonly ShareUpdateValueStateBatchInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

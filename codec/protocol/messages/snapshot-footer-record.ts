@@ -3,6 +3,10 @@
 /**
  * The SnapshotFooterRecord message, versions 0.
  *
+ * The control record that ends a KRaft snapshot, which is a `.checkpoint` file in the metadata
+ * log's directory (KIP-630). It is written after all the data, so it shows that the snapshot is
+ * complete.
+ *
  * @module
  */
 import {
@@ -72,9 +76,17 @@ export const SnapshotFooterRecordCodec: MessageCodec<
   write: writeSnapshotFooterRecord,
 };
 
-/** A message without an API key. Versions: 0. Flexible versions: 0+. */
+/**
+ * The control record that ends a KRaft snapshot, which is a `.checkpoint` file in the metadata
+ * log's directory (KIP-630). It is written after all the data, so it shows that the snapshot is
+ * complete.
+ *
+ * A message without an API key. Versions: 0. Flexible versions: 0+.
+ */
 export interface SnapshotFooterRecord {
   /**
+   * The version of this record's schema. Only 0 exists, and it has no other fields.
+   *
    * Type int16, versions 0+.
    *
    * @generated from SnapshotFooterRecord.json Version
@@ -86,9 +98,19 @@ export interface SnapshotFooterRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding SnapshotFooterRecord. Omitted fields get their default value. */
+/**
+ * The control record that ends a KRaft snapshot, which is a `.checkpoint` file in the metadata
+ * log's directory (KIP-630). It is written after all the data, so it shows that the snapshot is
+ * complete.
+ *
+ * The input for encoding SnapshotFooterRecord. Omitted fields get their default value.
+ */
 export interface SnapshotFooterRecordInit {
-  /** See {@linkcode SnapshotFooterRecord.version}. */
+  /**
+   * The version of this record's schema. Only 0 exists, and it has no other fields.
+   *
+   * See {@linkcode SnapshotFooterRecord.version}.
+   */
   version: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

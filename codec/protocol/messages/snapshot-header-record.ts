@@ -3,6 +3,10 @@
 /**
  * The SnapshotHeaderRecord message, versions 0.
  *
+ * The control record that begins a KRaft snapshot, which is a `.checkpoint` file in the metadata
+ * log's directory (KIP-630). Each broker and controller writes snapshots of the cluster metadata,
+ * so that it can delete older log segments.
+ *
  * @module
  */
 import {
@@ -74,15 +78,27 @@ export const SnapshotHeaderRecordCodec: MessageCodec<
   write: writeSnapshotHeaderRecord,
 };
 
-/** A message without an API key. Versions: 0. Flexible versions: 0+. */
+/**
+ * The control record that begins a KRaft snapshot, which is a `.checkpoint` file in the metadata
+ * log's directory (KIP-630). Each broker and controller writes snapshots of the cluster metadata,
+ * so that it can delete older log segments.
+ *
+ * A message without an API key. Versions: 0. Flexible versions: 0+.
+ */
 export interface SnapshotHeaderRecord {
   /**
+   * The version of this record's schema. It comes first, so that a reader can tell how to decode
+   * the remaining fields.
+   *
    * Type int16, versions 0+.
    *
    * @generated from SnapshotHeaderRecord.json Version
    */
   version: number;
   /**
+   * When the last log record that the snapshot covers was appended, in milliseconds since the Unix
+   * epoch. The snapshot's end offset and epoch are in its file name.
+   *
    * Type int64, versions 0+.
    *
    * @generated from SnapshotHeaderRecord.json LastContainedLogTimestamp
@@ -94,11 +110,27 @@ export interface SnapshotHeaderRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding SnapshotHeaderRecord. Omitted fields get their default value. */
+/**
+ * The control record that begins a KRaft snapshot, which is a `.checkpoint` file in the metadata
+ * log's directory (KIP-630). Each broker and controller writes snapshots of the cluster metadata,
+ * so that it can delete older log segments.
+ *
+ * The input for encoding SnapshotHeaderRecord. Omitted fields get their default value.
+ */
 export interface SnapshotHeaderRecordInit {
-  /** See {@linkcode SnapshotHeaderRecord.version}. */
+  /**
+   * The version of this record's schema. It comes first, so that a reader can tell how to decode
+   * the remaining fields.
+   *
+   * See {@linkcode SnapshotHeaderRecord.version}.
+   */
   version: number;
-  /** See {@linkcode SnapshotHeaderRecord.lastContainedLogTimestamp}. */
+  /**
+   * When the last log record that the snapshot covers was appended, in milliseconds since the Unix
+   * epoch. The snapshot's end offset and epoch are in its file name.
+   *
+   * See {@linkcode SnapshotHeaderRecord.lastContainedLogTimestamp}.
+   */
   lastContainedLogTimestamp: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

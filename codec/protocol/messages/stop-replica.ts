@@ -3,6 +3,10 @@
 /**
  * The StopReplica API (key 5), versions 0-4.
  *
+ * In a ZooKeeper cluster, the controller sends this to a broker to stop its replicas of some
+ * partitions, and optionally to delete their logs. It is used for topic deletion, reassignment
+ * and controlled shutdown. Kafka 4 removed it.
+ *
  * @module
  */
 import {
@@ -96,12 +100,17 @@ export const StopReplicaRequestCodec: MessageCodec<StopReplicaRequest, StopRepli
 /** A struct in StopReplicaRequest, versions 0. */
 export interface StopReplicaRequestPartitionV0 {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0, entity type topicName.
    *
    * @generated from StopReplicaRequest.json StopReplicaPartitionV0.TopicName
    */
   topicName: string;
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0.
    *
    * @generated from StopReplicaRequest.json StopReplicaPartitionV0.PartitionIndex
@@ -113,9 +122,18 @@ export interface StopReplicaRequestPartitionV0 {
  * The input for encoding StopReplicaRequestPartitionV0. Omitted fields get their default value.
  */
 export interface StopReplicaRequestPartitionV0Init {
-  /** See {@linkcode StopReplicaRequestPartitionV0.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode StopReplicaRequestPartitionV0.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode StopReplicaRequestPartitionV0.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode StopReplicaRequestPartitionV0.partitionIndex}.
+   */
   partitionIndex: number;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
@@ -124,12 +142,16 @@ export interface StopReplicaRequestPartitionV0Init {
 /** A struct in StopReplicaRequest, versions 1-2. */
 export interface StopReplicaRequestTopicV1 {
   /**
+   * The topic whose replicas on the receiving broker are stopped.
+   *
    * Type string, versions 1-2, entity type topicName.
    *
    * @generated from StopReplicaRequest.json StopReplicaTopicV1.Name
    */
   name: string;
   /**
+   * The numbers of the partitions to stop. `deletePartitions` applies to all of them.
+   *
    * Type []int32, versions 1-2.
    *
    * @generated from StopReplicaRequest.json StopReplicaTopicV1.PartitionIndexes
@@ -143,9 +165,17 @@ export interface StopReplicaRequestTopicV1 {
  * The input for encoding StopReplicaRequestTopicV1. Omitted fields get their default value.
  */
 export interface StopReplicaRequestTopicV1Init {
-  /** See {@linkcode StopReplicaRequestTopicV1.name}. */
+  /**
+   * The topic whose replicas on the receiving broker are stopped.
+   *
+   * See {@linkcode StopReplicaRequestTopicV1.name}.
+   */
   name: string;
-  /** See {@linkcode StopReplicaRequestTopicV1.partitionIndexes}. */
+  /**
+   * The numbers of the partitions to stop. `deletePartitions` applies to all of them.
+   *
+   * See {@linkcode StopReplicaRequestTopicV1.partitionIndexes}.
+   */
   partitionIndexes: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -154,18 +184,27 @@ export interface StopReplicaRequestTopicV1Init {
 /** A struct in StopReplicaRequest, versions 3-4. */
 export interface StopReplicaRequestPartitionState {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 3+.
    *
    * @generated from StopReplicaRequest.json StopReplicaPartitionState.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * Protects against delayed requests: an epoch older than the broker's fails with
+   * FENCED_LEADER_EPOCH (74). The check is skipped for -1 (unknown) and -2 (the topic is being
+   * deleted).
+   *
    * Type int32, versions 3+, default -1.
    *
    * @generated from StopReplicaRequest.json StopReplicaPartitionState.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * True to delete the replica's log too, as after a topic deletion or a reassignment. False stops
+   * the replica and keeps its data.
+   *
    * Type bool, versions 3+.
    *
    * @generated from StopReplicaRequest.json StopReplicaPartitionState.DeletePartition
@@ -179,11 +218,26 @@ export interface StopReplicaRequestPartitionState {
  * The input for encoding StopReplicaRequestPartitionState. Omitted fields get their default value.
  */
 export interface StopReplicaRequestPartitionStateInit {
-  /** See {@linkcode StopReplicaRequestPartitionState.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode StopReplicaRequestPartitionState.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode StopReplicaRequestPartitionState.leaderEpoch}. */
+  /**
+   * Protects against delayed requests: an epoch older than the broker's fails with
+   * FENCED_LEADER_EPOCH (74). The check is skipped for -1 (unknown) and -2 (the topic is being
+   * deleted).
+   *
+   * See {@linkcode StopReplicaRequestPartitionState.leaderEpoch}.
+   */
   leaderEpoch?: number | undefined;
-  /** See {@linkcode StopReplicaRequestPartitionState.deletePartition}. */
+  /**
+   * True to delete the replica's log too, as after a topic deletion or a reassignment. False stops
+   * the replica and keeps its data.
+   *
+   * See {@linkcode StopReplicaRequestPartitionState.deletePartition}.
+   */
   deletePartition: boolean;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -192,12 +246,17 @@ export interface StopReplicaRequestPartitionStateInit {
 /** A struct in StopReplicaRequest, versions 3-4. */
 export interface StopReplicaRequestTopicState {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 3+, entity type topicName.
    *
    * @generated from StopReplicaRequest.json StopReplicaTopicState.TopicName
    */
   topicName: string;
   /**
+   * One entry for each partition of this topic whose replica the broker must stop.
+   *
    * Type []StopReplicaPartitionState, versions 3+.
    *
    * @generated from StopReplicaRequest.json StopReplicaTopicState.PartitionStates
@@ -211,59 +270,98 @@ export interface StopReplicaRequestTopicState {
  * The input for encoding StopReplicaRequestTopicState. Omitted fields get their default value.
  */
 export interface StopReplicaRequestTopicStateInit {
-  /** See {@linkcode StopReplicaRequestTopicState.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode StopReplicaRequestTopicState.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode StopReplicaRequestTopicState.partitionStates}. */
+  /**
+   * One entry for each partition of this topic whose replica the broker must stop.
+   *
+   * See {@linkcode StopReplicaRequestTopicState.partitionStates}.
+   */
   partitionStates: readonly StopReplicaRequestPartitionStateInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 5. Versions: 0-4. Flexible versions: 2+. */
+/**
+ * In a ZooKeeper cluster, the controller sends this to a broker to stop its replicas of some
+ * partitions, and optionally to delete their logs. It is used for topic deletion, reassignment
+ * and controlled shutdown. Kafka 4 removed it.
+ *
+ * A request with API key 5. Versions: 0-4. Flexible versions: 2+.
+ */
 export interface StopReplicaRequest {
   /**
+   * The node ID of the active controller that sent the request, which the broker records in its
+   * state change log.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from StopReplicaRequest.json ControllerId
    */
   controllerId: number;
   /**
+   * True if the sender is a KRaft controller that manages ZooKeeper brokers during a migration
+   * (KIP-866).
+   *
    * Type bool, versions 4+, default false.
    *
    * @generated from StopReplicaRequest.json isKRaftController
    */
   isKRaftController: boolean;
   /**
+   * Increases with each controller election. The broker rejects an epoch older than the latest that
+   * it has seen with STALE_CONTROLLER_EPOCH (11).
+   *
    * Type int32, versions 0+.
    *
    * @generated from StopReplicaRequest.json ControllerEpoch
    */
   controllerEpoch: number;
   /**
+   * The epoch of the receiving broker's registration, or -1 to skip the check. A request that was
+   * meant for the broker before it restarted fails with STALE_BROKER_EPOCH (77), as specified in
+   * KIP-380.
+   *
    * Type int64, versions 1+, default -1, ignorable.
    *
    * @generated from StopReplicaRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
+   * True to delete the logs of all listed replicas, or false only to stop them. From version 3,
+   * each partition has its own `deletePartition`.
+   *
    * Type bool, versions 0-2.
    *
    * @generated from StopReplicaRequest.json DeletePartitions
    */
   deletePartitions: boolean;
   /**
+   * The replicas to stop, as a flat list that repeats the topic name. From version 1, they are
+   * grouped by topic.
+   *
    * Type []StopReplicaPartitionV0, versions 0.
    *
    * @generated from StopReplicaRequest.json UngroupedPartitions
    */
   ungroupedPartitions: readonly StopReplicaRequestPartitionV0[];
   /**
+   * The replicas to stop, grouped by topic. From version 3, `topicStates` replaces it.
+   *
    * Type []StopReplicaTopicV1, versions 1-2.
    *
    * @generated from StopReplicaRequest.json Topics
    */
   topics: readonly StopReplicaRequestTopicV1[];
   /**
+   * The replicas to stop, grouped by topic, each with its own leader epoch and deletion flag
+   * (KIP-570).
+   *
    * Type []StopReplicaTopicState, versions 3+.
    *
    * @generated from StopReplicaRequest.json TopicStates
@@ -275,23 +373,69 @@ export interface StopReplicaRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding StopReplicaRequest. Omitted fields get their default value. */
+/**
+ * In a ZooKeeper cluster, the controller sends this to a broker to stop its replicas of some
+ * partitions, and optionally to delete their logs. It is used for topic deletion, reassignment
+ * and controlled shutdown. Kafka 4 removed it.
+ *
+ * The input for encoding StopReplicaRequest. Omitted fields get their default value.
+ */
 export interface StopReplicaRequestInit {
-  /** See {@linkcode StopReplicaRequest.controllerId}. */
+  /**
+   * The node ID of the active controller that sent the request, which the broker records in its
+   * state change log.
+   *
+   * See {@linkcode StopReplicaRequest.controllerId}.
+   */
   controllerId: number;
-  /** See {@linkcode StopReplicaRequest.isKRaftController}. */
+  /**
+   * True if the sender is a KRaft controller that manages ZooKeeper brokers during a migration
+   * (KIP-866).
+   *
+   * See {@linkcode StopReplicaRequest.isKRaftController}.
+   */
   isKRaftController?: boolean | undefined;
-  /** See {@linkcode StopReplicaRequest.controllerEpoch}. */
+  /**
+   * Increases with each controller election. The broker rejects an epoch older than the latest that
+   * it has seen with STALE_CONTROLLER_EPOCH (11).
+   *
+   * See {@linkcode StopReplicaRequest.controllerEpoch}.
+   */
   controllerEpoch: number;
-  /** See {@linkcode StopReplicaRequest.brokerEpoch}. */
+  /**
+   * The epoch of the receiving broker's registration, or -1 to skip the check. A request that was
+   * meant for the broker before it restarted fails with STALE_BROKER_EPOCH (77), as specified in
+   * KIP-380.
+   *
+   * See {@linkcode StopReplicaRequest.brokerEpoch}.
+   */
   brokerEpoch?: bigint | undefined;
-  /** See {@linkcode StopReplicaRequest.deletePartitions}. */
+  /**
+   * True to delete the logs of all listed replicas, or false only to stop them. From version 3,
+   * each partition has its own `deletePartition`.
+   *
+   * See {@linkcode StopReplicaRequest.deletePartitions}.
+   */
   deletePartitions?: boolean | undefined;
-  /** See {@linkcode StopReplicaRequest.ungroupedPartitions}. */
+  /**
+   * The replicas to stop, as a flat list that repeats the topic name. From version 1, they are
+   * grouped by topic.
+   *
+   * See {@linkcode StopReplicaRequest.ungroupedPartitions}.
+   */
   ungroupedPartitions?: readonly StopReplicaRequestPartitionV0Init[] | undefined;
-  /** See {@linkcode StopReplicaRequest.topics}. */
+  /**
+   * The replicas to stop, grouped by topic. From version 3, `topicStates` replaces it.
+   *
+   * See {@linkcode StopReplicaRequest.topics}.
+   */
   topics?: readonly StopReplicaRequestTopicV1Init[] | undefined;
-  /** See {@linkcode StopReplicaRequest.topicStates}. */
+  /**
+   * The replicas to stop, grouped by topic, each with its own leader epoch and deletion flag
+   * (KIP-570).
+   *
+   * See {@linkcode StopReplicaRequest.topicStates}.
+   */
   topicStates?: readonly StopReplicaRequestTopicStateInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -576,18 +720,26 @@ export const StopReplicaResponseCodec: MessageCodec<
 /** A struct in StopReplicaResponse, versions 0-4. */
 export interface StopReplicaResponsePartitionError {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from StopReplicaResponse.json StopReplicaPartitionError.TopicName
    */
   topicName: string;
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StopReplicaResponse.json StopReplicaPartitionError.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the replica was stopped or did not exist. Errors include KAFKA_STORAGE_ERROR (56) for an
+   * offline log directory, and FENCED_LEADER_EPOCH (74).
+   *
    * Type int16, versions 0+.
    *
    * @generated from StopReplicaResponse.json StopReplicaPartitionError.ErrorCode
@@ -601,25 +753,50 @@ export interface StopReplicaResponsePartitionError {
  * The input for encoding StopReplicaResponsePartitionError. Omitted fields get their default value.
  */
 export interface StopReplicaResponsePartitionErrorInit {
-  /** See {@linkcode StopReplicaResponsePartitionError.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode StopReplicaResponsePartitionError.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode StopReplicaResponsePartitionError.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode StopReplicaResponsePartitionError.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode StopReplicaResponsePartitionError.errorCode}. */
+  /**
+   * 0 if the replica was stopped or did not exist. Errors include KAFKA_STORAGE_ERROR (56) for an
+   * offline log directory, and FENCED_LEADER_EPOCH (74).
+   *
+   * See {@linkcode StopReplicaResponsePartitionError.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 5. Versions: 0-4. Flexible versions: 2+. */
+/**
+ * Reports to the controller whether each replica was stopped or deleted. The controller completes
+ * the deletion of a topic only after all of its replicas are reported as deleted.
+ *
+ * A response with API key 5. Versions: 0-4. Flexible versions: 2+.
+ */
 export interface StopReplicaResponse {
   /**
+   * An error for the whole request, or 0. Errors include STALE_CONTROLLER_EPOCH (11),
+   * CLUSTER_AUTHORIZATION_FAILED (31) and STALE_BROKER_EPOCH (77).
+   *
    * Type int16, versions 0+.
    *
    * @generated from StopReplicaResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The outcome for each partition, including those that succeeded. It is empty if the request had
+   * a stale controller or broker epoch.
+   *
    * Type []StopReplicaPartitionError, versions 0+.
    *
    * @generated from StopReplicaResponse.json PartitionErrors
@@ -631,11 +808,26 @@ export interface StopReplicaResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding StopReplicaResponse. Omitted fields get their default value. */
+/**
+ * Reports to the controller whether each replica was stopped or deleted. The controller completes
+ * the deletion of a topic only after all of its replicas are reported as deleted.
+ *
+ * The input for encoding StopReplicaResponse. Omitted fields get their default value.
+ */
 export interface StopReplicaResponseInit {
-  /** See {@linkcode StopReplicaResponse.errorCode}. */
+  /**
+   * An error for the whole request, or 0. Errors include STALE_CONTROLLER_EPOCH (11),
+   * CLUSTER_AUTHORIZATION_FAILED (31) and STALE_BROKER_EPOCH (77).
+   *
+   * See {@linkcode StopReplicaResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode StopReplicaResponse.partitionErrors}. */
+  /**
+   * The outcome for each partition, including those that succeeded. It is empty if the request had
+   * a stale controller or broker epoch.
+   *
+   * See {@linkcode StopReplicaResponse.partitionErrors}.
+   */
   partitionErrors: readonly StopReplicaResponsePartitionErrorInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -711,7 +903,18 @@ function writeStopReplicaResponse(w: Writer, m: StopReplicaResponseInit, version
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The StopReplica API for clients: encodes requests and decodes responses. */
+/**
+ * The StopReplica API for clients: encodes requests and decodes responses.
+ *
+ * In a ZooKeeper cluster, the controller sends this to a broker to stop its replicas of some
+ * partitions, and optionally to delete their logs. It is used for topic deletion, reassignment
+ * and controlled shutdown. Kafka 4 removed it.
+ *
+ * Reports to the controller whether each replica was stopped or deleted. The controller completes
+ * the deletion of a topic only after all of its replicas are reported as deleted.
+ *
+ * See {@linkcode StopReplicaRequest} and {@linkcode StopReplicaResponse} for the fields.
+ */
 export const StopReplica: Api<StopReplicaRequestInit, StopReplicaResponse> = {
   name: "StopReplica",
   key: 5,

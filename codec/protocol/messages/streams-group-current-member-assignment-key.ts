@@ -3,6 +3,10 @@
 /**
  * The StreamsGroupCurrentMemberAssignmentKey message, versions 0.
  *
+ * The key of a StreamsGroupCurrentMemberAssignmentValue in `__consumer_offsets`, which holds the
+ * epoch and current tasks of one member of a streams group (KIP-1071). A tombstone with this key
+ * is written when the member is removed.
+ *
  * @module
  */
 import {
@@ -89,15 +93,26 @@ export const StreamsGroupCurrentMemberAssignmentKeyCodec: MessageCodec<
   write: writeStreamsGroupCurrentMemberAssignmentKey,
 };
 
-/** The key of a coordinator record of type 22. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a StreamsGroupCurrentMemberAssignmentValue in `__consumer_offsets`, which holds the
+ * epoch and current tasks of one member of a streams group (KIP-1071). A tombstone with this key
+ * is written when the member is removed.
+ *
+ * The key of a coordinator record of type 22. Versions: 0. Flexible versions: none.
+ */
 export interface StreamsGroupCurrentMemberAssignmentKey {
   /**
+   * The name of the streams group, which is the `application.id` config of the Kafka Streams
+   * application.
+   *
    * Type string, versions 0.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentKey.json GroupId
    */
   groupId: string;
   /**
+   * Identifies the member, which is one stream thread, within the group. The client generates it.
+   *
    * Type string, versions 0.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentKey.json MemberId
@@ -108,12 +123,25 @@ export interface StreamsGroupCurrentMemberAssignmentKey {
 }
 
 /**
+ * The key of a StreamsGroupCurrentMemberAssignmentValue in `__consumer_offsets`, which holds the
+ * epoch and current tasks of one member of a streams group (KIP-1071). A tombstone with this key
+ * is written when the member is removed.
+ *
  * The input for encoding StreamsGroupCurrentMemberAssignmentKey. Omitted fields get their default value.
  */
 export interface StreamsGroupCurrentMemberAssignmentKeyInit {
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentKey.groupId}. */
+  /**
+   * The name of the streams group, which is the `application.id` config of the Kafka Streams
+   * application.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentKey.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentKey.memberId}. */
+  /**
+   * Identifies the member, which is one stream thread, within the group. The client generates it.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentKey.memberId}.
+   */
   memberId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The StreamsGroupCurrentMemberAssignmentValue message, versions 0.
  *
+ * How far one member of a streams group has converged to its target assignment (KIP-1071). The
+ * group coordinator writes it to `__consumer_offsets` whenever the member's epoch, state or tasks
+ * change. A tombstone is written when the member is removed.
+ *
  * @module
  */
 import {
@@ -116,18 +120,27 @@ export const StreamsGroupCurrentMemberAssignmentValueCodec: MessageCodec<
 /** A struct in StreamsGroupCurrentMemberAssignmentValue, versions 0. */
 export interface StreamsGroupCurrentMemberAssignmentValueTaskIds {
   /**
+   * The subtopology that these tasks run, as named in the group's StreamsGroupTopologyValue.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json TaskIds.SubtopologyId
    */
   subtopologyId: string;
   /**
+   * One partition index for each task, in ascending order. A task is identified by its subtopology
+   * and the index of the input partitions that it processes.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json TaskIds.Partitions
    */
   partitions: readonly number[];
   /**
+   * For each of `partitions`, the member epoch at which the task was assigned. An offset commit
+   * with a stale epoch is accepted if that epoch is at least this one. It is set only for active
+   * tasks.
+   *
    * Type []int32, versions 0+, nullable in 0+, tag 0 in 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json TaskIds.AssignmentEpochs
@@ -141,67 +154,113 @@ export interface StreamsGroupCurrentMemberAssignmentValueTaskIds {
  * The input for encoding StreamsGroupCurrentMemberAssignmentValueTaskIds. Omitted fields get their default value.
  */
 export interface StreamsGroupCurrentMemberAssignmentValueTaskIdsInit {
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentValueTaskIds.subtopologyId}. */
+  /**
+   * The subtopology that these tasks run, as named in the group's StreamsGroupTopologyValue.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentValueTaskIds.subtopologyId}.
+   */
   subtopologyId: string;
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentValueTaskIds.partitions}. */
+  /**
+   * One partition index for each task, in ascending order. A task is identified by its subtopology
+   * and the index of the input partitions that it processes.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentValueTaskIds.partitions}.
+   */
   partitions: readonly number[];
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentValueTaskIds.assignmentEpochs}. */
+  /**
+   * For each of `partitions`, the member epoch at which the task was assigned. An offset commit
+   * with a stale epoch is accepted if that epoch is at least this one. It is set only for active
+   * tasks.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentValueTaskIds.assignmentEpochs}.
+   */
   assignmentEpochs?: readonly number[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 22. Versions: 0. Flexible versions: 0+. */
+/**
+ * How far one member of a streams group has converged to its target assignment (KIP-1071). The
+ * group coordinator writes it to `__consumer_offsets` whenever the member's epoch, state or tasks
+ * change. A tombstone is written when the member is removed.
+ *
+ * The value of a coordinator record of type 22. Versions: 0. Flexible versions: 0+.
+ */
 export interface StreamsGroupCurrentMemberAssignmentValue {
   /**
+   * The epoch that the member must send in its heartbeats. It moves to the assignment epoch once
+   * the member has revoked the tasks that are not in its target.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json MemberEpoch
    */
   memberEpoch: number;
   /**
+   * The member's epoch before the last update. In case a response was lost, the coordinator still
+   * accepts it in a heartbeat that reports only assigned tasks.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json PreviousMemberEpoch
    */
   previousMemberEpoch: number;
   /**
+   * 1 if the member is stable, 2 if it must still revoke tasks, and 3 if it is waiting for other
+   * members to release tasks. These numbers differ from those of consumer groups.
+   *
    * Type int8, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json State
    */
   state: number;
   /**
+   * The tasks whose input the member may process now, by subtopology. A task is active on at most
+   * one member.
+   *
    * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json ActiveTasks
    */
   activeTasks: readonly StreamsGroupCurrentMemberAssignmentValueTaskIds[];
   /**
+   * The tasks for which the member now keeps a copy of the state from the changelog topics, without
+   * processing input.
+   *
    * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json StandbyTasks
    */
   standbyTasks: readonly StreamsGroupCurrentMemberAssignmentValueTaskIds[];
   /**
+   * The tasks whose state the member is now restoring, so that it can take them over once it has
+   * caught up.
+   *
    * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json WarmupTasks
    */
   warmupTasks: readonly StreamsGroupCurrentMemberAssignmentValueTaskIds[];
   /**
+   * The active tasks that the member must close. No other member can run them until a heartbeat no
+   * longer reports them, or the member is removed.
+   *
    * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json ActiveTasksPendingRevocation
    */
   activeTasksPendingRevocation: readonly StreamsGroupCurrentMemberAssignmentValueTaskIds[];
   /**
+   * The standby tasks that were taken from the member, and that it has not yet reported as closed.
+   *
    * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json StandbyTasksPendingRevocation
    */
   standbyTasksPendingRevocation: readonly StreamsGroupCurrentMemberAssignmentValueTaskIds[];
   /**
+   * The warm-up tasks that were taken from the member, and that it has not yet reported as closed.
+   *
    * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json WarmupTasksPendingRevocation
@@ -214,26 +273,73 @@ export interface StreamsGroupCurrentMemberAssignmentValue {
 }
 
 /**
+ * How far one member of a streams group has converged to its target assignment (KIP-1071). The
+ * group coordinator writes it to `__consumer_offsets` whenever the member's epoch, state or tasks
+ * change. A tombstone is written when the member is removed.
+ *
  * The input for encoding StreamsGroupCurrentMemberAssignmentValue. Omitted fields get their default value.
  */
 export interface StreamsGroupCurrentMemberAssignmentValueInit {
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentValue.memberEpoch}. */
+  /**
+   * The epoch that the member must send in its heartbeats. It moves to the assignment epoch once
+   * the member has revoked the tasks that are not in its target.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.memberEpoch}.
+   */
   memberEpoch: number;
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentValue.previousMemberEpoch}. */
+  /**
+   * The member's epoch before the last update. In case a response was lost, the coordinator still
+   * accepts it in a heartbeat that reports only assigned tasks.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.previousMemberEpoch}.
+   */
   previousMemberEpoch: number;
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentValue.state}. */
+  /**
+   * 1 if the member is stable, 2 if it must still revoke tasks, and 3 if it is waiting for other
+   * members to release tasks. These numbers differ from those of consumer groups.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.state}.
+   */
   state: number;
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentValue.activeTasks}. */
+  /**
+   * The tasks whose input the member may process now, by subtopology. A task is active on at most
+   * one member.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.activeTasks}.
+   */
   activeTasks: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentValue.standbyTasks}. */
+  /**
+   * The tasks for which the member now keeps a copy of the state from the changelog topics, without
+   * processing input.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.standbyTasks}.
+   */
   standbyTasks: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentValue.warmupTasks}. */
+  /**
+   * The tasks whose state the member is now restoring, so that it can take them over once it has
+   * caught up.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.warmupTasks}.
+   */
   warmupTasks: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentValue.activeTasksPendingRevocation}. */
+  /**
+   * The active tasks that the member must close. No other member can run them until a heartbeat no
+   * longer reports them, or the member is removed.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.activeTasksPendingRevocation}.
+   */
   activeTasksPendingRevocation: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentValue.standbyTasksPendingRevocation}. */
+  /**
+   * The standby tasks that were taken from the member, and that it has not yet reported as closed.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.standbyTasksPendingRevocation}.
+   */
   standbyTasksPendingRevocation: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];
-  /** See {@linkcode StreamsGroupCurrentMemberAssignmentValue.warmupTasksPendingRevocation}. */
+  /**
+   * The warm-up tasks that were taken from the member, and that it has not yet reported as closed.
+   *
+   * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.warmupTasksPendingRevocation}.
+   */
   warmupTasksPendingRevocation: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

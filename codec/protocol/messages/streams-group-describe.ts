@@ -3,6 +3,10 @@
 /**
  * The StreamsGroupDescribe API (key 89), versions 0-1.
  *
+ * An admin client sends this to a group coordinator to get the state, topology, members and tasks
+ * of streams groups (KIP-1071). Applications that use the classic protocol are described with
+ * DescribeGroups instead. It requires `DESCRIBE` on each group.
+ *
  * @module
  */
 import {
@@ -122,21 +126,35 @@ export const StreamsGroupDescribeRequestCodec: MessageCodec<
   write: writeStreamsGroupDescribeRequest,
 };
 
-/** A request with API key 89. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * An admin client sends this to a group coordinator to get the state, topology, members and tasks
+ * of streams groups (KIP-1071). Applications that use the classic protocol are described with
+ * DescribeGroups instead. It requires `DESCRIBE` on each group.
+ *
+ * A request with API key 89. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface StreamsGroupDescribeRequest {
   /**
+   * The streams groups to describe, each named by its `application.id`. A group that another broker
+   * coordinates fails with NOT_COORDINATOR (16), without affecting the others.
+   *
    * Type []string, versions 0+, entity type groupId.
    *
    * @generated from StreamsGroupDescribeRequest.json GroupIds
    */
   groupIds: readonly string[];
   /**
+   * Set this to true to receive `authorizedOperations` for each group.
+   *
    * Type bool, versions 0+.
    *
    * @generated from StreamsGroupDescribeRequest.json IncludeAuthorizedOperations
    */
   includeAuthorizedOperations: boolean;
   /**
+   * Set this to true to receive each group's full processing graph in `topologyDescription`, if the
+   * broker's topology description plugin has stored it (KIP-1331).
+   *
    * Type bool, versions 1+, default false.
    *
    * @generated from StreamsGroupDescribeRequest.json IncludeTopologyDescription
@@ -149,16 +167,32 @@ export interface StreamsGroupDescribeRequest {
 }
 
 /**
+ * An admin client sends this to a group coordinator to get the state, topology, members and tasks
+ * of streams groups (KIP-1071). Applications that use the classic protocol are described with
+ * DescribeGroups instead. It requires `DESCRIBE` on each group.
+ *
  * The input for encoding StreamsGroupDescribeRequest. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeRequestInit {
-  /** See {@linkcode StreamsGroupDescribeRequest.groupIds}. */
+  /**
+   * The streams groups to describe, each named by its `application.id`. A group that another broker
+   * coordinates fails with NOT_COORDINATOR (16), without affecting the others.
+   *
+   * See {@linkcode StreamsGroupDescribeRequest.groupIds}.
+   */
   groupIds: readonly string[];
   /**
+   * Set this to true to receive `authorizedOperations` for each group.
+   *
    * See {@linkcode StreamsGroupDescribeRequest.includeAuthorizedOperations}. Default: false.
    */
   includeAuthorizedOperations?: boolean | undefined;
-  /** See {@linkcode StreamsGroupDescribeRequest.includeTopologyDescription}. */
+  /**
+   * Set this to true to receive each group's full processing graph in `topologyDescription`, if the
+   * broker's topology description plugin has stored it (KIP-1331).
+   *
+   * See {@linkcode StreamsGroupDescribeRequest.includeTopologyDescription}.
+   */
   includeTopologyDescription?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -269,12 +303,17 @@ export const StreamsGroupDescribeResponseCodec: MessageCodec<
 /** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseKeyValue {
   /**
+   * The name of a topic config, such as `cleanup.policy`, or of a client tag, without the
+   * `client.tag.` prefix.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json KeyValue.Key
    */
   key: string;
   /**
+   * The setting of that topic config or client tag, as text, such as `compact` or `eu-west-1a`.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json KeyValue.Value
@@ -288,9 +327,18 @@ export interface StreamsGroupDescribeResponseKeyValue {
  * The input for encoding StreamsGroupDescribeResponseKeyValue. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseKeyValueInit {
-  /** See {@linkcode StreamsGroupDescribeResponseKeyValue.key}. */
+  /**
+   * The name of a topic config, such as `cleanup.policy`, or of a client tag, without the
+   * `client.tag.` prefix.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseKeyValue.key}.
+   */
   key: string;
-  /** See {@linkcode StreamsGroupDescribeResponseKeyValue.value}. */
+  /**
+   * The setting of that topic config or client tag, as text, such as `compact` or `eu-west-1a`.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseKeyValue.value}.
+   */
   value: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -299,24 +347,36 @@ export interface StreamsGroupDescribeResponseKeyValueInit {
 /** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseTopicInfo {
   /**
+   * The full name of the internal topic, which normally starts with the `application.id` and ends
+   * with `-changelog` or `-repartition`.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupDescribeResponse.json TopicInfo.Name
    */
   name: string;
   /**
+   * The partition count that the internal topic needs. It is 0 if the application did not specify
+   * one and the coordinator has not derived it yet.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopicInfo.Partitions
    */
   partitions: number;
   /**
+   * The number of replicas with which the broker creates the topic if it is missing. With 0 or -1,
+   * `default.replication.factor` applies.
+   *
    * Type int16, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopicInfo.ReplicationFactor
    */
   replicationFactor: number;
   /**
+   * The topic configs, such as `cleanup.policy`, with which the broker creates the topic if it is
+   * missing. They are not applied to a topic that exists.
+   *
    * Type []KeyValue, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopicInfo.TopicConfigs
@@ -330,13 +390,33 @@ export interface StreamsGroupDescribeResponseTopicInfo {
  * The input for encoding StreamsGroupDescribeResponseTopicInfo. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTopicInfoInit {
-  /** See {@linkcode StreamsGroupDescribeResponseTopicInfo.name}. */
+  /**
+   * The full name of the internal topic, which normally starts with the `application.id` and ends
+   * with `-changelog` or `-repartition`.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopicInfo.name}.
+   */
   name: string;
-  /** See {@linkcode StreamsGroupDescribeResponseTopicInfo.partitions}. */
+  /**
+   * The partition count that the internal topic needs. It is 0 if the application did not specify
+   * one and the coordinator has not derived it yet.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopicInfo.partitions}.
+   */
   partitions: number;
-  /** See {@linkcode StreamsGroupDescribeResponseTopicInfo.replicationFactor}. */
+  /**
+   * The number of replicas with which the broker creates the topic if it is missing. With 0 or -1,
+   * `default.replication.factor` applies.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopicInfo.replicationFactor}.
+   */
   replicationFactor: number;
-  /** See {@linkcode StreamsGroupDescribeResponseTopicInfo.topicConfigs}. */
+  /**
+   * The topic configs, such as `cleanup.policy`, with which the broker creates the topic if it is
+   * missing. They are not applied to a topic that exists.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopicInfo.topicConfigs}.
+   */
   topicConfigs: readonly StreamsGroupDescribeResponseKeyValueInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -345,30 +425,44 @@ export interface StreamsGroupDescribeResponseTopicInfoInit {
 /** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseSubtopology {
   /**
+   * Identifies the subtopology within the topology. Kafka Streams uses its number as a string, such
+   * as `0`, which is also the first part of a task ID.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Subtopology.SubtopologyId
    */
   subtopologyId: string;
   /**
+   * The names of the input topics that the subtopology reads, apart from repartition topics.
+   *
    * Type []string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupDescribeResponse.json Subtopology.SourceTopics
    */
   sourceTopics: readonly string[];
   /**
+   * The repartition topics that this subtopology writes to, each of which another subtopology
+   * reads. Ordinary output topics are not included.
+   *
    * Type []string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupDescribeResponse.json Subtopology.RepartitionSinkTopics
    */
   repartitionSinkTopics: readonly string[];
   /**
+   * The topics that back the subtopology's state stores, with one partition per task. It is empty
+   * for a stateless subtopology.
+   *
    * Type []TopicInfo, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Subtopology.StateChangelogTopics
    */
   stateChangelogTopics: readonly StreamsGroupDescribeResponseTopicInfo[];
   /**
+   * The repartition topics that this subtopology reads, with the settings that the broker uses to
+   * create them if they are missing.
+   *
    * Type []TopicInfo, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Subtopology.RepartitionSourceTopics
@@ -382,15 +476,39 @@ export interface StreamsGroupDescribeResponseSubtopology {
  * The input for encoding StreamsGroupDescribeResponseSubtopology. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseSubtopologyInit {
-  /** See {@linkcode StreamsGroupDescribeResponseSubtopology.subtopologyId}. */
+  /**
+   * Identifies the subtopology within the topology. Kafka Streams uses its number as a string, such
+   * as `0`, which is also the first part of a task ID.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseSubtopology.subtopologyId}.
+   */
   subtopologyId: string;
-  /** See {@linkcode StreamsGroupDescribeResponseSubtopology.sourceTopics}. */
+  /**
+   * The names of the input topics that the subtopology reads, apart from repartition topics.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseSubtopology.sourceTopics}.
+   */
   sourceTopics: readonly string[];
-  /** See {@linkcode StreamsGroupDescribeResponseSubtopology.repartitionSinkTopics}. */
+  /**
+   * The repartition topics that this subtopology writes to, each of which another subtopology
+   * reads. Ordinary output topics are not included.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseSubtopology.repartitionSinkTopics}.
+   */
   repartitionSinkTopics: readonly string[];
-  /** See {@linkcode StreamsGroupDescribeResponseSubtopology.stateChangelogTopics}. */
+  /**
+   * The topics that back the subtopology's state stores, with one partition per task. It is empty
+   * for a stateless subtopology.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseSubtopology.stateChangelogTopics}.
+   */
   stateChangelogTopics: readonly StreamsGroupDescribeResponseTopicInfoInit[];
-  /** See {@linkcode StreamsGroupDescribeResponseSubtopology.repartitionSourceTopics}. */
+  /**
+   * The repartition topics that this subtopology reads, with the settings that the broker uses to
+   * create them if they are missing.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseSubtopology.repartitionSourceTopics}.
+   */
   repartitionSourceTopics: readonly StreamsGroupDescribeResponseTopicInfoInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -399,12 +517,18 @@ export interface StreamsGroupDescribeResponseSubtopologyInit {
 /** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseTopology {
   /**
+   * The version of the group's topology. A member whose `topologyEpoch` is lower runs an outdated
+   * one.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Topology.Epoch
    */
   epoch: number;
   /**
+   * The parts of the topology that are connected to each other only through topics. It can be null
+   * if the coordinator has not resolved the topology against the existing topics.
+   *
    * Type []Subtopology, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json Topology.Subtopologies
@@ -418,9 +542,19 @@ export interface StreamsGroupDescribeResponseTopology {
  * The input for encoding StreamsGroupDescribeResponseTopology. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTopologyInit {
-  /** See {@linkcode StreamsGroupDescribeResponseTopology.epoch}. */
+  /**
+   * The version of the group's topology. A member whose `topologyEpoch` is lower runs an outdated
+   * one.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopology.epoch}.
+   */
   epoch: number;
-  /** See {@linkcode StreamsGroupDescribeResponseTopology.subtopologies}. */
+  /**
+   * The parts of the topology that are connected to each other only through topics. It can be null
+   * if the coordinator has not resolved the topology against the existing topics.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopology.subtopologies}.
+   */
   subtopologies?: readonly StreamsGroupDescribeResponseSubtopologyInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -429,12 +563,18 @@ export interface StreamsGroupDescribeResponseTopologyInit {
 /** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseEndpoint {
   /**
+   * The host part of the instance's `application.server` config. Kafka passes it on and never
+   * connects to it.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Endpoint.Host
    */
   host: string;
   /**
+   * The port part of the instance's `application.server` config, on which the application serves
+   * interactive queries.
+   *
    * Type uint16, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Endpoint.Port
@@ -448,9 +588,19 @@ export interface StreamsGroupDescribeResponseEndpoint {
  * The input for encoding StreamsGroupDescribeResponseEndpoint. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseEndpointInit {
-  /** See {@linkcode StreamsGroupDescribeResponseEndpoint.host}. */
+  /**
+   * The host part of the instance's `application.server` config. Kafka passes it on and never
+   * connects to it.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode StreamsGroupDescribeResponseEndpoint.port}. */
+  /**
+   * The port part of the instance's `application.server` config, on which the application serves
+   * interactive queries.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseEndpoint.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -459,18 +609,27 @@ export interface StreamsGroupDescribeResponseEndpointInit {
 /** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseTaskOffset {
   /**
+   * The `subtopologyId` of the subtopology that the task runs. With `partition`, it identifies the
+   * task.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TaskOffset.SubtopologyId
    */
   subtopologyId: string;
   /**
+   * The number of the input partition that the task processes, which is the second part of its task
+   * ID.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TaskOffset.Partition
    */
   partition: number;
   /**
+   * A sum over all changelog partitions of the task: of the positions of its local state in
+   * `taskOffsets`, and of the end offsets in `taskEndOffsets`.
+   *
    * Type int64, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TaskOffset.Offset
@@ -484,11 +643,26 @@ export interface StreamsGroupDescribeResponseTaskOffset {
  * The input for encoding StreamsGroupDescribeResponseTaskOffset. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTaskOffsetInit {
-  /** See {@linkcode StreamsGroupDescribeResponseTaskOffset.subtopologyId}. */
+  /**
+   * The `subtopologyId` of the subtopology that the task runs. With `partition`, it identifies the
+   * task.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTaskOffset.subtopologyId}.
+   */
   subtopologyId: string;
-  /** See {@linkcode StreamsGroupDescribeResponseTaskOffset.partition}. */
+  /**
+   * The number of the input partition that the task processes, which is the second part of its task
+   * ID.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTaskOffset.partition}.
+   */
   partition: number;
-  /** See {@linkcode StreamsGroupDescribeResponseTaskOffset.offset}. */
+  /**
+   * A sum over all changelog partitions of the task: of the positions of its local state in
+   * `taskOffsets`, and of the end offsets in `taskEndOffsets`.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTaskOffset.offset}.
+   */
   offset: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -497,12 +671,17 @@ export interface StreamsGroupDescribeResponseTaskOffsetInit {
 /** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseTaskIds {
   /**
+   * The `subtopologyId` of the subtopology that these tasks run.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TaskIds.SubtopologyId
    */
   subtopologyId: string;
   /**
+   * One partition number for each task. A task processes that partition of each input topic of the
+   * subtopology, so subtopology `0` and partition 3 make task `0_3`.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TaskIds.Partitions
@@ -516,9 +695,18 @@ export interface StreamsGroupDescribeResponseTaskIds {
  * The input for encoding StreamsGroupDescribeResponseTaskIds. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTaskIdsInit {
-  /** See {@linkcode StreamsGroupDescribeResponseTaskIds.subtopologyId}. */
+  /**
+   * The `subtopologyId` of the subtopology that these tasks run.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTaskIds.subtopologyId}.
+   */
   subtopologyId: string;
-  /** See {@linkcode StreamsGroupDescribeResponseTaskIds.partitions}. */
+  /**
+   * One partition number for each task. A task processes that partition of each input topic of the
+   * subtopology, so subtopology `0` and partition 3 make task `0_3`.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTaskIds.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -527,18 +715,26 @@ export interface StreamsGroupDescribeResponseTaskIdsInit {
 /** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseAssignment {
   /**
+   * The tasks whose input the member processes, grouped by subtopology. A task is active on at most
+   * one member at a time.
+   *
    * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Assignment.ActiveTasks
    */
   activeTasks: readonly StreamsGroupDescribeResponseTaskIds[];
   /**
+   * The tasks for which the member keeps a copy of the state, for failover. The group's
+   * `streams.num.standby.replicas` config sets the number of copies.
+   *
    * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Assignment.StandbyTasks
    */
   standbyTasks: readonly StreamsGroupDescribeResponseTaskIds[];
   /**
+   * The tasks whose state the member restores, so that they can move to it once it has caught up.
+   *
    * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Assignment.WarmupTasks
@@ -552,11 +748,25 @@ export interface StreamsGroupDescribeResponseAssignment {
  * The input for encoding StreamsGroupDescribeResponseAssignment. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseAssignmentInit {
-  /** See {@linkcode StreamsGroupDescribeResponseAssignment.activeTasks}. */
+  /**
+   * The tasks whose input the member processes, grouped by subtopology. A task is active on at most
+   * one member at a time.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseAssignment.activeTasks}.
+   */
   activeTasks: readonly StreamsGroupDescribeResponseTaskIdsInit[];
-  /** See {@linkcode StreamsGroupDescribeResponseAssignment.standbyTasks}. */
+  /**
+   * The tasks for which the member keeps a copy of the state, for failover. The group's
+   * `streams.num.standby.replicas` config sets the number of copies.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseAssignment.standbyTasks}.
+   */
   standbyTasks: readonly StreamsGroupDescribeResponseTaskIdsInit[];
-  /** See {@linkcode StreamsGroupDescribeResponseAssignment.warmupTasks}. */
+  /**
+   * The tasks whose state the member restores, so that they can move to it once it has caught up.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseAssignment.warmupTasks}.
+   */
   warmupTasks: readonly StreamsGroupDescribeResponseTaskIdsInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -565,90 +775,134 @@ export interface StreamsGroupDescribeResponseAssignmentInit {
 /** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseMember {
   /**
+   * The ID that the stream thread generated for itself, which it sends in its heartbeats and offset
+   * commits.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.MemberId
    */
   memberId: string;
   /**
+   * The assignment epoch that the member has reached. It stays behind `assignmentEpoch` until the
+   * member has revoked the tasks that it lost.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.MemberEpoch
    */
   memberEpoch: number;
   /**
+   * Identifies a static member across restarts, based on `group.instance.id`. It is null for a
+   * dynamic member.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.InstanceId
    */
   instanceId: string | null;
   /**
+   * The rack that the member reported in its heartbeats, or null if it reported none.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.RackId
    */
   rackId: string | null;
   /**
+   * The client ID in the header of the member's heartbeats, which Kafka Streams derives from the
+   * name of the stream thread.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.ClientId
    */
   clientId: string;
   /**
+   * The IP address from which the member connected to the coordinator, with a leading slash, such
+   * as `/10.0.0.5`.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.ClientHost
    */
   clientHost: string;
   /**
+   * The version of the topology with which the member joined. If it is lower than `topology.epoch`,
+   * the member runs an outdated topology.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.TopologyEpoch
    */
   topologyEpoch: number;
   /**
+   * The UUID of the application instance. Members with the same value are stream threads of one
+   * instance, and share its state directory.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.ProcessId
    */
   processId: string;
   /**
+   * The instance's `application.server` config, at which it serves interactive queries, or null if
+   * it is not set.
+   *
    * Type Endpoint, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.UserEndpoint
    */
   userEndpoint: StreamsGroupDescribeResponseEndpoint | null;
   /**
+   * The instance's `client.tag.` configs, such as its zone, by which standby tasks can be spread
+   * across locations.
+   *
    * Type []KeyValue, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.ClientTags
    */
   clientTags: readonly StreamsGroupDescribeResponseKeyValue[];
   /**
+   * How far the member's local state had caught up with the changelogs at its last report, for each
+   * task. It is empty if the coordinator has no report, and always before Kafka 4.4.
+   *
    * Type []TaskOffset, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.TaskOffsets
    */
   taskOffsets: readonly StreamsGroupDescribeResponseTaskOffset[];
   /**
+   * Where the changelogs ended at the member's last report, for each task. The difference from
+   * `taskOffsets` is the task's lag. It is empty before Kafka 4.4.
+   *
    * Type []TaskOffset, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.TaskEndOffsets
    */
   taskEndOffsets: readonly StreamsGroupDescribeResponseTaskOffset[];
   /**
+   * The tasks that are assigned to the member now. It differs from `targetAssignment` during a
+   * rebalance.
+   *
    * Type Assignment, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.Assignment
    */
   assignment: StreamsGroupDescribeResponseAssignment;
   /**
+   * The tasks that the assignor chose for the member. Other members may still have to release some
+   * of them.
+   *
    * Type Assignment, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.TargetAssignment
    */
   targetAssignment: StreamsGroupDescribeResponseAssignment;
   /**
+   * Whether the member uses the classic group protocol. As of Kafka 4.4, streams groups have no
+   * such members, so it is always false.
+   *
    * Type bool, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.IsClassic
@@ -662,35 +916,109 @@ export interface StreamsGroupDescribeResponseMember {
  * The input for encoding StreamsGroupDescribeResponseMember. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseMemberInit {
-  /** See {@linkcode StreamsGroupDescribeResponseMember.memberId}. */
+  /**
+   * The ID that the stream thread generated for itself, which it sends in its heartbeats and offset
+   * commits.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode StreamsGroupDescribeResponseMember.memberEpoch}. */
+  /**
+   * The assignment epoch that the member has reached. It stays behind `assignmentEpoch` until the
+   * member has revoked the tasks that it lost.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.memberEpoch}.
+   */
   memberEpoch: number;
-  /** See {@linkcode StreamsGroupDescribeResponseMember.instanceId}. */
+  /**
+   * Identifies a static member across restarts, based on `group.instance.id`. It is null for a
+   * dynamic member.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.instanceId}.
+   */
   instanceId?: string | null | undefined;
-  /** See {@linkcode StreamsGroupDescribeResponseMember.rackId}. */
+  /**
+   * The rack that the member reported in its heartbeats, or null if it reported none.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.rackId}.
+   */
   rackId?: string | null | undefined;
-  /** See {@linkcode StreamsGroupDescribeResponseMember.clientId}. */
+  /**
+   * The client ID in the header of the member's heartbeats, which Kafka Streams derives from the
+   * name of the stream thread.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.clientId}.
+   */
   clientId: string;
-  /** See {@linkcode StreamsGroupDescribeResponseMember.clientHost}. */
+  /**
+   * The IP address from which the member connected to the coordinator, with a leading slash, such
+   * as `/10.0.0.5`.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.clientHost}.
+   */
   clientHost: string;
-  /** See {@linkcode StreamsGroupDescribeResponseMember.topologyEpoch}. */
+  /**
+   * The version of the topology with which the member joined. If it is lower than `topology.epoch`,
+   * the member runs an outdated topology.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.topologyEpoch}.
+   */
   topologyEpoch: number;
-  /** See {@linkcode StreamsGroupDescribeResponseMember.processId}. */
+  /**
+   * The UUID of the application instance. Members with the same value are stream threads of one
+   * instance, and share its state directory.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.processId}.
+   */
   processId: string;
-  /** See {@linkcode StreamsGroupDescribeResponseMember.userEndpoint}. */
+  /**
+   * The instance's `application.server` config, at which it serves interactive queries, or null if
+   * it is not set.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.userEndpoint}.
+   */
   userEndpoint?: StreamsGroupDescribeResponseEndpointInit | null | undefined;
-  /** See {@linkcode StreamsGroupDescribeResponseMember.clientTags}. */
+  /**
+   * The instance's `client.tag.` configs, such as its zone, by which standby tasks can be spread
+   * across locations.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.clientTags}.
+   */
   clientTags: readonly StreamsGroupDescribeResponseKeyValueInit[];
-  /** See {@linkcode StreamsGroupDescribeResponseMember.taskOffsets}. */
+  /**
+   * How far the member's local state had caught up with the changelogs at its last report, for each
+   * task. It is empty if the coordinator has no report, and always before Kafka 4.4.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.taskOffsets}.
+   */
   taskOffsets: readonly StreamsGroupDescribeResponseTaskOffsetInit[];
-  /** See {@linkcode StreamsGroupDescribeResponseMember.taskEndOffsets}. */
+  /**
+   * Where the changelogs ended at the member's last report, for each task. The difference from
+   * `taskOffsets` is the task's lag. It is empty before Kafka 4.4.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.taskEndOffsets}.
+   */
   taskEndOffsets: readonly StreamsGroupDescribeResponseTaskOffsetInit[];
-  /** See {@linkcode StreamsGroupDescribeResponseMember.assignment}. */
+  /**
+   * The tasks that are assigned to the member now. It differs from `targetAssignment` during a
+   * rebalance.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.assignment}.
+   */
   assignment: StreamsGroupDescribeResponseAssignmentInit;
-  /** See {@linkcode StreamsGroupDescribeResponseMember.targetAssignment}. */
+  /**
+   * The tasks that the assignor chose for the member. Other members may still have to release some
+   * of them.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.targetAssignment}.
+   */
   targetAssignment: StreamsGroupDescribeResponseAssignmentInit;
-  /** See {@linkcode StreamsGroupDescribeResponseMember.isClassic}. */
+  /**
+   * Whether the member uses the classic group protocol. As of Kafka 4.4, streams groups have no
+   * such members, so it is always false.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseMember.isClassic}.
+   */
   isClassic: boolean;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -699,36 +1027,53 @@ export interface StreamsGroupDescribeResponseMemberInit {
 /** A struct in StreamsGroupDescribeResponse, versions 1. */
 export interface StreamsGroupDescribeResponseTopologyDescriptionNode {
   /**
+   * Identifies the node within the topology, such as `KSTREAM-SOURCE-0000000000`. Other nodes refer
+   * to it by this name in `successors`.
+   *
    * Type string, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionNode.Name
    */
   name: string;
   /**
+   * 1 for a source, which reads from topics, 2 for a processor, and 3 for a sink, which writes to a
+   * topic. It determines whether `sourceTopics`, `stores` or `sinkTopic` applies.
+   *
    * Type int8, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionNode.NodeType
    */
   nodeType: number;
   /**
+   * The names of the topics that a source node reads. It is empty for processors and sinks.
+   *
    * Type []string, versions 1+, entity type topicName.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionNode.SourceTopics
    */
   sourceTopics: readonly string[];
   /**
+   * The topic that a sink node writes to. It is null for sources and processors, and for a sink
+   * that chooses the topic for each record.
+   *
    * Type string, versions 1+, nullable in 1+, default null, entity type topicName.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionNode.SinkTopic
    */
   sinkTopic: string | null;
   /**
+   * The names of the state stores that are connected to a processor node. It is empty for sources,
+   * sinks and stateless processors.
+   *
    * Type []string, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionNode.Stores
    */
   stores: readonly string[];
   /**
+   * The names of the nodes to which this node forwards records. Predecessors are not sent, and can
+   * be derived from these lists.
+   *
    * Type []string, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionNode.Successors
@@ -742,17 +1087,46 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionNode {
  * The input for encoding StreamsGroupDescribeResponseTopologyDescriptionNode. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTopologyDescriptionNodeInit {
-  /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.name}. */
+  /**
+   * Identifies the node within the topology, such as `KSTREAM-SOURCE-0000000000`. Other nodes refer
+   * to it by this name in `successors`.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.name}.
+   */
   name: string;
-  /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.nodeType}. */
+  /**
+   * 1 for a source, which reads from topics, 2 for a processor, and 3 for a sink, which writes to a
+   * topic. It determines whether `sourceTopics`, `stores` or `sinkTopic` applies.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.nodeType}.
+   */
   nodeType: number;
-  /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.sourceTopics}. */
+  /**
+   * The names of the topics that a source node reads. It is empty for processors and sinks.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.sourceTopics}.
+   */
   sourceTopics: readonly string[];
-  /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.sinkTopic}. */
+  /**
+   * The topic that a sink node writes to. It is null for sources and processors, and for a sink
+   * that chooses the topic for each record.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.sinkTopic}.
+   */
   sinkTopic?: string | null | undefined;
-  /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.stores}. */
+  /**
+   * The names of the state stores that are connected to a processor node. It is empty for sources,
+   * sinks and stateless processors.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.stores}.
+   */
   stores: readonly string[];
-  /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.successors}. */
+  /**
+   * The names of the nodes to which this node forwards records. Predecessors are not sent, and can
+   * be derived from these lists.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.successors}.
+   */
   successors: readonly string[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -761,12 +1135,18 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionNodeInit {
 /** A struct in StreamsGroupDescribeResponse, versions 1. */
 export interface StreamsGroupDescribeResponseTopologyDescriptionSubtopology {
   /**
+   * Identifies the subtopology within the topology. Kafka Streams uses its number as a string, such
+   * as `0`, which is also the first part of a task ID.
+   *
    * Type string, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionSubtopology.SubtopologyId
    */
   subtopologyId: string;
   /**
+   * The source, processor and sink nodes of the subtopology. Their `successors` define the edges
+   * between them.
+   *
    * Type []TopologyDescriptionNode, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionSubtopology.Nodes
@@ -781,10 +1161,18 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionSubtopology {
  */
 export interface StreamsGroupDescribeResponseTopologyDescriptionSubtopologyInit {
   /**
+   * Identifies the subtopology within the topology. Kafka Streams uses its number as a string, such
+   * as `0`, which is also the first part of a task ID.
+   *
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionSubtopology.subtopologyId}.
    */
   subtopologyId: string;
-  /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionSubtopology.nodes}. */
+  /**
+   * The source, processor and sink nodes of the subtopology. Their `successors` define the edges
+   * between them.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionSubtopology.nodes}.
+   */
   nodes: readonly StreamsGroupDescribeResponseTopologyDescriptionNodeInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -793,12 +1181,18 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionSubtopologyInit 
 /** A struct in StreamsGroupDescribeResponse, versions 1. */
 export interface StreamsGroupDescribeResponseTopologyDescriptionGlobalStore {
   /**
+   * The node that reads the topic from which the global store is filled. Its `nodeType` must be 1
+   * (source).
+   *
    * Type TopologyDescriptionNode, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionGlobalStore.Source
    */
   source: StreamsGroupDescribeResponseTopologyDescriptionNode;
   /**
+   * The node that applies the source's records to the global store. Its `nodeType` must be 2
+   * (processor).
+   *
    * Type TopologyDescriptionNode, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionGlobalStore.Processor
@@ -812,9 +1206,19 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionGlobalStore {
  * The input for encoding StreamsGroupDescribeResponseTopologyDescriptionGlobalStore. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTopologyDescriptionGlobalStoreInit {
-  /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionGlobalStore.source}. */
+  /**
+   * The node that reads the topic from which the global store is filled. Its `nodeType` must be 1
+   * (source).
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionGlobalStore.source}.
+   */
   source: StreamsGroupDescribeResponseTopologyDescriptionNodeInit;
-  /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionGlobalStore.processor}. */
+  /**
+   * The node that applies the source's records to the global store. Its `nodeType` must be 2
+   * (processor).
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionGlobalStore.processor}.
+   */
   processor: StreamsGroupDescribeResponseTopologyDescriptionNodeInit;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -823,12 +1227,18 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionGlobalStoreInit 
 /** A struct in StreamsGroupDescribeResponse, versions 1. */
 export interface StreamsGroupDescribeResponseTopologyDescription {
   /**
+   * The independent parts of the processing graph, which are connected to each other only through
+   * topics.
+   *
    * Type []TopologyDescriptionSubtopology, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescription.Subtopologies
    */
   subtopologies: readonly StreamsGroupDescribeResponseTopologyDescriptionSubtopology[];
   /**
+   * The state stores of which every application instance keeps a full copy, as for a
+   * `GlobalKTable`. It is empty if the application has none.
+   *
    * Type []TopologyDescriptionGlobalStore, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescription.GlobalStores
@@ -842,9 +1252,19 @@ export interface StreamsGroupDescribeResponseTopologyDescription {
  * The input for encoding StreamsGroupDescribeResponseTopologyDescription. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTopologyDescriptionInit {
-  /** See {@linkcode StreamsGroupDescribeResponseTopologyDescription.subtopologies}. */
+  /**
+   * The independent parts of the processing graph, which are connected to each other only through
+   * topics.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopologyDescription.subtopologies}.
+   */
   subtopologies: readonly StreamsGroupDescribeResponseTopologyDescriptionSubtopologyInit[];
-  /** See {@linkcode StreamsGroupDescribeResponseTopologyDescription.globalStores}. */
+  /**
+   * The state stores of which every application instance keeps a full copy, as for a
+   * `GlobalKTable`. It is empty if the application has none.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseTopologyDescription.globalStores}.
+   */
   globalStores: readonly StreamsGroupDescribeResponseTopologyDescriptionGlobalStoreInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -853,72 +1273,109 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionInit {
 /** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseDescribedGroup {
   /**
+   * 0 if the group was described. Errors include NOT_COORDINATOR (16), GROUP_AUTHORIZATION_FAILED
+   * (30), GROUP_ID_NOT_FOUND (69), and TOPIC_AUTHORIZATION_FAILED (29) if the client may not
+   * describe one of the group's topics.
+   *
    * Type int16, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The name of the streams group, which is the application's `application.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.GroupId
    */
   groupId: string;
   /**
+   * `Empty` without members, `NotReady` while topics are missing or wrongly partitioned,
+   * `Assigning` while a new target assignment is pending, `Reconciling` while members move towards
+   * it, `Stable`, or `Dead`.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.GroupState
    */
   groupState: string;
   /**
+   * Increases whenever the group needs a new assignment, such as when its members, the topology's
+   * topics or the assignment configs change.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.GroupEpoch
    */
   groupEpoch: number;
   /**
+   * The group epoch for which the target assignment was computed. It is lower than `groupEpoch`
+   * while a new assignment is pending.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.AssignmentEpoch
    */
   assignmentEpoch: number;
   /**
+   * The subtopologies and topics from which the coordinator derives the group's tasks. It has no
+   * processor nodes, which are in `topologyDescription`. It is null if the group has an error.
+   *
    * Type Topology, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.Topology
    */
   topology: StreamsGroupDescribeResponseTopology | null;
   /**
+   * One entry for each stream thread in the group, in no particular order. It is empty if the group
+   * has no members or has an error.
+   *
    * Type []Member, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.Members
    */
   members: readonly StreamsGroupDescribeResponseMember[];
   /**
+   * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is -2147483648 if it was not requested.
+   *
    * Type int32, versions 0+, default -2147483648.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.AuthorizedOperations
    */
   authorizedOperations: number;
   /**
+   * The application's full processing graph, from the broker's topology description plugin
+   * (KIP-1331). It is null unless `topologyDescriptionStatus` is 3.
+   *
    * Type TopologyDescription, versions 1+, nullable in 1+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.TopologyDescription
    */
   topologyDescription: StreamsGroupDescribeResponseTopologyDescription | null;
   /**
+   * Whether `topologyDescription` is present, and if not, why: 0 for NOT_REQUESTED, 1 for
+   * NOT_STORED, 2 for ERROR in the plugin, and 3 for AVAILABLE.
+   *
    * Type int8, versions 1+, default 0.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.TopologyDescriptionStatus
    */
   topologyDescriptionStatus: number;
   /**
+   * The task assignor that the coordinator uses for the group, such as `sticky`, which the group's
+   * `streams.assignor.name` config can select (KIP-1357). It is null if the group has an error.
+   *
    * Type string, versions 1+, nullable in 1+, default null, ignorable.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.AssignorName
@@ -932,43 +1389,118 @@ export interface StreamsGroupDescribeResponseDescribedGroup {
  * The input for encoding StreamsGroupDescribeResponseDescribedGroup. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseDescribedGroupInit {
-  /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.errorCode}. */
+  /**
+   * 0 if the group was described. Errors include NOT_COORDINATOR (16), GROUP_AUTHORIZATION_FAILED
+   * (30), GROUP_ID_NOT_FOUND (69), and TOPIC_AUTHORIZATION_FAILED (29) if the client may not
+   * describe one of the group's topics.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.groupId}. */
+  /**
+   * The name of the streams group, which is the application's `application.id` config.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.groupState}. */
+  /**
+   * `Empty` without members, `NotReady` while topics are missing or wrongly partitioned,
+   * `Assigning` while a new target assignment is pending, `Reconciling` while members move towards
+   * it, `Stable`, or `Dead`.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.groupState}.
+   */
   groupState: string;
-  /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.groupEpoch}. */
+  /**
+   * Increases whenever the group needs a new assignment, such as when its members, the topology's
+   * topics or the assignment configs change.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.groupEpoch}.
+   */
   groupEpoch: number;
-  /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.assignmentEpoch}. */
+  /**
+   * The group epoch for which the target assignment was computed. It is lower than `groupEpoch`
+   * while a new assignment is pending.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.assignmentEpoch}.
+   */
   assignmentEpoch: number;
-  /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.topology}. */
+  /**
+   * The subtopologies and topics from which the coordinator derives the group's tasks. It has no
+   * processor nodes, which are in `topologyDescription`. It is null if the group has an error.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.topology}.
+   */
   topology?: StreamsGroupDescribeResponseTopologyInit | null | undefined;
-  /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.members}. */
+  /**
+   * One entry for each stream thread in the group, in no particular order. It is empty if the group
+   * has no members or has an error.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.members}.
+   */
   members: readonly StreamsGroupDescribeResponseMemberInit[];
-  /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.authorizedOperations}. */
+  /**
+   * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is -2147483648 if it was not requested.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.authorizedOperations}.
+   */
   authorizedOperations?: number | undefined;
-  /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.topologyDescription}. */
+  /**
+   * The application's full processing graph, from the broker's topology description plugin
+   * (KIP-1331). It is null unless `topologyDescriptionStatus` is 3.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.topologyDescription}.
+   */
   topologyDescription?: StreamsGroupDescribeResponseTopologyDescriptionInit | null | undefined;
-  /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.topologyDescriptionStatus}. */
+  /**
+   * Whether `topologyDescription` is present, and if not, why: 0 for NOT_REQUESTED, 1 for
+   * NOT_STORED, 2 for ERROR in the plugin, and 3 for AVAILABLE.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.topologyDescriptionStatus}.
+   */
   topologyDescriptionStatus?: number | undefined;
-  /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.assignorName}. */
+  /**
+   * The task assignor that the coordinator uses for the group, such as `sticky`, which the group's
+   * `streams.assignor.name` config can select (KIP-1357). It is null if the group has an error.
+   *
+   * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.assignorName}.
+   */
   assignorName?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 89. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Returns the state, topology and members of each streams group. GROUP_ID_NOT_FOUND (69) means
+ * that the group does not exist or has another type. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * A response with API key 89. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface StreamsGroupDescribeResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each requested group, including those that failed. Match them by `groupId`,
+   * because the order can differ from the request.
+   *
    * Type []DescribedGroup, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Groups
@@ -981,12 +1513,28 @@ export interface StreamsGroupDescribeResponse {
 }
 
 /**
+ * Returns the state, topology and members of each streams group. GROUP_ID_NOT_FOUND (69) means
+ * that the group does not exist or has another type. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
  * The input for encoding StreamsGroupDescribeResponse. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseInit {
-  /** See {@linkcode StreamsGroupDescribeResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode StreamsGroupDescribeResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode StreamsGroupDescribeResponse.groups}. */
+  /**
+   * One entry for each requested group, including those that failed. Match them by `groupId`,
+   * because the order can differ from the request.
+   *
+   * See {@linkcode StreamsGroupDescribeResponse.groups}.
+   */
   groups: readonly StreamsGroupDescribeResponseDescribedGroupInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -1829,7 +2377,20 @@ function writeStreamsGroupDescribeResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The StreamsGroupDescribe API for clients: encodes requests and decodes responses. */
+/**
+ * The StreamsGroupDescribe API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to a group coordinator to get the state, topology, members and tasks
+ * of streams groups (KIP-1071). Applications that use the classic protocol are described with
+ * DescribeGroups instead. It requires `DESCRIBE` on each group.
+ *
+ * Returns the state, topology and members of each streams group. GROUP_ID_NOT_FOUND (69) means
+ * that the group does not exist or has another type. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * See {@linkcode StreamsGroupDescribeRequest} and {@linkcode StreamsGroupDescribeResponse} for the fields.
+ */
 export const StreamsGroupDescribe: Api<
   StreamsGroupDescribeRequestInit,
   StreamsGroupDescribeResponse

@@ -3,6 +3,11 @@
 /**
  * The StreamsGroupHeartbeat API (key 88), versions 0-1.
  *
+ * Each stream thread of a Kafka Streams application sends this to the group coordinator to join a
+ * streams group, stay in it, report its tasks and leave (KIP-1071, `group.protocol=streams`). The
+ * member sends its topology when it joins, and the broker creates the internal topics and assigns
+ * tasks. Most fields can be omitted while they are unchanged.
+ *
  * @module
  */
 import {
@@ -128,12 +133,17 @@ export const StreamsGroupHeartbeatRequestCodec: MessageCodec<
 /** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestKeyValue {
   /**
+   * The name of a topic config, such as `cleanup.policy`, or of a client tag, without the
+   * `client.tag.` prefix.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json KeyValue.Key
    */
   key: string;
   /**
+   * The setting of that topic config or client tag, as text, such as `compact` or `eu-west-1a`.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json KeyValue.Value
@@ -147,9 +157,18 @@ export interface StreamsGroupHeartbeatRequestKeyValue {
  * The input for encoding StreamsGroupHeartbeatRequestKeyValue. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestKeyValueInit {
-  /** See {@linkcode StreamsGroupHeartbeatRequestKeyValue.key}. */
+  /**
+   * The name of a topic config, such as `cleanup.policy`, or of a client tag, without the
+   * `client.tag.` prefix.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestKeyValue.key}.
+   */
   key: string;
-  /** See {@linkcode StreamsGroupHeartbeatRequestKeyValue.value}. */
+  /**
+   * The setting of that topic config or client tag, as text, such as `compact` or `eu-west-1a`.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestKeyValue.value}.
+   */
   value: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -158,24 +177,36 @@ export interface StreamsGroupHeartbeatRequestKeyValueInit {
 /** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestTopicInfo {
   /**
+   * The full name of the internal topic, which normally starts with the `application.id` and ends
+   * with `-changelog` or `-repartition`.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TopicInfo.Name
    */
   name: string;
   /**
+   * The partition count that a repartition topic must have, or 0 to let the coordinator derive it.
+   * For a changelog topic, anything but 0 fails with STREAMS_INVALID_TOPOLOGY (130).
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TopicInfo.Partitions
    */
   partitions: number;
   /**
+   * The number of replicas with which the broker creates the topic if it is missing. With 0 or -1,
+   * `default.replication.factor` applies.
+   *
    * Type int16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TopicInfo.ReplicationFactor
    */
   replicationFactor: number;
   /**
+   * The topic configs, such as `cleanup.policy`, with which the broker creates the topic if it is
+   * missing. They are not applied to a topic that exists.
+   *
    * Type []KeyValue, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TopicInfo.TopicConfigs
@@ -189,13 +220,33 @@ export interface StreamsGroupHeartbeatRequestTopicInfo {
  * The input for encoding StreamsGroupHeartbeatRequestTopicInfo. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestTopicInfoInit {
-  /** See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.name}. */
+  /**
+   * The full name of the internal topic, which normally starts with the `application.id` and ends
+   * with `-changelog` or `-repartition`.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.name}.
+   */
   name: string;
-  /** See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.partitions}. */
+  /**
+   * The partition count that a repartition topic must have, or 0 to let the coordinator derive it.
+   * For a changelog topic, anything but 0 fails with STREAMS_INVALID_TOPOLOGY (130).
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.partitions}.
+   */
   partitions: number;
-  /** See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.replicationFactor}. */
+  /**
+   * The number of replicas with which the broker creates the topic if it is missing. With 0 or -1,
+   * `default.replication.factor` applies.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.replicationFactor}.
+   */
   replicationFactor: number;
-  /** See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.topicConfigs}. */
+  /**
+   * The topic configs, such as `cleanup.policy`, with which the broker creates the topic if it is
+   * missing. They are not applied to a topic that exists.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.topicConfigs}.
+   */
   topicConfigs: readonly StreamsGroupHeartbeatRequestKeyValueInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -204,18 +255,27 @@ export interface StreamsGroupHeartbeatRequestTopicInfoInit {
 /** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestCopartitionGroup {
   /**
+   * The input topics in this set, as positions, counted from 0, in the subtopology's
+   * `sourceTopics`.
+   *
    * Type []int16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json CopartitionGroup.SourceTopics
    */
   sourceTopics: readonly number[];
   /**
+   * The patterns whose topics are in this set, as positions, counted from 0, in the subtopology's
+   * `sourceTopicRegex`.
+   *
    * Type []int16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json CopartitionGroup.SourceTopicRegex
    */
   sourceTopicRegex: readonly number[];
   /**
+   * The repartition topics in this set, as positions, counted from 0, in the subtopology's
+   * `repartitionSourceTopics`.
+   *
    * Type []int16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json CopartitionGroup.RepartitionSourceTopics
@@ -230,14 +290,23 @@ export interface StreamsGroupHeartbeatRequestCopartitionGroup {
  */
 export interface StreamsGroupHeartbeatRequestCopartitionGroupInit {
   /**
+   * The input topics in this set, as positions, counted from 0, in the subtopology's
+   * `sourceTopics`.
+   *
    * See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.sourceTopics}. Default: empty.
    */
   sourceTopics?: readonly number[] | undefined;
   /**
+   * The patterns whose topics are in this set, as positions, counted from 0, in the subtopology's
+   * `sourceTopicRegex`.
+   *
    * See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.sourceTopicRegex}. Default: empty.
    */
   sourceTopicRegex?: readonly number[] | undefined;
   /**
+   * The repartition topics in this set, as positions, counted from 0, in the subtopology's
+   * `repartitionSourceTopics`.
+   *
    * See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.repartitionSourceTopics}. Default: empty.
    */
   repartitionSourceTopics?: readonly number[] | undefined;
@@ -248,42 +317,63 @@ export interface StreamsGroupHeartbeatRequestCopartitionGroupInit {
 /** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestSubtopology {
   /**
+   * Identifies the subtopology within the topology. Kafka Streams uses its number as a string, such
+   * as `0`, which is also the first part of a task ID.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.SubtopologyId
    */
   subtopologyId: string;
   /**
+   * The input topics that the subtopology reads, apart from repartition topics. The broker does not
+   * create them, and reports the status MISSING_SOURCE_TOPICS until they exist.
+   *
    * Type []string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.SourceTopics
    */
   sourceTopics: readonly string[];
   /**
+   * Patterns that select further input topics by name. As of Kafka 4.4, the coordinator rejects a
+   * list that is not empty with INVALID_REQUEST (42).
+   *
    * Type []string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.SourceTopicRegex
    */
   sourceTopicRegex: readonly string[];
   /**
+   * The topics that back the subtopology's state stores. The broker creates missing ones with one
+   * partition per task, so their `partitions` must be 0.
+   *
    * Type []TopicInfo, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.StateChangelogTopics
    */
   stateChangelogTopics: readonly StreamsGroupHeartbeatRequestTopicInfo[];
   /**
+   * The repartition topics that this subtopology writes to, each of which another subtopology
+   * reads. Ordinary output topics are not included.
+   *
    * Type []string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.RepartitionSinkTopics
    */
   repartitionSinkTopics: readonly string[];
   /**
+   * The repartition topics that this subtopology reads, with the settings that the broker uses to
+   * create them if they are missing.
+   *
    * Type []TopicInfo, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.RepartitionSourceTopics
    */
   repartitionSourceTopics: readonly StreamsGroupHeartbeatRequestTopicInfo[];
   /**
+   * Sets of input topics that need equal partition counts, such as the two sides of a join. If the
+   * counts differ, the coordinator reports the status INCORRECTLY_PARTITIONED_TOPICS.
+   *
    * Type []CopartitionGroup, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.CopartitionGroups
@@ -297,27 +387,52 @@ export interface StreamsGroupHeartbeatRequestSubtopology {
  * The input for encoding StreamsGroupHeartbeatRequestSubtopology. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestSubtopologyInit {
-  /** See {@linkcode StreamsGroupHeartbeatRequestSubtopology.subtopologyId}. */
+  /**
+   * Identifies the subtopology within the topology. Kafka Streams uses its number as a string, such
+   * as `0`, which is also the first part of a task ID.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.subtopologyId}.
+   */
   subtopologyId: string;
-  /** See {@linkcode StreamsGroupHeartbeatRequestSubtopology.sourceTopics}. Default: empty. */
+  /**
+   * The input topics that the subtopology reads, apart from repartition topics. The broker does not
+   * create them, and reports the status MISSING_SOURCE_TOPICS until they exist.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.sourceTopics}. Default: empty.
+   */
   sourceTopics?: readonly string[] | undefined;
   /**
+   * Patterns that select further input topics by name. As of Kafka 4.4, the coordinator rejects a
+   * list that is not empty with INVALID_REQUEST (42).
+   *
    * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.sourceTopicRegex}. Default: empty.
    */
   sourceTopicRegex?: readonly string[] | undefined;
   /**
+   * The topics that back the subtopology's state stores. The broker creates missing ones with one
+   * partition per task, so their `partitions` must be 0.
+   *
    * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.stateChangelogTopics}. Default: empty.
    */
   stateChangelogTopics?: readonly StreamsGroupHeartbeatRequestTopicInfoInit[] | undefined;
   /**
+   * The repartition topics that this subtopology writes to, each of which another subtopology
+   * reads. Ordinary output topics are not included.
+   *
    * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.repartitionSinkTopics}. Default: empty.
    */
   repartitionSinkTopics?: readonly string[] | undefined;
   /**
+   * The repartition topics that this subtopology reads, with the settings that the broker uses to
+   * create them if they are missing.
+   *
    * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.repartitionSourceTopics}. Default: empty.
    */
   repartitionSourceTopics?: readonly StreamsGroupHeartbeatRequestTopicInfoInit[] | undefined;
   /**
+   * Sets of input topics that need equal partition counts, such as the two sides of a join. If the
+   * counts differ, the coordinator reports the status INCORRECTLY_PARTITIONED_TOPICS.
+   *
    * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.copartitionGroups}. Default: empty.
    */
   copartitionGroups?: readonly StreamsGroupHeartbeatRequestCopartitionGroupInit[] | undefined;
@@ -328,12 +443,19 @@ export interface StreamsGroupHeartbeatRequestSubtopologyInit {
 /** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestTopology {
   /**
+   * The version of the application's topology. A member with a lower epoch than the group's
+   * receives the status STALE_TOPOLOGY. Otherwise its topology must equal the group's, because
+   * Kafka does not support updates yet.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Topology.Epoch
    */
   epoch: number;
   /**
+   * The parts of the topology that are connected to each other only through topics. Each is run as
+   * one task per input partition.
+   *
    * Type []Subtopology, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Topology.Subtopologies
@@ -347,9 +469,20 @@ export interface StreamsGroupHeartbeatRequestTopology {
  * The input for encoding StreamsGroupHeartbeatRequestTopology. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestTopologyInit {
-  /** See {@linkcode StreamsGroupHeartbeatRequestTopology.epoch}. */
+  /**
+   * The version of the application's topology. A member with a lower epoch than the group's
+   * receives the status STALE_TOPOLOGY. Otherwise its topology must equal the group's, because
+   * Kafka does not support updates yet.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestTopology.epoch}.
+   */
   epoch: number;
-  /** See {@linkcode StreamsGroupHeartbeatRequestTopology.subtopologies}. */
+  /**
+   * The parts of the topology that are connected to each other only through topics. Each is run as
+   * one task per input partition.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestTopology.subtopologies}.
+   */
   subtopologies: readonly StreamsGroupHeartbeatRequestSubtopologyInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -358,12 +491,17 @@ export interface StreamsGroupHeartbeatRequestTopologyInit {
 /** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestTaskIds {
   /**
+   * The `subtopologyId` of the subtopology that these tasks run.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskIds.SubtopologyId
    */
   subtopologyId: string;
   /**
+   * One partition number for each task. A task processes that partition of each input topic of the
+   * subtopology, so subtopology `0` and partition 3 make task `0_3`.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskIds.Partitions
@@ -377,9 +515,18 @@ export interface StreamsGroupHeartbeatRequestTaskIds {
  * The input for encoding StreamsGroupHeartbeatRequestTaskIds. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestTaskIdsInit {
-  /** See {@linkcode StreamsGroupHeartbeatRequestTaskIds.subtopologyId}. */
+  /**
+   * The `subtopologyId` of the subtopology that these tasks run.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestTaskIds.subtopologyId}.
+   */
   subtopologyId: string;
-  /** See {@linkcode StreamsGroupHeartbeatRequestTaskIds.partitions}. */
+  /**
+   * One partition number for each task. A task processes that partition of each input topic of the
+   * subtopology, so subtopology `0` and partition 3 make task `0_3`.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestTaskIds.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -388,12 +535,18 @@ export interface StreamsGroupHeartbeatRequestTaskIdsInit {
 /** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestEndpoint {
   /**
+   * The host part of the instance's `application.server` config. Kafka passes it on and never
+   * connects to it.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Endpoint.Host
    */
   host: string;
   /**
+   * The port part of the instance's `application.server` config, on which the application serves
+   * interactive queries.
+   *
    * Type uint16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Endpoint.Port
@@ -407,9 +560,19 @@ export interface StreamsGroupHeartbeatRequestEndpoint {
  * The input for encoding StreamsGroupHeartbeatRequestEndpoint. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestEndpointInit {
-  /** See {@linkcode StreamsGroupHeartbeatRequestEndpoint.host}. */
+  /**
+   * The host part of the instance's `application.server` config. Kafka passes it on and never
+   * connects to it.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode StreamsGroupHeartbeatRequestEndpoint.port}. */
+  /**
+   * The port part of the instance's `application.server` config, on which the application serves
+   * interactive queries.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestEndpoint.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -418,18 +581,27 @@ export interface StreamsGroupHeartbeatRequestEndpointInit {
 /** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestTaskOffset {
   /**
+   * The `subtopologyId` of the subtopology that the task runs. With `partition`, it identifies the
+   * task.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskOffset.SubtopologyId
    */
   subtopologyId: string;
   /**
+   * The number of the input partition that the task processes, which is the second part of its task
+   * ID.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskOffset.Partition
    */
   partition: number;
   /**
+   * A sum over all changelog partitions of the task: of the positions of its local state in
+   * `taskOffsets`, and of the end offsets in `taskEndOffsets`.
+   *
    * Type int64, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskOffset.Offset
@@ -443,115 +615,191 @@ export interface StreamsGroupHeartbeatRequestTaskOffset {
  * The input for encoding StreamsGroupHeartbeatRequestTaskOffset. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestTaskOffsetInit {
-  /** See {@linkcode StreamsGroupHeartbeatRequestTaskOffset.subtopologyId}. */
+  /**
+   * The `subtopologyId` of the subtopology that the task runs. With `partition`, it identifies the
+   * task.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestTaskOffset.subtopologyId}.
+   */
   subtopologyId: string;
-  /** See {@linkcode StreamsGroupHeartbeatRequestTaskOffset.partition}. */
+  /**
+   * The number of the input partition that the task processes, which is the second part of its task
+   * ID.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestTaskOffset.partition}.
+   */
   partition: number;
-  /** See {@linkcode StreamsGroupHeartbeatRequestTaskOffset.offset}. */
+  /**
+   * A sum over all changelog partitions of the task: of the positions of its local state in
+   * `taskOffsets`, and of the end offsets in `taskEndOffsets`.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequestTaskOffset.offset}.
+   */
   offset: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 88. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Each stream thread of a Kafka Streams application sends this to the group coordinator to join a
+ * streams group, stay in it, report its tasks and leave (KIP-1071, `group.protocol=streams`). The
+ * member sends its topology when it joins, and the broker creates the internal topics and assigns
+ * tasks. Most fields can be omitted while they are unchanged.
+ *
+ * A request with API key 88. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface StreamsGroupHeartbeatRequest {
   /**
+   * The name of the streams group, which is the application's `application.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from StreamsGroupHeartbeatRequest.json GroupId
    */
   groupId: string;
   /**
+   * An ID that the member generates, normally a UUID, and keeps when it rejoins. It must not be
+   * empty.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json MemberId
    */
   memberId: string;
   /**
+   * The epoch from the last response, or a `MemberEpoch` constant: `JOIN_GROUP` (0), `LEAVE_GROUP`
+   * (-1), or `LEAVE_GROUP_STATIC` (-2) for a static member that will return.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json MemberEpoch
    */
   memberEpoch: number;
   /**
+   * The `endpointInformationEpoch` of the last response. If it differs from the group's, the
+   * coordinator returns `partitionsByUserEndpoint`.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json EndpointInformationEpoch
    */
   endpointInformationEpoch: number;
   /**
+   * Identifies a static member across restarts, based on `group.instance.id`, and is null for a
+   * dynamic member. Before Kafka 4.4, any value other than null fails with INVALID_REQUEST (42).
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json InstanceId
    */
   instanceId: string | null;
   /**
+   * The rack in which the member runs, which is made available to the assignor. Null means that
+   * there is none or keeps the last value. An empty string is rejected.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json RackId
    */
   rackId: string | null;
   /**
+   * How long the coordinator waits for the member to revoke tasks before it removes the member, in
+   * milliseconds, from `max.poll.interval.ms`. It is required when joining. Afterwards, -1 keeps
+   * the last value.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from StreamsGroupHeartbeatRequest.json RebalanceTimeoutMs
    */
   rebalanceTimeoutMs: number;
   /**
+   * The topics that the application reads and needs, from which the coordinator derives the tasks.
+   * It is required when joining, and must be null in other heartbeats. The first member's topology
+   * becomes the group's.
+   *
    * Type Topology, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Topology
    */
   topology: StreamsGroupHeartbeatRequestTopology | null;
   /**
+   * The tasks whose input the member processes now. The three task lists must be empty when
+   * joining. Afterwards, either send all three, or set all three to null if they are unchanged.
+   *
    * Type []TaskIds, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json ActiveTasks
    */
   activeTasks: readonly StreamsGroupHeartbeatRequestTaskIds[] | null;
   /**
+   * The tasks for which the member keeps a copy of the state, for failover, without processing
+   * input. It must be null exactly when `activeTasks` is null.
+   *
    * Type []TaskIds, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json StandbyTasks
    */
   standbyTasks: readonly StreamsGroupHeartbeatRequestTaskIds[] | null;
   /**
+   * The tasks whose state the member is restoring in order to take them over. It must be null
+   * exactly when `activeTasks` is null. Before Kafka 4.4, the coordinator rejects a list that is
+   * not empty.
+   *
    * Type []TaskIds, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json WarmupTasks
    */
   warmupTasks: readonly StreamsGroupHeartbeatRequestTaskIds[] | null;
   /**
+   * The UUID of the application instance, which its stream threads share. The assignor uses it to
+   * keep copies of a task on different instances. Null keeps the last value.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json ProcessId
    */
   processId: string | null;
   /**
+   * The instance's `application.server` config, at which other instances can reach it for
+   * interactive queries. It is null if it is not set, and can be null after joining if it is
+   * unchanged.
+   *
    * Type Endpoint, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json UserEndpoint
    */
   userEndpoint: StreamsGroupHeartbeatRequestEndpoint | null;
   /**
+   * The instance's `client.tag.` configs, such as its zone, by which standby tasks can be spread
+   * across locations. Null keeps the last tags.
+   *
    * Type []KeyValue, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json ClientTags
    */
   clientTags: readonly StreamsGroupHeartbeatRequestKeyValue[] | null;
   /**
+   * How far the member's local state has caught up with the changelogs, for each task, so that the
+   * assignor can estimate lag. Null keeps the last values. Before Kafka 4.4, it must be null.
+   *
    * Type []TaskOffset, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskOffsets
    */
   taskOffsets: readonly StreamsGroupHeartbeatRequestTaskOffset[] | null;
   /**
+   * Where the changelogs end, for each task. The difference from `taskOffsets` is the task's lag.
+   * Null keeps the last values. Before Kafka 4.4, it must be null.
+   *
    * Type []TaskOffset, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskEndOffsets
    */
   taskEndOffsets: readonly StreamsGroupHeartbeatRequestTaskOffset[] | null;
   /**
+   * Set this to true to stop the whole application, as after a fatal error. The coordinator then
+   * returns the status SHUTDOWN_APPLICATION to every member.
+   *
    * Type bool, versions 0+, default false.
    *
    * @generated from StreamsGroupHeartbeatRequest.json ShutdownApplication
@@ -564,42 +812,135 @@ export interface StreamsGroupHeartbeatRequest {
 }
 
 /**
+ * Each stream thread of a Kafka Streams application sends this to the group coordinator to join a
+ * streams group, stay in it, report its tasks and leave (KIP-1071, `group.protocol=streams`). The
+ * member sends its topology when it joins, and the broker creates the internal topics and assigns
+ * tasks. Most fields can be omitted while they are unchanged.
+ *
  * The input for encoding StreamsGroupHeartbeatRequest. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestInit {
-  /** See {@linkcode StreamsGroupHeartbeatRequest.groupId}. */
+  /**
+   * The name of the streams group, which is the application's `application.id` config.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.memberId}. */
+  /**
+   * An ID that the member generates, normally a UUID, and keeps when it rejoins. It must not be
+   * empty.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.memberEpoch}. */
+  /**
+   * The epoch from the last response, or a `MemberEpoch` constant: `JOIN_GROUP` (0), `LEAVE_GROUP`
+   * (-1), or `LEAVE_GROUP_STATIC` (-2) for a static member that will return.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.memberEpoch}.
+   */
   memberEpoch: number;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.endpointInformationEpoch}. */
+  /**
+   * The `endpointInformationEpoch` of the last response. If it differs from the group's, the
+   * coordinator returns `partitionsByUserEndpoint`.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.endpointInformationEpoch}.
+   */
   endpointInformationEpoch: number;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.instanceId}. */
+  /**
+   * Identifies a static member across restarts, based on `group.instance.id`, and is null for a
+   * dynamic member. Before Kafka 4.4, any value other than null fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.instanceId}.
+   */
   instanceId?: string | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.rackId}. */
+  /**
+   * The rack in which the member runs, which is made available to the assignor. Null means that
+   * there is none or keeps the last value. An empty string is rejected.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.rackId}.
+   */
   rackId?: string | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.rebalanceTimeoutMs}. */
+  /**
+   * How long the coordinator waits for the member to revoke tasks before it removes the member, in
+   * milliseconds, from `max.poll.interval.ms`. It is required when joining. Afterwards, -1 keeps
+   * the last value.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.rebalanceTimeoutMs}.
+   */
   rebalanceTimeoutMs?: number | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.topology}. */
+  /**
+   * The topics that the application reads and needs, from which the coordinator derives the tasks.
+   * It is required when joining, and must be null in other heartbeats. The first member's topology
+   * becomes the group's.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.topology}.
+   */
   topology?: StreamsGroupHeartbeatRequestTopologyInit | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.activeTasks}. */
+  /**
+   * The tasks whose input the member processes now. The three task lists must be empty when
+   * joining. Afterwards, either send all three, or set all three to null if they are unchanged.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.activeTasks}.
+   */
   activeTasks?: readonly StreamsGroupHeartbeatRequestTaskIdsInit[] | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.standbyTasks}. */
+  /**
+   * The tasks for which the member keeps a copy of the state, for failover, without processing
+   * input. It must be null exactly when `activeTasks` is null.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.standbyTasks}.
+   */
   standbyTasks?: readonly StreamsGroupHeartbeatRequestTaskIdsInit[] | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.warmupTasks}. */
+  /**
+   * The tasks whose state the member is restoring in order to take them over. It must be null
+   * exactly when `activeTasks` is null. Before Kafka 4.4, the coordinator rejects a list that is
+   * not empty.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.warmupTasks}.
+   */
   warmupTasks?: readonly StreamsGroupHeartbeatRequestTaskIdsInit[] | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.processId}. */
+  /**
+   * The UUID of the application instance, which its stream threads share. The assignor uses it to
+   * keep copies of a task on different instances. Null keeps the last value.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.processId}.
+   */
   processId?: string | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.userEndpoint}. */
+  /**
+   * The instance's `application.server` config, at which other instances can reach it for
+   * interactive queries. It is null if it is not set, and can be null after joining if it is
+   * unchanged.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.userEndpoint}.
+   */
   userEndpoint?: StreamsGroupHeartbeatRequestEndpointInit | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.clientTags}. */
+  /**
+   * The instance's `client.tag.` configs, such as its zone, by which standby tasks can be spread
+   * across locations. Null keeps the last tags.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.clientTags}.
+   */
   clientTags?: readonly StreamsGroupHeartbeatRequestKeyValueInit[] | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.taskOffsets}. */
+  /**
+   * How far the member's local state has caught up with the changelogs, for each task, so that the
+   * assignor can estimate lag. Null keeps the last values. Before Kafka 4.4, it must be null.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.taskOffsets}.
+   */
   taskOffsets?: readonly StreamsGroupHeartbeatRequestTaskOffsetInit[] | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.taskEndOffsets}. */
+  /**
+   * Where the changelogs end, for each task. The difference from `taskOffsets` is the task's lag.
+   * Null keeps the last values. Before Kafka 4.4, it must be null.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.taskEndOffsets}.
+   */
   taskEndOffsets?: readonly StreamsGroupHeartbeatRequestTaskOffsetInit[] | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatRequest.shutdownApplication}. */
+  /**
+   * Set this to true to stop the whole application, as after a fatal error. The coordinator then
+   * returns the status SHUTDOWN_APPLICATION to every member.
+   *
+   * See {@linkcode StreamsGroupHeartbeatRequest.shutdownApplication}.
+   */
   shutdownApplication?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -1158,12 +1499,19 @@ export const StreamsGroupHeartbeatResponseCodec: MessageCodec<
 /** A struct in StreamsGroupHeartbeatResponse, versions 0-1. */
 export interface StreamsGroupHeartbeatResponseStatus {
   /**
+   * 0 for STALE_TOPOLOGY, 1 for MISSING_SOURCE_TOPICS, 2 for INCORRECTLY_PARTITIONED_TOPICS, 3 for
+   * MISSING_INTERNAL_TOPICS, 4 for SHUTDOWN_APPLICATION, 5 for ASSIGNMENT_DELAYED and, from version
+   * 1, 6 for MISSING_CLIENT_TAGS.
+   *
    * Type int8, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json Status.StatusCode
    */
   statusCode: number;
   /**
+   * An explanation for people to read, such as the names of the missing topics. Its wording is not
+   * stable, so branch on `statusCode`.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json Status.StatusDetail
@@ -1177,9 +1525,20 @@ export interface StreamsGroupHeartbeatResponseStatus {
  * The input for encoding StreamsGroupHeartbeatResponseStatus. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatResponseStatusInit {
-  /** See {@linkcode StreamsGroupHeartbeatResponseStatus.statusCode}. */
+  /**
+   * 0 for STALE_TOPOLOGY, 1 for MISSING_SOURCE_TOPICS, 2 for INCORRECTLY_PARTITIONED_TOPICS, 3 for
+   * MISSING_INTERNAL_TOPICS, 4 for SHUTDOWN_APPLICATION, 5 for ASSIGNMENT_DELAYED and, from version
+   * 1, 6 for MISSING_CLIENT_TAGS.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponseStatus.statusCode}.
+   */
   statusCode: number;
-  /** See {@linkcode StreamsGroupHeartbeatResponseStatus.statusDetail}. */
+  /**
+   * An explanation for people to read, such as the names of the missing topics. Its wording is not
+   * stable, so branch on `statusCode`.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponseStatus.statusDetail}.
+   */
   statusDetail: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -1188,12 +1547,17 @@ export interface StreamsGroupHeartbeatResponseStatusInit {
 /** A struct in StreamsGroupHeartbeatResponse, versions 0-1. */
 export interface StreamsGroupHeartbeatResponseTaskIds {
   /**
+   * The `subtopologyId` of the subtopology that these tasks run.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json TaskIds.SubtopologyId
    */
   subtopologyId: string;
   /**
+   * One partition number for each task. A task processes that partition of each input topic of the
+   * subtopology, so subtopology `0` and partition 3 make task `0_3`.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json TaskIds.Partitions
@@ -1207,9 +1571,18 @@ export interface StreamsGroupHeartbeatResponseTaskIds {
  * The input for encoding StreamsGroupHeartbeatResponseTaskIds. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatResponseTaskIdsInit {
-  /** See {@linkcode StreamsGroupHeartbeatResponseTaskIds.subtopologyId}. */
+  /**
+   * The `subtopologyId` of the subtopology that these tasks run.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponseTaskIds.subtopologyId}.
+   */
   subtopologyId: string;
-  /** See {@linkcode StreamsGroupHeartbeatResponseTaskIds.partitions}. */
+  /**
+   * One partition number for each task. A task processes that partition of each input topic of the
+   * subtopology, so subtopology `0` and partition 3 make task `0_3`.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponseTaskIds.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -1218,12 +1591,18 @@ export interface StreamsGroupHeartbeatResponseTaskIdsInit {
 /** A struct in StreamsGroupHeartbeatResponse, versions 0-1. */
 export interface StreamsGroupHeartbeatResponseEndpoint {
   /**
+   * The host part of the instance's `application.server` config. Kafka passes it on and never
+   * connects to it.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json Endpoint.Host
    */
   host: string;
   /**
+   * The port part of the instance's `application.server` config, on which the application serves
+   * interactive queries.
+   *
    * Type uint16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json Endpoint.Port
@@ -1237,9 +1616,19 @@ export interface StreamsGroupHeartbeatResponseEndpoint {
  * The input for encoding StreamsGroupHeartbeatResponseEndpoint. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatResponseEndpointInit {
-  /** See {@linkcode StreamsGroupHeartbeatResponseEndpoint.host}. */
+  /**
+   * The host part of the instance's `application.server` config. Kafka passes it on and never
+   * connects to it.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponseEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode StreamsGroupHeartbeatResponseEndpoint.port}. */
+  /**
+   * The port part of the instance's `application.server` config, on which the application serves
+   * interactive queries.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponseEndpoint.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -1248,12 +1637,16 @@ export interface StreamsGroupHeartbeatResponseEndpointInit {
 /** A struct in StreamsGroupHeartbeatResponse, versions 0-1. */
 export interface StreamsGroupHeartbeatResponseTopicPartition {
   /**
+   * The name of a source or repartition topic that the member's tasks read.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupHeartbeatResponse.json TopicPartition.Topic
    */
   topic: string;
   /**
+   * The numbers of this topic's partitions whose tasks the member hosts.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json TopicPartition.Partitions
@@ -1267,9 +1660,17 @@ export interface StreamsGroupHeartbeatResponseTopicPartition {
  * The input for encoding StreamsGroupHeartbeatResponseTopicPartition. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatResponseTopicPartitionInit {
-  /** See {@linkcode StreamsGroupHeartbeatResponseTopicPartition.topic}. */
+  /**
+   * The name of a source or repartition topic that the member's tasks read.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponseTopicPartition.topic}.
+   */
   topic: string;
-  /** See {@linkcode StreamsGroupHeartbeatResponseTopicPartition.partitions}. */
+  /**
+   * The numbers of this topic's partitions whose tasks the member hosts.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponseTopicPartition.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -1278,18 +1679,27 @@ export interface StreamsGroupHeartbeatResponseTopicPartitionInit {
 /** A struct in StreamsGroupHeartbeatResponse, versions 0-1. */
 export interface StreamsGroupHeartbeatResponseEndpointToPartitions {
   /**
+   * The member's `application.server` config. Stream threads of one instance share it, so it can
+   * appear in several entries.
+   *
    * Type Endpoint, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json EndpointToPartitions.UserEndpoint
    */
   userEndpoint: StreamsGroupHeartbeatResponseEndpoint;
   /**
+   * The source and repartition topic partitions of the member's active tasks, for which it has the
+   * latest state.
+   *
    * Type []TopicPartition, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json EndpointToPartitions.ActivePartitions
    */
   activePartitions: readonly StreamsGroupHeartbeatResponseTopicPartition[];
   /**
+   * The source and repartition topic partitions of the member's standby tasks, for which its state
+   * can be stale.
+   *
    * Type []TopicPartition, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json EndpointToPartitions.StandbyPartitions
@@ -1303,109 +1713,184 @@ export interface StreamsGroupHeartbeatResponseEndpointToPartitions {
  * The input for encoding StreamsGroupHeartbeatResponseEndpointToPartitions. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatResponseEndpointToPartitionsInit {
-  /** See {@linkcode StreamsGroupHeartbeatResponseEndpointToPartitions.userEndpoint}. */
+  /**
+   * The member's `application.server` config. Stream threads of one instance share it, so it can
+   * appear in several entries.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponseEndpointToPartitions.userEndpoint}.
+   */
   userEndpoint: StreamsGroupHeartbeatResponseEndpointInit;
-  /** See {@linkcode StreamsGroupHeartbeatResponseEndpointToPartitions.activePartitions}. */
+  /**
+   * The source and repartition topic partitions of the member's active tasks, for which it has the
+   * latest state.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponseEndpointToPartitions.activePartitions}.
+   */
   activePartitions: readonly StreamsGroupHeartbeatResponseTopicPartitionInit[];
-  /** See {@linkcode StreamsGroupHeartbeatResponseEndpointToPartitions.standbyPartitions}. */
+  /**
+   * The source and repartition topic partitions of the member's standby tasks, for which its state
+   * can be stale.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponseEndpointToPartitions.standbyPartitions}.
+   */
   standbyPartitions: readonly StreamsGroupHeartbeatResponseTopicPartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 88. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Returns the member's epoch, the group's status and, when needed, the member's tasks. After
+ * FENCED_MEMBER_EPOCH (110) or UNKNOWN_MEMBER_ID (25), the member abandons its tasks and rejoins
+ * with epoch 0. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), find the
+ * coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * A response with API key 88. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface StreamsGroupHeartbeatResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the heartbeat was accepted, even if `status` reports a problem. Fatal errors include
+   * TOPIC_AUTHORIZATION_FAILED (29), GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81)
+   * and STREAMS_INVALID_TOPOLOGY (130).
+   *
    * Type int16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * The ID that the member sent, repeated by the coordinator. It is empty after an error.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json MemberId
    */
   memberId: string;
   /**
+   * The epoch that the member must send in its next heartbeat. It increases as the member moves to
+   * newer assignments. It is negative after the member leaves.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json MemberEpoch
    */
   memberEpoch: number;
   /**
+   * How long to wait before the next heartbeat, in milliseconds. It comes from the group's
+   * `streams.heartbeat.interval.ms` config, or else the broker's
+   * `group.streams.heartbeat.interval.ms`.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json HeartbeatIntervalMs
    */
   heartbeatIntervalMs: number;
   /**
+   * The 32-bit predecessor of `acceptableRecoveryLag`, which replaces it in version 1. Kafka's
+   * coordinator leaves it at 0.
+   *
    * Type int32, versions 0.
    *
    * @generated from StreamsGroupHeartbeatResponse.json AcceptableRecoveryLagLegacy
    */
   acceptableRecoveryLagLegacy: number;
   /**
+   * How often the member should report `taskOffsets` and `taskEndOffsets`, in milliseconds, from
+   * the group's `streams.task.offset.interval.ms` config or the broker's default. It is 0 before
+   * Kafka 4.4.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json TaskOffsetIntervalMs
    */
   taskOffsetIntervalMs: number;
   /**
+   * By how many changelog offsets a task's state may lag and still be ready to become active. It
+   * comes from the group's `streams.acceptable.recovery.lag` config or the broker's default, and is
+   * -1 if it is not known.
+   *
    * Type int64, versions 1+, default -1, ignorable.
    *
    * @generated from StreamsGroupHeartbeatResponse.json AcceptableRecoveryLag
    */
   acceptableRecoveryLag: bigint;
   /**
+   * Conditions that affect the member or the group without failing the heartbeat, such as missing
+   * topics. An empty list means that there are none, and with null, the client keeps the last list.
+   *
    * Type []Status, versions 0+, nullable in 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json Status
    */
   status: readonly StreamsGroupHeartbeatResponseStatus[] | null;
   /**
+   * All tasks whose input the member should process now. The three task lists are null together if
+   * the assignment is unchanged. The member confirms a new assignment in its next heartbeat.
+   *
    * Type []TaskIds, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatResponse.json ActiveTasks
    */
   activeTasks: readonly StreamsGroupHeartbeatResponseTaskIds[] | null;
   /**
+   * All tasks for which the member should keep a copy of the state from the changelogs, for
+   * failover. It is null if the assignment is unchanged.
+   *
    * Type []TaskIds, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatResponse.json StandbyTasks
    */
   standbyTasks: readonly StreamsGroupHeartbeatResponseTaskIds[] | null;
   /**
+   * All tasks whose state the member should restore, so that they can move to it once it has caught
+   * up. It is null if the assignment is unchanged.
+   *
    * Type []TaskIds, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatResponse.json WarmupTasks
    */
   warmupTasks: readonly StreamsGroupHeartbeatResponseTaskIds[] | null;
   /**
+   * If true, the member should send StreamsGroupTopologyDescriptionUpdate, because the broker's
+   * plugin lacks a description for the current topology epoch (KIP-1331).
+   *
    * Type bool, versions 1+, default false.
    *
    * @generated from StreamsGroupHeartbeatResponse.json TopologyDescriptionRequired
    */
   topologyDescriptionRequired: boolean;
   /**
+   * The version of the group's mapping from endpoints to partitions. The member repeats it in its
+   * next heartbeat, so that the mapping is sent only after a change.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json EndpointInformationEpoch
    */
   endpointInformationEpoch: number;
   /**
+   * Which instance hosts the state of which partitions, for routing interactive queries, with one
+   * entry for each member that has an endpoint. It is null if the request's
+   * `endpointInformationEpoch` was current.
+   *
    * Type []EndpointToPartitions, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatResponse.json PartitionsByUserEndpoint
@@ -1418,40 +1903,130 @@ export interface StreamsGroupHeartbeatResponse {
 }
 
 /**
+ * Returns the member's epoch, the group's status and, when needed, the member's tasks. After
+ * FENCED_MEMBER_EPOCH (110) or UNKNOWN_MEMBER_ID (25), the member abandons its tasks and rejoins
+ * with epoch 0. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), find the
+ * coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
  * The input for encoding StreamsGroupHeartbeatResponse. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatResponseInit {
-  /** See {@linkcode StreamsGroupHeartbeatResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.errorCode}. */
+  /**
+   * 0 if the heartbeat was accepted, even if `status` reports a problem. Fatal errors include
+   * TOPIC_AUTHORIZATION_FAILED (29), GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81)
+   * and STREAMS_INVALID_TOPOLOGY (130).
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.memberId}. */
+  /**
+   * The ID that the member sent, repeated by the coordinator. It is empty after an error.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.memberEpoch}. */
+  /**
+   * The epoch that the member must send in its next heartbeat. It increases as the member moves to
+   * newer assignments. It is negative after the member leaves.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.memberEpoch}.
+   */
   memberEpoch: number;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.heartbeatIntervalMs}. */
+  /**
+   * How long to wait before the next heartbeat, in milliseconds. It comes from the group's
+   * `streams.heartbeat.interval.ms` config, or else the broker's
+   * `group.streams.heartbeat.interval.ms`.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.heartbeatIntervalMs}.
+   */
   heartbeatIntervalMs: number;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.acceptableRecoveryLagLegacy}. */
+  /**
+   * The 32-bit predecessor of `acceptableRecoveryLag`, which replaces it in version 1. Kafka's
+   * coordinator leaves it at 0.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.acceptableRecoveryLagLegacy}.
+   */
   acceptableRecoveryLagLegacy?: number | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.taskOffsetIntervalMs}. */
+  /**
+   * How often the member should report `taskOffsets` and `taskEndOffsets`, in milliseconds, from
+   * the group's `streams.task.offset.interval.ms` config or the broker's default. It is 0 before
+   * Kafka 4.4.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.taskOffsetIntervalMs}.
+   */
   taskOffsetIntervalMs: number;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.acceptableRecoveryLag}. */
+  /**
+   * By how many changelog offsets a task's state may lag and still be ready to become active. It
+   * comes from the group's `streams.acceptable.recovery.lag` config or the broker's default, and is
+   * -1 if it is not known.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.acceptableRecoveryLag}.
+   */
   acceptableRecoveryLag?: bigint | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.status}. */
+  /**
+   * Conditions that affect the member or the group without failing the heartbeat, such as missing
+   * topics. An empty list means that there are none, and with null, the client keeps the last list.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.status}.
+   */
   status: readonly StreamsGroupHeartbeatResponseStatusInit[] | null;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.activeTasks}. */
+  /**
+   * All tasks whose input the member should process now. The three task lists are null together if
+   * the assignment is unchanged. The member confirms a new assignment in its next heartbeat.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.activeTasks}.
+   */
   activeTasks?: readonly StreamsGroupHeartbeatResponseTaskIdsInit[] | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.standbyTasks}. */
+  /**
+   * All tasks for which the member should keep a copy of the state from the changelogs, for
+   * failover. It is null if the assignment is unchanged.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.standbyTasks}.
+   */
   standbyTasks?: readonly StreamsGroupHeartbeatResponseTaskIdsInit[] | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.warmupTasks}. */
+  /**
+   * All tasks whose state the member should restore, so that they can move to it once it has caught
+   * up. It is null if the assignment is unchanged.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.warmupTasks}.
+   */
   warmupTasks?: readonly StreamsGroupHeartbeatResponseTaskIdsInit[] | null | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.topologyDescriptionRequired}. */
+  /**
+   * If true, the member should send StreamsGroupTopologyDescriptionUpdate, because the broker's
+   * plugin lacks a description for the current topology epoch (KIP-1331).
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.topologyDescriptionRequired}.
+   */
   topologyDescriptionRequired?: boolean | undefined;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.endpointInformationEpoch}. */
+  /**
+   * The version of the group's mapping from endpoints to partitions. The member repeats it in its
+   * next heartbeat, so that the mapping is sent only after a change.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.endpointInformationEpoch}.
+   */
   endpointInformationEpoch: number;
-  /** See {@linkcode StreamsGroupHeartbeatResponse.partitionsByUserEndpoint}. */
+  /**
+   * Which instance hosts the state of which partitions, for routing interactive queries, with one
+   * entry for each member that has an endpoint. It is null if the request's
+   * `endpointInformationEpoch` was current.
+   *
+   * See {@linkcode StreamsGroupHeartbeatResponse.partitionsByUserEndpoint}.
+   */
   partitionsByUserEndpoint?: readonly StreamsGroupHeartbeatResponseEndpointToPartitionsInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -1748,7 +2323,21 @@ function writeStreamsGroupHeartbeatResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The StreamsGroupHeartbeat API for clients: encodes requests and decodes responses. */
+/**
+ * The StreamsGroupHeartbeat API for clients: encodes requests and decodes responses.
+ *
+ * Each stream thread of a Kafka Streams application sends this to the group coordinator to join a
+ * streams group, stay in it, report its tasks and leave (KIP-1071, `group.protocol=streams`). The
+ * member sends its topology when it joins, and the broker creates the internal topics and assigns
+ * tasks. Most fields can be omitted while they are unchanged.
+ *
+ * Returns the member's epoch, the group's status and, when needed, the member's tasks. After
+ * FENCED_MEMBER_EPOCH (110) or UNKNOWN_MEMBER_ID (25), the member abandons its tasks and rejoins
+ * with epoch 0. After NOT_COORDINATOR (16) or COORDINATOR_NOT_AVAILABLE (15), find the
+ * coordinator again, and after COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * See {@linkcode StreamsGroupHeartbeatRequest} and {@linkcode StreamsGroupHeartbeatResponse} for the fields.
+ */
 export const StreamsGroupHeartbeat: Api<
   StreamsGroupHeartbeatRequestInit,
   StreamsGroupHeartbeatResponse

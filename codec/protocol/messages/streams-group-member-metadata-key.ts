@@ -3,6 +3,10 @@
 /**
  * The StreamsGroupMemberMetadataKey message, versions 0.
  *
+ * The key of a StreamsGroupMemberMetadataValue in `__consumer_offsets`, which holds the settings
+ * of one member of a streams group (KIP-1071). A tombstone with this key removes the member from
+ * the group.
+ *
  * @module
  */
 import {
@@ -87,15 +91,26 @@ export const StreamsGroupMemberMetadataKeyCodec: MessageCodec<
   write: writeStreamsGroupMemberMetadataKey,
 };
 
-/** The key of a coordinator record of type 19. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a StreamsGroupMemberMetadataValue in `__consumer_offsets`, which holds the settings
+ * of one member of a streams group (KIP-1071). A tombstone with this key removes the member from
+ * the group.
+ *
+ * The key of a coordinator record of type 19. Versions: 0. Flexible versions: none.
+ */
 export interface StreamsGroupMemberMetadataKey {
   /**
+   * The name of the streams group, which is the `application.id` config of the Kafka Streams
+   * application.
+   *
    * Type string, versions 0.
    *
    * @generated from StreamsGroupMemberMetadataKey.json GroupId
    */
   groupId: string;
   /**
+   * Identifies the member, which is one stream thread, within the group. The client generates it.
+   *
    * Type string, versions 0.
    *
    * @generated from StreamsGroupMemberMetadataKey.json MemberId
@@ -106,12 +121,25 @@ export interface StreamsGroupMemberMetadataKey {
 }
 
 /**
+ * The key of a StreamsGroupMemberMetadataValue in `__consumer_offsets`, which holds the settings
+ * of one member of a streams group (KIP-1071). A tombstone with this key removes the member from
+ * the group.
+ *
  * The input for encoding StreamsGroupMemberMetadataKey. Omitted fields get their default value.
  */
 export interface StreamsGroupMemberMetadataKeyInit {
-  /** See {@linkcode StreamsGroupMemberMetadataKey.groupId}. */
+  /**
+   * The name of the streams group, which is the `application.id` config of the Kafka Streams
+   * application.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataKey.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode StreamsGroupMemberMetadataKey.memberId}. */
+  /**
+   * Identifies the member, which is one stream thread, within the group. The client generates it.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataKey.memberId}.
+   */
   memberId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

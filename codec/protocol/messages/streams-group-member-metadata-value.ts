@@ -3,6 +3,10 @@
 /**
  * The StreamsGroupMemberMetadataValue message, versions 0.
  *
+ * The settings of one member of a streams group (KIP-1071). The group coordinator writes it to
+ * `__consumer_offsets` when the member joins or changes them. A tombstone means that the member
+ * left or was fenced.
+ *
  * @module
  */
 import {
@@ -105,12 +109,18 @@ export const StreamsGroupMemberMetadataValueCodec: MessageCodec<
 /** A struct in StreamsGroupMemberMetadataValue, versions 0. */
 export interface StreamsGroupMemberMetadataValueEndpoint {
   /**
+   * The host in `application.server`, at which the application serves interactive queries. It is
+   * not a broker's address.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json Endpoint.Host
    */
   host: string;
   /**
+   * The port in `application.server`. The application listens on it, and Kafka itself never
+   * connects to it.
+   *
    * Type uint16, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json Endpoint.Port
@@ -124,9 +134,19 @@ export interface StreamsGroupMemberMetadataValueEndpoint {
  * The input for encoding StreamsGroupMemberMetadataValueEndpoint. Omitted fields get their default value.
  */
 export interface StreamsGroupMemberMetadataValueEndpointInit {
-  /** See {@linkcode StreamsGroupMemberMetadataValueEndpoint.host}. */
+  /**
+   * The host in `application.server`, at which the application serves interactive queries. It is
+   * not a broker's address.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataValueEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode StreamsGroupMemberMetadataValueEndpoint.port}. */
+  /**
+   * The port in `application.server`. The application listens on it, and Kafka itself never
+   * connects to it.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataValueEndpoint.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -135,12 +155,16 @@ export interface StreamsGroupMemberMetadataValueEndpointInit {
 /** A struct in StreamsGroupMemberMetadataValue, versions 0. */
 export interface StreamsGroupMemberMetadataValueKeyValue {
   /**
+   * The tag's name without the `client.tag.` prefix, such as `zone`.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json KeyValue.Key
    */
   key: string;
   /**
+   * The instance's value for this tag, such as `eu-central-1a` for a zone.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json KeyValue.Value
@@ -154,65 +178,104 @@ export interface StreamsGroupMemberMetadataValueKeyValue {
  * The input for encoding StreamsGroupMemberMetadataValueKeyValue. Omitted fields get their default value.
  */
 export interface StreamsGroupMemberMetadataValueKeyValueInit {
-  /** See {@linkcode StreamsGroupMemberMetadataValueKeyValue.key}. */
+  /**
+   * The tag's name without the `client.tag.` prefix, such as `zone`.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataValueKeyValue.key}.
+   */
   key: string;
-  /** See {@linkcode StreamsGroupMemberMetadataValueKeyValue.value}. */
+  /**
+   * The instance's value for this tag, such as `eu-central-1a` for a zone.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataValueKeyValue.value}.
+   */
   value: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 19. Versions: 0. Flexible versions: 0+. */
+/**
+ * The settings of one member of a streams group (KIP-1071). The group coordinator writes it to
+ * `__consumer_offsets` when the member joins or changes them. A tombstone means that the member
+ * left or was fenced.
+ *
+ * The value of a coordinator record of type 19. Versions: 0. Flexible versions: 0+.
+ */
 export interface StreamsGroupMemberMetadataValue {
   /**
+   * The `group.instance.id` of a static member, which keeps its identity across restarts. It is
+   * null for a dynamic member.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json InstanceId
    */
   instanceId: string | null;
   /**
+   * The rack that the member reported in its heartbeat, or null if it reported none.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json RackId
    */
   rackId: string | null;
   /**
+   * The `client.id` from the header of the member's request. It is reported when the group is
+   * described, and need not be unique.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json ClientId
    */
   clientId: string;
   /**
+   * The IP address from which the member connected, in Java's format, such as `/10.0.0.7`.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json ClientHost
    */
   clientHost: string;
   /**
+   * How long the member may take to revoke tasks before the coordinator removes it, in
+   * milliseconds. It comes from the `max.poll.interval.ms` config.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from StreamsGroupMemberMetadataValue.json RebalanceTimeoutMs
    */
   rebalanceTimeoutMs: number;
   /**
+   * The epoch of the topology that the member runs. If it is lower than the epoch of the group's
+   * topology, the member is stale.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json TopologyEpoch
    */
   topologyEpoch: number;
   /**
+   * Identifies the Kafka Streams instance. Its stream threads are separate members with the same
+   * process ID, so that the assignor can keep copies of a task on different instances.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json ProcessId
    */
   processId: string;
   /**
+   * The instance's `application.server` config, or null if it is not set. The coordinator passes it
+   * to the other members, so that they can route interactive queries.
+   *
    * Type Endpoint, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupMemberMetadataValue.json UserEndpoint
    */
   userEndpoint: StreamsGroupMemberMetadataValueEndpoint | null;
   /**
+   * The instance's `client.tag.` configs, sorted by key. They describe where it runs, for
+   * rack-aware placement of standby tasks.
+   *
    * Type []KeyValue, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json ClientTags
@@ -225,26 +288,73 @@ export interface StreamsGroupMemberMetadataValue {
 }
 
 /**
+ * The settings of one member of a streams group (KIP-1071). The group coordinator writes it to
+ * `__consumer_offsets` when the member joins or changes them. A tombstone means that the member
+ * left or was fenced.
+ *
  * The input for encoding StreamsGroupMemberMetadataValue. Omitted fields get their default value.
  */
 export interface StreamsGroupMemberMetadataValueInit {
-  /** See {@linkcode StreamsGroupMemberMetadataValue.instanceId}. */
+  /**
+   * The `group.instance.id` of a static member, which keeps its identity across restarts. It is
+   * null for a dynamic member.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataValue.instanceId}.
+   */
   instanceId: string | null;
-  /** See {@linkcode StreamsGroupMemberMetadataValue.rackId}. */
+  /**
+   * The rack that the member reported in its heartbeat, or null if it reported none.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataValue.rackId}.
+   */
   rackId: string | null;
-  /** See {@linkcode StreamsGroupMemberMetadataValue.clientId}. */
+  /**
+   * The `client.id` from the header of the member's request. It is reported when the group is
+   * described, and need not be unique.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataValue.clientId}.
+   */
   clientId: string;
-  /** See {@linkcode StreamsGroupMemberMetadataValue.clientHost}. */
+  /**
+   * The IP address from which the member connected, in Java's format, such as `/10.0.0.7`.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataValue.clientHost}.
+   */
   clientHost: string;
-  /** See {@linkcode StreamsGroupMemberMetadataValue.rebalanceTimeoutMs}. */
+  /**
+   * How long the member may take to revoke tasks before the coordinator removes it, in
+   * milliseconds. It comes from the `max.poll.interval.ms` config.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataValue.rebalanceTimeoutMs}.
+   */
   rebalanceTimeoutMs?: number | undefined;
-  /** See {@linkcode StreamsGroupMemberMetadataValue.topologyEpoch}. */
+  /**
+   * The epoch of the topology that the member runs. If it is lower than the epoch of the group's
+   * topology, the member is stale.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataValue.topologyEpoch}.
+   */
   topologyEpoch: number;
-  /** See {@linkcode StreamsGroupMemberMetadataValue.processId}. */
+  /**
+   * Identifies the Kafka Streams instance. Its stream threads are separate members with the same
+   * process ID, so that the assignor can keep copies of a task on different instances.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataValue.processId}.
+   */
   processId: string;
-  /** See {@linkcode StreamsGroupMemberMetadataValue.userEndpoint}. */
+  /**
+   * The instance's `application.server` config, or null if it is not set. The coordinator passes it
+   * to the other members, so that they can route interactive queries.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataValue.userEndpoint}.
+   */
   userEndpoint?: StreamsGroupMemberMetadataValueEndpointInit | null | undefined;
-  /** See {@linkcode StreamsGroupMemberMetadataValue.clientTags}. */
+  /**
+   * The instance's `client.tag.` configs, sorted by key. They describe where it runs, for
+   * rack-aware placement of standby tasks.
+   *
+   * See {@linkcode StreamsGroupMemberMetadataValue.clientTags}.
+   */
   clientTags: readonly StreamsGroupMemberMetadataValueKeyValueInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

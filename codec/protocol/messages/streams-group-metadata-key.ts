@@ -3,6 +3,9 @@
 /**
  * The StreamsGroupMetadataKey message, versions 0.
  *
+ * The key of a StreamsGroupMetadataValue in `__consumer_offsets`, which holds a streams group's
+ * epoch and the inputs of its assignment (KIP-1071). A tombstone with this key deletes the group.
+ *
  * @module
  */
 import {
@@ -80,9 +83,17 @@ export const StreamsGroupMetadataKeyCodec: MessageCodec<
   write: writeStreamsGroupMetadataKey,
 };
 
-/** The key of a coordinator record of type 17. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a StreamsGroupMetadataValue in `__consumer_offsets`, which holds a streams group's
+ * epoch and the inputs of its assignment (KIP-1071). A tombstone with this key deletes the group.
+ *
+ * The key of a coordinator record of type 17. Versions: 0. Flexible versions: none.
+ */
 export interface StreamsGroupMetadataKey {
   /**
+   * The name of the streams group, which is the `application.id` config of the Kafka Streams
+   * application.
+   *
    * Type string, versions 0.
    *
    * @generated from StreamsGroupMetadataKey.json GroupId
@@ -92,9 +103,19 @@ export interface StreamsGroupMetadataKey {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding StreamsGroupMetadataKey. Omitted fields get their default value. */
+/**
+ * The key of a StreamsGroupMetadataValue in `__consumer_offsets`, which holds a streams group's
+ * epoch and the inputs of its assignment (KIP-1071). A tombstone with this key deletes the group.
+ *
+ * The input for encoding StreamsGroupMetadataKey. Omitted fields get their default value.
+ */
 export interface StreamsGroupMetadataKeyInit {
-  /** See {@linkcode StreamsGroupMetadataKey.groupId}. */
+  /**
+   * The name of the streams group, which is the `application.id` config of the Kafka Streams
+   * application.
+   *
+   * See {@linkcode StreamsGroupMetadataKey.groupId}.
+   */
   groupId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The StreamsGroupMetadataValue message, versions 0.
  *
+ * The epoch of a streams group, with the values that the coordinator compares to detect that a
+ * new assignment is needed (KIP-1071). The group coordinator writes it to `__consumer_offsets`. A
+ * tombstone means that the group was deleted.
+ *
  * @module
  */
 import {
@@ -108,12 +112,16 @@ export const StreamsGroupMetadataValueCodec: MessageCodec<
 /** A struct in StreamsGroupMetadataValue, versions 0. */
 export interface StreamsGroupMetadataValueLastAssignmentConfig {
   /**
+   * The name under which the assignor receives the setting, such as `num.standby.replicas`.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupMetadataValue.json LastAssignmentConfig.Key
    */
   key: string;
   /**
+   * The effective value as text, from the group's config or else from the broker's default.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupMetadataValue.json LastAssignmentConfig.Value
@@ -127,47 +135,79 @@ export interface StreamsGroupMetadataValueLastAssignmentConfig {
  * The input for encoding StreamsGroupMetadataValueLastAssignmentConfig. Omitted fields get their default value.
  */
 export interface StreamsGroupMetadataValueLastAssignmentConfigInit {
-  /** See {@linkcode StreamsGroupMetadataValueLastAssignmentConfig.key}. */
+  /**
+   * The name under which the assignor receives the setting, such as `num.standby.replicas`.
+   *
+   * See {@linkcode StreamsGroupMetadataValueLastAssignmentConfig.key}.
+   */
   key: string;
-  /** See {@linkcode StreamsGroupMetadataValueLastAssignmentConfig.value}. */
+  /**
+   * The effective value as text, from the group's config or else from the broker's default.
+   *
+   * See {@linkcode StreamsGroupMetadataValueLastAssignmentConfig.value}.
+   */
   value: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 17. Versions: 0. Flexible versions: 0+. */
+/**
+ * The epoch of a streams group, with the values that the coordinator compares to detect that a
+ * new assignment is needed (KIP-1071). The group coordinator writes it to `__consumer_offsets`. A
+ * tombstone means that the group was deleted.
+ *
+ * The value of a coordinator record of type 17. Versions: 0. Flexible versions: 0+.
+ */
 export interface StreamsGroupMetadataValue {
   /**
+   * The group epoch, which increases when the members, the topology's topics or the assignment
+   * configs change. Each increase calls for a new target assignment.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupMetadataValue.json Epoch
    */
   epoch: number;
   /**
+   * A hash of the IDs, names, partition counts and replica racks of the topics that the topology
+   * needs (KIP-1101). When it changes, the coordinator increases the group epoch.
+   *
    * Type int64, versions 0+.
    *
    * @generated from StreamsGroupMetadataValue.json MetadataHash
    */
   metadataHash: bigint;
   /**
+   * The epoch of the topology that was found ready to run, with all its topics present and
+   * correctly partitioned, or -1 if it is not ready.
+   *
    * Type int32, versions 0+, tag 0 in 0+, default -1.
    *
    * @generated from StreamsGroupMetadataValue.json ValidatedTopologyEpoch
    */
   validatedTopologyEpoch: number;
   /**
+   * The group configs that affect assignment, as of this epoch. If the current values differ, the
+   * coordinator increases the group epoch. Older records lack them.
+   *
    * Type []LastAssignmentConfig, versions 0+, nullable in 0+, tag 1 in 0+.
    *
    * @generated from StreamsGroupMetadataValue.json LastAssignmentConfigs
    */
   lastAssignmentConfigs: readonly StreamsGroupMetadataValueLastAssignmentConfig[] | null;
   /**
+   * The topology epoch whose description the broker's topology description plugin has stored
+   * (KIP-1331). It is -1 if there is none, and -2 if it is uncertain whether the plugin has one.
+   *
    * Type int32, versions 0+, tag 2 in 0+, default -1.
    *
    * @generated from StreamsGroupMetadataValue.json StoredDescriptionTopologyEpoch
    */
   storedDescriptionTopologyEpoch: number;
   /**
+   * The topology epoch whose description the plugin rejected permanently, or -1 if there is none
+   * (KIP-1331). The coordinator does not request a description for that epoch again.
+   *
    * Type int32, versions 0+, tag 3 in 0+, default -1.
    *
    * @generated from StreamsGroupMetadataValue.json FailedDescriptionTopologyEpoch
@@ -180,20 +220,54 @@ export interface StreamsGroupMetadataValue {
 }
 
 /**
+ * The epoch of a streams group, with the values that the coordinator compares to detect that a
+ * new assignment is needed (KIP-1071). The group coordinator writes it to `__consumer_offsets`. A
+ * tombstone means that the group was deleted.
+ *
  * The input for encoding StreamsGroupMetadataValue. Omitted fields get their default value.
  */
 export interface StreamsGroupMetadataValueInit {
-  /** See {@linkcode StreamsGroupMetadataValue.epoch}. */
+  /**
+   * The group epoch, which increases when the members, the topology's topics or the assignment
+   * configs change. Each increase calls for a new target assignment.
+   *
+   * See {@linkcode StreamsGroupMetadataValue.epoch}.
+   */
   epoch: number;
-  /** See {@linkcode StreamsGroupMetadataValue.metadataHash}. */
+  /**
+   * A hash of the IDs, names, partition counts and replica racks of the topics that the topology
+   * needs (KIP-1101). When it changes, the coordinator increases the group epoch.
+   *
+   * See {@linkcode StreamsGroupMetadataValue.metadataHash}.
+   */
   metadataHash: bigint;
-  /** See {@linkcode StreamsGroupMetadataValue.validatedTopologyEpoch}. */
+  /**
+   * The epoch of the topology that was found ready to run, with all its topics present and
+   * correctly partitioned, or -1 if it is not ready.
+   *
+   * See {@linkcode StreamsGroupMetadataValue.validatedTopologyEpoch}.
+   */
   validatedTopologyEpoch?: number | undefined;
-  /** See {@linkcode StreamsGroupMetadataValue.lastAssignmentConfigs}. */
+  /**
+   * The group configs that affect assignment, as of this epoch. If the current values differ, the
+   * coordinator increases the group epoch. Older records lack them.
+   *
+   * See {@linkcode StreamsGroupMetadataValue.lastAssignmentConfigs}.
+   */
   lastAssignmentConfigs?: readonly StreamsGroupMetadataValueLastAssignmentConfigInit[] | null | undefined;
-  /** See {@linkcode StreamsGroupMetadataValue.storedDescriptionTopologyEpoch}. */
+  /**
+   * The topology epoch whose description the broker's topology description plugin has stored
+   * (KIP-1331). It is -1 if there is none, and -2 if it is uncertain whether the plugin has one.
+   *
+   * See {@linkcode StreamsGroupMetadataValue.storedDescriptionTopologyEpoch}.
+   */
   storedDescriptionTopologyEpoch?: number | undefined;
-  /** See {@linkcode StreamsGroupMetadataValue.failedDescriptionTopologyEpoch}. */
+  /**
+   * The topology epoch whose description the plugin rejected permanently, or -1 if there is none
+   * (KIP-1331). The coordinator does not request a description for that epoch again.
+   *
+   * See {@linkcode StreamsGroupMetadataValue.failedDescriptionTopologyEpoch}.
+   */
   failedDescriptionTopologyEpoch?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The StreamsGroupTargetAssignmentMemberKey message, versions 0.
  *
+ * The key of a StreamsGroupTargetAssignmentMemberValue in `__consumer_offsets`, which holds the
+ * tasks that the assignor chose for one member of a streams group (KIP-1071). A tombstone with
+ * this key removes the member's target assignment.
+ *
  * @module
  */
 import {
@@ -89,15 +93,26 @@ export const StreamsGroupTargetAssignmentMemberKeyCodec: MessageCodec<
   write: writeStreamsGroupTargetAssignmentMemberKey,
 };
 
-/** The key of a coordinator record of type 21. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a StreamsGroupTargetAssignmentMemberValue in `__consumer_offsets`, which holds the
+ * tasks that the assignor chose for one member of a streams group (KIP-1071). A tombstone with
+ * this key removes the member's target assignment.
+ *
+ * The key of a coordinator record of type 21. Versions: 0. Flexible versions: none.
+ */
 export interface StreamsGroupTargetAssignmentMemberKey {
   /**
+   * The name of the streams group, which is the `application.id` config of the Kafka Streams
+   * application.
+   *
    * Type string, versions 0.
    *
    * @generated from StreamsGroupTargetAssignmentMemberKey.json GroupId
    */
   groupId: string;
   /**
+   * Identifies the member, which is one stream thread, within the group. The client generates it.
+   *
    * Type string, versions 0.
    *
    * @generated from StreamsGroupTargetAssignmentMemberKey.json MemberId
@@ -108,12 +123,25 @@ export interface StreamsGroupTargetAssignmentMemberKey {
 }
 
 /**
+ * The key of a StreamsGroupTargetAssignmentMemberValue in `__consumer_offsets`, which holds the
+ * tasks that the assignor chose for one member of a streams group (KIP-1071). A tombstone with
+ * this key removes the member's target assignment.
+ *
  * The input for encoding StreamsGroupTargetAssignmentMemberKey. Omitted fields get their default value.
  */
 export interface StreamsGroupTargetAssignmentMemberKeyInit {
-  /** See {@linkcode StreamsGroupTargetAssignmentMemberKey.groupId}. */
+  /**
+   * The name of the streams group, which is the `application.id` config of the Kafka Streams
+   * application.
+   *
+   * See {@linkcode StreamsGroupTargetAssignmentMemberKey.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode StreamsGroupTargetAssignmentMemberKey.memberId}. */
+  /**
+   * Identifies the member, which is one stream thread, within the group. The client generates it.
+   *
+   * See {@linkcode StreamsGroupTargetAssignmentMemberKey.memberId}.
+   */
   memberId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,10 @@
 /**
  * The StreamsGroupTargetAssignmentMemberValue message, versions 0.
  *
+ * The tasks that the assignor chose for one member of a streams group (KIP-1071). The group
+ * coordinator writes it to `__consumer_offsets` when the member's target changes, and the member
+ * converges to it through its heartbeats. A tombstone is written when the member is removed.
+ *
  * @module
  */
 import {
@@ -100,12 +104,17 @@ export const StreamsGroupTargetAssignmentMemberValueCodec: MessageCodec<
 /** A struct in StreamsGroupTargetAssignmentMemberValue, versions 0. */
 export interface StreamsGroupTargetAssignmentMemberValueTaskIds {
   /**
+   * The subtopology that these tasks run, as named in the group's StreamsGroupTopologyValue.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupTargetAssignmentMemberValue.json TaskIds.SubtopologyId
    */
   subtopologyId: string;
   /**
+   * One partition index for each task, in ascending order. A task is identified by its subtopology
+   * and the index of the input partitions that it processes.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from StreamsGroupTargetAssignmentMemberValue.json TaskIds.Partitions
@@ -119,29 +128,52 @@ export interface StreamsGroupTargetAssignmentMemberValueTaskIds {
  * The input for encoding StreamsGroupTargetAssignmentMemberValueTaskIds. Omitted fields get their default value.
  */
 export interface StreamsGroupTargetAssignmentMemberValueTaskIdsInit {
-  /** See {@linkcode StreamsGroupTargetAssignmentMemberValueTaskIds.subtopologyId}. */
+  /**
+   * The subtopology that these tasks run, as named in the group's StreamsGroupTopologyValue.
+   *
+   * See {@linkcode StreamsGroupTargetAssignmentMemberValueTaskIds.subtopologyId}.
+   */
   subtopologyId: string;
-  /** See {@linkcode StreamsGroupTargetAssignmentMemberValueTaskIds.partitions}. */
+  /**
+   * One partition index for each task, in ascending order. A task is identified by its subtopology
+   * and the index of the input partitions that it processes.
+   *
+   * See {@linkcode StreamsGroupTargetAssignmentMemberValueTaskIds.partitions}.
+   */
   partitions: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 21. Versions: 0. Flexible versions: 0+. */
+/**
+ * The tasks that the assignor chose for one member of a streams group (KIP-1071). The group
+ * coordinator writes it to `__consumer_offsets` when the member's target changes, and the member
+ * converges to it through its heartbeats. A tombstone is written when the member is removed.
+ *
+ * The value of a coordinator record of type 21. Versions: 0. Flexible versions: 0+.
+ */
 export interface StreamsGroupTargetAssignmentMemberValue {
   /**
+   * The tasks whose input the member should eventually process, by subtopology. Another member may
+   * still have to revoke them first.
+   *
    * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupTargetAssignmentMemberValue.json ActiveTasks
    */
   activeTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIds[];
   /**
+   * The stateful tasks for which the member should keep a copy of the state, so that it can take
+   * over quickly after a failure.
+   *
    * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupTargetAssignmentMemberValue.json StandbyTasks
    */
   standbyTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIds[];
   /**
+   * The tasks whose state the member should restore in preparation for taking them over.
+   *
    * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupTargetAssignmentMemberValue.json WarmupTasks
@@ -154,14 +186,32 @@ export interface StreamsGroupTargetAssignmentMemberValue {
 }
 
 /**
+ * The tasks that the assignor chose for one member of a streams group (KIP-1071). The group
+ * coordinator writes it to `__consumer_offsets` when the member's target changes, and the member
+ * converges to it through its heartbeats. A tombstone is written when the member is removed.
+ *
  * The input for encoding StreamsGroupTargetAssignmentMemberValue. Omitted fields get their default value.
  */
 export interface StreamsGroupTargetAssignmentMemberValueInit {
-  /** See {@linkcode StreamsGroupTargetAssignmentMemberValue.activeTasks}. */
+  /**
+   * The tasks whose input the member should eventually process, by subtopology. Another member may
+   * still have to revoke them first.
+   *
+   * See {@linkcode StreamsGroupTargetAssignmentMemberValue.activeTasks}.
+   */
   activeTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIdsInit[];
-  /** See {@linkcode StreamsGroupTargetAssignmentMemberValue.standbyTasks}. */
+  /**
+   * The stateful tasks for which the member should keep a copy of the state, so that it can take
+   * over quickly after a failure.
+   *
+   * See {@linkcode StreamsGroupTargetAssignmentMemberValue.standbyTasks}.
+   */
   standbyTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIdsInit[];
-  /** See {@linkcode StreamsGroupTargetAssignmentMemberValue.warmupTasks}. */
+  /**
+   * The tasks whose state the member should restore in preparation for taking them over.
+   *
+   * See {@linkcode StreamsGroupTargetAssignmentMemberValue.warmupTasks}.
+   */
   warmupTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIdsInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

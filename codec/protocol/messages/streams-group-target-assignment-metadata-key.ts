@@ -3,6 +3,10 @@
 /**
  * The StreamsGroupTargetAssignmentMetadataKey message, versions 0.
  *
+ * The key of a StreamsGroupTargetAssignmentMetadataValue in `__consumer_offsets`, which holds the
+ * epoch of a streams group's target assignment (KIP-1071). A tombstone with this key is written
+ * when the group is deleted.
+ *
  * @module
  */
 import {
@@ -89,9 +93,18 @@ export const StreamsGroupTargetAssignmentMetadataKeyCodec: MessageCodec<
   write: writeStreamsGroupTargetAssignmentMetadataKey,
 };
 
-/** The key of a coordinator record of type 20. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a StreamsGroupTargetAssignmentMetadataValue in `__consumer_offsets`, which holds the
+ * epoch of a streams group's target assignment (KIP-1071). A tombstone with this key is written
+ * when the group is deleted.
+ *
+ * The key of a coordinator record of type 20. Versions: 0. Flexible versions: none.
+ */
 export interface StreamsGroupTargetAssignmentMetadataKey {
   /**
+   * The name of the streams group, which is the `application.id` config of the Kafka Streams
+   * application.
+   *
    * Type string, versions 0.
    *
    * @generated from StreamsGroupTargetAssignmentMetadataKey.json GroupId
@@ -102,10 +115,19 @@ export interface StreamsGroupTargetAssignmentMetadataKey {
 }
 
 /**
+ * The key of a StreamsGroupTargetAssignmentMetadataValue in `__consumer_offsets`, which holds the
+ * epoch of a streams group's target assignment (KIP-1071). A tombstone with this key is written
+ * when the group is deleted.
+ *
  * The input for encoding StreamsGroupTargetAssignmentMetadataKey. Omitted fields get their default value.
  */
 export interface StreamsGroupTargetAssignmentMetadataKeyInit {
-  /** See {@linkcode StreamsGroupTargetAssignmentMetadataKey.groupId}. */
+  /**
+   * The name of the streams group, which is the `application.id` config of the Kafka Streams
+   * application.
+   *
+   * See {@linkcode StreamsGroupTargetAssignmentMetadataKey.groupId}.
+   */
   groupId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The StreamsGroupTopologyDescriptionUpdate API (key 93), versions 0.
  *
+ * A member of a streams group sends this to the group coordinator when a heartbeat response sets
+ * `topologyDescriptionRequired` (KIP-1331). The broker stores the application's processing graph
+ * with the plugin in `group.streams.topology.description.plugin.class`, so that
+ * StreamsGroupDescribe can return it. It requires `READ` on the group.
+ *
  * @module
  */
 import {
@@ -112,36 +117,53 @@ export const StreamsGroupTopologyDescriptionUpdateRequestCodec: MessageCodec<
 /** A struct in StreamsGroupTopologyDescriptionUpdateRequest, versions 0. */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode {
   /**
+   * Identifies the node within the topology, such as `KSTREAM-SOURCE-0000000000`. Other nodes refer
+   * to it by this name in `successors`.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionNode.Name
    */
   name: string;
   /**
+   * 1 for a source, which reads from topics, 2 for a processor, and 3 for a sink, which writes to a
+   * topic. It determines whether `sourceTopics`, `stores` or `sinkTopic` applies.
+   *
    * Type int8, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionNode.NodeType
    */
   nodeType: number;
   /**
+   * The names of the topics that a source node reads. It is empty for processors and sinks.
+   *
    * Type []string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionNode.SourceTopics
    */
   sourceTopics: readonly string[];
   /**
+   * The topic that a sink node writes to. It is null for sources and processors, and for a sink
+   * that chooses the topic for each record.
+   *
    * Type string, versions 0+, nullable in 0+, default null, entity type topicName.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionNode.SinkTopic
    */
   sinkTopic: string | null;
   /**
+   * The names of the state stores that are connected to a processor node. It is empty for sources,
+   * sinks and stateless processors.
+   *
    * Type []string, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionNode.Stores
    */
   stores: readonly string[];
   /**
+   * The names of the nodes to which this node forwards records. Predecessors are not sent, and can
+   * be derived from these lists.
+   *
    * Type []string, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionNode.Successors
@@ -156,26 +178,43 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
  */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeInit {
   /**
+   * Identifies the node within the topology, such as `KSTREAM-SOURCE-0000000000`. Other nodes refer
+   * to it by this name in `successors`.
+   *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.name}.
    */
   name: string;
   /**
+   * 1 for a source, which reads from topics, 2 for a processor, and 3 for a sink, which writes to a
+   * topic. It determines whether `sourceTopics`, `stores` or `sinkTopic` applies.
+   *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.nodeType}.
    */
   nodeType: number;
   /**
+   * The names of the topics that a source node reads. It is empty for processors and sinks.
+   *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.sourceTopics}.
    */
   sourceTopics: readonly string[];
   /**
+   * The topic that a sink node writes to. It is null for sources and processors, and for a sink
+   * that chooses the topic for each record.
+   *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.sinkTopic}.
    */
   sinkTopic?: string | null | undefined;
   /**
+   * The names of the state stores that are connected to a processor node. It is empty for sources,
+   * sinks and stateless processors.
+   *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.stores}.
    */
   stores: readonly string[];
   /**
+   * The names of the nodes to which this node forwards records. Predecessors are not sent, and can
+   * be derived from these lists.
+   *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.successors}.
    */
   successors: readonly string[];
@@ -186,12 +225,18 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
 /** A struct in StreamsGroupTopologyDescriptionUpdateRequest, versions 0. */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology {
   /**
+   * Identifies the subtopology within the topology. Kafka Streams uses its number as a string, such
+   * as `0`, which is also the first part of a task ID.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionSubtopology.SubtopologyId
    */
   subtopologyId: string;
   /**
+   * The source, processor and sink nodes of the subtopology. Their `successors` define the edges
+   * between them.
+   *
    * Type []TopologyDescriptionNode, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionSubtopology.Nodes
@@ -206,10 +251,16 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
  */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyInit {
   /**
+   * Identifies the subtopology within the topology. Kafka Streams uses its number as a string, such
+   * as `0`, which is also the first part of a task ID.
+   *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology.subtopologyId}.
    */
   subtopologyId: string;
   /**
+   * The source, processor and sink nodes of the subtopology. Their `successors` define the edges
+   * between them.
+   *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology.nodes}.
    */
   nodes: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeInit[];
@@ -220,12 +271,18 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
 /** A struct in StreamsGroupTopologyDescriptionUpdateRequest, versions 0. */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore {
   /**
+   * The node that reads the topic from which the global store is filled. Its `nodeType` must be 1
+   * (source).
+   *
    * Type TopologyDescriptionNode, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionGlobalStore.Source
    */
   source: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode;
   /**
+   * The node that applies the source's records to the global store. Its `nodeType` must be 2
+   * (processor).
+   *
    * Type TopologyDescriptionNode, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionGlobalStore.Processor
@@ -240,10 +297,16 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
  */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreInit {
   /**
+   * The node that reads the topic from which the global store is filled. Its `nodeType` must be 1
+   * (source).
+   *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore.source}.
    */
   source: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeInit;
   /**
+   * The node that applies the source's records to the global store. Its `nodeType` must be 2
+   * (processor).
+   *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore.processor}.
    */
   processor: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeInit;
@@ -254,12 +317,18 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
 /** A struct in StreamsGroupTopologyDescriptionUpdateRequest, versions 0. */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription {
   /**
+   * The independent parts of the processing graph, which are connected to each other only through
+   * topics.
+   *
    * Type []TopologyDescriptionSubtopology, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescription.Subtopologies
    */
   subtopologies: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology[];
   /**
+   * The state stores of which every application instance keeps a full copy, as for a
+   * `GlobalKTable`. It is empty if the application has none.
+   *
    * Type []TopologyDescriptionGlobalStore, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescription.GlobalStores
@@ -274,10 +343,16 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
  */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionInit {
   /**
+   * The independent parts of the processing graph, which are connected to each other only through
+   * topics.
+   *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription.subtopologies}.
    */
   subtopologies: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyInit[];
   /**
+   * The state stores of which every application instance keeps a full copy, as for a
+   * `GlobalKTable`. It is empty if the application has none.
+   *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription.globalStores}.
    */
   globalStores: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreInit[];
@@ -285,27 +360,45 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 93. Versions: 0. Flexible versions: 0+. */
+/**
+ * A member of a streams group sends this to the group coordinator when a heartbeat response sets
+ * `topologyDescriptionRequired` (KIP-1331). The broker stores the application's processing graph
+ * with the plugin in `group.streams.topology.description.plugin.class`, so that
+ * StreamsGroupDescribe can return it. It requires `READ` on the group.
+ *
+ * A request with API key 93. Versions: 0. Flexible versions: 0+.
+ */
 export interface StreamsGroupTopologyDescriptionUpdateRequest {
   /**
+   * The name of the streams group, which is the application's `application.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json GroupId
    */
   groupId: string;
   /**
+   * The ID that the sender uses in StreamsGroupHeartbeat. If it is not a current member, the
+   * request fails with UNKNOWN_MEMBER_ID (25).
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json MemberId
    */
   memberId: string;
   /**
+   * The version of the topology that is described. If it is not the group's current topology epoch,
+   * the request fails with INVALID_REQUEST (42).
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyEpoch
    */
   topologyEpoch: number;
   /**
+   * The application's nodes, edges and state stores, as `Topology.describe()` reports them. It
+   * serves tools and operators, and does not affect task assignment.
+   *
    * Type TopologyDescription, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescription
@@ -318,16 +411,40 @@ export interface StreamsGroupTopologyDescriptionUpdateRequest {
 }
 
 /**
+ * A member of a streams group sends this to the group coordinator when a heartbeat response sets
+ * `topologyDescriptionRequired` (KIP-1331). The broker stores the application's processing graph
+ * with the plugin in `group.streams.topology.description.plugin.class`, so that
+ * StreamsGroupDescribe can return it. It requires `READ` on the group.
+ *
  * The input for encoding StreamsGroupTopologyDescriptionUpdateRequest. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyDescriptionUpdateRequestInit {
-  /** See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.groupId}. */
+  /**
+   * The name of the streams group, which is the application's `application.id` config.
+   *
+   * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.memberId}. */
+  /**
+   * The ID that the sender uses in StreamsGroupHeartbeat. If it is not a current member, the
+   * request fails with UNKNOWN_MEMBER_ID (25).
+   *
+   * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.topologyEpoch}. */
+  /**
+   * The version of the topology that is described. If it is not the group's current topology epoch,
+   * the request fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.topologyEpoch}.
+   */
   topologyEpoch: number;
-  /** See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.topologyDescription}. */
+  /**
+   * The application's nodes, edges and state stores, as `Topology.describe()` reports them. It
+   * serves tools and operators, and does not affect task assignment.
+   *
+   * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.topologyDescription}.
+   */
   topologyDescription: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionInit;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -702,21 +819,39 @@ export const StreamsGroupTopologyDescriptionUpdateResponseCodec: MessageCodec<
   write: writeStreamsGroupTopologyDescriptionUpdateResponse,
 };
 
-/** A response with API key 93. Versions: 0. Flexible versions: 0+. */
+/**
+ * Reports whether the broker's plugin stored the description. After a transient failure of the
+ * plugin, the coordinator requests it again in a later heartbeat response. After NOT_COORDINATOR
+ * (16) or COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * A response with API key 93. Versions: 0. Flexible versions: 0+.
+ */
 export interface StreamsGroupTopologyDescriptionUpdateResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the description was stored. Errors include UNKNOWN_MEMBER_ID (25), GROUP_ID_NOT_FOUND
+   * (69), UNSUPPORTED_VERSION (35) if the broker has no plugin, and
+   * STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED (135) if the plugin failed.
+   *
    * Type int16, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateResponse.json ErrorMessage
@@ -729,14 +864,36 @@ export interface StreamsGroupTopologyDescriptionUpdateResponse {
 }
 
 /**
+ * Reports whether the broker's plugin stored the description. After a transient failure of the
+ * plugin, the coordinator requests it again in a later heartbeat response. After NOT_COORDINATOR
+ * (16) or COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
  * The input for encoding StreamsGroupTopologyDescriptionUpdateResponse. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyDescriptionUpdateResponseInit {
-  /** See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.errorCode}. */
+  /**
+   * 0 if the description was stored. Errors include UNKNOWN_MEMBER_ID (25), GROUP_ID_NOT_FOUND
+   * (69), UNSUPPORTED_VERSION (35) if the broker has no plugin, and
+   * STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED (135) if the plugin failed.
+   *
+   * See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -768,6 +925,18 @@ function writeStreamsGroupTopologyDescriptionUpdateResponse(
 
 /**
  * The StreamsGroupTopologyDescriptionUpdate API for clients: encodes requests and decodes responses.
+ *
+ * A member of a streams group sends this to the group coordinator when a heartbeat response sets
+ * `topologyDescriptionRequired` (KIP-1331). The broker stores the application's processing graph
+ * with the plugin in `group.streams.topology.description.plugin.class`, so that
+ * StreamsGroupDescribe can return it. It requires `READ` on the group.
+ *
+ * Reports whether the broker's plugin stored the description. After a transient failure of the
+ * plugin, the coordinator requests it again in a later heartbeat response. After NOT_COORDINATOR
+ * (16) or COORDINATOR_NOT_AVAILABLE (15), find the coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), retry.
+ *
+ * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest} and {@linkcode StreamsGroupTopologyDescriptionUpdateResponse} for the fields.
  */
 export const StreamsGroupTopologyDescriptionUpdate: Api<
   StreamsGroupTopologyDescriptionUpdateRequestInit,

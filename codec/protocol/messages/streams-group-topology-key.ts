@@ -3,6 +3,9 @@
 /**
  * The StreamsGroupTopologyKey message, versions 0.
  *
+ * The key of a StreamsGroupTopologyValue in `__consumer_offsets`, which holds the topology of a
+ * streams group (KIP-1071). A tombstone with this key is written when the group is deleted.
+ *
  * @module
  */
 import {
@@ -80,9 +83,17 @@ export const StreamsGroupTopologyKeyCodec: MessageCodec<
   write: writeStreamsGroupTopologyKey,
 };
 
-/** The key of a coordinator record of type 23. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a StreamsGroupTopologyValue in `__consumer_offsets`, which holds the topology of a
+ * streams group (KIP-1071). A tombstone with this key is written when the group is deleted.
+ *
+ * The key of a coordinator record of type 23. Versions: 0. Flexible versions: none.
+ */
 export interface StreamsGroupTopologyKey {
   /**
+   * The name of the streams group, which is the `application.id` config of the Kafka Streams
+   * application.
+   *
    * Type string, versions 0.
    *
    * @generated from StreamsGroupTopologyKey.json GroupId
@@ -92,9 +103,19 @@ export interface StreamsGroupTopologyKey {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding StreamsGroupTopologyKey. Omitted fields get their default value. */
+/**
+ * The key of a StreamsGroupTopologyValue in `__consumer_offsets`, which holds the topology of a
+ * streams group (KIP-1071). A tombstone with this key is written when the group is deleted.
+ *
+ * The input for encoding StreamsGroupTopologyKey. Omitted fields get their default value.
+ */
 export interface StreamsGroupTopologyKeyInit {
-  /** See {@linkcode StreamsGroupTopologyKey.groupId}. */
+  /**
+   * The name of the streams group, which is the `application.id` config of the Kafka Streams
+   * application.
+   *
+   * See {@linkcode StreamsGroupTopologyKey.groupId}.
+   */
   groupId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

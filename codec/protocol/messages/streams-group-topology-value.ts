@@ -3,6 +3,11 @@
 /**
  * The StreamsGroupTopologyValue message, versions 0.
  *
+ * The topics that each part of a Kafka Streams application reads and writes, as a joining member
+ * sent them in StreamsGroupHeartbeat (KIP-1071). The group coordinator writes it to
+ * `__consumer_offsets`, and derives the tasks and internal topics from it. A tombstone is written
+ * when the group is deleted.
+ *
  * @module
  */
 import {
@@ -104,12 +109,16 @@ export const StreamsGroupTopologyValueCodec: MessageCodec<
 /** A struct in StreamsGroupTopologyValue, versions 0. */
 export interface StreamsGroupTopologyValueTopicConfig {
   /**
+   * The name of a topic config, such as `cleanup.policy` or `retention.ms`.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json TopicConfig.key
    */
   key: string;
   /**
+   * The config's value as text, as it is passed to CreateTopics.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json TopicConfig.value
@@ -123,9 +132,17 @@ export interface StreamsGroupTopologyValueTopicConfig {
  * The input for encoding StreamsGroupTopologyValueTopicConfig. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyValueTopicConfigInit {
-  /** See {@linkcode StreamsGroupTopologyValueTopicConfig.key}. */
+  /**
+   * The name of a topic config, such as `cleanup.policy` or `retention.ms`.
+   *
+   * See {@linkcode StreamsGroupTopologyValueTopicConfig.key}.
+   */
   key: string;
-  /** See {@linkcode StreamsGroupTopologyValueTopicConfig.value}. */
+  /**
+   * The config's value as text, as it is passed to CreateTopics.
+   *
+   * See {@linkcode StreamsGroupTopologyValueTopicConfig.value}.
+   */
   value: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -134,24 +151,34 @@ export interface StreamsGroupTopologyValueTopicConfigInit {
 /** A struct in StreamsGroupTopologyValue, versions 0. */
 export interface StreamsGroupTopologyValueTopicInfo {
   /**
+   * The internal topic's full name, which usually starts with the `application.id` and ends with
+   * `-changelog` or `-repartition`.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json TopicInfo.Name
    */
   name: string;
   /**
+   * The partition count that the application requires, or 0 to let the coordinator derive it from
+   * the input topics. It must be 0 for a changelog topic.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json TopicInfo.Partitions
    */
   partitions: number;
   /**
+   * How many replicas to create the topic with, or 0 for the cluster's default.
+   *
    * Type int16, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json TopicInfo.ReplicationFactor
    */
   replicationFactor: number;
   /**
+   * The configs to create the topic with. They are not applied to a topic that already exists.
+   *
    * Type []TopicConfig, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json TopicInfo.TopicConfigs
@@ -165,13 +192,31 @@ export interface StreamsGroupTopologyValueTopicInfo {
  * The input for encoding StreamsGroupTopologyValueTopicInfo. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyValueTopicInfoInit {
-  /** See {@linkcode StreamsGroupTopologyValueTopicInfo.name}. */
+  /**
+   * The internal topic's full name, which usually starts with the `application.id` and ends with
+   * `-changelog` or `-repartition`.
+   *
+   * See {@linkcode StreamsGroupTopologyValueTopicInfo.name}.
+   */
   name: string;
-  /** See {@linkcode StreamsGroupTopologyValueTopicInfo.partitions}. */
+  /**
+   * The partition count that the application requires, or 0 to let the coordinator derive it from
+   * the input topics. It must be 0 for a changelog topic.
+   *
+   * See {@linkcode StreamsGroupTopologyValueTopicInfo.partitions}.
+   */
   partitions: number;
-  /** See {@linkcode StreamsGroupTopologyValueTopicInfo.replicationFactor}. */
+  /**
+   * How many replicas to create the topic with, or 0 for the cluster's default.
+   *
+   * See {@linkcode StreamsGroupTopologyValueTopicInfo.replicationFactor}.
+   */
   replicationFactor: number;
-  /** See {@linkcode StreamsGroupTopologyValueTopicInfo.topicConfigs}. */
+  /**
+   * The configs to create the topic with. They are not applied to a topic that already exists.
+   *
+   * See {@linkcode StreamsGroupTopologyValueTopicInfo.topicConfigs}.
+   */
   topicConfigs: readonly StreamsGroupTopologyValueTopicConfigInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -180,18 +225,25 @@ export interface StreamsGroupTopologyValueTopicInfoInit {
 /** A struct in StreamsGroupTopologyValue, versions 0. */
 export interface StreamsGroupTopologyValueCopartitionGroup {
   /**
+   * The input topics in this set, as positions in the subtopology's `sourceTopics`, counted from 0.
+   *
    * Type []int16, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json CopartitionGroup.SourceTopics
    */
   sourceTopics: readonly number[];
   /**
+   * The patterns in this set, as positions in the subtopology's `sourceTopicRegex`, counted from 0.
+   *
    * Type []int16, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json CopartitionGroup.SourceTopicRegex
    */
   sourceTopicRegex: readonly number[];
   /**
+   * The repartition topics in this set, as positions in the subtopology's
+   * `repartitionSourceTopics`, counted from 0.
+   *
    * Type []int16, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json CopartitionGroup.RepartitionSourceTopics
@@ -205,11 +257,24 @@ export interface StreamsGroupTopologyValueCopartitionGroup {
  * The input for encoding StreamsGroupTopologyValueCopartitionGroup. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyValueCopartitionGroupInit {
-  /** See {@linkcode StreamsGroupTopologyValueCopartitionGroup.sourceTopics}. */
+  /**
+   * The input topics in this set, as positions in the subtopology's `sourceTopics`, counted from 0.
+   *
+   * See {@linkcode StreamsGroupTopologyValueCopartitionGroup.sourceTopics}.
+   */
   sourceTopics: readonly number[];
-  /** See {@linkcode StreamsGroupTopologyValueCopartitionGroup.sourceTopicRegex}. */
+  /**
+   * The patterns in this set, as positions in the subtopology's `sourceTopicRegex`, counted from 0.
+   *
+   * See {@linkcode StreamsGroupTopologyValueCopartitionGroup.sourceTopicRegex}.
+   */
   sourceTopicRegex: readonly number[];
-  /** See {@linkcode StreamsGroupTopologyValueCopartitionGroup.repartitionSourceTopics}. */
+  /**
+   * The repartition topics in this set, as positions in the subtopology's
+   * `repartitionSourceTopics`, counted from 0.
+   *
+   * See {@linkcode StreamsGroupTopologyValueCopartitionGroup.repartitionSourceTopics}.
+   */
   repartitionSourceTopics: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -218,42 +283,61 @@ export interface StreamsGroupTopologyValueCopartitionGroupInit {
 /** A struct in StreamsGroupTopologyValue, versions 0. */
 export interface StreamsGroupTopologyValueSubtopology {
   /**
+   * Identifies the subtopology within the topology. Task assignments refer to it by this ID.
+   *
    * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.SubtopologyId
    */
   subtopologyId: string;
   /**
+   * The names of the application's input topics that this subtopology reads. The coordinator does
+   * not create them, and assigns no tasks while one is missing.
+   *
    * Type []string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.SourceTopics
    */
   sourceTopics: readonly string[];
   /**
+   * Patterns that select further input topics by name. Kafka 4.3 rejects topologies that have any.
+   *
    * Type []string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.SourceTopicRegex
    */
   sourceTopicRegex: readonly string[];
   /**
+   * The internal topics that back up this subtopology's state stores. The coordinator has missing
+   * ones created, with one partition for each task.
+   *
    * Type []TopicInfo, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.StateChangelogTopics
    */
   stateChangelogTopics: readonly StreamsGroupTopologyValueTopicInfo[];
   /**
+   * The names of the repartition topics that this subtopology writes to, and that other
+   * subtopologies read.
+   *
    * Type []string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.RepartitionSinkTopics
    */
   repartitionSinkTopics: readonly string[];
   /**
+   * The internal repartition topics that this subtopology reads. The coordinator has missing ones
+   * created.
+   *
    * Type []TopicInfo, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.RepartitionSourceTopics
    */
   repartitionSourceTopics: readonly StreamsGroupTopologyValueTopicInfo[];
   /**
+   * The sets of input topics that must have equal partition counts, for example because they are
+   * joined by key.
+   *
    * Type []CopartitionGroup, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.CopartitionGroups
@@ -267,33 +351,79 @@ export interface StreamsGroupTopologyValueSubtopology {
  * The input for encoding StreamsGroupTopologyValueSubtopology. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyValueSubtopologyInit {
-  /** See {@linkcode StreamsGroupTopologyValueSubtopology.subtopologyId}. */
+  /**
+   * Identifies the subtopology within the topology. Task assignments refer to it by this ID.
+   *
+   * See {@linkcode StreamsGroupTopologyValueSubtopology.subtopologyId}.
+   */
   subtopologyId: string;
-  /** See {@linkcode StreamsGroupTopologyValueSubtopology.sourceTopics}. */
+  /**
+   * The names of the application's input topics that this subtopology reads. The coordinator does
+   * not create them, and assigns no tasks while one is missing.
+   *
+   * See {@linkcode StreamsGroupTopologyValueSubtopology.sourceTopics}.
+   */
   sourceTopics: readonly string[];
-  /** See {@linkcode StreamsGroupTopologyValueSubtopology.sourceTopicRegex}. */
+  /**
+   * Patterns that select further input topics by name. Kafka 4.3 rejects topologies that have any.
+   *
+   * See {@linkcode StreamsGroupTopologyValueSubtopology.sourceTopicRegex}.
+   */
   sourceTopicRegex: readonly string[];
-  /** See {@linkcode StreamsGroupTopologyValueSubtopology.stateChangelogTopics}. */
+  /**
+   * The internal topics that back up this subtopology's state stores. The coordinator has missing
+   * ones created, with one partition for each task.
+   *
+   * See {@linkcode StreamsGroupTopologyValueSubtopology.stateChangelogTopics}.
+   */
   stateChangelogTopics: readonly StreamsGroupTopologyValueTopicInfoInit[];
-  /** See {@linkcode StreamsGroupTopologyValueSubtopology.repartitionSinkTopics}. */
+  /**
+   * The names of the repartition topics that this subtopology writes to, and that other
+   * subtopologies read.
+   *
+   * See {@linkcode StreamsGroupTopologyValueSubtopology.repartitionSinkTopics}.
+   */
   repartitionSinkTopics: readonly string[];
-  /** See {@linkcode StreamsGroupTopologyValueSubtopology.repartitionSourceTopics}. */
+  /**
+   * The internal repartition topics that this subtopology reads. The coordinator has missing ones
+   * created.
+   *
+   * See {@linkcode StreamsGroupTopologyValueSubtopology.repartitionSourceTopics}.
+   */
   repartitionSourceTopics: readonly StreamsGroupTopologyValueTopicInfoInit[];
-  /** See {@linkcode StreamsGroupTopologyValueSubtopology.copartitionGroups}. */
+  /**
+   * The sets of input topics that must have equal partition counts, for example because they are
+   * joined by key.
+   *
+   * See {@linkcode StreamsGroupTopologyValueSubtopology.copartitionGroups}.
+   */
   copartitionGroups: readonly StreamsGroupTopologyValueCopartitionGroupInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 23. Versions: 0. Flexible versions: 0+. */
+/**
+ * The topics that each part of a Kafka Streams application reads and writes, as a joining member
+ * sent them in StreamsGroupHeartbeat (KIP-1071). The group coordinator writes it to
+ * `__consumer_offsets`, and derives the tasks and internal topics from it. A tombstone is written
+ * when the group is deleted.
+ *
+ * The value of a coordinator record of type 23. Versions: 0. Flexible versions: 0+.
+ */
 export interface StreamsGroupTopologyValue {
   /**
+   * The version of the topology, as the application reported it. The coordinator compares it with
+   * each member's `topologyEpoch` to find stale members.
+   *
    * Type int32, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Epoch
    */
   epoch: number;
   /**
+   * The parts of the topology that run independently and are connected only by topics. Each has one
+   * task for each index of its input partitions.
+   *
    * Type []Subtopology, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopologies
@@ -306,12 +436,27 @@ export interface StreamsGroupTopologyValue {
 }
 
 /**
+ * The topics that each part of a Kafka Streams application reads and writes, as a joining member
+ * sent them in StreamsGroupHeartbeat (KIP-1071). The group coordinator writes it to
+ * `__consumer_offsets`, and derives the tasks and internal topics from it. A tombstone is written
+ * when the group is deleted.
+ *
  * The input for encoding StreamsGroupTopologyValue. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyValueInit {
-  /** See {@linkcode StreamsGroupTopologyValue.epoch}. */
+  /**
+   * The version of the topology, as the application reported it. The coordinator compares it with
+   * each member's `topologyEpoch` to find stale members.
+   *
+   * See {@linkcode StreamsGroupTopologyValue.epoch}.
+   */
   epoch: number;
-  /** See {@linkcode StreamsGroupTopologyValue.subtopologies}. */
+  /**
+   * The parts of the topology that run independently and are connected only by topics. Each has one
+   * task for each index of its input partitions.
+   *
+   * See {@linkcode StreamsGroupTopologyValue.subtopologies}.
+   */
   subtopologies: readonly StreamsGroupTopologyValueSubtopologyInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

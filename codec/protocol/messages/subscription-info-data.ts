@@ -3,6 +3,11 @@
 /**
  * The SubscriptionInfoData message, versions 1-11.
  *
+ * What a Kafka Streams client reports about itself and its local state in a rebalance of a
+ * classic group. Each stream thread sends it as the `userData` of its
+ * ConsumerProtocolSubscription, and the group leader uses it to assign tasks. Streams groups
+ * (KIP-1071) do not use it.
+ *
  * @module
  */
 import {
@@ -97,12 +102,16 @@ export const SubscriptionInfoDataCodec: MessageCodec<
 /** A struct in SubscriptionInfoData, versions 1-6. */
 export interface SubscriptionInfoDataTaskId {
   /**
+   * The number of the task's subtopology, which is the 2 in the task ID `2_5`.
+   *
    * Type int32, versions 1-6.
    *
    * @generated from SubscriptionInfoData.json TaskId.topicGroupId
    */
   topicGroupId: number;
   /**
+   * The index of the input partitions that the task processes, which is the 5 in the task ID `2_5`.
+   *
    * Type int32, versions 1-6.
    *
    * @generated from SubscriptionInfoData.json TaskId.partition
@@ -114,9 +123,17 @@ export interface SubscriptionInfoDataTaskId {
  * The input for encoding SubscriptionInfoDataTaskId. Omitted fields get their default value.
  */
 export interface SubscriptionInfoDataTaskIdInit {
-  /** See {@linkcode SubscriptionInfoDataTaskId.topicGroupId}. */
+  /**
+   * The number of the task's subtopology, which is the 2 in the task ID `2_5`.
+   *
+   * See {@linkcode SubscriptionInfoDataTaskId.topicGroupId}.
+   */
   topicGroupId: number;
-  /** See {@linkcode SubscriptionInfoDataTaskId.partition}. */
+  /**
+   * The index of the input partitions that the task processes, which is the 5 in the task ID `2_5`.
+   *
+   * See {@linkcode SubscriptionInfoDataTaskId.partition}.
+   */
   partition: number;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
@@ -125,12 +142,18 @@ export interface SubscriptionInfoDataTaskIdInit {
 /** A struct in SubscriptionInfoData, versions 7-9. */
 export interface SubscriptionInfoDataPartitionToOffsetSum {
   /**
+   * The index of the input partitions that the task processes. With the enclosing `topicGroupId`,
+   * it forms the task ID.
+   *
    * Type int32, versions 7-9.
    *
    * @generated from SubscriptionInfoData.json PartitionToOffsetSum.partition
    */
   partition: number;
   /**
+   * The sum of the changelog offsets that the task's local stores have reached. -2 marks a running
+   * active task, which counts as caught up, and -3 an unknown sum.
+   *
    * Type int64, versions 7-9.
    *
    * @generated from SubscriptionInfoData.json PartitionToOffsetSum.offsetSum
@@ -142,9 +165,19 @@ export interface SubscriptionInfoDataPartitionToOffsetSum {
  * The input for encoding SubscriptionInfoDataPartitionToOffsetSum. Omitted fields get their default value.
  */
 export interface SubscriptionInfoDataPartitionToOffsetSumInit {
-  /** See {@linkcode SubscriptionInfoDataPartitionToOffsetSum.partition}. */
+  /**
+   * The index of the input partitions that the task processes. With the enclosing `topicGroupId`,
+   * it forms the task ID.
+   *
+   * See {@linkcode SubscriptionInfoDataPartitionToOffsetSum.partition}.
+   */
   partition: number;
-  /** See {@linkcode SubscriptionInfoDataPartitionToOffsetSum.offsetSum}. */
+  /**
+   * The sum of the changelog offsets that the task's local stores have reached. -2 marks a running
+   * active task, which counts as caught up, and -3 an unknown sum.
+   *
+   * See {@linkcode SubscriptionInfoDataPartitionToOffsetSum.offsetSum}.
+   */
   offsetSum: bigint;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
@@ -153,30 +186,43 @@ export interface SubscriptionInfoDataPartitionToOffsetSumInit {
 /** A struct in SubscriptionInfoData, versions 7-11. */
 export interface SubscriptionInfoDataTaskOffsetSum {
   /**
+   * The number of the task's subtopology, which is the 2 in the task ID `2_5`.
+   *
    * Type int32, versions 7+.
    *
    * @generated from SubscriptionInfoData.json TaskOffsetSum.topicGroupId
    */
   topicGroupId: number;
   /**
+   * The index of the input partitions that the task processes, which is the 5 in the task ID `2_5`.
+   *
    * Type int32, versions 10+.
    *
    * @generated from SubscriptionInfoData.json TaskOffsetSum.partition
    */
   partition: number;
   /**
+   * The sum of the changelog offsets that the task's local stores have reached. -2 marks a running
+   * active task, which counts as caught up, and -3 an unknown sum.
+   *
    * Type int64, versions 10+.
    *
    * @generated from SubscriptionInfoData.json TaskOffsetSum.offsetSum
    */
   offsetSum: bigint;
   /**
+   * The name of the task's topology if the application uses the experimental named topologies, and
+   * otherwise null.
+   *
    * Type string, versions 10+, nullable in 10+.
    *
    * @generated from SubscriptionInfoData.json TaskOffsetSum.namedTopology
    */
   namedTopology: string | null;
   /**
+   * One entry for each task of this subtopology that the client runs or has state for. From version
+   * 10, `partition` and `offsetSum` replace it.
+   *
    * Type []PartitionToOffsetSum, versions 7-9.
    *
    * @generated from SubscriptionInfoData.json TaskOffsetSum.partitionToOffsetSum
@@ -188,15 +234,38 @@ export interface SubscriptionInfoDataTaskOffsetSum {
  * The input for encoding SubscriptionInfoDataTaskOffsetSum. Omitted fields get their default value.
  */
 export interface SubscriptionInfoDataTaskOffsetSumInit {
-  /** See {@linkcode SubscriptionInfoDataTaskOffsetSum.topicGroupId}. */
+  /**
+   * The number of the task's subtopology, which is the 2 in the task ID `2_5`.
+   *
+   * See {@linkcode SubscriptionInfoDataTaskOffsetSum.topicGroupId}.
+   */
   topicGroupId: number;
-  /** See {@linkcode SubscriptionInfoDataTaskOffsetSum.partition}. */
+  /**
+   * The index of the input partitions that the task processes, which is the 5 in the task ID `2_5`.
+   *
+   * See {@linkcode SubscriptionInfoDataTaskOffsetSum.partition}.
+   */
   partition?: number | undefined;
-  /** See {@linkcode SubscriptionInfoDataTaskOffsetSum.offsetSum}. */
+  /**
+   * The sum of the changelog offsets that the task's local stores have reached. -2 marks a running
+   * active task, which counts as caught up, and -3 an unknown sum.
+   *
+   * See {@linkcode SubscriptionInfoDataTaskOffsetSum.offsetSum}.
+   */
   offsetSum?: bigint | undefined;
-  /** See {@linkcode SubscriptionInfoDataTaskOffsetSum.namedTopology}. */
+  /**
+   * The name of the task's topology if the application uses the experimental named topologies, and
+   * otherwise null.
+   *
+   * See {@linkcode SubscriptionInfoDataTaskOffsetSum.namedTopology}.
+   */
   namedTopology?: string | null | undefined;
-  /** See {@linkcode SubscriptionInfoDataTaskOffsetSum.partitionToOffsetSum}. */
+  /**
+   * One entry for each task of this subtopology that the client runs or has state for. From version
+   * 10, `partition` and `offsetSum` replace it.
+   *
+   * See {@linkcode SubscriptionInfoDataTaskOffsetSum.partitionToOffsetSum}.
+   */
   partitionToOffsetSum?: readonly SubscriptionInfoDataPartitionToOffsetSumInit[] | undefined;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
@@ -205,12 +274,17 @@ export interface SubscriptionInfoDataTaskOffsetSumInit {
 /** A struct in SubscriptionInfoData, versions 11. */
 export interface SubscriptionInfoDataClientTag {
   /**
+   * The tag's name in UTF-8, without the `client.tag.` prefix. It affects assignment if it is
+   * listed in `rack.aware.assignment.tags`.
+   *
    * Type bytes, versions 11+.
    *
    * @generated from SubscriptionInfoData.json ClientTag.key
    */
   key: Uint8Array;
   /**
+   * The instance's value for this tag in UTF-8, such as `eu-central-1a` for a zone.
+   *
    * Type bytes, versions 11+.
    *
    * @generated from SubscriptionInfoData.json ClientTag.value
@@ -222,71 +296,118 @@ export interface SubscriptionInfoDataClientTag {
  * The input for encoding SubscriptionInfoDataClientTag. Omitted fields get their default value.
  */
 export interface SubscriptionInfoDataClientTagInit {
-  /** See {@linkcode SubscriptionInfoDataClientTag.key}. */
+  /**
+   * The tag's name in UTF-8, without the `client.tag.` prefix. It affects assignment if it is
+   * listed in `rack.aware.assignment.tags`.
+   *
+   * See {@linkcode SubscriptionInfoDataClientTag.key}.
+   */
   key: Uint8Array;
-  /** See {@linkcode SubscriptionInfoDataClientTag.value}. */
+  /**
+   * The instance's value for this tag in UTF-8, such as `eu-central-1a` for a zone.
+   *
+   * See {@linkcode SubscriptionInfoDataClientTag.value}.
+   */
   value: Uint8Array;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** A message without an API key. Versions: 1-11. Flexible versions: none. */
+/**
+ * What a Kafka Streams client reports about itself and its local state in a rebalance of a
+ * classic group. Each stream thread sends it as the `userData` of its
+ * ConsumerProtocolSubscription, and the group leader uses it to assign tasks. Streams groups
+ * (KIP-1071) do not use it.
+ *
+ * A message without an API key. Versions: 1-11. Flexible versions: none.
+ */
 export interface SubscriptionInfoData {
   /**
+   * The version in which the remaining fields are encoded. There is no separate version prefix, so
+   * a reader decodes this field first.
+   *
    * Type int32, versions 1+.
    *
    * @generated from SubscriptionInfoData.json version
    */
   version: number;
   /**
+   * The highest version that the client can use. During a rolling upgrade, it lets the group agree
+   * on a version that all members support (KIP-268).
+   *
    * Type int32, versions 3+, default -1.
    *
    * @generated from SubscriptionInfoData.json latestSupportedVersion
    */
   latestSupportedVersion: number;
   /**
+   * Identifies the Kafka Streams instance. All its stream threads send the same ID, and it is kept
+   * across restarts if the instance has a state directory.
+   *
    * Type uuid, versions 1+.
    *
    * @generated from SubscriptionInfoData.json processId
    */
   processId: string;
   /**
+   * The tasks that the client ran as active before this rebalance, which the assignor prefers to
+   * leave with it. `taskOffsetSums` replaces it from version 7.
+   *
    * Type []TaskId, versions 1-6.
    *
    * @generated from SubscriptionInfoData.json prevTasks
    */
   prevTasks: readonly SubscriptionInfoDataTaskId[];
   /**
+   * The other tasks for which the client has local state, which makes it a good candidate to run
+   * them. `taskOffsetSums` replaces it from version 7.
+   *
    * Type []TaskId, versions 1-6.
    *
    * @generated from SubscriptionInfoData.json standbyTasks
    */
   standbyTasks: readonly SubscriptionInfoDataTaskId[];
   /**
+   * The `application.server` config as `host:port` in UTF-8, or empty if it is not set. Other
+   * instances use it to route interactive queries.
+   *
    * Type bytes, versions 2+.
    *
    * @generated from SubscriptionInfoData.json userEndPoint
    */
   userEndPoint: Uint8Array;
   /**
+   * How current the client's local state is for each task, from which the assignor computes its lag
+   * (KIP-441). There is one entry for each subtopology in versions 7 to 9, and for each task from
+   * version 10.
+   *
    * Type []TaskOffsetSum, versions 7+.
    *
    * @generated from SubscriptionInfoData.json taskOffsetSums
    */
   taskOffsetSums: readonly SubscriptionInfoDataTaskOffsetSum[];
   /**
+   * A counter that changes with each subscription, and wraps around. It makes the bytes differ, so
+   * that the coordinator starts a rebalance when the member rejoins.
+   *
    * Type int8, versions 8+.
    *
    * @generated from SubscriptionInfoData.json uniqueField
    */
   uniqueField: number;
   /**
+   * 0 normally, or 4 to request that all instances of the application shut down (KIP-671). These
+   * are codes of the Streams assignor, and not values of `ErrorCode`.
+   *
    * Type int32, versions 9+.
    *
    * @generated from SubscriptionInfoData.json errorCode
    */
   errorCode: number;
   /**
+   * The instance's `client.tag.` configs. The assignor uses them to place standby tasks in other
+   * racks or zones than the active task (KIP-708).
+   *
    * Type []ClientTag, versions 11+.
    *
    * @generated from SubscriptionInfoData.json clientTags
@@ -296,27 +417,85 @@ export interface SubscriptionInfoData {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding SubscriptionInfoData. Omitted fields get their default value. */
+/**
+ * What a Kafka Streams client reports about itself and its local state in a rebalance of a
+ * classic group. Each stream thread sends it as the `userData` of its
+ * ConsumerProtocolSubscription, and the group leader uses it to assign tasks. Streams groups
+ * (KIP-1071) do not use it.
+ *
+ * The input for encoding SubscriptionInfoData. Omitted fields get their default value.
+ */
 export interface SubscriptionInfoDataInit {
-  /** See {@linkcode SubscriptionInfoData.version}. */
+  /**
+   * The version in which the remaining fields are encoded. There is no separate version prefix, so
+   * a reader decodes this field first.
+   *
+   * See {@linkcode SubscriptionInfoData.version}.
+   */
   version?: number | undefined;
-  /** See {@linkcode SubscriptionInfoData.latestSupportedVersion}. */
+  /**
+   * The highest version that the client can use. During a rolling upgrade, it lets the group agree
+   * on a version that all members support (KIP-268).
+   *
+   * See {@linkcode SubscriptionInfoData.latestSupportedVersion}.
+   */
   latestSupportedVersion?: number | undefined;
-  /** See {@linkcode SubscriptionInfoData.processId}. */
+  /**
+   * Identifies the Kafka Streams instance. All its stream threads send the same ID, and it is kept
+   * across restarts if the instance has a state directory.
+   *
+   * See {@linkcode SubscriptionInfoData.processId}.
+   */
   processId?: string | undefined;
-  /** See {@linkcode SubscriptionInfoData.prevTasks}. */
+  /**
+   * The tasks that the client ran as active before this rebalance, which the assignor prefers to
+   * leave with it. `taskOffsetSums` replaces it from version 7.
+   *
+   * See {@linkcode SubscriptionInfoData.prevTasks}.
+   */
   prevTasks?: readonly SubscriptionInfoDataTaskIdInit[] | undefined;
-  /** See {@linkcode SubscriptionInfoData.standbyTasks}. */
+  /**
+   * The other tasks for which the client has local state, which makes it a good candidate to run
+   * them. `taskOffsetSums` replaces it from version 7.
+   *
+   * See {@linkcode SubscriptionInfoData.standbyTasks}.
+   */
   standbyTasks?: readonly SubscriptionInfoDataTaskIdInit[] | undefined;
-  /** See {@linkcode SubscriptionInfoData.userEndPoint}. */
+  /**
+   * The `application.server` config as `host:port` in UTF-8, or empty if it is not set. Other
+   * instances use it to route interactive queries.
+   *
+   * See {@linkcode SubscriptionInfoData.userEndPoint}.
+   */
   userEndPoint?: Uint8Array | undefined;
-  /** See {@linkcode SubscriptionInfoData.taskOffsetSums}. */
+  /**
+   * How current the client's local state is for each task, from which the assignor computes its lag
+   * (KIP-441). There is one entry for each subtopology in versions 7 to 9, and for each task from
+   * version 10.
+   *
+   * See {@linkcode SubscriptionInfoData.taskOffsetSums}.
+   */
   taskOffsetSums?: readonly SubscriptionInfoDataTaskOffsetSumInit[] | undefined;
-  /** See {@linkcode SubscriptionInfoData.uniqueField}. */
+  /**
+   * A counter that changes with each subscription, and wraps around. It makes the bytes differ, so
+   * that the coordinator starts a rebalance when the member rejoins.
+   *
+   * See {@linkcode SubscriptionInfoData.uniqueField}.
+   */
   uniqueField?: number | undefined;
-  /** See {@linkcode SubscriptionInfoData.errorCode}. */
+  /**
+   * 0 normally, or 4 to request that all instances of the application shut down (KIP-671). These
+   * are codes of the Streams assignor, and not values of `ErrorCode`.
+   *
+   * See {@linkcode SubscriptionInfoData.errorCode}.
+   */
   errorCode?: number | undefined;
-  /** See {@linkcode SubscriptionInfoData.clientTags}. */
+  /**
+   * The instance's `client.tag.` configs. The assignor uses them to place standby tasks in other
+   * racks or zones than the active task (KIP-708).
+   *
+   * See {@linkcode SubscriptionInfoData.clientTags}.
+   */
   clientTags?: readonly SubscriptionInfoDataClientTagInit[] | undefined;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

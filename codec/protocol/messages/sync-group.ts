@@ -3,6 +3,10 @@
 /**
  * The SyncGroup API (key 14), versions 0-5.
  *
+ * Every member of a classic group sends this to the group coordinator after JoinGroup to receive
+ * its assignment. The leader's request carries the assignments of all members, and the
+ * coordinator holds the other responses until it has stored them.
+ *
  * @module
  */
 import {
@@ -87,12 +91,17 @@ export const SyncGroupRequestCodec: MessageCodec<SyncGroupRequest, SyncGroupRequ
 /** A struct in SyncGroupRequest, versions 0-5. */
 export interface SyncGroupRequestAssignment {
   /**
+   * The member that receives this assignment, as listed in `members` of the JoinGroup response.
+   *
    * Type string, versions 0+.
    *
    * @generated from SyncGroupRequest.json SyncGroupRequestAssignment.MemberId
    */
   memberId: string;
   /**
+   * The bytes that the coordinator stores and returns to that member. For a consumer, they are a
+   * ConsumerProtocolAssignment, prefixed with its version as an int16.
+   *
    * Type bytes, versions 0+.
    *
    * @generated from SyncGroupRequest.json SyncGroupRequestAssignment.Assignment
@@ -106,53 +115,88 @@ export interface SyncGroupRequestAssignment {
  * The input for encoding SyncGroupRequestAssignment. Omitted fields get their default value.
  */
 export interface SyncGroupRequestAssignmentInit {
-  /** See {@linkcode SyncGroupRequestAssignment.memberId}. */
+  /**
+   * The member that receives this assignment, as listed in `members` of the JoinGroup response.
+   *
+   * See {@linkcode SyncGroupRequestAssignment.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode SyncGroupRequestAssignment.assignment}. */
+  /**
+   * The bytes that the coordinator stores and returns to that member. For a consumer, they are a
+   * ConsumerProtocolAssignment, prefixed with its version as an int16.
+   *
+   * See {@linkcode SyncGroupRequestAssignment.assignment}.
+   */
   assignment: Uint8Array;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 14. Versions: 0-5. Flexible versions: 4+. */
+/**
+ * Every member of a classic group sends this to the group coordinator after JoinGroup to receive
+ * its assignment. The leader's request carries the assignments of all members, and the
+ * coordinator holds the other responses until it has stored them.
+ *
+ * A request with API key 14. Versions: 0-5. Flexible versions: 4+.
+ */
 export interface SyncGroupRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from SyncGroupRequest.json GroupId
    */
   groupId: string;
   /**
+   * The generation from the member's latest JoinGroup response. If the group has moved to another
+   * generation, the request fails with ILLEGAL_GENERATION (22).
+   *
    * Type int32, versions 0+.
    *
    * @generated from SyncGroupRequest.json GenerationId
    */
   generationId: number;
   /**
+   * The ID that JoinGroup assigned to the member. If the coordinator has removed the member, for
+   * example after a session timeout, the request fails with UNKNOWN_MEMBER_ID (25).
+   *
    * Type string, versions 0+.
    *
    * @generated from SyncGroupRequest.json MemberId
    */
   memberId: string;
   /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
    * Type string, versions 3+, nullable in 3+, default null.
    *
    * @generated from SyncGroupRequest.json GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
+   * The protocol type from the JoinGroup response, or null to skip the check. One that differs from
+   * the group's fails with INCONSISTENT_GROUP_PROTOCOL (23), as specified in KIP-559.
+   *
    * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from SyncGroupRequest.json ProtocolType
    */
   protocolType: string | null;
   /**
+   * The protocol that the JoinGroup response selected, or null to skip the check. One that differs
+   * from the group's fails with INCONSISTENT_GROUP_PROTOCOL (23), as specified in KIP-559.
+   *
    * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from SyncGroupRequest.json ProtocolName
    */
   protocolName: string | null;
   /**
+   * The leader sends one entry for each member, including itself, and the other members send none.
+   * A member that the leader omits receives an empty assignment.
+   *
    * Type []SyncGroupRequestAssignment, versions 0+.
    *
    * @generated from SyncGroupRequest.json Assignments
@@ -164,21 +208,61 @@ export interface SyncGroupRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding SyncGroupRequest. Omitted fields get their default value. */
+/**
+ * Every member of a classic group sends this to the group coordinator after JoinGroup to receive
+ * its assignment. The leader's request carries the assignments of all members, and the
+ * coordinator holds the other responses until it has stored them.
+ *
+ * The input for encoding SyncGroupRequest. Omitted fields get their default value.
+ */
 export interface SyncGroupRequestInit {
-  /** See {@linkcode SyncGroupRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode SyncGroupRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode SyncGroupRequest.generationId}. */
+  /**
+   * The generation from the member's latest JoinGroup response. If the group has moved to another
+   * generation, the request fails with ILLEGAL_GENERATION (22).
+   *
+   * See {@linkcode SyncGroupRequest.generationId}.
+   */
   generationId: number;
-  /** See {@linkcode SyncGroupRequest.memberId}. */
+  /**
+   * The ID that JoinGroup assigned to the member. If the coordinator has removed the member, for
+   * example after a session timeout, the request fails with UNKNOWN_MEMBER_ID (25).
+   *
+   * See {@linkcode SyncGroupRequest.memberId}.
+   */
   memberId: string;
-  /** See {@linkcode SyncGroupRequest.groupInstanceId}. */
+  /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
+   * See {@linkcode SyncGroupRequest.groupInstanceId}.
+   */
   groupInstanceId?: string | null | undefined;
-  /** See {@linkcode SyncGroupRequest.protocolType}. */
+  /**
+   * The protocol type from the JoinGroup response, or null to skip the check. One that differs from
+   * the group's fails with INCONSISTENT_GROUP_PROTOCOL (23), as specified in KIP-559.
+   *
+   * See {@linkcode SyncGroupRequest.protocolType}.
+   */
   protocolType?: string | null | undefined;
-  /** See {@linkcode SyncGroupRequest.protocolName}. */
+  /**
+   * The protocol that the JoinGroup response selected, or null to skip the check. One that differs
+   * from the group's fails with INCONSISTENT_GROUP_PROTOCOL (23), as specified in KIP-559.
+   *
+   * See {@linkcode SyncGroupRequest.protocolName}.
+   */
   protocolName?: string | null | undefined;
-  /** See {@linkcode SyncGroupRequest.assignments}. Default: empty. */
+  /**
+   * The leader sends one entry for each member, including itself, and the other members send none.
+   * A member that the leader omits receives an empty assignment.
+   *
+   * See {@linkcode SyncGroupRequest.assignments}. Default: empty.
+   */
   assignments?: readonly SyncGroupRequestAssignmentInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -317,33 +401,57 @@ export const SyncGroupResponseCodec: MessageCodec<SyncGroupResponse, SyncGroupRe
   write: writeSyncGroupResponse,
 };
 
-/** A response with API key 14. Versions: 0-5. Flexible versions: 4+. */
+/**
+ * Returns the member's own assignment, which completes the rebalance. After REBALANCE_IN_PROGRESS
+ * (27), ILLEGAL_GENERATION (22) or UNKNOWN_MEMBER_ID (25), the member starts again with
+ * JoinGroup.
+ *
+ * A response with API key 14. Versions: 0-5. Flexible versions: 4+.
+ */
 export interface SyncGroupResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 1+, ignorable.
    *
    * @generated from SyncGroupResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if `assignment` is valid. Errors include NOT_COORDINATOR (16), ILLEGAL_GENERATION (22),
+   * UNKNOWN_MEMBER_ID (25), FENCED_INSTANCE_ID (82), and REBALANCE_IN_PROGRESS (27) if another
+   * rebalance has begun.
+   *
    * Type int16, versions 0+.
    *
    * @generated from SyncGroupResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The group's protocol type, such as `consumer`, which the client should check before it decodes
+   * `assignment` (KIP-559). It can be null if there is an error.
+   *
    * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from SyncGroupResponse.json ProtocolType
    */
   protocolType: string | null;
   /**
+   * The protocol, or assignor, of this generation, which should match the one from JoinGroup
+   * (KIP-559). It can be null if there is an error.
+   *
    * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from SyncGroupResponse.json ProtocolName
    */
   protocolName: string | null;
   /**
+   * What the leader assigned to this member. For a consumer, it is a ConsumerProtocolAssignment,
+   * prefixed with its version as an int16. It is empty after an error or if the leader omitted the
+   * member.
+   *
    * Type bytes, versions 0+.
    *
    * @generated from SyncGroupResponse.json Assignment
@@ -355,17 +463,51 @@ export interface SyncGroupResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding SyncGroupResponse. Omitted fields get their default value. */
+/**
+ * Returns the member's own assignment, which completes the rebalance. After REBALANCE_IN_PROGRESS
+ * (27), ILLEGAL_GENERATION (22) or UNKNOWN_MEMBER_ID (25), the member starts again with
+ * JoinGroup.
+ *
+ * The input for encoding SyncGroupResponse. Omitted fields get their default value.
+ */
 export interface SyncGroupResponseInit {
-  /** See {@linkcode SyncGroupResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode SyncGroupResponse.throttleTimeMs}.
+   */
   throttleTimeMs?: number | undefined;
-  /** See {@linkcode SyncGroupResponse.errorCode}. */
+  /**
+   * 0 if `assignment` is valid. Errors include NOT_COORDINATOR (16), ILLEGAL_GENERATION (22),
+   * UNKNOWN_MEMBER_ID (25), FENCED_INSTANCE_ID (82), and REBALANCE_IN_PROGRESS (27) if another
+   * rebalance has begun.
+   *
+   * See {@linkcode SyncGroupResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode SyncGroupResponse.protocolType}. */
+  /**
+   * The group's protocol type, such as `consumer`, which the client should check before it decodes
+   * `assignment` (KIP-559). It can be null if there is an error.
+   *
+   * See {@linkcode SyncGroupResponse.protocolType}.
+   */
   protocolType?: string | null | undefined;
-  /** See {@linkcode SyncGroupResponse.protocolName}. */
+  /**
+   * The protocol, or assignor, of this generation, which should match the one from JoinGroup
+   * (KIP-559). It can be null if there is an error.
+   *
+   * See {@linkcode SyncGroupResponse.protocolName}.
+   */
   protocolName?: string | null | undefined;
-  /** See {@linkcode SyncGroupResponse.assignment}. */
+  /**
+   * What the leader assigned to this member. For a consumer, it is a ConsumerProtocolAssignment,
+   * prefixed with its version as an int16. It is empty after an error or if the leader omitted the
+   * member.
+   *
+   * See {@linkcode SyncGroupResponse.assignment}.
+   */
   assignment: Uint8Array;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -405,7 +547,19 @@ function writeSyncGroupResponse(w: Writer, m: SyncGroupResponseInit, version: nu
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The SyncGroup API for clients: encodes requests and decodes responses. */
+/**
+ * The SyncGroup API for clients: encodes requests and decodes responses.
+ *
+ * Every member of a classic group sends this to the group coordinator after JoinGroup to receive
+ * its assignment. The leader's request carries the assignments of all members, and the
+ * coordinator holds the other responses until it has stored them.
+ *
+ * Returns the member's own assignment, which completes the rebalance. After REBALANCE_IN_PROGRESS
+ * (27), ILLEGAL_GENERATION (22) or UNKNOWN_MEMBER_ID (25), the member starts again with
+ * JoinGroup.
+ *
+ * See {@linkcode SyncGroupRequest} and {@linkcode SyncGroupResponse} for the fields.
+ */
 export const SyncGroup: Api<SyncGroupRequestInit, SyncGroupResponse> = {
   name: "SyncGroup",
   key: 14,

@@ -3,6 +3,10 @@
 /**
  * The TopicRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that creates a topic by linking its name to a new ID
+ * (KIP-631). The active controller writes it for CreateTopics, together with the topic's
+ * ConfigRecords and a PartitionRecord for each partition.
+ *
  * @module
  */
 import {
@@ -70,15 +74,27 @@ export const TopicRecordCodec: MessageCodec<TopicRecord, TopicRecordInit> = {
   write: writeTopicRecord,
 };
 
-/** A metadata record of type 2. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that creates a topic by linking its name to a new ID
+ * (KIP-631). The active controller writes it for CreateTopics, together with the topic's
+ * ConfigRecords and a PartitionRecord for each partition.
+ *
+ * A metadata record of type 2. Versions: 0. Flexible versions: 0+.
+ */
 export interface TopicRecord {
   /**
+   * The topic's name, which is unique among existing topics and cannot change. Partition records
+   * refer to the topic by `topicId` instead.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from TopicRecord.json Name
    */
   name: string;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from TopicRecord.json TopicId
@@ -90,11 +106,27 @@ export interface TopicRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding TopicRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that creates a topic by linking its name to a new ID
+ * (KIP-631). The active controller writes it for CreateTopics, together with the topic's
+ * ConfigRecords and a PartitionRecord for each partition.
+ *
+ * The input for encoding TopicRecord. Omitted fields get their default value.
+ */
 export interface TopicRecordInit {
-  /** See {@linkcode TopicRecord.name}. */
+  /**
+   * The topic's name, which is unique among existing topics and cannot change. Partition records
+   * refer to the topic by `topicId` instead.
+   *
+   * See {@linkcode TopicRecord.name}.
+   */
   name: string;
-  /** See {@linkcode TopicRecord.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode TopicRecord.topicId}.
+   */
   topicId: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

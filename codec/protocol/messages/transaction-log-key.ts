@@ -3,6 +3,10 @@
 /**
  * The TransactionLogKey message, versions 0.
  *
+ * The key of a TransactionLogValue in `__transaction_state` (KIP-98). The topic is compacted, so
+ * it retains the latest state of each transactional ID. A tombstone with this key means that the
+ * ID expired.
+ *
  * @module
  */
 import {
@@ -65,9 +69,18 @@ export const TransactionLogKeyCodec: MessageCodec<TransactionLogKey, Transaction
   write: writeTransactionLogKey,
 };
 
-/** The key of a coordinator record of type 0. Versions: 0. Flexible versions: none. */
+/**
+ * The key of a TransactionLogValue in `__transaction_state` (KIP-98). The topic is compacted, so
+ * it retains the latest state of each transactional ID. A tombstone with this key means that the
+ * ID expired.
+ *
+ * The key of a coordinator record of type 0. Versions: 0. Flexible versions: none.
+ */
 export interface TransactionLogKey {
   /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
    * Type string, versions 0.
    *
    * @generated from TransactionLogKey.json TransactionalId
@@ -77,9 +90,20 @@ export interface TransactionLogKey {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding TransactionLogKey. Omitted fields get their default value. */
+/**
+ * The key of a TransactionLogValue in `__transaction_state` (KIP-98). The topic is compacted, so
+ * it retains the latest state of each transactional ID. A tombstone with this key means that the
+ * ID expired.
+ *
+ * The input for encoding TransactionLogKey. Omitted fields get their default value.
+ */
 export interface TransactionLogKeyInit {
-  /** See {@linkcode TransactionLogKey.transactionalId}. */
+  /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
+   * See {@linkcode TransactionLogKey.transactionalId}.
+   */
   transactionalId: string;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;

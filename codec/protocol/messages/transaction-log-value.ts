@@ -3,6 +3,11 @@
 /**
  * The TransactionLogValue message, versions 0-1.
  *
+ * The producer ID, epoch and transaction state of one transactional ID (KIP-98). The transaction
+ * coordinator writes it to `__transaction_state` on each change, so that a new coordinator can
+ * finish open transactions. A tombstone means that the ID expired after
+ * `transactional.id.expiration.ms` without use.
+ *
  * @module
  */
 import {
@@ -99,12 +104,18 @@ export const TransactionLogValueCodec: MessageCodec<
 /** A struct in TransactionLogValue, versions 0-1. */
 export interface TransactionLogValuePartitionsSchema {
   /**
+   * The name of a topic that was added to the transaction. It is `__consumer_offsets` if the
+   * transaction commits a group's offsets.
+   *
    * Type string, versions 0+.
    *
    * @generated from TransactionLogValue.json PartitionsSchema.Topic
    */
   topic: string;
   /**
+   * The indexes of this topic's partitions that were added to the transaction, whether or not the
+   * producer has written to them.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from TransactionLogValue.json PartitionsSchema.PartitionIds
@@ -118,77 +129,128 @@ export interface TransactionLogValuePartitionsSchema {
  * The input for encoding TransactionLogValuePartitionsSchema. Omitted fields get their default value.
  */
 export interface TransactionLogValuePartitionsSchemaInit {
-  /** See {@linkcode TransactionLogValuePartitionsSchema.topic}. */
+  /**
+   * The name of a topic that was added to the transaction. It is `__consumer_offsets` if the
+   * transaction commits a group's offsets.
+   *
+   * See {@linkcode TransactionLogValuePartitionsSchema.topic}.
+   */
   topic: string;
-  /** See {@linkcode TransactionLogValuePartitionsSchema.partitionIds}. */
+  /**
+   * The indexes of this topic's partitions that were added to the transaction, whether or not the
+   * producer has written to them.
+   *
+   * See {@linkcode TransactionLogValuePartitionsSchema.partitionIds}.
+   */
   partitionIds: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** The value of a coordinator record of type 0. Versions: 0-1. Flexible versions: 1+. */
+/**
+ * The producer ID, epoch and transaction state of one transactional ID (KIP-98). The transaction
+ * coordinator writes it to `__transaction_state` on each change, so that a new coordinator can
+ * finish open transactions. A tombstone means that the ID expired after
+ * `transactional.id.expiration.ms` without use.
+ *
+ * The value of a coordinator record of type 0. Versions: 0-1. Flexible versions: 1+.
+ */
 export interface TransactionLogValue {
   /**
+   * The producer ID that the transactional ID currently maps to. It stays the same across producer
+   * restarts, until its epoch is exhausted.
+   *
    * Type int64, versions 0+.
    *
    * @generated from TransactionLogValue.json ProducerId
    */
   producerId: bigint;
   /**
+   * The producer ID before this change of state, or -1 if none is recorded. It differs from
+   * `producerId` after an epoch overflow, and lets the coordinator recognize a retry with the old
+   * ID (KIP-890).
+   *
    * Type int64, versions 1+, tag 0 in 1+, default -1.
    *
    * @generated from TransactionLogValue.json PreviousProducerId
    */
   previousProducerId: bigint;
   /**
+   * The producer ID that replaces `producerId` when the transaction being committed or aborted
+   * completes, because the epoch is exhausted (KIP-890). It is otherwise -1.
+   *
    * Type int64, versions 1+, tag 1 in 1+, default -1.
    *
    * @generated from TransactionLogValue.json NextProducerId
    */
   nextProducerId: bigint;
   /**
+   * The current epoch, by which the coordinator fences earlier instances of the producer. It
+   * increases on InitProducerId and on a timeout, and with transaction version 2 after every
+   * transaction.
+   *
    * Type int16, versions 0+.
    *
    * @generated from TransactionLogValue.json ProducerEpoch
    */
   producerEpoch: number;
   /**
+   * Reserved for the epoch that goes with `nextProducerId`. Kafka 4.3 does not set it, so it is -1.
+   *
    * Type int16, versions 1+, tag 3 in 1+, default -1.
    *
    * @generated from TransactionLogValue.json NextProducerEpoch
    */
   nextProducerEpoch: number;
   /**
+   * How long a transaction may stay open before the coordinator aborts it, in milliseconds. It
+   * comes from the producer's `transaction.timeout.ms` config.
+   *
    * Type int32, versions 0+.
    *
    * @generated from TransactionLogValue.json TransactionTimeoutMs
    */
   transactionTimeoutMs: number;
   /**
+   * 0 Empty, 1 Ongoing, 2 PrepareCommit, 3 PrepareAbort, 4 CompleteCommit or 5 CompleteAbort. Once
+   * 2 or 3 is stored, the outcome is final. 6 Dead and 7 PrepareEpochFence are used only in memory.
+   *
    * Type int8, versions 0+.
    *
    * @generated from TransactionLogValue.json TransactionStatus
    */
   transactionStatus: number;
   /**
+   * The partitions in the transaction, by topic, each of which must receive a commit or abort
+   * marker. It is null in the Empty state, and empty once the transaction is complete.
+   *
    * Type []PartitionsSchema, versions 0+, nullable in 0+.
    *
    * @generated from TransactionLogValue.json TransactionPartitions
    */
   transactionPartitions: readonly TransactionLogValuePartitionsSchema[] | null;
   /**
+   * When this state was last changed, in milliseconds since the Unix epoch.
+   * `transactional.id.expiration.ms` counts from this time.
+   *
    * Type int64, versions 0+.
    *
    * @generated from TransactionLogValue.json TransactionLastUpdateTimestampMs
    */
   transactionLastUpdateTimestampMs: bigint;
   /**
+   * When the transaction's first partition was added, in milliseconds since the Unix epoch, or -1
+   * if no transaction has started. `transactionTimeoutMs` counts from this time.
+   *
    * Type int64, versions 0+.
    *
    * @generated from TransactionLogValue.json TransactionStartTimestampMs
    */
   transactionStartTimestampMs: bigint;
   /**
+   * The transaction protocol that the producer used. 2 means that the epoch increases with each
+   * commit or abort (KIP-890), and lower values mean that it does not.
+   *
    * Type int16, versions 1+, tag 2 in 1+, default 0.
    *
    * @generated from TransactionLogValue.json ClientTransactionVersion
@@ -200,29 +262,92 @@ export interface TransactionLogValue {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding TransactionLogValue. Omitted fields get their default value. */
+/**
+ * The producer ID, epoch and transaction state of one transactional ID (KIP-98). The transaction
+ * coordinator writes it to `__transaction_state` on each change, so that a new coordinator can
+ * finish open transactions. A tombstone means that the ID expired after
+ * `transactional.id.expiration.ms` without use.
+ *
+ * The input for encoding TransactionLogValue. Omitted fields get their default value.
+ */
 export interface TransactionLogValueInit {
-  /** See {@linkcode TransactionLogValue.producerId}. */
+  /**
+   * The producer ID that the transactional ID currently maps to. It stays the same across producer
+   * restarts, until its epoch is exhausted.
+   *
+   * See {@linkcode TransactionLogValue.producerId}.
+   */
   producerId: bigint;
-  /** See {@linkcode TransactionLogValue.previousProducerId}. */
+  /**
+   * The producer ID before this change of state, or -1 if none is recorded. It differs from
+   * `producerId` after an epoch overflow, and lets the coordinator recognize a retry with the old
+   * ID (KIP-890).
+   *
+   * See {@linkcode TransactionLogValue.previousProducerId}.
+   */
   previousProducerId?: bigint | undefined;
-  /** See {@linkcode TransactionLogValue.nextProducerId}. */
+  /**
+   * The producer ID that replaces `producerId` when the transaction being committed or aborted
+   * completes, because the epoch is exhausted (KIP-890). It is otherwise -1.
+   *
+   * See {@linkcode TransactionLogValue.nextProducerId}.
+   */
   nextProducerId?: bigint | undefined;
-  /** See {@linkcode TransactionLogValue.producerEpoch}. */
+  /**
+   * The current epoch, by which the coordinator fences earlier instances of the producer. It
+   * increases on InitProducerId and on a timeout, and with transaction version 2 after every
+   * transaction.
+   *
+   * See {@linkcode TransactionLogValue.producerEpoch}.
+   */
   producerEpoch: number;
-  /** See {@linkcode TransactionLogValue.nextProducerEpoch}. */
+  /**
+   * Reserved for the epoch that goes with `nextProducerId`. Kafka 4.3 does not set it, so it is -1.
+   *
+   * See {@linkcode TransactionLogValue.nextProducerEpoch}.
+   */
   nextProducerEpoch?: number | undefined;
-  /** See {@linkcode TransactionLogValue.transactionTimeoutMs}. */
+  /**
+   * How long a transaction may stay open before the coordinator aborts it, in milliseconds. It
+   * comes from the producer's `transaction.timeout.ms` config.
+   *
+   * See {@linkcode TransactionLogValue.transactionTimeoutMs}.
+   */
   transactionTimeoutMs: number;
-  /** See {@linkcode TransactionLogValue.transactionStatus}. */
+  /**
+   * 0 Empty, 1 Ongoing, 2 PrepareCommit, 3 PrepareAbort, 4 CompleteCommit or 5 CompleteAbort. Once
+   * 2 or 3 is stored, the outcome is final. 6 Dead and 7 PrepareEpochFence are used only in memory.
+   *
+   * See {@linkcode TransactionLogValue.transactionStatus}.
+   */
   transactionStatus: number;
-  /** See {@linkcode TransactionLogValue.transactionPartitions}. */
+  /**
+   * The partitions in the transaction, by topic, each of which must receive a commit or abort
+   * marker. It is null in the Empty state, and empty once the transaction is complete.
+   *
+   * See {@linkcode TransactionLogValue.transactionPartitions}.
+   */
   transactionPartitions: readonly TransactionLogValuePartitionsSchemaInit[] | null;
-  /** See {@linkcode TransactionLogValue.transactionLastUpdateTimestampMs}. */
+  /**
+   * When this state was last changed, in milliseconds since the Unix epoch.
+   * `transactional.id.expiration.ms` counts from this time.
+   *
+   * See {@linkcode TransactionLogValue.transactionLastUpdateTimestampMs}.
+   */
   transactionLastUpdateTimestampMs: bigint;
-  /** See {@linkcode TransactionLogValue.transactionStartTimestampMs}. */
+  /**
+   * When the transaction's first partition was added, in milliseconds since the Unix epoch, or -1
+   * if no transaction has started. `transactionTimeoutMs` counts from this time.
+   *
+   * See {@linkcode TransactionLogValue.transactionStartTimestampMs}.
+   */
   transactionStartTimestampMs: bigint;
-  /** See {@linkcode TransactionLogValue.clientTransactionVersion}. */
+  /**
+   * The transaction protocol that the producer used. 2 means that the epoch increases with each
+   * commit or abort (KIP-890), and lower values mean that it does not.
+   *
+   * See {@linkcode TransactionLogValue.clientTransactionVersion}.
+   */
   clientTransactionVersion?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,12 @@
 /**
  * The TxnOffsetCommit API (key 28), versions 0-6.
  *
+ * A transactional producer sends this to the group coordinator, not the transaction coordinator,
+ * to commit a consumer's offsets atomically with its own writes (KIP-98). They take effect only
+ * if the transaction commits. From version 3, it identifies the consumer, so that outdated
+ * members are fenced (KIP-447). AddOffsetsToTxn must precede it, unless version 5 or later is
+ * used with `transaction.version` 2 (KIP-890).
+ *
  * @module
  */
 import {
@@ -104,24 +110,36 @@ export const TxnOffsetCommitRequestCodec: MessageCodec<
 /** A struct in TxnOffsetCommitRequest, versions 0-6. */
 export interface TxnOffsetCommitRequestPartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The offset of the next record to read, which is the last processed offset plus 1. The
+   * coordinator does not check it against the partition's log.
+   *
    * Type int64, versions 0+.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestPartition.CommittedOffset
    */
   committedOffset: bigint;
   /**
+   * The leader epoch of the last record that was consumed, or -1 if unknown. A consumer that
+   * resumes from this offset uses it to detect log truncation (KIP-320).
+   *
    * Type int32, versions 2+, default -1, ignorable.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestPartition.CommittedLeaderEpoch
    */
   committedLeaderEpoch: number;
   /**
+   * Any text to store with the offset, which OffsetFetch returns. Null is stored as an empty
+   * string. Text longer than the broker's `offset.metadata.max.bytes` fails with
+   * OFFSET_METADATA_TOO_LARGE (12).
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestPartition.CommittedMetadata
@@ -135,13 +153,33 @@ export interface TxnOffsetCommitRequestPartition {
  * The input for encoding TxnOffsetCommitRequestPartition. Omitted fields get their default value.
  */
 export interface TxnOffsetCommitRequestPartitionInit {
-  /** See {@linkcode TxnOffsetCommitRequestPartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode TxnOffsetCommitRequestPartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode TxnOffsetCommitRequestPartition.committedOffset}. */
+  /**
+   * The offset of the next record to read, which is the last processed offset plus 1. The
+   * coordinator does not check it against the partition's log.
+   *
+   * See {@linkcode TxnOffsetCommitRequestPartition.committedOffset}.
+   */
   committedOffset: bigint;
-  /** See {@linkcode TxnOffsetCommitRequestPartition.committedLeaderEpoch}. */
+  /**
+   * The leader epoch of the last record that was consumed, or -1 if unknown. A consumer that
+   * resumes from this offset uses it to detect log truncation (KIP-320).
+   *
+   * See {@linkcode TxnOffsetCommitRequestPartition.committedLeaderEpoch}.
+   */
   committedLeaderEpoch?: number | undefined;
-  /** See {@linkcode TxnOffsetCommitRequestPartition.committedMetadata}. Default: "". */
+  /**
+   * Any text to store with the offset, which OffsetFetch returns. Null is stored as an empty
+   * string. Text longer than the broker's `offset.metadata.max.bytes` fails with
+   * OFFSET_METADATA_TOO_LARGE (12).
+   *
+   * See {@linkcode TxnOffsetCommitRequestPartition.committedMetadata}. Default: "".
+   */
   committedMetadata?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -150,18 +188,27 @@ export interface TxnOffsetCommitRequestPartitionInit {
 /** A struct in TxnOffsetCommitRequest, versions 0-6. */
 export interface TxnOffsetCommitRequestTopic {
   /**
+   * The topic that was consumed, which must exist and requires READ permission. From version 6,
+   * `topicId` replaces it.
+   *
    * Type string, versions 0-5, ignorable, entity type topicName.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestTopic.Name
    */
   name: string;
   /**
+   * The topic that was consumed, by the UUID that Metadata returns. It replaces `name`. An ID that
+   * the broker does not know fails with UNKNOWN_TOPIC_ID (100).
+   *
    * Type uuid, versions 6+, ignorable.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestTopic.TopicId
    */
   topicId: string;
   /**
+   * One new position for each partition. Until the transaction ends, OffsetFetch returns the
+   * previous offset or, with `requireStable`, UNSTABLE_OFFSET_COMMIT (88).
+   *
    * Type []TxnOffsetCommitRequestPartition, versions 0+.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestTopic.Partitions
@@ -175,61 +222,108 @@ export interface TxnOffsetCommitRequestTopic {
  * The input for encoding TxnOffsetCommitRequestTopic. Omitted fields get their default value.
  */
 export interface TxnOffsetCommitRequestTopicInit {
-  /** See {@linkcode TxnOffsetCommitRequestTopic.name}. */
+  /**
+   * The topic that was consumed, which must exist and requires READ permission. From version 6,
+   * `topicId` replaces it.
+   *
+   * See {@linkcode TxnOffsetCommitRequestTopic.name}.
+   */
   name?: string | undefined;
-  /** See {@linkcode TxnOffsetCommitRequestTopic.topicId}. */
+  /**
+   * The topic that was consumed, by the UUID that Metadata returns. It replaces `name`. An ID that
+   * the broker does not know fails with UNKNOWN_TOPIC_ID (100).
+   *
+   * See {@linkcode TxnOffsetCommitRequestTopic.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode TxnOffsetCommitRequestTopic.partitions}. */
+  /**
+   * One new position for each partition. Until the transaction ends, OffsetFetch returns the
+   * previous offset or, with `requireStable`, UNSTABLE_OFFSET_COMMIT (88).
+   *
+   * See {@linkcode TxnOffsetCommitRequestTopic.partitions}.
+   */
   partitions: readonly TxnOffsetCommitRequestPartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 28. Versions: 0-6. Flexible versions: 3+. */
+/**
+ * A transactional producer sends this to the group coordinator, not the transaction coordinator,
+ * to commit a consumer's offsets atomically with its own writes (KIP-98). They take effect only
+ * if the transaction commits. From version 3, it identifies the consumer, so that outdated
+ * members are fenced (KIP-447). AddOffsetsToTxn must precede it, unless version 5 or later is
+ * used with `transaction.version` 2 (KIP-890).
+ *
+ * A request with API key 28. Versions: 0-6. Flexible versions: 3+.
+ */
 export interface TxnOffsetCommitRequest {
   /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
    * Type string, versions 0+, entity type transactionalId.
    *
    * @generated from TxnOffsetCommitRequest.json TransactionalId
    */
   transactionalId: string;
   /**
+   * The `group.id` of the consumer that read the transaction's input. The producer needs READ
+   * permission on that group.
+   *
    * Type string, versions 0+, entity type groupId.
    *
    * @generated from TxnOffsetCommitRequest.json GroupId
    */
   groupId: string;
   /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
    * Type int64, versions 0+, entity type producerId.
    *
    * @generated from TxnOffsetCommitRequest.json ProducerId
    */
   producerId: bigint;
   /**
+   * Increases when the producer ID is initialized again, so that brokers can reject requests from
+   * an earlier instance.
+   *
    * Type int16, versions 0+.
    *
    * @generated from TxnOffsetCommitRequest.json ProducerEpoch
    */
   producerEpoch: number;
   /**
+   * The consumer's generation in a classic group, or its member epoch under KIP-848, which fences a
+   * consumer that has lost its partitions. -1, with an empty `memberId` and a null
+   * `groupInstanceId`, skips the check.
+   *
    * Type int32, versions 3+, default -1.
    *
    * @generated from TxnOffsetCommitRequest.json GenerationIdOrMemberEpoch
    */
   generationIdOrMemberEpoch: number;
   /**
+   * The member ID of the consumer that read the records, or empty if it is not a group member. An
+   * ID that is not in the group fails with UNKNOWN_MEMBER_ID (25).
+   *
    * Type string, versions 3+, default "".
    *
    * @generated from TxnOffsetCommitRequest.json MemberId
    */
   memberId: string;
   /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
    * Type string, versions 3+, nullable in 3+, default null.
    *
    * @generated from TxnOffsetCommitRequest.json GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
+   * The offsets to commit with the transaction, grouped by the topic that was consumed.
+   *
    * Type []TxnOffsetCommitRequestTopic, versions 0+.
    *
    * @generated from TxnOffsetCommitRequest.json Topics
@@ -241,23 +335,71 @@ export interface TxnOffsetCommitRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding TxnOffsetCommitRequest. Omitted fields get their default value. */
+/**
+ * A transactional producer sends this to the group coordinator, not the transaction coordinator,
+ * to commit a consumer's offsets atomically with its own writes (KIP-98). They take effect only
+ * if the transaction commits. From version 3, it identifies the consumer, so that outdated
+ * members are fenced (KIP-447). AddOffsetsToTxn must precede it, unless version 5 or later is
+ * used with `transaction.version` 2 (KIP-890).
+ *
+ * The input for encoding TxnOffsetCommitRequest. Omitted fields get their default value.
+ */
 export interface TxnOffsetCommitRequestInit {
-  /** See {@linkcode TxnOffsetCommitRequest.transactionalId}. */
+  /**
+   * The producer's `transactional.id` config, which identifies it across restarts and determines
+   * its transaction coordinator.
+   *
+   * See {@linkcode TxnOffsetCommitRequest.transactionalId}.
+   */
   transactionalId: string;
-  /** See {@linkcode TxnOffsetCommitRequest.groupId}. */
+  /**
+   * The `group.id` of the consumer that read the transaction's input. The producer needs READ
+   * permission on that group.
+   *
+   * See {@linkcode TxnOffsetCommitRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode TxnOffsetCommitRequest.producerId}. */
+  /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
+   * See {@linkcode TxnOffsetCommitRequest.producerId}.
+   */
   producerId: bigint;
-  /** See {@linkcode TxnOffsetCommitRequest.producerEpoch}. */
+  /**
+   * Increases when the producer ID is initialized again, so that brokers can reject requests from
+   * an earlier instance.
+   *
+   * See {@linkcode TxnOffsetCommitRequest.producerEpoch}.
+   */
   producerEpoch: number;
-  /** See {@linkcode TxnOffsetCommitRequest.generationIdOrMemberEpoch}. */
+  /**
+   * The consumer's generation in a classic group, or its member epoch under KIP-848, which fences a
+   * consumer that has lost its partitions. -1, with an empty `memberId` and a null
+   * `groupInstanceId`, skips the check.
+   *
+   * See {@linkcode TxnOffsetCommitRequest.generationIdOrMemberEpoch}.
+   */
   generationIdOrMemberEpoch?: number | undefined;
-  /** See {@linkcode TxnOffsetCommitRequest.memberId}. */
+  /**
+   * The member ID of the consumer that read the records, or empty if it is not a group member. An
+   * ID that is not in the group fails with UNKNOWN_MEMBER_ID (25).
+   *
+   * See {@linkcode TxnOffsetCommitRequest.memberId}.
+   */
   memberId?: string | undefined;
-  /** See {@linkcode TxnOffsetCommitRequest.groupInstanceId}. */
+  /**
+   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
+   * (KIP-345). It is null for a dynamic member.
+   *
+   * See {@linkcode TxnOffsetCommitRequest.groupInstanceId}.
+   */
   groupInstanceId?: string | null | undefined;
-  /** See {@linkcode TxnOffsetCommitRequest.topics}. */
+  /**
+   * The offsets to commit with the transaction, grouped by the topic that was consumed.
+   *
+   * See {@linkcode TxnOffsetCommitRequest.topics}.
+   */
   topics: readonly TxnOffsetCommitRequestTopicInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -482,12 +624,18 @@ export const TxnOffsetCommitResponseCodec: MessageCodec<
 /** A struct in TxnOffsetCommitResponse, versions 0-6. */
 export interface TxnOffsetCommitResponsePartition {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from TxnOffsetCommitResponse.json TxnOffsetCommitResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the offset was added to the transaction. Errors include NOT_COORDINATOR (16),
+   * ILLEGAL_GENERATION (22), UNKNOWN_MEMBER_ID (25), INVALID_PRODUCER_EPOCH (47),
+   * FENCED_INSTANCE_ID (82) and, from version 6, STALE_MEMBER_EPOCH (113).
+   *
    * Type int16, versions 0+.
    *
    * @generated from TxnOffsetCommitResponse.json TxnOffsetCommitResponsePartition.ErrorCode
@@ -501,9 +649,19 @@ export interface TxnOffsetCommitResponsePartition {
  * The input for encoding TxnOffsetCommitResponsePartition. Omitted fields get their default value.
  */
 export interface TxnOffsetCommitResponsePartitionInit {
-  /** See {@linkcode TxnOffsetCommitResponsePartition.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode TxnOffsetCommitResponsePartition.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode TxnOffsetCommitResponsePartition.errorCode}. */
+  /**
+   * 0 if the offset was added to the transaction. Errors include NOT_COORDINATOR (16),
+   * ILLEGAL_GENERATION (22), UNKNOWN_MEMBER_ID (25), INVALID_PRODUCER_EPOCH (47),
+   * FENCED_INSTANCE_ID (82) and, from version 6, STALE_MEMBER_EPOCH (113).
+   *
+   * See {@linkcode TxnOffsetCommitResponsePartition.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -512,18 +670,26 @@ export interface TxnOffsetCommitResponsePartitionInit {
 /** A struct in TxnOffsetCommitResponse, versions 0-6. */
 export interface TxnOffsetCommitResponseTopic {
   /**
+   * The topic as it was named in the request. From version 6, `topicId` replaces it.
+   *
    * Type string, versions 0-5, ignorable, entity type topicName.
    *
    * @generated from TxnOffsetCommitResponse.json TxnOffsetCommitResponseTopic.Name
    */
   name: string;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 6+, ignorable.
    *
    * @generated from TxnOffsetCommitResponse.json TxnOffsetCommitResponseTopic.TopicId
    */
   topicId: string;
   /**
+   * The outcome for each partition. An offset that was accepted stays pending until the transaction
+   * commits.
+   *
    * Type []TxnOffsetCommitResponsePartition, versions 0+.
    *
    * @generated from TxnOffsetCommitResponse.json TxnOffsetCommitResponseTopic.Partitions
@@ -537,25 +703,53 @@ export interface TxnOffsetCommitResponseTopic {
  * The input for encoding TxnOffsetCommitResponseTopic. Omitted fields get their default value.
  */
 export interface TxnOffsetCommitResponseTopicInit {
-  /** See {@linkcode TxnOffsetCommitResponseTopic.name}. */
+  /**
+   * The topic as it was named in the request. From version 6, `topicId` replaces it.
+   *
+   * See {@linkcode TxnOffsetCommitResponseTopic.name}.
+   */
   name?: string | undefined;
-  /** See {@linkcode TxnOffsetCommitResponseTopic.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode TxnOffsetCommitResponseTopic.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode TxnOffsetCommitResponseTopic.partitions}. */
+  /**
+   * The outcome for each partition. An offset that was accepted stays pending until the transaction
+   * commits.
+   *
+   * See {@linkcode TxnOffsetCommitResponseTopic.partitions}.
+   */
   partitions: readonly TxnOffsetCommitResponsePartitionInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 28. Versions: 0-6. Flexible versions: 3+. */
+/**
+ * Returns the outcome for each partition; an error for the whole request is repeated in each of
+ * them. The producer finds the group coordinator again after NOT_COORDINATOR (16). After
+ * ILLEGAL_GENERATION (22) or UNKNOWN_MEMBER_ID (25), the consumer may have lost its partitions,
+ * and the producer must abort the transaction.
+ *
+ * A response with API key 28. Versions: 0-6. Flexible versions: 3+.
+ */
 export interface TxnOffsetCommitResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from TxnOffsetCommitResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
    * Type []TxnOffsetCommitResponseTopic, versions 0+.
    *
    * @generated from TxnOffsetCommitResponse.json Topics
@@ -567,11 +761,29 @@ export interface TxnOffsetCommitResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding TxnOffsetCommitResponse. Omitted fields get their default value. */
+/**
+ * Returns the outcome for each partition; an error for the whole request is repeated in each of
+ * them. The producer finds the group coordinator again after NOT_COORDINATOR (16). After
+ * ILLEGAL_GENERATION (22) or UNKNOWN_MEMBER_ID (25), the consumer may have lost its partitions,
+ * and the producer must abort the transaction.
+ *
+ * The input for encoding TxnOffsetCommitResponse. Omitted fields get their default value.
+ */
 export interface TxnOffsetCommitResponseInit {
-  /** See {@linkcode TxnOffsetCommitResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode TxnOffsetCommitResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode TxnOffsetCommitResponse.topics}. */
+  /**
+   * One entry for each topic in the request, including those that failed. The order can differ from
+   * that of the request.
+   *
+   * See {@linkcode TxnOffsetCommitResponse.topics}.
+   */
   topics: readonly TxnOffsetCommitResponseTopicInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -699,7 +911,22 @@ function writeTxnOffsetCommitResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The TxnOffsetCommit API for clients: encodes requests and decodes responses. */
+/**
+ * The TxnOffsetCommit API for clients: encodes requests and decodes responses.
+ *
+ * A transactional producer sends this to the group coordinator, not the transaction coordinator,
+ * to commit a consumer's offsets atomically with its own writes (KIP-98). They take effect only
+ * if the transaction commits. From version 3, it identifies the consumer, so that outdated
+ * members are fenced (KIP-447). AddOffsetsToTxn must precede it, unless version 5 or later is
+ * used with `transaction.version` 2 (KIP-890).
+ *
+ * Returns the outcome for each partition; an error for the whole request is repeated in each of
+ * them. The producer finds the group coordinator again after NOT_COORDINATOR (16). After
+ * ILLEGAL_GENERATION (22) or UNKNOWN_MEMBER_ID (25), the consumer may have lost its partitions,
+ * and the producer must abort the transaction.
+ *
+ * See {@linkcode TxnOffsetCommitRequest} and {@linkcode TxnOffsetCommitResponse} for the fields.
+ */
 export const TxnOffsetCommit: Api<TxnOffsetCommitRequestInit, TxnOffsetCommitResponse> = {
   name: "TxnOffsetCommit",
   key: 28,

@@ -3,6 +3,10 @@
 /**
  * The UnfenceBrokerRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that puts a broker into service after it has caught up with
+ * the log (KIP-631). Only early metadata versions use it. Current controllers write a
+ * BrokerRegistrationChangeRecord instead.
+ *
  * @module
  */
 import {
@@ -74,15 +78,26 @@ export const UnfenceBrokerRecordCodec: MessageCodec<
   write: writeUnfenceBrokerRecord,
 };
 
-/** A metadata record of type 8. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that puts a broker into service after it has caught up with
+ * the log (KIP-631). Only early metadata versions use it. Current controllers write a
+ * BrokerRegistrationChangeRecord instead.
+ *
+ * A metadata record of type 8. Versions: 0. Flexible versions: 0+.
+ */
 export interface UnfenceBrokerRecord {
   /**
+   * The node ID of the broker, which can now lead partitions and appears in Metadata responses.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from UnfenceBrokerRecord.json Id
    */
   id: number;
   /**
+   * The epoch of the registration that this record applies to. It must match the broker's current
+   * RegisterBrokerRecord.
+   *
    * Type int64, versions 0+.
    *
    * @generated from UnfenceBrokerRecord.json Epoch
@@ -94,11 +109,26 @@ export interface UnfenceBrokerRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding UnfenceBrokerRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that puts a broker into service after it has caught up with
+ * the log (KIP-631). Only early metadata versions use it. Current controllers write a
+ * BrokerRegistrationChangeRecord instead.
+ *
+ * The input for encoding UnfenceBrokerRecord. Omitted fields get their default value.
+ */
 export interface UnfenceBrokerRecordInit {
-  /** See {@linkcode UnfenceBrokerRecord.id}. */
+  /**
+   * The node ID of the broker, which can now lead partitions and appears in Metadata responses.
+   *
+   * See {@linkcode UnfenceBrokerRecord.id}.
+   */
   id: number;
-  /** See {@linkcode UnfenceBrokerRecord.epoch}. */
+  /**
+   * The epoch of the registration that this record applies to. It must match the broker's current
+   * RegisterBrokerRecord.
+   *
+   * See {@linkcode UnfenceBrokerRecord.epoch}.
+   */
   epoch: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

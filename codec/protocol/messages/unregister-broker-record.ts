@@ -3,6 +3,10 @@
 /**
  * The UnregisterBrokerRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that removes a broker's registration (KIP-631). The active
+ * controller writes it for UnregisterBroker, when an operator retires the broker. A normal
+ * shutdown only fences a broker.
+ *
  * @module
  */
 import {
@@ -82,15 +86,26 @@ export const UnregisterBrokerRecordCodec: MessageCodec<
   write: writeUnregisterBrokerRecord,
 };
 
-/** A metadata record of type 1. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that removes a broker's registration (KIP-631). The active
+ * controller writes it for UnregisterBroker, when an operator retires the broker. A normal
+ * shutdown only fences a broker.
+ *
+ * A metadata record of type 1. Versions: 0. Flexible versions: 0+.
+ */
 export interface UnregisterBrokerRecord {
   /**
+   * The node ID of the broker to remove. Its replicas are not reassigned to other brokers.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from UnregisterBrokerRecord.json BrokerId
    */
   brokerId: number;
   /**
+   * The epoch of the registration that this record applies to. It must match the broker's current
+   * RegisterBrokerRecord.
+   *
    * Type int64, versions 0+.
    *
    * @generated from UnregisterBrokerRecord.json BrokerEpoch
@@ -102,11 +117,26 @@ export interface UnregisterBrokerRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding UnregisterBrokerRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that removes a broker's registration (KIP-631). The active
+ * controller writes it for UnregisterBroker, when an operator retires the broker. A normal
+ * shutdown only fences a broker.
+ *
+ * The input for encoding UnregisterBrokerRecord. Omitted fields get their default value.
+ */
 export interface UnregisterBrokerRecordInit {
-  /** See {@linkcode UnregisterBrokerRecord.brokerId}. */
+  /**
+   * The node ID of the broker to remove. Its replicas are not reassigned to other brokers.
+   *
+   * See {@linkcode UnregisterBrokerRecord.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode UnregisterBrokerRecord.brokerEpoch}. */
+  /**
+   * The epoch of the registration that this record applies to. It must match the broker's current
+   * RegisterBrokerRecord.
+   *
+   * See {@linkcode UnregisterBrokerRecord.brokerEpoch}.
+   */
   brokerEpoch: bigint;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

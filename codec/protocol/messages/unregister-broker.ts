@@ -3,6 +3,11 @@
 /**
  * The UnregisterBroker API (key 64), versions 0.
  *
+ * Removes the registration of a broker that has permanently left a KRaft cluster (KIP-631). An
+ * admin client sends it to any broker, which forwards it to the active controller, and needs the
+ * `ALTER` permission on the cluster. It does not reassign the broker's replicas, so move them
+ * first.
+ *
  * @module
  */
 import {
@@ -88,9 +93,19 @@ export const UnregisterBrokerRequestCodec: MessageCodec<
   write: writeUnregisterBrokerRequest,
 };
 
-/** A request with API key 64. Versions: 0. Flexible versions: 0+. */
+/**
+ * Removes the registration of a broker that has permanently left a KRaft cluster (KIP-631). An
+ * admin client sends it to any broker, which forwards it to the active controller, and needs the
+ * `ALTER` permission on the cluster. It does not reassign the broker's replicas, so move them
+ * first.
+ *
+ * A request with API key 64. Versions: 0. Flexible versions: 0+.
+ */
 export interface UnregisterBrokerRequest {
   /**
+   * The `node.id` of the broker to remove. The controller does not check that the broker has
+   * stopped.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from UnregisterBrokerRequest.json BrokerId
@@ -102,9 +117,21 @@ export interface UnregisterBrokerRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding UnregisterBrokerRequest. Omitted fields get their default value. */
+/**
+ * Removes the registration of a broker that has permanently left a KRaft cluster (KIP-631). An
+ * admin client sends it to any broker, which forwards it to the active controller, and needs the
+ * `ALTER` permission on the cluster. It does not reassign the broker's replicas, so move them
+ * first.
+ *
+ * The input for encoding UnregisterBrokerRequest. Omitted fields get their default value.
+ */
 export interface UnregisterBrokerRequestInit {
-  /** See {@linkcode UnregisterBrokerRequest.brokerId}. */
+  /**
+   * The `node.id` of the broker to remove. The controller does not check that the broker has
+   * stopped.
+   *
+   * See {@linkcode UnregisterBrokerRequest.brokerId}.
+   */
   brokerId: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -189,21 +216,36 @@ export const UnregisterBrokerResponseCodec: MessageCodec<
   write: writeUnregisterBrokerResponse,
 };
 
-/** A response with API key 64. Versions: 0. Flexible versions: 0+. */
+/**
+ * Returns whether the registration was removed. BROKER_ID_NOT_REGISTERED (102) is also what a
+ * retry returns if the first attempt succeeded.
+ *
+ * A response with API key 64. Versions: 0. Flexible versions: 0+.
+ */
 export interface UnregisterBrokerResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from UnregisterBrokerResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the broker was unregistered. Errors include BROKER_ID_NOT_REGISTERED (102),
+   * CLUSTER_AUTHORIZATION_FAILED (31) and NOT_CONTROLLER (41).
+   *
    * Type int16, versions 0+.
    *
    * @generated from UnregisterBrokerResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from UnregisterBrokerResponse.json ErrorMessage
@@ -216,14 +258,33 @@ export interface UnregisterBrokerResponse {
 }
 
 /**
+ * Returns whether the registration was removed. BROKER_ID_NOT_REGISTERED (102) is also what a
+ * retry returns if the first attempt succeeded.
+ *
  * The input for encoding UnregisterBrokerResponse. Omitted fields get their default value.
  */
 export interface UnregisterBrokerResponseInit {
-  /** See {@linkcode UnregisterBrokerResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode UnregisterBrokerResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode UnregisterBrokerResponse.errorCode}. */
+  /**
+   * 0 if the broker was unregistered. Errors include BROKER_ID_NOT_REGISTERED (102),
+   * CLUSTER_AUTHORIZATION_FAILED (31) and NOT_CONTROLLER (41).
+   *
+   * See {@linkcode UnregisterBrokerResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode UnregisterBrokerResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode UnregisterBrokerResponse.errorMessage}.
+   */
   errorMessage: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -248,7 +309,19 @@ function writeUnregisterBrokerResponse(w: Writer, m: UnregisterBrokerResponseIni
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The UnregisterBroker API for clients: encodes requests and decodes responses. */
+/**
+ * The UnregisterBroker API for clients: encodes requests and decodes responses.
+ *
+ * Removes the registration of a broker that has permanently left a KRaft cluster (KIP-631). An
+ * admin client sends it to any broker, which forwards it to the active controller, and needs the
+ * `ALTER` permission on the cluster. It does not reassign the broker's replicas, so move them
+ * first.
+ *
+ * Returns whether the registration was removed. BROKER_ID_NOT_REGISTERED (102) is also what a
+ * retry returns if the first attempt succeeded.
+ *
+ * See {@linkcode UnregisterBrokerRequest} and {@linkcode UnregisterBrokerResponse} for the fields.
+ */
 export const UnregisterBroker: Api<UnregisterBrokerRequestInit, UnregisterBrokerResponse> = {
   name: "UnregisterBroker",
   key: 64,

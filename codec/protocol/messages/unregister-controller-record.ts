@@ -3,6 +3,10 @@
 /**
  * The UnregisterControllerRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that removes the registration that a
+ * RegisterControllerRecord created. The active controller writes it when an operator unregisters
+ * a controller, which is possible from Kafka 4.4. It does not change the set of voters.
+ *
  * @module
  */
 import {
@@ -87,9 +91,17 @@ export const UnregisterControllerRecordCodec: MessageCodec<
   write: writeUnregisterControllerRecord,
 };
 
-/** A metadata record of type 29. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that removes the registration that a
+ * RegisterControllerRecord created. The active controller writes it when an operator unregisters
+ * a controller, which is possible from Kafka 4.4. It does not change the set of voters.
+ *
+ * A metadata record of type 29. Versions: 0. Flexible versions: 0+.
+ */
 export interface UnregisterControllerRecord {
   /**
+   * The node ID of the retired controller, as in its RegisterControllerRecord.
+   *
    * Type int32, versions 0+.
    *
    * @generated from UnregisterControllerRecord.json ControllerId
@@ -102,10 +114,18 @@ export interface UnregisterControllerRecord {
 }
 
 /**
+ * A record in the KRaft metadata log that removes the registration that a
+ * RegisterControllerRecord created. The active controller writes it when an operator unregisters
+ * a controller, which is possible from Kafka 4.4. It does not change the set of voters.
+ *
  * The input for encoding UnregisterControllerRecord. Omitted fields get their default value.
  */
 export interface UnregisterControllerRecordInit {
-  /** See {@linkcode UnregisterControllerRecord.controllerId}. */
+  /**
+   * The node ID of the retired controller, as in its RegisterControllerRecord.
+   *
+   * See {@linkcode UnregisterControllerRecord.controllerId}.
+   */
   controllerId: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The UnregisterController API (key 94), versions 0.
  *
+ * An admin client sends this to remove the registration of a decommissioned controller from the
+ * cluster metadata, so that it no longer blocks feature upgrades (KIP-1312). The active
+ * controller handles it, and a broker forwards it there. It does not change the quorum's voters,
+ * which RemoveRaftVoter does. It requires `ALTER` on the cluster.
+ *
  * @module
  */
 import {
@@ -95,9 +100,19 @@ export const UnregisterControllerRequestCodec: MessageCodec<
   write: writeUnregisterControllerRequest,
 };
 
-/** A request with API key 94. Versions: 0. Flexible versions: 0+. */
+/**
+ * An admin client sends this to remove the registration of a decommissioned controller from the
+ * cluster metadata, so that it no longer blocks feature upgrades (KIP-1312). The active
+ * controller handles it, and a broker forwards it there. It does not change the quorum's voters,
+ * which RemoveRaftVoter does. It requires `ALTER` on the cluster.
+ *
+ * A request with API key 94. Versions: 0. Flexible versions: 0+.
+ */
 export interface UnregisterControllerRequest {
   /**
+   * The `node.id` config of the controller whose registration to remove. The ID of the active
+   * controller fails with INVALID_REQUEST (42).
+   *
    * Type int32, versions 0+.
    *
    * @generated from UnregisterControllerRequest.json ControllerId
@@ -110,10 +125,20 @@ export interface UnregisterControllerRequest {
 }
 
 /**
+ * An admin client sends this to remove the registration of a decommissioned controller from the
+ * cluster metadata, so that it no longer blocks feature upgrades (KIP-1312). The active
+ * controller handles it, and a broker forwards it there. It does not change the quorum's voters,
+ * which RemoveRaftVoter does. It requires `ALTER` on the cluster.
+ *
  * The input for encoding UnregisterControllerRequest. Omitted fields get their default value.
  */
 export interface UnregisterControllerRequestInit {
-  /** See {@linkcode UnregisterControllerRequest.controllerId}. */
+  /**
+   * The `node.id` config of the controller whose registration to remove. The ID of the active
+   * controller fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode UnregisterControllerRequest.controllerId}.
+   */
   controllerId: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -198,21 +223,37 @@ export const UnregisterControllerResponseCodec: MessageCodec<
   write: writeUnregisterControllerResponse,
 };
 
-/** A response with API key 94. Versions: 0. Flexible versions: 0+. */
+/**
+ * Reports whether the controller's registration was removed. After NOT_CONTROLLER (41), find the
+ * active controller and retry.
+ *
+ * A response with API key 94. Versions: 0. Flexible versions: 0+.
+ */
 export interface UnregisterControllerResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from UnregisterControllerResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the registration was removed. Errors include NOT_CONTROLLER (41),
+   * CONTROLLER_ID_NOT_REGISTERED (136), and UNSUPPORTED_VERSION (35) if `metadata.version` is older
+   * than 4.4-IV2.
+   *
    * Type int16, versions 0+.
    *
    * @generated from UnregisterControllerResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from UnregisterControllerResponse.json ErrorMessage
@@ -225,14 +266,34 @@ export interface UnregisterControllerResponse {
 }
 
 /**
+ * Reports whether the controller's registration was removed. After NOT_CONTROLLER (41), find the
+ * active controller and retry.
+ *
  * The input for encoding UnregisterControllerResponse. Omitted fields get their default value.
  */
 export interface UnregisterControllerResponseInit {
-  /** See {@linkcode UnregisterControllerResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode UnregisterControllerResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode UnregisterControllerResponse.errorCode}. */
+  /**
+   * 0 if the registration was removed. Errors include NOT_CONTROLLER (41),
+   * CONTROLLER_ID_NOT_REGISTERED (136), and UNSUPPORTED_VERSION (35) if `metadata.version` is older
+   * than 4.4-IV2.
+   *
+   * See {@linkcode UnregisterControllerResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode UnregisterControllerResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode UnregisterControllerResponse.errorMessage}.
+   */
   errorMessage: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -257,7 +318,19 @@ function writeUnregisterControllerResponse(w: Writer, m: UnregisterControllerRes
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The UnregisterController API for clients: encodes requests and decodes responses. */
+/**
+ * The UnregisterController API for clients: encodes requests and decodes responses.
+ *
+ * An admin client sends this to remove the registration of a decommissioned controller from the
+ * cluster metadata, so that it no longer blocks feature upgrades (KIP-1312). The active
+ * controller handles it, and a broker forwards it there. It does not change the quorum's voters,
+ * which RemoveRaftVoter does. It requires `ALTER` on the cluster.
+ *
+ * Reports whether the controller's registration was removed. After NOT_CONTROLLER (41), find the
+ * active controller and retry.
+ *
+ * See {@linkcode UnregisterControllerRequest} and {@linkcode UnregisterControllerResponse} for the fields.
+ */
 export const UnregisterController: Api<
   UnregisterControllerRequestInit,
   UnregisterControllerResponse

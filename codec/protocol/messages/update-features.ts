@@ -3,6 +3,11 @@
 /**
  * The UpdateFeatures API (key 57), versions 0-2.
  *
+ * Changes the finalized levels of cluster-wide features, such as `metadata.version` after a
+ * rolling upgrade (KIP-584, KIP-778). An admin client sends it to any broker, which forwards it
+ * to the active controller, and needs the `ALTER` permission on the cluster. ApiVersions returns
+ * the supported and finalized levels.
+ *
  * @module
  */
 import {
@@ -105,24 +110,37 @@ export const UpdateFeaturesRequestCodec: MessageCodec<
 /** A struct in UpdateFeaturesRequest, versions 0-2. */
 export interface UpdateFeaturesRequestFeatureUpdateKey {
   /**
+   * Identifies the feature, such as `metadata.version`, `kraft.version`, `group.version` or
+   * `transaction.version`.
+   *
    * Type string, versions 0+.
    *
    * @generated from UpdateFeaturesRequest.json FeatureUpdateKey.Feature
    */
   feature: string;
   /**
+   * The level to finalize, which all registered brokers and controllers must support. 0 disables
+   * the feature, which counts as a downgrade.
+   *
    * Type int16, versions 0+.
    *
    * @generated from UpdateFeaturesRequest.json FeatureUpdateKey.MaxVersionLevel
    */
   maxVersionLevel: number;
   /**
+   * Set this to true to permit a level below the current one. From version 1, `upgradeType`
+   * replaces this field, and the KRaft controller reads only that one.
+   *
    * Type bool, versions 0.
    *
    * @generated from UpdateFeaturesRequest.json FeatureUpdateKey.AllowDowngrade
    */
   allowDowngrade: boolean;
   /**
+   * 1 for an upgrade, 2 for a downgrade that loses no metadata, or 3 for one that may lose some,
+   * which Kafka does not implement for `metadata.version`. The wrong direction fails with
+   * INVALID_UPDATE_VERSION (95).
+   *
    * Type int8, versions 1+, default 1.
    *
    * @generated from UpdateFeaturesRequest.json FeatureUpdateKey.UpgradeType
@@ -136,33 +154,68 @@ export interface UpdateFeaturesRequestFeatureUpdateKey {
  * The input for encoding UpdateFeaturesRequestFeatureUpdateKey. Omitted fields get their default value.
  */
 export interface UpdateFeaturesRequestFeatureUpdateKeyInit {
-  /** See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.feature}. */
+  /**
+   * Identifies the feature, such as `metadata.version`, `kraft.version`, `group.version` or
+   * `transaction.version`.
+   *
+   * See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.feature}.
+   */
   feature: string;
-  /** See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.maxVersionLevel}. */
+  /**
+   * The level to finalize, which all registered brokers and controllers must support. 0 disables
+   * the feature, which counts as a downgrade.
+   *
+   * See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.maxVersionLevel}.
+   */
   maxVersionLevel: number;
-  /** See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.allowDowngrade}. */
+  /**
+   * Set this to true to permit a level below the current one. From version 1, `upgradeType`
+   * replaces this field, and the KRaft controller reads only that one.
+   *
+   * See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.allowDowngrade}.
+   */
   allowDowngrade?: boolean | undefined;
-  /** See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.upgradeType}. */
+  /**
+   * 1 for an upgrade, 2 for a downgrade that loses no metadata, or 3 for one that may lose some,
+   * which Kafka does not implement for `metadata.version`. The wrong direction fails with
+   * INVALID_UPDATE_VERSION (95).
+   *
+   * See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.upgradeType}.
+   */
   upgradeType?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 57. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * Changes the finalized levels of cluster-wide features, such as `metadata.version` after a
+ * rolling upgrade (KIP-584, KIP-778). An admin client sends it to any broker, which forwards it
+ * to the active controller, and needs the `ALTER` permission on the cluster. ApiVersions returns
+ * the supported and finalized levels.
+ *
+ * A request with API key 57. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface UpdateFeaturesRequest {
   /**
+   * How long the client is prepared to wait, in milliseconds. The KRaft controller does not use it.
+   *
    * Type int32, versions 0+, default 60000.
    *
    * @generated from UpdateFeaturesRequest.json timeoutMs
    */
   timeoutMs: number;
   /**
+   * One entry for each feature to change. From Kafka 4.0, if any update is invalid, none is
+   * applied.
+   *
    * Type []FeatureUpdateKey, versions 0+.
    *
    * @generated from UpdateFeaturesRequest.json FeatureUpdates
    */
   featureUpdates: readonly UpdateFeaturesRequestFeatureUpdateKey[];
   /**
+   * Set this to true to check the updates and receive any error without changing a level.
+   *
    * Type bool, versions 1+, default false.
    *
    * @generated from UpdateFeaturesRequest.json ValidateOnly
@@ -174,13 +227,33 @@ export interface UpdateFeaturesRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding UpdateFeaturesRequest. Omitted fields get their default value. */
+/**
+ * Changes the finalized levels of cluster-wide features, such as `metadata.version` after a
+ * rolling upgrade (KIP-584, KIP-778). An admin client sends it to any broker, which forwards it
+ * to the active controller, and needs the `ALTER` permission on the cluster. ApiVersions returns
+ * the supported and finalized levels.
+ *
+ * The input for encoding UpdateFeaturesRequest. Omitted fields get their default value.
+ */
 export interface UpdateFeaturesRequestInit {
-  /** See {@linkcode UpdateFeaturesRequest.timeoutMs}. */
+  /**
+   * How long the client is prepared to wait, in milliseconds. The KRaft controller does not use it.
+   *
+   * See {@linkcode UpdateFeaturesRequest.timeoutMs}.
+   */
   timeoutMs?: number | undefined;
-  /** See {@linkcode UpdateFeaturesRequest.featureUpdates}. */
+  /**
+   * One entry for each feature to change. From Kafka 4.0, if any update is invalid, none is
+   * applied.
+   *
+   * See {@linkcode UpdateFeaturesRequest.featureUpdates}.
+   */
   featureUpdates: readonly UpdateFeaturesRequestFeatureUpdateKeyInit[];
-  /** See {@linkcode UpdateFeaturesRequest.validateOnly}. */
+  /**
+   * Set this to true to check the updates and receive any error without changing a level.
+   *
+   * See {@linkcode UpdateFeaturesRequest.validateOnly}.
+   */
   validateOnly?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -327,18 +400,26 @@ export const UpdateFeaturesResponseCodec: MessageCodec<
 /** A struct in UpdateFeaturesResponse, versions 0-1. */
 export interface UpdateFeaturesResponseUpdatableFeatureResult {
   /**
+   * The feature name from the request, by which the client matches this result.
+   *
    * Type string, versions 0+.
    *
    * @generated from UpdateFeaturesResponse.json UpdatableFeatureResult.Feature
    */
   feature: string;
   /**
+   * 0 if this feature was updated. Before Kafka 4.0, updates can fail separately, for example with
+   * INVALID_UPDATE_VERSION (95).
+   *
    * Type int16, versions 0+.
    *
    * @generated from UpdateFeaturesResponse.json UpdatableFeatureResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from UpdateFeaturesResponse.json UpdatableFeatureResult.ErrorMessage
@@ -352,37 +433,71 @@ export interface UpdateFeaturesResponseUpdatableFeatureResult {
  * The input for encoding UpdateFeaturesResponseUpdatableFeatureResult. Omitted fields get their default value.
  */
 export interface UpdateFeaturesResponseUpdatableFeatureResultInit {
-  /** See {@linkcode UpdateFeaturesResponseUpdatableFeatureResult.feature}. */
+  /**
+   * The feature name from the request, by which the client matches this result.
+   *
+   * See {@linkcode UpdateFeaturesResponseUpdatableFeatureResult.feature}.
+   */
   feature: string;
-  /** See {@linkcode UpdateFeaturesResponseUpdatableFeatureResult.errorCode}. */
+  /**
+   * 0 if this feature was updated. Before Kafka 4.0, updates can fail separately, for example with
+   * INVALID_UPDATE_VERSION (95).
+   *
+   * See {@linkcode UpdateFeaturesResponseUpdatableFeatureResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode UpdateFeaturesResponseUpdatableFeatureResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode UpdateFeaturesResponseUpdatableFeatureResult.errorMessage}.
+   */
   errorMessage: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 57. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * Returns whether the feature levels were changed. INVALID_UPDATE_VERSION (95) means that a level
+ * is not supported or the change is not permitted, and `errorMessage` has the reason. After
+ * NOT_CONTROLLER (41), refresh the metadata and retry.
+ *
+ * A response with API key 57. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface UpdateFeaturesResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from UpdateFeaturesResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31) or NOT_CONTROLLER
+   * (41). From Kafka 4.0, the failure of any one update, usually INVALID_UPDATE_VERSION (95), is
+   * reported here too.
+   *
    * Type int16, versions 0+.
    *
    * @generated from UpdateFeaturesResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from UpdateFeaturesResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
+   * One entry for each requested feature. It can be empty if the top-level `errorCode` is not 0.
+   * From version 2, that code is the only result.
+   *
    * Type []UpdatableFeatureResult, versions 0-1, ignorable.
    *
    * @generated from UpdateFeaturesResponse.json Results
@@ -394,15 +509,43 @@ export interface UpdateFeaturesResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding UpdateFeaturesResponse. Omitted fields get their default value. */
+/**
+ * Returns whether the feature levels were changed. INVALID_UPDATE_VERSION (95) means that a level
+ * is not supported or the change is not permitted, and `errorMessage` has the reason. After
+ * NOT_CONTROLLER (41), refresh the metadata and retry.
+ *
+ * The input for encoding UpdateFeaturesResponse. Omitted fields get their default value.
+ */
 export interface UpdateFeaturesResponseInit {
-  /** See {@linkcode UpdateFeaturesResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode UpdateFeaturesResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode UpdateFeaturesResponse.errorCode}. */
+  /**
+   * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31) or NOT_CONTROLLER
+   * (41). From Kafka 4.0, the failure of any one update, usually INVALID_UPDATE_VERSION (95), is
+   * reported here too.
+   *
+   * See {@linkcode UpdateFeaturesResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode UpdateFeaturesResponse.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode UpdateFeaturesResponse.errorMessage}.
+   */
   errorMessage: string | null;
-  /** See {@linkcode UpdateFeaturesResponse.results}. */
+  /**
+   * One entry for each requested feature. It can be empty if the top-level `errorCode` is not 0.
+   * From version 2, that code is the only result.
+   *
+   * See {@linkcode UpdateFeaturesResponse.results}.
+   */
   results?: readonly UpdateFeaturesResponseUpdatableFeatureResultInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -479,7 +622,20 @@ function writeUpdateFeaturesResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The UpdateFeatures API for clients: encodes requests and decodes responses. */
+/**
+ * The UpdateFeatures API for clients: encodes requests and decodes responses.
+ *
+ * Changes the finalized levels of cluster-wide features, such as `metadata.version` after a
+ * rolling upgrade (KIP-584, KIP-778). An admin client sends it to any broker, which forwards it
+ * to the active controller, and needs the `ALTER` permission on the cluster. ApiVersions returns
+ * the supported and finalized levels.
+ *
+ * Returns whether the feature levels were changed. INVALID_UPDATE_VERSION (95) means that a level
+ * is not supported or the change is not permitted, and `errorMessage` has the reason. After
+ * NOT_CONTROLLER (41), refresh the metadata and retry.
+ *
+ * See {@linkcode UpdateFeaturesRequest} and {@linkcode UpdateFeaturesResponse} for the fields.
+ */
 export const UpdateFeatures: Api<UpdateFeaturesRequestInit, UpdateFeaturesResponse> = {
   name: "UpdateFeatures",
   key: 57,

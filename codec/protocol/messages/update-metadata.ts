@@ -3,6 +3,10 @@
 /**
  * The UpdateMetadata API (key 6), versions 0-8.
  *
+ * In a ZooKeeper cluster, the controller sends this to every broker to update the cache from
+ * which it serves Metadata requests. It carries all live brokers and the partitions that changed.
+ * Kafka 4 removed it; KRaft brokers build that cache from the metadata log.
+ *
  * @module
  */
 import {
@@ -117,54 +121,80 @@ export const UpdateMetadataRequestCodec: MessageCodec<
 /** A struct in UpdateMetadataRequest, versions 0-8. */
 export interface UpdateMetadataRequestPartitionState {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 0-4, ignorable, entity type topicName.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.TopicName
    */
   topicName: string;
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The epoch of the controller that last changed this partition's leader or ISR, which can be
+   * older than that of the sender.
+   *
    * Type int32, versions 0+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.ControllerEpoch
    */
   controllerEpoch: number;
   /**
+   * The ID of the broker that leads the partition, or -1 if none does. -2 means that the topic is
+   * being deleted, and removes the partition from the cache.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.Leader
    */
   leader: number;
   /**
+   * Increases when the controller changes the partition's leadership, so that stale metadata can be
+   * recognized.
+   *
    * Type int32, versions 0+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The broker IDs of the in-sync replicas, which the broker returns to clients as `isrNodes` in
+   * Metadata.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.Isr
    */
   isr: readonly number[];
   /**
+   * The version of the partition's state node in ZooKeeper, which increases with each change of
+   * leader or ISR. Other messages call it the partition epoch.
+   *
    * Type int32, versions 0+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.ZkVersion
    */
   zkVersion: number;
   /**
+   * The IDs of all brokers that are assigned a replica, whether or not they are alive. The first is
+   * the preferred leader.
+   *
    * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.Replicas
    */
   replicas: readonly number[];
   /**
+   * The members of `replicas` that are unavailable because their broker or log directory is down
+   * (KIP-112).
+   *
    * Type []int32, versions 4+, ignorable, entity type brokerId.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.OfflineReplicas
@@ -178,23 +208,67 @@ export interface UpdateMetadataRequestPartitionState {
  * The input for encoding UpdateMetadataRequestPartitionState. Omitted fields get their default value.
  */
 export interface UpdateMetadataRequestPartitionStateInit {
-  /** See {@linkcode UpdateMetadataRequestPartitionState.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode UpdateMetadataRequestPartitionState.topicName}.
+   */
   topicName?: string | undefined;
-  /** See {@linkcode UpdateMetadataRequestPartitionState.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode UpdateMetadataRequestPartitionState.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode UpdateMetadataRequestPartitionState.controllerEpoch}. */
+  /**
+   * The epoch of the controller that last changed this partition's leader or ISR, which can be
+   * older than that of the sender.
+   *
+   * See {@linkcode UpdateMetadataRequestPartitionState.controllerEpoch}.
+   */
   controllerEpoch: number;
-  /** See {@linkcode UpdateMetadataRequestPartitionState.leader}. */
+  /**
+   * The ID of the broker that leads the partition, or -1 if none does. -2 means that the topic is
+   * being deleted, and removes the partition from the cache.
+   *
+   * See {@linkcode UpdateMetadataRequestPartitionState.leader}.
+   */
   leader: number;
-  /** See {@linkcode UpdateMetadataRequestPartitionState.leaderEpoch}. */
+  /**
+   * Increases when the controller changes the partition's leadership, so that stale metadata can be
+   * recognized.
+   *
+   * See {@linkcode UpdateMetadataRequestPartitionState.leaderEpoch}.
+   */
   leaderEpoch: number;
-  /** See {@linkcode UpdateMetadataRequestPartitionState.isr}. */
+  /**
+   * The broker IDs of the in-sync replicas, which the broker returns to clients as `isrNodes` in
+   * Metadata.
+   *
+   * See {@linkcode UpdateMetadataRequestPartitionState.isr}.
+   */
   isr: readonly number[];
-  /** See {@linkcode UpdateMetadataRequestPartitionState.zkVersion}. */
+  /**
+   * The version of the partition's state node in ZooKeeper, which increases with each change of
+   * leader or ISR. Other messages call it the partition epoch.
+   *
+   * See {@linkcode UpdateMetadataRequestPartitionState.zkVersion}.
+   */
   zkVersion: number;
-  /** See {@linkcode UpdateMetadataRequestPartitionState.replicas}. */
+  /**
+   * The IDs of all brokers that are assigned a replica, whether or not they are alive. The first is
+   * the preferred leader.
+   *
+   * See {@linkcode UpdateMetadataRequestPartitionState.replicas}.
+   */
   replicas: readonly number[];
-  /** See {@linkcode UpdateMetadataRequestPartitionState.offlineReplicas}. */
+  /**
+   * The members of `replicas` that are unavailable because their broker or log directory is down
+   * (KIP-112).
+   *
+   * See {@linkcode UpdateMetadataRequestPartitionState.offlineReplicas}.
+   */
   offlineReplicas?: readonly number[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -203,18 +277,27 @@ export interface UpdateMetadataRequestPartitionStateInit {
 /** A struct in UpdateMetadataRequest, versions 5-8. */
 export interface UpdateMetadataRequestTopicState {
   /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
    * Type string, versions 5+, entity type topicName.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataTopicState.TopicName
    */
   topicName: string;
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 7+, ignorable.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataTopicState.TopicId
    */
   topicId: string;
   /**
+   * One entry for each partition to add, replace or remove in the cache, whether or not the
+   * receiving broker hosts it.
+   *
    * Type []UpdateMetadataPartitionState, versions 5+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataTopicState.PartitionStates
@@ -228,11 +311,26 @@ export interface UpdateMetadataRequestTopicState {
  * The input for encoding UpdateMetadataRequestTopicState. Omitted fields get their default value.
  */
 export interface UpdateMetadataRequestTopicStateInit {
-  /** See {@linkcode UpdateMetadataRequestTopicState.topicName}. */
+  /**
+   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
+   * hyphens.
+   *
+   * See {@linkcode UpdateMetadataRequestTopicState.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode UpdateMetadataRequestTopicState.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode UpdateMetadataRequestTopicState.topicId}.
+   */
   topicId?: string | undefined;
-  /** See {@linkcode UpdateMetadataRequestTopicState.partitionStates}. */
+  /**
+   * One entry for each partition to add, replace or remove in the cache, whether or not the
+   * receiving broker hosts it.
+   *
+   * See {@linkcode UpdateMetadataRequestTopicState.partitionStates}.
+   */
   partitionStates: readonly UpdateMetadataRequestPartitionStateInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -241,24 +339,34 @@ export interface UpdateMetadataRequestTopicStateInit {
 /** A struct in UpdateMetadataRequest, versions 1-8. */
 export interface UpdateMetadataRequestEndpoint {
   /**
+   * The TCP port that the node advertises.
+   *
    * Type int32, versions 1+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataEndpoint.Port
    */
   port: number;
   /**
+   * The host name or IP address that the node advertises.
+   *
    * Type string, versions 1+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataEndpoint.Host
    */
   host: string;
   /**
+   * The name of the listener in `advertised.listeners`, such as INTERNAL (KIP-103). In older
+   * versions, the name is that of the security protocol.
+   *
    * Type string, versions 3+, ignorable.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataEndpoint.Listener
    */
   listener: string;
   /**
+   * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
+   * and 3 for SASL_SSL.
+   *
    * Type int16, versions 1+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataEndpoint.SecurityProtocol
@@ -272,13 +380,31 @@ export interface UpdateMetadataRequestEndpoint {
  * The input for encoding UpdateMetadataRequestEndpoint. Omitted fields get their default value.
  */
 export interface UpdateMetadataRequestEndpointInit {
-  /** See {@linkcode UpdateMetadataRequestEndpoint.port}. */
+  /**
+   * The TCP port that the node advertises.
+   *
+   * See {@linkcode UpdateMetadataRequestEndpoint.port}.
+   */
   port: number;
-  /** See {@linkcode UpdateMetadataRequestEndpoint.host}. */
+  /**
+   * The host name or IP address that the node advertises.
+   *
+   * See {@linkcode UpdateMetadataRequestEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode UpdateMetadataRequestEndpoint.listener}. */
+  /**
+   * The name of the listener in `advertised.listeners`, such as INTERNAL (KIP-103). In older
+   * versions, the name is that of the security protocol.
+   *
+   * See {@linkcode UpdateMetadataRequestEndpoint.listener}.
+   */
   listener?: string | undefined;
-  /** See {@linkcode UpdateMetadataRequestEndpoint.securityProtocol}. */
+  /**
+   * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
+   * and 3 for SASL_SSL.
+   *
+   * See {@linkcode UpdateMetadataRequestEndpoint.securityProtocol}.
+   */
   securityProtocol: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -287,30 +413,41 @@ export interface UpdateMetadataRequestEndpointInit {
 /** A struct in UpdateMetadataRequest, versions 0-8. */
 export interface UpdateMetadataRequestBroker {
   /**
+   * The broker's `broker.id` config, by which the leader and replica fields refer to it.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataBroker.Id
    */
   id: number;
   /**
+   * The host name of the broker's PLAINTEXT listener. From version 1, `endpoints` replaces it.
+   *
    * Type string, versions 0, ignorable.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataBroker.V0Host
    */
   v0Host: string;
   /**
+   * The TCP port of the broker's PLAINTEXT listener. From version 1, `endpoints` replaces it.
+   *
    * Type int32, versions 0, ignorable.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataBroker.V0Port
    */
   v0Port: number;
   /**
+   * One address for each of the broker's advertised listeners. A Metadata response contains the one
+   * for the listener that the client connected to.
+   *
    * Type []UpdateMetadataEndpoint, versions 1+, ignorable.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataBroker.Endpoints
    */
   endpoints: readonly UpdateMetadataRequestEndpoint[];
   /**
+   * The node's `broker.rack` config, or null if it is not set.
+   *
    * Type string, versions 2+, nullable in 0+, ignorable.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataBroker.Rack
@@ -324,65 +461,116 @@ export interface UpdateMetadataRequestBroker {
  * The input for encoding UpdateMetadataRequestBroker. Omitted fields get their default value.
  */
 export interface UpdateMetadataRequestBrokerInit {
-  /** See {@linkcode UpdateMetadataRequestBroker.id}. */
+  /**
+   * The broker's `broker.id` config, by which the leader and replica fields refer to it.
+   *
+   * See {@linkcode UpdateMetadataRequestBroker.id}.
+   */
   id: number;
-  /** See {@linkcode UpdateMetadataRequestBroker.v0Host}. */
+  /**
+   * The host name of the broker's PLAINTEXT listener. From version 1, `endpoints` replaces it.
+   *
+   * See {@linkcode UpdateMetadataRequestBroker.v0Host}.
+   */
   v0Host?: string | undefined;
-  /** See {@linkcode UpdateMetadataRequestBroker.v0Port}. */
+  /**
+   * The TCP port of the broker's PLAINTEXT listener. From version 1, `endpoints` replaces it.
+   *
+   * See {@linkcode UpdateMetadataRequestBroker.v0Port}.
+   */
   v0Port?: number | undefined;
-  /** See {@linkcode UpdateMetadataRequestBroker.endpoints}. */
+  /**
+   * One address for each of the broker's advertised listeners. A Metadata response contains the one
+   * for the listener that the client connected to.
+   *
+   * See {@linkcode UpdateMetadataRequestBroker.endpoints}.
+   */
   endpoints?: readonly UpdateMetadataRequestEndpointInit[] | undefined;
-  /** See {@linkcode UpdateMetadataRequestBroker.rack}. */
+  /**
+   * The node's `broker.rack` config, or null if it is not set.
+   *
+   * See {@linkcode UpdateMetadataRequestBroker.rack}.
+   */
   rack?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 6. Versions: 0-8. Flexible versions: 6+. */
+/**
+ * In a ZooKeeper cluster, the controller sends this to every broker to update the cache from
+ * which it serves Metadata requests. It carries all live brokers and the partitions that changed.
+ * Kafka 4 removed it; KRaft brokers build that cache from the metadata log.
+ *
+ * A request with API key 6. Versions: 0-8. Flexible versions: 6+.
+ */
 export interface UpdateMetadataRequest {
   /**
+   * The node ID of the active controller, which the broker records as the destination for requests
+   * that only the controller can handle.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from UpdateMetadataRequest.json ControllerId
    */
   controllerId: number;
   /**
+   * True if the sender is a KRaft controller that manages ZooKeeper brokers during a migration
+   * (KIP-866).
+   *
    * Type bool, versions 8+, default false.
    *
    * @generated from UpdateMetadataRequest.json isKRaftController
    */
   isKRaftController: boolean;
   /**
+   * 0 for unknown, 1 for incremental, or 2 for full. After a full update from a KRaft controller
+   * during a migration, the broker removes the topics that were not listed from its cache.
+   *
    * Type int8, versions 8+, tag 0 in 8+, default 0.
    *
    * @generated from UpdateMetadataRequest.json Type
    */
   type: number;
   /**
+   * Increases with each controller election. The broker rejects an epoch older than the latest that
+   * it has seen with STALE_CONTROLLER_EPOCH (11).
+   *
    * Type int32, versions 0+.
    *
    * @generated from UpdateMetadataRequest.json ControllerEpoch
    */
   controllerEpoch: number;
   /**
+   * The epoch of the receiving broker's registration, or -1 to skip the check. A request that was
+   * meant for the broker before it restarted fails with STALE_BROKER_EPOCH (77), as specified in
+   * KIP-380.
+   *
    * Type int64, versions 5+, default -1, ignorable.
    *
    * @generated from UpdateMetadataRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
+   * The partition states as a flat list, in which each entry names its topic. Later versions use
+   * `topicStates` instead.
+   *
    * Type []UpdateMetadataPartitionState, versions 0-4.
    *
    * @generated from UpdateMetadataRequest.json UngroupedPartitionStates
    */
   ungroupedPartitionStates: readonly UpdateMetadataRequestPartitionState[];
   /**
+   * The partition states to cache, grouped by topic. It can be empty if only the set of brokers
+   * changed.
+   *
    * Type []UpdateMetadataTopicState, versions 5+.
    *
    * @generated from UpdateMetadataRequest.json TopicStates
    */
   topicStates: readonly UpdateMetadataRequestTopicState[];
   /**
+   * All brokers that are currently alive. It replaces the receiver's previous list completely.
+   *
    * Type []UpdateMetadataBroker, versions 0+.
    *
    * @generated from UpdateMetadataRequest.json LiveBrokers
@@ -394,23 +582,69 @@ export interface UpdateMetadataRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding UpdateMetadataRequest. Omitted fields get their default value. */
+/**
+ * In a ZooKeeper cluster, the controller sends this to every broker to update the cache from
+ * which it serves Metadata requests. It carries all live brokers and the partitions that changed.
+ * Kafka 4 removed it; KRaft brokers build that cache from the metadata log.
+ *
+ * The input for encoding UpdateMetadataRequest. Omitted fields get their default value.
+ */
 export interface UpdateMetadataRequestInit {
-  /** See {@linkcode UpdateMetadataRequest.controllerId}. */
+  /**
+   * The node ID of the active controller, which the broker records as the destination for requests
+   * that only the controller can handle.
+   *
+   * See {@linkcode UpdateMetadataRequest.controllerId}.
+   */
   controllerId: number;
-  /** See {@linkcode UpdateMetadataRequest.isKRaftController}. */
+  /**
+   * True if the sender is a KRaft controller that manages ZooKeeper brokers during a migration
+   * (KIP-866).
+   *
+   * See {@linkcode UpdateMetadataRequest.isKRaftController}.
+   */
   isKRaftController?: boolean | undefined;
-  /** See {@linkcode UpdateMetadataRequest.type}. */
+  /**
+   * 0 for unknown, 1 for incremental, or 2 for full. After a full update from a KRaft controller
+   * during a migration, the broker removes the topics that were not listed from its cache.
+   *
+   * See {@linkcode UpdateMetadataRequest.type}.
+   */
   type?: number | undefined;
-  /** See {@linkcode UpdateMetadataRequest.controllerEpoch}. */
+  /**
+   * Increases with each controller election. The broker rejects an epoch older than the latest that
+   * it has seen with STALE_CONTROLLER_EPOCH (11).
+   *
+   * See {@linkcode UpdateMetadataRequest.controllerEpoch}.
+   */
   controllerEpoch: number;
-  /** See {@linkcode UpdateMetadataRequest.brokerEpoch}. */
+  /**
+   * The epoch of the receiving broker's registration, or -1 to skip the check. A request that was
+   * meant for the broker before it restarted fails with STALE_BROKER_EPOCH (77), as specified in
+   * KIP-380.
+   *
+   * See {@linkcode UpdateMetadataRequest.brokerEpoch}.
+   */
   brokerEpoch?: bigint | undefined;
-  /** See {@linkcode UpdateMetadataRequest.ungroupedPartitionStates}. */
+  /**
+   * The partition states as a flat list, in which each entry names its topic. Later versions use
+   * `topicStates` instead.
+   *
+   * See {@linkcode UpdateMetadataRequest.ungroupedPartitionStates}.
+   */
   ungroupedPartitionStates?: readonly UpdateMetadataRequestPartitionStateInit[] | undefined;
-  /** See {@linkcode UpdateMetadataRequest.topicStates}. */
+  /**
+   * The partition states to cache, grouped by topic. It can be empty if only the set of brokers
+   * changed.
+   *
+   * See {@linkcode UpdateMetadataRequest.topicStates}.
+   */
   topicStates?: readonly UpdateMetadataRequestTopicStateInit[] | undefined;
-  /** See {@linkcode UpdateMetadataRequest.liveBrokers}. */
+  /**
+   * All brokers that are currently alive. It replaces the receiver's previous list completely.
+   *
+   * See {@linkcode UpdateMetadataRequest.liveBrokers}.
+   */
   liveBrokers: readonly UpdateMetadataRequestBrokerInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -801,9 +1035,17 @@ export const UpdateMetadataResponseCodec: MessageCodec<
   write: writeUpdateMetadataResponse,
 };
 
-/** A response with API key 6. Versions: 0-8. Flexible versions: 6+. */
+/**
+ * Acknowledges to the controller that the broker updated its metadata cache, or reports that the
+ * request was stale or not authorized.
+ *
+ * A response with API key 6. Versions: 0-8. Flexible versions: 6+.
+ */
 export interface UpdateMetadataResponse {
   /**
+   * An error for the whole request, or 0. Errors include STALE_CONTROLLER_EPOCH (11),
+   * CLUSTER_AUTHORIZATION_FAILED (31) and STALE_BROKER_EPOCH (77).
+   *
    * Type int16, versions 0+.
    *
    * @generated from UpdateMetadataResponse.json ErrorCode
@@ -815,9 +1057,19 @@ export interface UpdateMetadataResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding UpdateMetadataResponse. Omitted fields get their default value. */
+/**
+ * Acknowledges to the controller that the broker updated its metadata cache, or reports that the
+ * request was stale or not authorized.
+ *
+ * The input for encoding UpdateMetadataResponse. Omitted fields get their default value.
+ */
 export interface UpdateMetadataResponseInit {
-  /** See {@linkcode UpdateMetadataResponse.errorCode}. */
+  /**
+   * An error for the whole request, or 0. Errors include STALE_CONTROLLER_EPOCH (11),
+   * CLUSTER_AUTHORIZATION_FAILED (31) and STALE_BROKER_EPOCH (77).
+   *
+   * See {@linkcode UpdateMetadataResponse.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -844,7 +1096,18 @@ function writeUpdateMetadataResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The UpdateMetadata API for clients: encodes requests and decodes responses. */
+/**
+ * The UpdateMetadata API for clients: encodes requests and decodes responses.
+ *
+ * In a ZooKeeper cluster, the controller sends this to every broker to update the cache from
+ * which it serves Metadata requests. It carries all live brokers and the partitions that changed.
+ * Kafka 4 removed it; KRaft brokers build that cache from the metadata log.
+ *
+ * Acknowledges to the controller that the broker updated its metadata cache, or reports that the
+ * request was stale or not authorized.
+ *
+ * See {@linkcode UpdateMetadataRequest} and {@linkcode UpdateMetadataResponse} for the fields.
+ */
 export const UpdateMetadata: Api<UpdateMetadataRequestInit, UpdateMetadataResponse> = {
   name: "UpdateMetadata",
   key: 6,

@@ -3,6 +3,10 @@
 /**
  * The UpdateRaftVoter API (key 82), versions 0.
  *
+ * A voter of the KRaft quorum sends this to the quorum leader to report its current endpoints and
+ * the `kraft.version` levels that it supports (KIP-853). This keeps the voter set accurate after
+ * a controller is reconfigured or upgraded. It requires `CLUSTER_ACTION` on the cluster.
+ *
  * @module
  */
 import {
@@ -109,18 +113,24 @@ export const UpdateRaftVoterRequestCodec: MessageCodec<
 /** A struct in UpdateRaftVoterRequest, versions 0. */
 export interface UpdateRaftVoterRequestListener {
   /**
+   * The name of the listener in `controller.listener.names`, such as `CONTROLLER`.
+   *
    * Type string, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json Listener.Name
    */
   name: string;
   /**
+   * The host name or IP address that the node advertises.
+   *
    * Type string, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json Listener.Host
    */
   host: string;
   /**
+   * The TCP port that the node advertises.
+   *
    * Type uint16, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json Listener.Port
@@ -134,11 +144,23 @@ export interface UpdateRaftVoterRequestListener {
  * The input for encoding UpdateRaftVoterRequestListener. Omitted fields get their default value.
  */
 export interface UpdateRaftVoterRequestListenerInit {
-  /** See {@linkcode UpdateRaftVoterRequestListener.name}. */
+  /**
+   * The name of the listener in `controller.listener.names`, such as `CONTROLLER`.
+   *
+   * See {@linkcode UpdateRaftVoterRequestListener.name}.
+   */
   name: string;
-  /** See {@linkcode UpdateRaftVoterRequestListener.host}. */
+  /**
+   * The host name or IP address that the node advertises.
+   *
+   * See {@linkcode UpdateRaftVoterRequestListener.host}.
+   */
   host: string;
-  /** See {@linkcode UpdateRaftVoterRequestListener.port}. */
+  /**
+   * The TCP port that the node advertises.
+   *
+   * See {@linkcode UpdateRaftVoterRequestListener.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -147,12 +169,18 @@ export interface UpdateRaftVoterRequestListenerInit {
 /** A struct in UpdateRaftVoterRequest, versions 0. */
 export interface UpdateRaftVoterRequestKRaftVersionFeature {
   /**
+   * The lowest `kraft.version` with which the voter can run, inclusive. Level 0 is the static
+   * quorum.
+   *
    * Type int16, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json KRaftVersionFeature.MinSupportedVersion
    */
   minSupportedVersion: number;
   /**
+   * The highest `kraft.version` with which the voter can run, inclusive. Level 1 adds dynamic
+   * changes of the voter set.
+   *
    * Type int16, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json KRaftVersionFeature.MaxSupportedVersion
@@ -166,47 +194,81 @@ export interface UpdateRaftVoterRequestKRaftVersionFeature {
  * The input for encoding UpdateRaftVoterRequestKRaftVersionFeature. Omitted fields get their default value.
  */
 export interface UpdateRaftVoterRequestKRaftVersionFeatureInit {
-  /** See {@linkcode UpdateRaftVoterRequestKRaftVersionFeature.minSupportedVersion}. */
+  /**
+   * The lowest `kraft.version` with which the voter can run, inclusive. Level 0 is the static
+   * quorum.
+   *
+   * See {@linkcode UpdateRaftVoterRequestKRaftVersionFeature.minSupportedVersion}.
+   */
   minSupportedVersion: number;
-  /** See {@linkcode UpdateRaftVoterRequestKRaftVersionFeature.maxSupportedVersion}. */
+  /**
+   * The highest `kraft.version` with which the voter can run, inclusive. Level 1 adds dynamic
+   * changes of the voter set.
+   *
+   * See {@linkcode UpdateRaftVoterRequestKRaftVersionFeature.maxSupportedVersion}.
+   */
   maxSupportedVersion: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 82. Versions: 0. Flexible versions: 0+. */
+/**
+ * A voter of the KRaft quorum sends this to the quorum leader to report its current endpoints and
+ * the `kraft.version` levels that it supports (KIP-853). This keeps the voter set accurate after
+ * a controller is reconfigured or upgraded. It requires `CLUSTER_ACTION` on the cluster.
+ *
+ * A request with API key 82. Versions: 0. Flexible versions: 0+.
+ */
 export interface UpdateRaftVoterRequest {
   /**
+   * Guards against reaching the wrong cluster: a different ID fails with INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
    * Type string, versions 0+, nullable in 0+.
    *
    * @generated from UpdateRaftVoterRequest.json ClusterId
    */
   clusterId: string | null;
   /**
+   * The quorum epoch that the voter knows. An older epoch than the receiver's fails with
+   * FENCED_LEADER_EPOCH (74), and a newer one with UNKNOWN_LEADER_EPOCH (75).
+   *
    * Type int32, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json CurrentLeaderEpoch
    */
   currentLeaderEpoch: number;
   /**
+   * The `node.id` config of the sender. If it is not a voter, the request fails with
+   * VOTER_NOT_FOUND (127).
+   *
    * Type int32, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json VoterId
    */
   voterId: number;
   /**
+   * The `directory.id` of the sender's metadata log directory. From `kraft.version` 1, it must
+   * match the one in the voter set.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json VoterDirectoryId
    */
   voterDirectoryId: string;
   /**
+   * All endpoints of the voter, which replace the recorded ones. They must include the listener
+   * that is first in the leader's `controller.listener.names`.
+   *
    * Type []Listener, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json Listeners
    */
   listeners: readonly UpdateRaftVoterRequestListener[];
   /**
+   * The range of `kraft.version` levels that the voter's software supports. If it excludes the
+   * quorum's current level, the request fails with INVALID_REQUEST (42).
+   *
    * Type KRaftVersionFeature, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json KRaftVersionFeature
@@ -218,19 +280,55 @@ export interface UpdateRaftVoterRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding UpdateRaftVoterRequest. Omitted fields get their default value. */
+/**
+ * A voter of the KRaft quorum sends this to the quorum leader to report its current endpoints and
+ * the `kraft.version` levels that it supports (KIP-853). This keeps the voter set accurate after
+ * a controller is reconfigured or upgraded. It requires `CLUSTER_ACTION` on the cluster.
+ *
+ * The input for encoding UpdateRaftVoterRequest. Omitted fields get their default value.
+ */
 export interface UpdateRaftVoterRequestInit {
-  /** See {@linkcode UpdateRaftVoterRequest.clusterId}. */
+  /**
+   * Guards against reaching the wrong cluster: a different ID fails with INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
+   * See {@linkcode UpdateRaftVoterRequest.clusterId}.
+   */
   clusterId: string | null;
-  /** See {@linkcode UpdateRaftVoterRequest.currentLeaderEpoch}. */
+  /**
+   * The quorum epoch that the voter knows. An older epoch than the receiver's fails with
+   * FENCED_LEADER_EPOCH (74), and a newer one with UNKNOWN_LEADER_EPOCH (75).
+   *
+   * See {@linkcode UpdateRaftVoterRequest.currentLeaderEpoch}.
+   */
   currentLeaderEpoch: number;
-  /** See {@linkcode UpdateRaftVoterRequest.voterId}. */
+  /**
+   * The `node.id` config of the sender. If it is not a voter, the request fails with
+   * VOTER_NOT_FOUND (127).
+   *
+   * See {@linkcode UpdateRaftVoterRequest.voterId}.
+   */
   voterId: number;
-  /** See {@linkcode UpdateRaftVoterRequest.voterDirectoryId}. */
+  /**
+   * The `directory.id` of the sender's metadata log directory. From `kraft.version` 1, it must
+   * match the one in the voter set.
+   *
+   * See {@linkcode UpdateRaftVoterRequest.voterDirectoryId}.
+   */
   voterDirectoryId: string;
-  /** See {@linkcode UpdateRaftVoterRequest.listeners}. */
+  /**
+   * All endpoints of the voter, which replace the recorded ones. They must include the listener
+   * that is first in the leader's `controller.listener.names`.
+   *
+   * See {@linkcode UpdateRaftVoterRequest.listeners}.
+   */
   listeners: readonly UpdateRaftVoterRequestListenerInit[];
-  /** See {@linkcode UpdateRaftVoterRequest.kRaftVersionFeature}. */
+  /**
+   * The range of `kraft.version` levels that the voter's software supports. If it excludes the
+   * quorum's current level, the request fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode UpdateRaftVoterRequest.kRaftVersionFeature}.
+   */
   kRaftVersionFeature: UpdateRaftVoterRequestKRaftVersionFeatureInit;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -398,24 +496,34 @@ export const UpdateRaftVoterResponseCodec: MessageCodec<
 /** A struct in UpdateRaftVoterResponse, versions 0. */
 export interface UpdateRaftVoterResponseCurrentLeader {
   /**
+   * The node ID of the quorum leader, or -1 if the responding node knows of none, as during an
+   * election.
+   *
    * Type int32, versions 0+, default -1, entity type brokerId.
    *
    * @generated from UpdateRaftVoterResponse.json CurrentLeader.LeaderId
    */
   leaderId: number;
   /**
+   * The quorum epoch of the responding node. A voter that has a lower epoch moves to this one.
+   *
    * Type int32, versions 0+, default -1.
    *
    * @generated from UpdateRaftVoterResponse.json CurrentLeader.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The leader's host name or IP address for the listener that received the request. It is empty if
+   * it is not known.
+   *
    * Type string, versions 0+.
    *
    * @generated from UpdateRaftVoterResponse.json CurrentLeader.Host
    */
   host: string;
   /**
+   * The leader's TCP port for that listener. It is meaningful only if `host` is not empty.
+   *
    * Type int32, versions 0+.
    *
    * @generated from UpdateRaftVoterResponse.json CurrentLeader.Port
@@ -429,33 +537,68 @@ export interface UpdateRaftVoterResponseCurrentLeader {
  * The input for encoding UpdateRaftVoterResponseCurrentLeader. Omitted fields get their default value.
  */
 export interface UpdateRaftVoterResponseCurrentLeaderInit {
-  /** See {@linkcode UpdateRaftVoterResponseCurrentLeader.leaderId}. */
+  /**
+   * The node ID of the quorum leader, or -1 if the responding node knows of none, as during an
+   * election.
+   *
+   * See {@linkcode UpdateRaftVoterResponseCurrentLeader.leaderId}.
+   */
   leaderId?: number | undefined;
-  /** See {@linkcode UpdateRaftVoterResponseCurrentLeader.leaderEpoch}. */
+  /**
+   * The quorum epoch of the responding node. A voter that has a lower epoch moves to this one.
+   *
+   * See {@linkcode UpdateRaftVoterResponseCurrentLeader.leaderEpoch}.
+   */
   leaderEpoch?: number | undefined;
-  /** See {@linkcode UpdateRaftVoterResponseCurrentLeader.host}. */
+  /**
+   * The leader's host name or IP address for the listener that received the request. It is empty if
+   * it is not known.
+   *
+   * See {@linkcode UpdateRaftVoterResponseCurrentLeader.host}.
+   */
   host: string;
-  /** See {@linkcode UpdateRaftVoterResponseCurrentLeader.port}. */
+  /**
+   * The leader's TCP port for that listener. It is meaningful only if `host` is not empty.
+   *
+   * See {@linkcode UpdateRaftVoterResponseCurrentLeader.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 82. Versions: 0. Flexible versions: 0+. */
+/**
+ * Reports whether the leader accepted the voter's details, and which node is the leader. After
+ * NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74), the voter switches to `currentLeader`
+ * and tries again.
+ *
+ * A response with API key 82. Versions: 0. Flexible versions: 0+.
+ */
 export interface UpdateRaftVoterResponse {
   /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
    * Type int32, versions 0+.
    *
    * @generated from UpdateRaftVoterResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
+   * 0 if the update was accepted. Errors include NOT_LEADER_OR_FOLLOWER (6), FENCED_LEADER_EPOCH
+   * (74), VOTER_NOT_FOUND (127), and REQUEST_TIMED_OUT (7) while another voter change is in
+   * progress.
+   *
    * Type int16, versions 0+.
    *
    * @generated from UpdateRaftVoterResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * The quorum leader as the responding node knows it, so that a voter that reached the wrong node
+   * can find the right one.
+   *
    * Type CurrentLeader, versions 0+, tag 0 in 0+.
    *
    * @generated from UpdateRaftVoterResponse.json CurrentLeader
@@ -467,13 +610,36 @@ export interface UpdateRaftVoterResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding UpdateRaftVoterResponse. Omitted fields get their default value. */
+/**
+ * Reports whether the leader accepted the voter's details, and which node is the leader. After
+ * NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74), the voter switches to `currentLeader`
+ * and tries again.
+ *
+ * The input for encoding UpdateRaftVoterResponse. Omitted fields get their default value.
+ */
 export interface UpdateRaftVoterResponseInit {
-  /** See {@linkcode UpdateRaftVoterResponse.throttleTimeMs}. */
+  /**
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
+   * KIP-219, the broker responds at once and the client must wait this long before its next
+   * request. In older versions, the response itself was delayed.
+   *
+   * See {@linkcode UpdateRaftVoterResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode UpdateRaftVoterResponse.errorCode}. */
+  /**
+   * 0 if the update was accepted. Errors include NOT_LEADER_OR_FOLLOWER (6), FENCED_LEADER_EPOCH
+   * (74), VOTER_NOT_FOUND (127), and REQUEST_TIMED_OUT (7) while another voter change is in
+   * progress.
+   *
+   * See {@linkcode UpdateRaftVoterResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode UpdateRaftVoterResponse.currentLeader}. */
+  /**
+   * The quorum leader as the responding node knows it, so that a voter that reached the wrong node
+   * can find the right one.
+   *
+   * See {@linkcode UpdateRaftVoterResponse.currentLeader}.
+   */
   currentLeader?: UpdateRaftVoterResponseCurrentLeaderInit | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -576,7 +742,19 @@ function newUpdateRaftVoterResponseCurrentLeader(): UpdateRaftVoterResponseCurre
   };
 }
 
-/** The UpdateRaftVoter API for clients: encodes requests and decodes responses. */
+/**
+ * The UpdateRaftVoter API for clients: encodes requests and decodes responses.
+ *
+ * A voter of the KRaft quorum sends this to the quorum leader to report its current endpoints and
+ * the `kraft.version` levels that it supports (KIP-853). This keeps the voter set accurate after
+ * a controller is reconfigured or upgraded. It requires `CLUSTER_ACTION` on the cluster.
+ *
+ * Reports whether the leader accepted the voter's details, and which node is the leader. After
+ * NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74), the voter switches to `currentLeader`
+ * and tries again.
+ *
+ * See {@linkcode UpdateRaftVoterRequest} and {@linkcode UpdateRaftVoterResponse} for the fields.
+ */
 export const UpdateRaftVoter: Api<UpdateRaftVoterRequestInit, UpdateRaftVoterResponse> = {
   name: "UpdateRaftVoter",
   key: 82,

@@ -3,6 +3,10 @@
 /**
  * The UserScramCredentialRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that creates or replaces a user's SCRAM credential for one
+ * mechanism. It comes from AlterUserScramCredentials (KIP-554) or from `kafka-storage.sh format
+ * --add-scram` (KIP-900). It holds keys derived as in RFC 5802, and not the password.
+ *
  * @module
  */
 import {
@@ -94,39 +98,61 @@ export const UserScramCredentialRecordCodec: MessageCodec<
   write: writeUserScramCredentialRecord,
 };
 
-/** A metadata record of type 11. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that creates or replaces a user's SCRAM credential for one
+ * mechanism. It comes from AlterUserScramCredentials (KIP-554) or from `kafka-storage.sh format
+ * --add-scram` (KIP-900). It holds keys derived as in RFC 5802, and not the password.
+ *
+ * A metadata record of type 11. Versions: 0. Flexible versions: 0+.
+ */
 export interface UserScramCredentialRecord {
   /**
+   * The user name that the client sends when it authenticates, without a `User:` prefix.
+   *
    * Type string, versions 0+.
    *
    * @generated from UserScramCredentialRecord.json Name
    */
   name: string;
   /**
+   * 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512. A user can have one credential for each.
+   *
    * Type int8, versions 0+.
    *
    * @generated from UserScramCredentialRecord.json Mechanism
    */
   mechanism: number;
   /**
+   * The random bytes that were hashed with the password. The server sends them to the client during
+   * authentication.
+   *
    * Type bytes, versions 0+, secret.
    *
    * @generated from UserScramCredentialRecord.json Salt
    */
   salt: Uint8Array;
   /**
+   * The hash of the client key, which is derived from the salted password. The server verifies the
+   * client's proof against it.
+   *
    * Type bytes, versions 0+, secret.
    *
    * @generated from UserScramCredentialRecord.json StoredKey
    */
   storedKey: Uint8Array;
   /**
+   * The key, derived from the salted password, with which the server signs its final message to
+   * prove that it has the credential.
+   *
    * Type bytes, versions 0+, secret.
    *
    * @generated from UserScramCredentialRecord.json ServerKey
    */
   serverKey: Uint8Array;
   /**
+   * How many rounds of PBKDF2 turn the password into the salted password. Kafka accepts 4096 to
+   * 16384.
+   *
    * Type int32, versions 0+.
    *
    * @generated from UserScramCredentialRecord.json Iterations
@@ -139,20 +165,52 @@ export interface UserScramCredentialRecord {
 }
 
 /**
+ * A record in the KRaft metadata log that creates or replaces a user's SCRAM credential for one
+ * mechanism. It comes from AlterUserScramCredentials (KIP-554) or from `kafka-storage.sh format
+ * --add-scram` (KIP-900). It holds keys derived as in RFC 5802, and not the password.
+ *
  * The input for encoding UserScramCredentialRecord. Omitted fields get their default value.
  */
 export interface UserScramCredentialRecordInit {
-  /** See {@linkcode UserScramCredentialRecord.name}. */
+  /**
+   * The user name that the client sends when it authenticates, without a `User:` prefix.
+   *
+   * See {@linkcode UserScramCredentialRecord.name}.
+   */
   name: string;
-  /** See {@linkcode UserScramCredentialRecord.mechanism}. */
+  /**
+   * 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512. A user can have one credential for each.
+   *
+   * See {@linkcode UserScramCredentialRecord.mechanism}.
+   */
   mechanism: number;
-  /** See {@linkcode UserScramCredentialRecord.salt}. */
+  /**
+   * The random bytes that were hashed with the password. The server sends them to the client during
+   * authentication.
+   *
+   * See {@linkcode UserScramCredentialRecord.salt}.
+   */
   salt: Uint8Array;
-  /** See {@linkcode UserScramCredentialRecord.storedKey}. */
+  /**
+   * The hash of the client key, which is derived from the salted password. The server verifies the
+   * client's proof against it.
+   *
+   * See {@linkcode UserScramCredentialRecord.storedKey}.
+   */
   storedKey: Uint8Array;
-  /** See {@linkcode UserScramCredentialRecord.serverKey}. */
+  /**
+   * The key, derived from the salted password, with which the server signs its final message to
+   * prove that it has the credential.
+   *
+   * See {@linkcode UserScramCredentialRecord.serverKey}.
+   */
   serverKey: Uint8Array;
-  /** See {@linkcode UserScramCredentialRecord.iterations}. */
+  /**
+   * How many rounds of PBKDF2 turn the password into the salted password. Kafka accepts 4096 to
+   * 16384.
+   *
+   * See {@linkcode UserScramCredentialRecord.iterations}.
+   */
   iterations: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The Vote API (key 52), versions 0-2.
  *
+ * Requests a vote in the election of the KRaft leader, which becomes the active controller
+ * (KIP-595). A controller that has no working leader sends it to the other voters, and wins with
+ * a majority. From version 2, it first holds a pre-vote, so that an isolated node cannot disrupt
+ * a healthy leader (KIP-996).
+ *
  * @module
  */
 import {
@@ -102,48 +107,71 @@ export const VoteRequestCodec: MessageCodec<VoteRequest, VoteRequestInit> = {
 /** A struct in VoteRequest, versions 0-2. */
 export interface VoteRequestPartitionData {
   /**
+   * The partition of the metadata log, which is always 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from VoteRequest.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * The epoch that the sender wants to lead or, in a pre-vote, its current epoch, which it has not
+   * increased yet. A receiver with a higher epoch returns FENCED_LEADER_EPOCH (74).
+   *
    * Type int32, versions 0+.
    *
    * @generated from VoteRequest.json PartitionData.ReplicaEpoch
    */
   replicaEpoch: number;
   /**
+   * The `node.id` of the controller that wants to become the leader, which is the sender.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from VoteRequest.json PartitionData.ReplicaId
    */
   replicaId: number;
   /**
+   * The ID of the sender's metadata log directory. Together with `replicaId`, it identifies whom
+   * the vote is for (KIP-853).
+   *
    * Type uuid, versions 1+, ignorable.
    *
    * @generated from VoteRequest.json PartitionData.ReplicaDirectoryId
    */
   replicaDirectoryId: string;
   /**
+   * The ID that the sender expects the receiver's metadata log directory to have, or the zero UUID
+   * if it is not known. A mismatch, as after a disk was replaced, fails with INVALID_VOTER_KEY
+   * (125).
+   *
    * Type uuid, versions 1+, ignorable.
    *
    * @generated from VoteRequest.json PartitionData.VoterDirectoryId
    */
   voterDirectoryId: string;
   /**
+   * The leader epoch of the last batch in the sender's log. The receiver compares this first, and
+   * then `lastOffset`, and rejects a sender whose log is behind its own.
+   *
    * Type int32, versions 0+.
    *
    * @generated from VoteRequest.json PartitionData.LastOffsetEpoch
    */
   lastOffsetEpoch: number;
   /**
+   * The end offset of the sender's log, which is one more than the offset of its last record. It
+   * decides which log is more recent if both end in the same epoch.
+   *
    * Type int64, versions 0+.
    *
    * @generated from VoteRequest.json PartitionData.LastOffset
    */
   lastOffset: bigint;
   /**
+   * Whether the sender is only checking that it could win (KIP-996). The receiver does not store
+   * such a vote, and can grant it to several nodes in one epoch.
+   *
    * Type bool, versions 2+.
    *
    * @generated from VoteRequest.json PartitionData.PreVote
@@ -157,21 +185,60 @@ export interface VoteRequestPartitionData {
  * The input for encoding VoteRequestPartitionData. Omitted fields get their default value.
  */
 export interface VoteRequestPartitionDataInit {
-  /** See {@linkcode VoteRequestPartitionData.partitionIndex}. */
+  /**
+   * The partition of the metadata log, which is always 0.
+   *
+   * See {@linkcode VoteRequestPartitionData.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode VoteRequestPartitionData.replicaEpoch}. */
+  /**
+   * The epoch that the sender wants to lead or, in a pre-vote, its current epoch, which it has not
+   * increased yet. A receiver with a higher epoch returns FENCED_LEADER_EPOCH (74).
+   *
+   * See {@linkcode VoteRequestPartitionData.replicaEpoch}.
+   */
   replicaEpoch: number;
-  /** See {@linkcode VoteRequestPartitionData.replicaId}. */
+  /**
+   * The `node.id` of the controller that wants to become the leader, which is the sender.
+   *
+   * See {@linkcode VoteRequestPartitionData.replicaId}.
+   */
   replicaId: number;
-  /** See {@linkcode VoteRequestPartitionData.replicaDirectoryId}. */
+  /**
+   * The ID of the sender's metadata log directory. Together with `replicaId`, it identifies whom
+   * the vote is for (KIP-853).
+   *
+   * See {@linkcode VoteRequestPartitionData.replicaDirectoryId}.
+   */
   replicaDirectoryId?: string | undefined;
-  /** See {@linkcode VoteRequestPartitionData.voterDirectoryId}. */
+  /**
+   * The ID that the sender expects the receiver's metadata log directory to have, or the zero UUID
+   * if it is not known. A mismatch, as after a disk was replaced, fails with INVALID_VOTER_KEY
+   * (125).
+   *
+   * See {@linkcode VoteRequestPartitionData.voterDirectoryId}.
+   */
   voterDirectoryId?: string | undefined;
-  /** See {@linkcode VoteRequestPartitionData.lastOffsetEpoch}. */
+  /**
+   * The leader epoch of the last batch in the sender's log. The receiver compares this first, and
+   * then `lastOffset`, and rejects a sender whose log is behind its own.
+   *
+   * See {@linkcode VoteRequestPartitionData.lastOffsetEpoch}.
+   */
   lastOffsetEpoch: number;
-  /** See {@linkcode VoteRequestPartitionData.lastOffset}. */
+  /**
+   * The end offset of the sender's log, which is one more than the offset of its last record. It
+   * decides which log is more recent if both end in the same epoch.
+   *
+   * See {@linkcode VoteRequestPartitionData.lastOffset}.
+   */
   lastOffset: bigint;
-  /** See {@linkcode VoteRequestPartitionData.preVote}. */
+  /**
+   * Whether the sender is only checking that it could win (KIP-996). The receiver does not store
+   * such a vote, and can grant it to several nodes in one epoch.
+   *
+   * See {@linkcode VoteRequestPartitionData.preVote}.
+   */
   preVote?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -180,12 +247,16 @@ export interface VoteRequestPartitionDataInit {
 /** A struct in VoteRequest, versions 0-2. */
 export interface VoteRequestTopicData {
   /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from VoteRequest.json TopicData.TopicName
    */
   topicName: string;
   /**
+   * Must have exactly one entry, because the metadata log has only one partition.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from VoteRequest.json TopicData.Partitions
@@ -197,29 +268,52 @@ export interface VoteRequestTopicData {
 
 /** The input for encoding VoteRequestTopicData. Omitted fields get their default value. */
 export interface VoteRequestTopicDataInit {
-  /** See {@linkcode VoteRequestTopicData.topicName}. */
+  /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
+   * See {@linkcode VoteRequestTopicData.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode VoteRequestTopicData.partitions}. */
+  /**
+   * Must have exactly one entry, because the metadata log has only one partition.
+   *
+   * See {@linkcode VoteRequestTopicData.partitions}.
+   */
   partitions: readonly VoteRequestPartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 52. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * Requests a vote in the election of the KRaft leader, which becomes the active controller
+ * (KIP-595). A controller that has no working leader sends it to the other voters, and wins with
+ * a majority. From version 2, it first holds a pre-vote, so that an isolated node cannot disrupt
+ * a healthy leader (KIP-996).
+ *
+ * A request with API key 52. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface VoteRequest {
   /**
+   * The ID of the sender's cluster. A node of another cluster returns INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from VoteRequest.json ClusterId
    */
   clusterId: string | null;
   /**
+   * The node ID that the sender expects the receiver to have, or -1 to skip the check. Any other
+   * node returns INVALID_VOTER_KEY (125).
+   *
    * Type int32, versions 1+, default -1, ignorable, entity type brokerId.
    *
    * @generated from VoteRequest.json VoterId
    */
   voterId: number;
   /**
+   * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
+   *
    * Type []TopicData, versions 0+.
    *
    * @generated from VoteRequest.json Topics
@@ -231,13 +325,34 @@ export interface VoteRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding VoteRequest. Omitted fields get their default value. */
+/**
+ * Requests a vote in the election of the KRaft leader, which becomes the active controller
+ * (KIP-595). A controller that has no working leader sends it to the other voters, and wins with
+ * a majority. From version 2, it first holds a pre-vote, so that an isolated node cannot disrupt
+ * a healthy leader (KIP-996).
+ *
+ * The input for encoding VoteRequest. Omitted fields get their default value.
+ */
 export interface VoteRequestInit {
-  /** See {@linkcode VoteRequest.clusterId}. */
+  /**
+   * The ID of the sender's cluster. A node of another cluster returns INCONSISTENT_CLUSTER_ID
+   * (104). Null skips the check.
+   *
+   * See {@linkcode VoteRequest.clusterId}.
+   */
   clusterId?: string | null | undefined;
-  /** See {@linkcode VoteRequest.voterId}. */
+  /**
+   * The node ID that the sender expects the receiver to have, or -1 to skip the check. Any other
+   * node returns INVALID_VOTER_KEY (125).
+   *
+   * See {@linkcode VoteRequest.voterId}.
+   */
   voterId?: number | undefined;
-  /** See {@linkcode VoteRequest.topics}. */
+  /**
+   * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
+   *
+   * See {@linkcode VoteRequest.topics}.
+   */
   topics: readonly VoteRequestTopicDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -414,30 +529,46 @@ export const VoteResponseCodec: MessageCodec<VoteResponse, VoteResponseInit> = {
 /** A struct in VoteResponse, versions 0-2. */
 export interface VoteResponsePartitionData {
   /**
+   * The partition of the metadata log, which is always 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from VoteResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the request was considered, even if the vote was rejected. Errors include
+   * FENCED_LEADER_EPOCH (74), INVALID_VOTER_KEY (125), and INVALID_REQUEST (42) for an impossible
+   * epoch or offset.
+   *
    * Type int16, versions 0+.
    *
    * @generated from VoteResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
+   * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
+   * of none.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from VoteResponse.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
+   * The responding node's current epoch. If it is higher than the epoch in the request, the sender
+   * moves to it.
+   *
    * Type int32, versions 0+.
    *
    * @generated from VoteResponse.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * Whether the voter supports the sender. It is false if the sender's log is behind, or if the
+   * voter follows a working leader or, except in a pre-vote, has voted for another node in this
+   * epoch.
+   *
    * Type bool, versions 0+.
    *
    * @generated from VoteResponse.json PartitionData.VoteGranted
@@ -451,15 +582,41 @@ export interface VoteResponsePartitionData {
  * The input for encoding VoteResponsePartitionData. Omitted fields get their default value.
  */
 export interface VoteResponsePartitionDataInit {
-  /** See {@linkcode VoteResponsePartitionData.partitionIndex}. */
+  /**
+   * The partition of the metadata log, which is always 0.
+   *
+   * See {@linkcode VoteResponsePartitionData.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode VoteResponsePartitionData.errorCode}. */
+  /**
+   * 0 if the request was considered, even if the vote was rejected. Errors include
+   * FENCED_LEADER_EPOCH (74), INVALID_VOTER_KEY (125), and INVALID_REQUEST (42) for an impossible
+   * epoch or offset.
+   *
+   * See {@linkcode VoteResponsePartitionData.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode VoteResponsePartitionData.leaderId}. */
+  /**
+   * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
+   * of none.
+   *
+   * See {@linkcode VoteResponsePartitionData.leaderId}.
+   */
   leaderId: number;
-  /** See {@linkcode VoteResponsePartitionData.leaderEpoch}. */
+  /**
+   * The responding node's current epoch. If it is higher than the epoch in the request, the sender
+   * moves to it.
+   *
+   * See {@linkcode VoteResponsePartitionData.leaderEpoch}.
+   */
   leaderEpoch: number;
-  /** See {@linkcode VoteResponsePartitionData.voteGranted}. */
+  /**
+   * Whether the voter supports the sender. It is false if the sender's log is behind, or if the
+   * voter follows a working leader or, except in a pre-vote, has voted for another node in this
+   * epoch.
+   *
+   * See {@linkcode VoteResponsePartitionData.voteGranted}.
+   */
   voteGranted: boolean;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -468,12 +625,16 @@ export interface VoteResponsePartitionDataInit {
 /** A struct in VoteResponse, versions 0-2. */
 export interface VoteResponseTopicData {
   /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from VoteResponse.json TopicData.TopicName
    */
   topicName: string;
   /**
+   * A single entry, with the result for the only partition of the metadata log.
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from VoteResponse.json TopicData.Partitions
@@ -485,9 +646,17 @@ export interface VoteResponseTopicData {
 
 /** The input for encoding VoteResponseTopicData. Omitted fields get their default value. */
 export interface VoteResponseTopicDataInit {
-  /** See {@linkcode VoteResponseTopicData.topicName}. */
+  /**
+   * The topic name of the metadata log, which is `__cluster_metadata`.
+   *
+   * See {@linkcode VoteResponseTopicData.topicName}.
+   */
   topicName: string;
-  /** See {@linkcode VoteResponseTopicData.partitions}. */
+  /**
+   * A single entry, with the result for the only partition of the metadata log.
+   *
+   * See {@linkcode VoteResponseTopicData.partitions}.
+   */
   partitions: readonly VoteResponsePartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -496,18 +665,26 @@ export interface VoteResponseTopicDataInit {
 /** A struct in VoteResponse, versions 1-2. */
 export interface VoteResponseNodeEndpoint {
   /**
+   * The node that this address belongs to, which is the one in `leaderId`.
+   *
    * Type int32, versions 1+, entity type brokerId.
    *
    * @generated from VoteResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
+   * The leader's host name or IP address, for the listener with the same name as the one that
+   * received the request.
+   *
    * Type string, versions 1+.
    *
    * @generated from VoteResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
+   * The leader's TCP port, for the listener with the same name as the one that received the
+   * request.
+   *
    * Type uint16, versions 1+.
    *
    * @generated from VoteResponse.json NodeEndpoint.Port
@@ -521,31 +698,60 @@ export interface VoteResponseNodeEndpoint {
  * The input for encoding VoteResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface VoteResponseNodeEndpointInit {
-  /** See {@linkcode VoteResponseNodeEndpoint.nodeId}. */
+  /**
+   * The node that this address belongs to, which is the one in `leaderId`.
+   *
+   * See {@linkcode VoteResponseNodeEndpoint.nodeId}.
+   */
   nodeId: number;
-  /** See {@linkcode VoteResponseNodeEndpoint.host}. */
+  /**
+   * The leader's host name or IP address, for the listener with the same name as the one that
+   * received the request.
+   *
+   * See {@linkcode VoteResponseNodeEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode VoteResponseNodeEndpoint.port}. */
+  /**
+   * The leader's TCP port, for the listener with the same name as the one that received the
+   * request.
+   *
+   * See {@linkcode VoteResponseNodeEndpoint.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 52. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * Returns whether the vote was granted, with the voter's epoch and the leader that it knows. A
+ * rejected vote is not an error. After FENCED_LEADER_EPOCH (74), the sender abandons its election
+ * and moves to the newer epoch.
+ *
+ * A response with API key 52. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface VoteResponse {
   /**
+   * An error for the whole request, or 0: INCONSISTENT_CLUSTER_ID (104),
+   * CLUSTER_AUTHORIZATION_FAILED (31), or INVALID_REQUEST (42) if the request does not name exactly
+   * the metadata partition.
+   *
    * Type int16, versions 0+.
    *
    * @generated from VoteResponse.json ErrorCode
    */
   errorCode: number;
   /**
+   * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
+   *
    * Type []TopicData, versions 0+.
    *
    * @generated from VoteResponse.json Topics
    */
   topics: readonly VoteResponseTopicData[];
   /**
+   * The address of the leader that `leaderId` names, so that the sender can fetch from it
+   * (KIP-853). It is empty if the leader or its address is not known.
+   *
    * Type []NodeEndpoint, versions 1+, tag 0 in 1+.
    *
    * @generated from VoteResponse.json NodeEndpoints
@@ -557,13 +763,34 @@ export interface VoteResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding VoteResponse. Omitted fields get their default value. */
+/**
+ * Returns whether the vote was granted, with the voter's epoch and the leader that it knows. A
+ * rejected vote is not an error. After FENCED_LEADER_EPOCH (74), the sender abandons its election
+ * and moves to the newer epoch.
+ *
+ * The input for encoding VoteResponse. Omitted fields get their default value.
+ */
 export interface VoteResponseInit {
-  /** See {@linkcode VoteResponse.errorCode}. */
+  /**
+   * An error for the whole request, or 0: INCONSISTENT_CLUSTER_ID (104),
+   * CLUSTER_AUTHORIZATION_FAILED (31), or INVALID_REQUEST (42) if the request does not name exactly
+   * the metadata partition.
+   *
+   * See {@linkcode VoteResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode VoteResponse.topics}. */
+  /**
+   * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
+   *
+   * See {@linkcode VoteResponse.topics}.
+   */
   topics: readonly VoteResponseTopicDataInit[];
-  /** See {@linkcode VoteResponse.nodeEndpoints}. */
+  /**
+   * The address of the leader that `leaderId` names, so that the sender can fetch from it
+   * (KIP-853). It is empty if the leader or its address is not known.
+   *
+   * See {@linkcode VoteResponse.nodeEndpoints}.
+   */
   nodeEndpoints?: readonly VoteResponseNodeEndpointInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -731,7 +958,20 @@ function writeVoteResponse(w: Writer, m: VoteResponseInit, version: number): voi
   writeTagsBefore(w, unknown);
 }
 
-/** The Vote API for clients: encodes requests and decodes responses. */
+/**
+ * The Vote API for clients: encodes requests and decodes responses.
+ *
+ * Requests a vote in the election of the KRaft leader, which becomes the active controller
+ * (KIP-595). A controller that has no working leader sends it to the other voters, and wins with
+ * a majority. From version 2, it first holds a pre-vote, so that an isolated node cannot disrupt
+ * a healthy leader (KIP-996).
+ *
+ * Returns whether the vote was granted, with the voter's epoch and the leader that it knows. A
+ * rejected vote is not an error. After FENCED_LEADER_EPOCH (74), the sender abandons its election
+ * and moves to the newer epoch.
+ *
+ * See {@linkcode VoteRequest} and {@linkcode VoteResponse} for the fields.
+ */
 export const Vote: Api<VoteRequestInit, VoteResponse> = {
   name: "Vote",
   key: 52,

@@ -3,6 +3,11 @@
 /**
  * The VotersRecord message, versions 0.
  *
+ * A control record in the KRaft metadata log and its snapshots that lists the controllers that
+ * vote, when `kraft.version` is at least 1 (KIP-853). The leader appends one when a voter is
+ * added, removed or updated. A replica applies it as soon as it is in its log, before it is
+ * committed.
+ *
  * @module
  */
 import {
@@ -85,18 +90,25 @@ export const VotersRecordCodec: MessageCodec<VotersRecord, VotersRecordInit> = {
 /** A struct in VotersRecord, versions 0. */
 export interface VotersRecordEndpoint {
   /**
+   * The listener's name in `controller.listener.names`, such as `CONTROLLER`. A node connects to
+   * the endpoint that has the name of its own first controller listener.
+   *
    * Type string, versions 0+.
    *
    * @generated from VotersRecord.json Endpoint.Name
    */
   name: string;
   /**
+   * The host name or IP address that the node advertises.
+   *
    * Type string, versions 0+.
    *
    * @generated from VotersRecord.json Endpoint.Host
    */
   host: string;
   /**
+   * The TCP port that the node advertises.
+   *
    * Type uint16, versions 0+.
    *
    * @generated from VotersRecord.json Endpoint.Port
@@ -108,11 +120,24 @@ export interface VotersRecordEndpoint {
 
 /** The input for encoding VotersRecordEndpoint. Omitted fields get their default value. */
 export interface VotersRecordEndpointInit {
-  /** See {@linkcode VotersRecordEndpoint.name}. */
+  /**
+   * The listener's name in `controller.listener.names`, such as `CONTROLLER`. A node connects to
+   * the endpoint that has the name of its own first controller listener.
+   *
+   * See {@linkcode VotersRecordEndpoint.name}.
+   */
   name: string;
-  /** See {@linkcode VotersRecordEndpoint.host}. */
+  /**
+   * The host name or IP address that the node advertises.
+   *
+   * See {@linkcode VotersRecordEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode VotersRecordEndpoint.port}. */
+  /**
+   * The TCP port that the node advertises.
+   *
+   * See {@linkcode VotersRecordEndpoint.port}.
+   */
   port: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -121,12 +146,18 @@ export interface VotersRecordEndpointInit {
 /** A struct in VotersRecord, versions 0. */
 export interface VotersRecordKRaftVersionFeature {
   /**
+   * The lowest level of `kraft.version` that the voter can run, inclusive. Level 0 is a static
+   * quorum.
+   *
    * Type int16, versions 0+.
    *
    * @generated from VotersRecord.json KRaftVersionFeature.MinSupportedVersion
    */
   minSupportedVersion: number;
   /**
+   * The highest level of `kraft.version` that the voter can run, inclusive. Level 1 allows voters
+   * to be added and removed.
+   *
    * Type int16, versions 0+.
    *
    * @generated from VotersRecord.json KRaftVersionFeature.MaxSupportedVersion
@@ -140,9 +171,19 @@ export interface VotersRecordKRaftVersionFeature {
  * The input for encoding VotersRecordKRaftVersionFeature. Omitted fields get their default value.
  */
 export interface VotersRecordKRaftVersionFeatureInit {
-  /** See {@linkcode VotersRecordKRaftVersionFeature.minSupportedVersion}. */
+  /**
+   * The lowest level of `kraft.version` that the voter can run, inclusive. Level 0 is a static
+   * quorum.
+   *
+   * See {@linkcode VotersRecordKRaftVersionFeature.minSupportedVersion}.
+   */
   minSupportedVersion: number;
-  /** See {@linkcode VotersRecordKRaftVersionFeature.maxSupportedVersion}. */
+  /**
+   * The highest level of `kraft.version` that the voter can run, inclusive. Level 1 allows voters
+   * to be added and removed.
+   *
+   * See {@linkcode VotersRecordKRaftVersionFeature.maxSupportedVersion}.
+   */
   maxSupportedVersion: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -151,24 +192,35 @@ export interface VotersRecordKRaftVersionFeatureInit {
 /** A struct in VotersRecord, versions 0. */
 export interface VotersRecordVoter {
   /**
+   * The controller's `node.id` config, which is unique within the set.
+   *
    * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from VotersRecord.json Voter.VoterId
    */
   voterId: number;
   /**
+   * The `directory.id` in the `meta.properties` file of the voter's metadata log directory. A
+   * controller with a newly formatted disk has a new ID, so it is not the same voter.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from VotersRecord.json Voter.VoterDirectoryId
    */
   voterDirectoryId: string;
   /**
+   * The addresses at which other nodes send Raft requests to this voter, one for each controller
+   * listener.
+   *
    * Type []Endpoint, versions 0+.
    *
    * @generated from VotersRecord.json Voter.Endpoints
    */
   endpoints: readonly VotersRecordEndpoint[];
   /**
+   * The levels of `kraft.version` that this voter can run. The leader upgrades the feature only to
+   * a level that all voters support.
+   *
    * Type KRaftVersionFeature, versions 0+.
    *
    * @generated from VotersRecord.json Voter.KRaftVersionFeature
@@ -180,27 +232,59 @@ export interface VotersRecordVoter {
 
 /** The input for encoding VotersRecordVoter. Omitted fields get their default value. */
 export interface VotersRecordVoterInit {
-  /** See {@linkcode VotersRecordVoter.voterId}. */
+  /**
+   * The controller's `node.id` config, which is unique within the set.
+   *
+   * See {@linkcode VotersRecordVoter.voterId}.
+   */
   voterId: number;
-  /** See {@linkcode VotersRecordVoter.voterDirectoryId}. */
+  /**
+   * The `directory.id` in the `meta.properties` file of the voter's metadata log directory. A
+   * controller with a newly formatted disk has a new ID, so it is not the same voter.
+   *
+   * See {@linkcode VotersRecordVoter.voterDirectoryId}.
+   */
   voterDirectoryId: string;
-  /** See {@linkcode VotersRecordVoter.endpoints}. */
+  /**
+   * The addresses at which other nodes send Raft requests to this voter, one for each controller
+   * listener.
+   *
+   * See {@linkcode VotersRecordVoter.endpoints}.
+   */
   endpoints: readonly VotersRecordEndpointInit[];
-  /** See {@linkcode VotersRecordVoter.kRaftVersionFeature}. */
+  /**
+   * The levels of `kraft.version` that this voter can run. The leader upgrades the feature only to
+   * a level that all voters support.
+   *
+   * See {@linkcode VotersRecordVoter.kRaftVersionFeature}.
+   */
   kRaftVersionFeature: VotersRecordKRaftVersionFeatureInit;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A message without an API key. Versions: 0. Flexible versions: 0+. */
+/**
+ * A control record in the KRaft metadata log and its snapshots that lists the controllers that
+ * vote, when `kraft.version` is at least 1 (KIP-853). The leader appends one when a voter is
+ * added, removed or updated. A replica applies it as soon as it is in its log, before it is
+ * committed.
+ *
+ * A message without an API key. Versions: 0. Flexible versions: 0+.
+ */
 export interface VotersRecord {
   /**
+   * The version of this record's schema. It comes first, so that a reader can tell how to decode
+   * the remaining fields.
+   *
    * Type int16, versions 0+.
    *
    * @generated from VotersRecord.json Version
    */
   version: number;
   /**
+   * The whole new set of voters, which replaces the previous set. Elections and commits need a
+   * majority of it.
+   *
    * Type []Voter, versions 0+.
    *
    * @generated from VotersRecord.json Voters
@@ -212,11 +296,28 @@ export interface VotersRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding VotersRecord. Omitted fields get their default value. */
+/**
+ * A control record in the KRaft metadata log and its snapshots that lists the controllers that
+ * vote, when `kraft.version` is at least 1 (KIP-853). The leader appends one when a voter is
+ * added, removed or updated. A replica applies it as soon as it is in its log, before it is
+ * committed.
+ *
+ * The input for encoding VotersRecord. Omitted fields get their default value.
+ */
 export interface VotersRecordInit {
-  /** See {@linkcode VotersRecord.version}. */
+  /**
+   * The version of this record's schema. It comes first, so that a reader can tell how to decode
+   * the remaining fields.
+   *
+   * See {@linkcode VotersRecord.version}.
+   */
   version: number;
-  /** See {@linkcode VotersRecord.voters}. */
+  /**
+   * The whole new set of voters, which replaces the previous set. Elections and commits need a
+   * majority of it.
+   *
+   * See {@linkcode VotersRecord.voters}.
+   */
   voters: readonly VotersRecordVoterInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

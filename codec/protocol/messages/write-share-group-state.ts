@@ -3,6 +3,11 @@
 /**
  * The WriteShareGroupState API (key 85), versions 0-1.
  *
+ * A partition leader sends this to a share coordinator to persist changes to a share group's
+ * delivery state, such as after acknowledgements or an expired lock (KIP-932). The coordinator
+ * appends them to `__share_group_state`, so that they survive a change of leader. It requires
+ * `CLUSTER_ACTION` on the cluster.
+ *
  * @module
  */
 import {
@@ -111,24 +116,36 @@ export const WriteShareGroupStateRequestCodec: MessageCodec<
 /** A struct in WriteShareGroupStateRequest, versions 0-1. */
 export interface WriteShareGroupStateRequestStateBatch {
   /**
+   * The offset at which this range of records with the same state and delivery count starts,
+   * inclusive.
+   *
    * Type int64, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json StateBatch.FirstOffset
    */
   firstOffset: bigint;
   /**
+   * The offset at which the range ends, inclusive. It equals `firstOffset` for a single record.
+   *
    * Type int64, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json StateBatch.LastOffset
    */
   lastOffset: bigint;
   /**
+   * 0 if the records are available for delivery, 2 if they are acknowledged, 3 if they are being
+   * archived to a dead-letter queue (KIP-1191), and 4 if they are archived and will not be
+   * delivered again. The acquired state, 1, is not stored.
+   *
    * Type int8, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json StateBatch.DeliveryState
    */
   deliveryState: number;
   /**
+   * How many delivery attempts have been made for these records. The leader archives a record that
+   * reaches `group.share.delivery.count.limit`, or the group's own limit, without being accepted.
+   *
    * Type int16, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json StateBatch.DeliveryCount
@@ -142,13 +159,33 @@ export interface WriteShareGroupStateRequestStateBatch {
  * The input for encoding WriteShareGroupStateRequestStateBatch. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateRequestStateBatchInit {
-  /** See {@linkcode WriteShareGroupStateRequestStateBatch.firstOffset}. */
+  /**
+   * The offset at which this range of records with the same state and delivery count starts,
+   * inclusive.
+   *
+   * See {@linkcode WriteShareGroupStateRequestStateBatch.firstOffset}.
+   */
   firstOffset: bigint;
-  /** See {@linkcode WriteShareGroupStateRequestStateBatch.lastOffset}. */
+  /**
+   * The offset at which the range ends, inclusive. It equals `firstOffset` for a single record.
+   *
+   * See {@linkcode WriteShareGroupStateRequestStateBatch.lastOffset}.
+   */
   lastOffset: bigint;
-  /** See {@linkcode WriteShareGroupStateRequestStateBatch.deliveryState}. */
+  /**
+   * 0 if the records are available for delivery, 2 if they are acknowledged, 3 if they are being
+   * archived to a dead-letter queue (KIP-1191), and 4 if they are archived and will not be
+   * delivered again. The acquired state, 1, is not stored.
+   *
+   * See {@linkcode WriteShareGroupStateRequestStateBatch.deliveryState}.
+   */
   deliveryState: number;
-  /** See {@linkcode WriteShareGroupStateRequestStateBatch.deliveryCount}. */
+  /**
+   * How many delivery attempts have been made for these records. The leader archives a record that
+   * reaches `group.share.delivery.count.limit`, or the group's own limit, without being accepted.
+   *
+   * See {@linkcode WriteShareGroupStateRequestStateBatch.deliveryCount}.
+   */
   deliveryCount: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -157,36 +194,53 @@ export interface WriteShareGroupStateRequestStateBatchInit {
 /** A struct in WriteShareGroupStateRequest, versions 0-1. */
 export interface WriteShareGroupStateRequestPartitionData {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json PartitionData.Partition
    */
   partition: number;
   /**
+   * The epoch that ReadShareGroupState returned. If the state has since been initialized with a
+   * higher one, the write fails with FENCED_STATE_EPOCH (124). -1 skips the check.
+   *
    * Type int32, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json PartitionData.StateEpoch
    */
   stateEpoch: number;
   /**
+   * The sender's leader epoch for the partition. If the coordinator has seen a higher one, the
+   * write fails with FENCED_LEADER_EPOCH (74). -1 skips the check.
+   *
    * Type int32, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
   /**
+   * The new share-partition start offset, or -1 to keep the stored one. The coordinator discards
+   * the state of records before it.
+   *
    * Type int64, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json PartitionData.StartOffset
    */
   startOffset: bigint;
   /**
+   * How many offsets from the start offset on are already acknowledged or archived, or -1 if that
+   * is not known. It is subtracted when the group's lag is computed (KIP-1226).
+   *
    * Type int32, versions 1+, default -1, ignorable.
    *
    * @generated from WriteShareGroupStateRequest.json PartitionData.DeliveryCompleteCount
    */
   deliveryCompleteCount: number;
   /**
+   * The ranges of records whose state changed, which the coordinator merges with the stored ranges.
+   * Other records keep their state.
+   *
    * Type []StateBatch, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json PartitionData.StateBatches
@@ -200,17 +254,46 @@ export interface WriteShareGroupStateRequestPartitionData {
  * The input for encoding WriteShareGroupStateRequestPartitionData. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateRequestPartitionDataInit {
-  /** See {@linkcode WriteShareGroupStateRequestPartitionData.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode WriteShareGroupStateRequestPartitionData.partition}.
+   */
   partition: number;
-  /** See {@linkcode WriteShareGroupStateRequestPartitionData.stateEpoch}. */
+  /**
+   * The epoch that ReadShareGroupState returned. If the state has since been initialized with a
+   * higher one, the write fails with FENCED_STATE_EPOCH (124). -1 skips the check.
+   *
+   * See {@linkcode WriteShareGroupStateRequestPartitionData.stateEpoch}.
+   */
   stateEpoch: number;
-  /** See {@linkcode WriteShareGroupStateRequestPartitionData.leaderEpoch}. */
+  /**
+   * The sender's leader epoch for the partition. If the coordinator has seen a higher one, the
+   * write fails with FENCED_LEADER_EPOCH (74). -1 skips the check.
+   *
+   * See {@linkcode WriteShareGroupStateRequestPartitionData.leaderEpoch}.
+   */
   leaderEpoch: number;
-  /** See {@linkcode WriteShareGroupStateRequestPartitionData.startOffset}. */
+  /**
+   * The new share-partition start offset, or -1 to keep the stored one. The coordinator discards
+   * the state of records before it.
+   *
+   * See {@linkcode WriteShareGroupStateRequestPartitionData.startOffset}.
+   */
   startOffset: bigint;
-  /** See {@linkcode WriteShareGroupStateRequestPartitionData.deliveryCompleteCount}. */
+  /**
+   * How many offsets from the start offset on are already acknowledged or archived, or -1 if that
+   * is not known. It is subtracted when the group's lag is computed (KIP-1226).
+   *
+   * See {@linkcode WriteShareGroupStateRequestPartitionData.deliveryCompleteCount}.
+   */
   deliveryCompleteCount?: number | undefined;
-  /** See {@linkcode WriteShareGroupStateRequestPartitionData.stateBatches}. */
+  /**
+   * The ranges of records whose state changed, which the coordinator merges with the stored ranges.
+   * Other records keep their state.
+   *
+   * See {@linkcode WriteShareGroupStateRequestPartitionData.stateBatches}.
+   */
   stateBatches: readonly WriteShareGroupStateRequestStateBatchInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -219,12 +302,18 @@ export interface WriteShareGroupStateRequestPartitionDataInit {
 /** A struct in WriteShareGroupStateRequest, versions 0-1. */
 export interface WriteShareGroupStateRequestWriteStateData {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json WriteStateData.TopicId
    */
   topicId: string;
   /**
+   * The partitions of this topic whose state changed. One whose state has not been initialized
+   * fails with INVALID_REQUEST (42).
+   *
    * Type []PartitionData, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json WriteStateData.Partitions
@@ -238,23 +327,45 @@ export interface WriteShareGroupStateRequestWriteStateData {
  * The input for encoding WriteShareGroupStateRequestWriteStateData. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateRequestWriteStateDataInit {
-  /** See {@linkcode WriteShareGroupStateRequestWriteStateData.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode WriteShareGroupStateRequestWriteStateData.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode WriteShareGroupStateRequestWriteStateData.partitions}. */
+  /**
+   * The partitions of this topic whose state changed. One whose state has not been initialized
+   * fails with INVALID_REQUEST (42).
+   *
+   * See {@linkcode WriteShareGroupStateRequestWriteStateData.partitions}.
+   */
   partitions: readonly WriteShareGroupStateRequestPartitionDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 85. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * A partition leader sends this to a share coordinator to persist changes to a share group's
+ * delivery state, such as after acknowledgements or an expired lock (KIP-932). The coordinator
+ * appends them to `__share_group_state`, so that they survive a change of leader. It requires
+ * `CLUSTER_ACTION` on the cluster.
+ *
+ * A request with API key 85. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface WriteShareGroupStateRequest {
   /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
    * Type string, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json GroupId
    */
   groupId: string;
   /**
+   * The changes to store, grouped by topic ID. The receiver must be the share coordinator of each
+   * partition.
+   *
    * Type []WriteStateData, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json Topics
@@ -267,12 +378,26 @@ export interface WriteShareGroupStateRequest {
 }
 
 /**
+ * A partition leader sends this to a share coordinator to persist changes to a share group's
+ * delivery state, such as after acknowledgements or an expired lock (KIP-932). The coordinator
+ * appends them to `__share_group_state`, so that they survive a change of leader. It requires
+ * `CLUSTER_ACTION` on the cluster.
+ *
  * The input for encoding WriteShareGroupStateRequest. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateRequestInit {
-  /** See {@linkcode WriteShareGroupStateRequest.groupId}. */
+  /**
+   * The name that the group's members share, which is their `group.id` config.
+   *
+   * See {@linkcode WriteShareGroupStateRequest.groupId}.
+   */
   groupId: string;
-  /** See {@linkcode WriteShareGroupStateRequest.topics}. */
+  /**
+   * The changes to store, grouped by topic ID. The receiver must be the share coordinator of each
+   * partition.
+   *
+   * See {@linkcode WriteShareGroupStateRequest.topics}.
+   */
   topics: readonly WriteShareGroupStateRequestWriteStateDataInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -519,18 +644,26 @@ export const WriteShareGroupStateResponseCodec: MessageCodec<
 /** A struct in WriteShareGroupStateResponse, versions 0-1. */
 export interface WriteShareGroupStateResponsePartitionResult {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from WriteShareGroupStateResponse.json PartitionResult.Partition
    */
   partition: number;
   /**
+   * 0 if the change was stored. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), NOT_COORDINATOR
+   * (16), FENCED_LEADER_EPOCH (74) and FENCED_STATE_EPOCH (124).
+   *
    * Type int16, versions 0+.
    *
    * @generated from WriteShareGroupStateResponse.json PartitionResult.ErrorCode
    */
   errorCode: number;
   /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
    * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from WriteShareGroupStateResponse.json PartitionResult.ErrorMessage
@@ -544,11 +677,25 @@ export interface WriteShareGroupStateResponsePartitionResult {
  * The input for encoding WriteShareGroupStateResponsePartitionResult. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateResponsePartitionResultInit {
-  /** See {@linkcode WriteShareGroupStateResponsePartitionResult.partition}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode WriteShareGroupStateResponsePartitionResult.partition}.
+   */
   partition: number;
-  /** See {@linkcode WriteShareGroupStateResponsePartitionResult.errorCode}. */
+  /**
+   * 0 if the change was stored. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), NOT_COORDINATOR
+   * (16), FENCED_LEADER_EPOCH (74) and FENCED_STATE_EPOCH (124).
+   *
+   * See {@linkcode WriteShareGroupStateResponsePartitionResult.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode WriteShareGroupStateResponsePartitionResult.errorMessage}. */
+  /**
+   * Details of the error, for people to read. It can be null or empty even if there is an error,
+   * and its wording is not stable, so branch on the error code.
+   *
+   * See {@linkcode WriteShareGroupStateResponsePartitionResult.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -557,12 +704,17 @@ export interface WriteShareGroupStateResponsePartitionResultInit {
 /** A struct in WriteShareGroupStateResponse, versions 0-1. */
 export interface WriteShareGroupStateResponseWriteStateResult {
   /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
    * Type uuid, versions 0+.
    *
    * @generated from WriteShareGroupStateResponse.json WriteStateResult.TopicId
    */
   topicId: string;
   /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
    * Type []PartitionResult, versions 0+.
    *
    * @generated from WriteShareGroupStateResponse.json WriteStateResult.Partitions
@@ -576,17 +728,36 @@ export interface WriteShareGroupStateResponseWriteStateResult {
  * The input for encoding WriteShareGroupStateResponseWriteStateResult. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateResponseWriteStateResultInit {
-  /** See {@linkcode WriteShareGroupStateResponseWriteStateResult.topicId}. */
+  /**
+   * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
+   * created again has the same name but a new ID.
+   *
+   * See {@linkcode WriteShareGroupStateResponseWriteStateResult.topicId}.
+   */
   topicId: string;
-  /** See {@linkcode WriteShareGroupStateResponseWriteStateResult.partitions}. */
+  /**
+   * One entry for each requested partition of this topic, including those that failed.
+   *
+   * See {@linkcode WriteShareGroupStateResponseWriteStateResult.partitions}.
+   */
   partitions: readonly WriteShareGroupStateResponsePartitionResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 85. Versions: 0-1. Flexible versions: 0+. */
+/**
+ * Reports for each partition whether the change was stored. After FENCED_LEADER_EPOCH (74) or
+ * FENCED_STATE_EPOCH (124), the sender discards its cached state. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), the sender finds the share coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), it retries.
+ *
+ * A response with API key 85. Versions: 0-1. Flexible versions: 0+.
+ */
 export interface WriteShareGroupStateResponse {
   /**
+   * The outcome for each requested topic. It is empty if the request had an empty group ID, no
+   * topics, or a topic without partitions.
+   *
    * Type []WriteStateResult, versions 0+.
    *
    * @generated from WriteShareGroupStateResponse.json Results
@@ -599,10 +770,20 @@ export interface WriteShareGroupStateResponse {
 }
 
 /**
+ * Reports for each partition whether the change was stored. After FENCED_LEADER_EPOCH (74) or
+ * FENCED_STATE_EPOCH (124), the sender discards its cached state. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), the sender finds the share coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), it retries.
+ *
  * The input for encoding WriteShareGroupStateResponse. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateResponseInit {
-  /** See {@linkcode WriteShareGroupStateResponse.results}. */
+  /**
+   * The outcome for each requested topic. It is empty if the request had an empty group ID, no
+   * topics, or a topic without partitions.
+   *
+   * See {@linkcode WriteShareGroupStateResponse.results}.
+   */
   results: readonly WriteShareGroupStateResponseWriteStateResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -707,7 +888,21 @@ function writeWriteShareGroupStateResponse(w: Writer, m: WriteShareGroupStateRes
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The WriteShareGroupState API for clients: encodes requests and decodes responses. */
+/**
+ * The WriteShareGroupState API for clients: encodes requests and decodes responses.
+ *
+ * A partition leader sends this to a share coordinator to persist changes to a share group's
+ * delivery state, such as after acknowledgements or an expired lock (KIP-932). The coordinator
+ * appends them to `__share_group_state`, so that they survive a change of leader. It requires
+ * `CLUSTER_ACTION` on the cluster.
+ *
+ * Reports for each partition whether the change was stored. After FENCED_LEADER_EPOCH (74) or
+ * FENCED_STATE_EPOCH (124), the sender discards its cached state. After NOT_COORDINATOR (16) or
+ * COORDINATOR_NOT_AVAILABLE (15), the sender finds the share coordinator again, and after
+ * COORDINATOR_LOAD_IN_PROGRESS (14), it retries.
+ *
+ * See {@linkcode WriteShareGroupStateRequest} and {@linkcode WriteShareGroupStateResponse} for the fields.
+ */
 export const WriteShareGroupState: Api<
   WriteShareGroupStateRequestInit,
   WriteShareGroupStateResponse

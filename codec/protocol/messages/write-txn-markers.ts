@@ -3,6 +3,11 @@
 /**
  * The WriteTxnMarkers API (key 27), versions 0-2.
  *
+ * The transaction coordinator sends this to the leaders of a transaction's partitions to append a
+ * commit or abort marker to each, which lets the last stable offset advance (KIP-98). Admin
+ * clients use it to abort a hanging transaction (KIP-664). It requires CLUSTER_ACTION or ALTER
+ * permission on the cluster. Kafka 4 removed version 0.
+ *
  * @module
  */
 import {
@@ -105,12 +110,18 @@ export const WriteTxnMarkersRequestCodec: MessageCodec<
 /** A struct in WriteTxnMarkersRequest, versions 0-2. */
 export interface WriteTxnMarkersRequestWritableTxnMarkerTopic {
   /**
+   * A topic that is part of the transaction. A marker in `__consumer_offsets` also applies or
+   * discards the offsets from TxnOffsetCommit.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarkerTopic.Name
    */
   name: string;
   /**
+   * The numbers of the partitions that each receive one marker, as a control batch that takes up
+   * one offset.
+   *
    * Type []int32, versions 0+.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarkerTopic.PartitionIndexes
@@ -124,9 +135,19 @@ export interface WriteTxnMarkersRequestWritableTxnMarkerTopic {
  * The input for encoding WriteTxnMarkersRequestWritableTxnMarkerTopic. Omitted fields get their default value.
  */
 export interface WriteTxnMarkersRequestWritableTxnMarkerTopicInit {
-  /** See {@linkcode WriteTxnMarkersRequestWritableTxnMarkerTopic.name}. */
+  /**
+   * A topic that is part of the transaction. A marker in `__consumer_offsets` also applies or
+   * discards the offsets from TxnOffsetCommit.
+   *
+   * See {@linkcode WriteTxnMarkersRequestWritableTxnMarkerTopic.name}.
+   */
   name: string;
-  /** See {@linkcode WriteTxnMarkersRequestWritableTxnMarkerTopic.partitionIndexes}. */
+  /**
+   * The numbers of the partitions that each receive one marker, as a control batch that takes up
+   * one offset.
+   *
+   * See {@linkcode WriteTxnMarkersRequestWritableTxnMarkerTopic.partitionIndexes}.
+   */
   partitionIndexes: readonly number[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -135,36 +156,55 @@ export interface WriteTxnMarkersRequestWritableTxnMarkerTopicInit {
 /** A struct in WriteTxnMarkersRequest, versions 0-2. */
 export interface WriteTxnMarkersRequestWritableTxnMarker {
   /**
+   * The producer whose open transaction the marker ends. A producer has at most one open
+   * transaction in a partition.
+   *
    * Type int64, versions 0+, entity type producerId.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarker.ProducerId
    */
   producerId: bigint;
   /**
+   * The epoch to write in the marker. One that is older than the partition's latest epoch for this
+   * producer fails with INVALID_PRODUCER_EPOCH (47), and a newer one fences further writes with the
+   * old epoch.
+   *
    * Type int16, versions 0+.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarker.ProducerEpoch
    */
   producerEpoch: number;
   /**
+   * True writes a commit marker. False writes an abort marker, so that READ_COMMITTED consumers
+   * skip the transaction's records.
+   *
    * Type bool, versions 0+.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarker.TransactionResult
    */
   transactionResult: boolean;
   /**
+   * The partitions of the transaction that the receiving broker leads, grouped by topic.
+   *
    * Type []WritableTxnMarkerTopic, versions 0+.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarker.Topics
    */
   topics: readonly WriteTxnMarkersRequestWritableTxnMarkerTopic[];
   /**
+   * The leader epoch of the coordinator's partition of `__transaction_state`. One that is older
+   * than in the producer's previous marker fails with TRANSACTION_COORDINATOR_FENCED (52).
+   *
    * Type int32, versions 0+.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarker.CoordinatorEpoch
    */
   coordinatorEpoch: number;
   /**
+   * The `transaction.version` that the transaction used. From 2, a marker must have a higher epoch
+   * than the open transaction, so that a delayed marker cannot end a later one (KIP-1228). With 0
+   * or 1, an equal epoch is accepted.
+   *
    * Type int8, versions 2+, default 0, ignorable.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarker.TransactionVersion
@@ -178,25 +218,66 @@ export interface WriteTxnMarkersRequestWritableTxnMarker {
  * The input for encoding WriteTxnMarkersRequestWritableTxnMarker. Omitted fields get their default value.
  */
 export interface WriteTxnMarkersRequestWritableTxnMarkerInit {
-  /** See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.producerId}. */
+  /**
+   * The producer whose open transaction the marker ends. A producer has at most one open
+   * transaction in a partition.
+   *
+   * See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.producerId}.
+   */
   producerId: bigint;
-  /** See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.producerEpoch}. */
+  /**
+   * The epoch to write in the marker. One that is older than the partition's latest epoch for this
+   * producer fails with INVALID_PRODUCER_EPOCH (47), and a newer one fences further writes with the
+   * old epoch.
+   *
+   * See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.producerEpoch}.
+   */
   producerEpoch: number;
-  /** See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.transactionResult}. */
+  /**
+   * True writes a commit marker. False writes an abort marker, so that READ_COMMITTED consumers
+   * skip the transaction's records.
+   *
+   * See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.transactionResult}.
+   */
   transactionResult: boolean;
-  /** See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.topics}. */
+  /**
+   * The partitions of the transaction that the receiving broker leads, grouped by topic.
+   *
+   * See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.topics}.
+   */
   topics: readonly WriteTxnMarkersRequestWritableTxnMarkerTopicInit[];
-  /** See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.coordinatorEpoch}. */
+  /**
+   * The leader epoch of the coordinator's partition of `__transaction_state`. One that is older
+   * than in the producer's previous marker fails with TRANSACTION_COORDINATOR_FENCED (52).
+   *
+   * See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.coordinatorEpoch}.
+   */
   coordinatorEpoch: number;
-  /** See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.transactionVersion}. */
+  /**
+   * The `transaction.version` that the transaction used. From 2, a marker must have a higher epoch
+   * than the open transaction, so that a delayed marker cannot end a later one (KIP-1228). With 0
+   * or 1, an equal epoch is accepted.
+   *
+   * See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.transactionVersion}.
+   */
   transactionVersion?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A request with API key 27. Versions: 0-2. Flexible versions: 1+. */
+/**
+ * The transaction coordinator sends this to the leaders of a transaction's partitions to append a
+ * commit or abort marker to each, which lets the last stable offset advance (KIP-98). Admin
+ * clients use it to abort a hanging transaction (KIP-664). It requires CLUSTER_ACTION or ALTER
+ * permission on the cluster. Kafka 4 removed version 0.
+ *
+ * A request with API key 27. Versions: 0-2. Flexible versions: 1+.
+ */
 export interface WriteTxnMarkersRequest {
   /**
+   * One entry for each transaction to complete on the receiving broker. A request can combine those
+   * of many producers.
+   *
    * Type []WritableTxnMarker, versions 0+.
    *
    * @generated from WriteTxnMarkersRequest.json Markers
@@ -208,9 +289,21 @@ export interface WriteTxnMarkersRequest {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding WriteTxnMarkersRequest. Omitted fields get their default value. */
+/**
+ * The transaction coordinator sends this to the leaders of a transaction's partitions to append a
+ * commit or abort marker to each, which lets the last stable offset advance (KIP-98). Admin
+ * clients use it to abort a hanging transaction (KIP-664). It requires CLUSTER_ACTION or ALTER
+ * permission on the cluster. Kafka 4 removed version 0.
+ *
+ * The input for encoding WriteTxnMarkersRequest. Omitted fields get their default value.
+ */
 export interface WriteTxnMarkersRequestInit {
-  /** See {@linkcode WriteTxnMarkersRequest.markers}. */
+  /**
+   * One entry for each transaction to complete on the receiving broker. A request can combine those
+   * of many producers.
+   *
+   * See {@linkcode WriteTxnMarkersRequest.markers}.
+   */
   markers: readonly WriteTxnMarkersRequestWritableTxnMarkerInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -411,12 +504,18 @@ export const WriteTxnMarkersResponseCodec: MessageCodec<
 /** A struct in WriteTxnMarkersResponse, versions 0-2. */
 export interface WriteTxnMarkersResponseWritableTxnMarkerPartitionResult {
   /**
+   * The number of the partition within its topic, counted from 0.
+   *
    * Type int32, versions 0+.
    *
    * @generated from WriteTxnMarkersResponse.json WritableTxnMarkerPartitionResult.PartitionIndex
    */
   partitionIndex: number;
   /**
+   * 0 if the marker was written. UNKNOWN_TOPIC_OR_PARTITION (3), NOT_LEADER_OR_FOLLOWER (6) and
+   * NOT_ENOUGH_REPLICAS (19) are retried. After INVALID_PRODUCER_EPOCH (47) or
+   * TRANSACTION_COORDINATOR_FENCED (52), the coordinator stops.
+   *
    * Type int16, versions 0+.
    *
    * @generated from WriteTxnMarkersResponse.json WritableTxnMarkerPartitionResult.ErrorCode
@@ -430,9 +529,19 @@ export interface WriteTxnMarkersResponseWritableTxnMarkerPartitionResult {
  * The input for encoding WriteTxnMarkersResponseWritableTxnMarkerPartitionResult. Omitted fields get their default value.
  */
 export interface WriteTxnMarkersResponseWritableTxnMarkerPartitionResultInit {
-  /** See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerPartitionResult.partitionIndex}. */
+  /**
+   * The number of the partition within its topic, counted from 0.
+   *
+   * See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerPartitionResult.partitionIndex}.
+   */
   partitionIndex: number;
-  /** See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerPartitionResult.errorCode}. */
+  /**
+   * 0 if the marker was written. UNKNOWN_TOPIC_OR_PARTITION (3), NOT_LEADER_OR_FOLLOWER (6) and
+   * NOT_ENOUGH_REPLICAS (19) are retried. After INVALID_PRODUCER_EPOCH (47) or
+   * TRANSACTION_COORDINATOR_FENCED (52), the coordinator stops.
+   *
+   * See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerPartitionResult.errorCode}.
+   */
   errorCode: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -441,12 +550,18 @@ export interface WriteTxnMarkersResponseWritableTxnMarkerPartitionResultInit {
 /** A struct in WriteTxnMarkersResponse, versions 0-2. */
 export interface WriteTxnMarkersResponseWritableTxnMarkerTopicResult {
   /**
+   * The topic as it was named in the request. Match results to the request by this name, and not by
+   * position.
+   *
    * Type string, versions 0+, entity type topicName.
    *
    * @generated from WriteTxnMarkersResponse.json WritableTxnMarkerTopicResult.Name
    */
   name: string;
   /**
+   * The outcome for each partition of this topic. A marker can be written in some partitions and
+   * fail in others.
+   *
    * Type []WritableTxnMarkerPartitionResult, versions 0+.
    *
    * @generated from WriteTxnMarkersResponse.json WritableTxnMarkerTopicResult.Partitions
@@ -460,9 +575,19 @@ export interface WriteTxnMarkersResponseWritableTxnMarkerTopicResult {
  * The input for encoding WriteTxnMarkersResponseWritableTxnMarkerTopicResult. Omitted fields get their default value.
  */
 export interface WriteTxnMarkersResponseWritableTxnMarkerTopicResultInit {
-  /** See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerTopicResult.name}. */
+  /**
+   * The topic as it was named in the request. Match results to the request by this name, and not by
+   * position.
+   *
+   * See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerTopicResult.name}.
+   */
   name: string;
-  /** See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerTopicResult.partitions}. */
+  /**
+   * The outcome for each partition of this topic. A marker can be written in some partitions and
+   * fail in others.
+   *
+   * See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerTopicResult.partitions}.
+   */
   partitions: readonly WriteTxnMarkersResponseWritableTxnMarkerPartitionResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -471,12 +596,17 @@ export interface WriteTxnMarkersResponseWritableTxnMarkerTopicResultInit {
 /** A struct in WriteTxnMarkersResponse, versions 0-2. */
 export interface WriteTxnMarkersResponseWritableTxnMarkerResult {
   /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
    * Type int64, versions 0+, entity type producerId.
    *
    * @generated from WriteTxnMarkersResponse.json WritableTxnMarkerResult.ProducerId
    */
   producerId: bigint;
   /**
+   * The outcome of this producer's marker in each of its partitions, grouped by topic.
+   *
    * Type []WritableTxnMarkerTopicResult, versions 0+.
    *
    * @generated from WriteTxnMarkersResponse.json WritableTxnMarkerResult.Topics
@@ -490,17 +620,34 @@ export interface WriteTxnMarkersResponseWritableTxnMarkerResult {
  * The input for encoding WriteTxnMarkersResponseWritableTxnMarkerResult. Omitted fields get their default value.
  */
 export interface WriteTxnMarkersResponseWritableTxnMarkerResultInit {
-  /** See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerResult.producerId}. */
+  /**
+   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
+   * open transactions by it.
+   *
+   * See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerResult.producerId}.
+   */
   producerId: bigint;
-  /** See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerResult.topics}. */
+  /**
+   * The outcome of this producer's marker in each of its partitions, grouped by topic.
+   *
+   * See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerResult.topics}.
+   */
   topics: readonly WriteTxnMarkersResponseWritableTxnMarkerTopicResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 27. Versions: 0-2. Flexible versions: 1+. */
+/**
+ * Returns the outcome for each marker and partition, after the markers are replicated. The
+ * coordinator retries errors such as NOT_LEADER_OR_FOLLOWER (6), and completes the transaction
+ * when every partition has its marker.
+ *
+ * A response with API key 27. Versions: 0-2. Flexible versions: 1+.
+ */
 export interface WriteTxnMarkersResponse {
   /**
+   * One entry for each producer ID in the request, in no particular order.
+   *
    * Type []WritableTxnMarkerResult, versions 0+.
    *
    * @generated from WriteTxnMarkersResponse.json Markers
@@ -512,9 +659,19 @@ export interface WriteTxnMarkersResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding WriteTxnMarkersResponse. Omitted fields get their default value. */
+/**
+ * Returns the outcome for each marker and partition, after the markers are replicated. The
+ * coordinator retries errors such as NOT_LEADER_OR_FOLLOWER (6), and completes the transaction
+ * when every partition has its marker.
+ *
+ * The input for encoding WriteTxnMarkersResponse. Omitted fields get their default value.
+ */
 export interface WriteTxnMarkersResponseInit {
-  /** See {@linkcode WriteTxnMarkersResponse.markers}. */
+  /**
+   * One entry for each producer ID in the request, in no particular order.
+   *
+   * See {@linkcode WriteTxnMarkersResponse.markers}.
+   */
   markers: readonly WriteTxnMarkersResponseWritableTxnMarkerResultInit[];
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -686,7 +843,20 @@ function writeWriteTxnMarkersResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The WriteTxnMarkers API for clients: encodes requests and decodes responses. */
+/**
+ * The WriteTxnMarkers API for clients: encodes requests and decodes responses.
+ *
+ * The transaction coordinator sends this to the leaders of a transaction's partitions to append a
+ * commit or abort marker to each, which lets the last stable offset advance (KIP-98). Admin
+ * clients use it to abort a hanging transaction (KIP-664). It requires CLUSTER_ACTION or ALTER
+ * permission on the cluster. Kafka 4 removed version 0.
+ *
+ * Returns the outcome for each marker and partition, after the markers are replicated. The
+ * coordinator retries errors such as NOT_LEADER_OR_FOLLOWER (6), and completes the transaction
+ * when every partition has its marker.
+ *
+ * See {@linkcode WriteTxnMarkersRequest} and {@linkcode WriteTxnMarkersResponse} for the fields.
+ */
 export const WriteTxnMarkers: Api<WriteTxnMarkersRequestInit, WriteTxnMarkersResponse> = {
   name: "WriteTxnMarkers",
   key: 27,

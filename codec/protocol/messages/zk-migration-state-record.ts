@@ -3,6 +3,10 @@
 /**
  * The ZkMigrationStateRecord message, versions 0.
  *
+ * A record in the KRaft metadata log that stores how far a migration from ZooKeeper has
+ * progressed (KIP-866). Kafka 4 cannot migrate and does not write it, but it can remain in the
+ * log of an upgraded cluster.
+ *
  * @module
  */
 import {
@@ -80,9 +84,18 @@ export const ZkMigrationStateRecordCodec: MessageCodec<
   write: writeZkMigrationStateRecord,
 };
 
-/** A metadata record of type 21. Versions: 0. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that stores how far a migration from ZooKeeper has
+ * progressed (KIP-866). Kafka 4 cannot migrate and does not write it, but it can remain in the
+ * log of an upgraded cluster.
+ *
+ * A metadata record of type 21. Versions: 0. Flexible versions: 0+.
+ */
 export interface ZkMigrationStateRecord {
   /**
+   * 0 for a cluster that was created in KRaft mode. A migration passes through 2 (waiting for the
+   * metadata to be copied), 1 (writing to both KRaft and ZooKeeper) and 3 (finished).
+   *
    * Type int8, versions 0+.
    *
    * @generated from ZkMigrationStateRecord.json ZkMigrationState
@@ -94,9 +107,20 @@ export interface ZkMigrationStateRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding ZkMigrationStateRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that stores how far a migration from ZooKeeper has
+ * progressed (KIP-866). Kafka 4 cannot migrate and does not write it, but it can remain in the
+ * log of an upgraded cluster.
+ *
+ * The input for encoding ZkMigrationStateRecord. Omitted fields get their default value.
+ */
 export interface ZkMigrationStateRecordInit {
-  /** See {@linkcode ZkMigrationStateRecord.zkMigrationState}. */
+  /**
+   * 0 for a cluster that was created in KRaft mode. A migration passes through 2 (waiting for the
+   * metadata to be copied), 1 (writing to both KRaft and ZooKeeper) and 3 (finished).
+   *
+   * See {@linkcode ZkMigrationStateRecord.zkMigrationState}.
+   */
   zkMigrationState: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

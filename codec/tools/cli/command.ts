@@ -18,6 +18,8 @@ export interface Command {
   readonly options: readonly Option[];
   /** Whether the operands are input files. Otherwise the command validates them itself. */
   readonly readsFiles?: boolean;
+  /** Returns the output of `kafka-wire COMMAND OPERAND --help`, if the operand has its own help. */
+  formatOperandHelp?(operand: string): Promise<string>;
   /** Runs the command and returns its exit status. */
   run(args: Arguments, io: CliIo, output: Output): Promise<number>;
 }

@@ -12,8 +12,8 @@ export function formatOverview(commands: readonly Command[]): string {
   const rows = commands.map(({ name, operands, summary }) => [`  ${name} ${operands}`, summary]);
   return `Usage: kafka-wire COMMAND [OPTIONS] [ARGUMENTS]
 
-Decodes Kafka network traffic and log files, and works with running clusters. Only "produce",
-"consume", "call", "serve" and "tunnel" use the network.
+Decodes Kafka network traffic and log files, and works with running clusters. Only "proxy",
+"produce", "consume", "call", "serve" and "tunnel" use the network.
 
 Commands:
 ${formatTable(rows, "ll").join("\n")}

@@ -72,7 +72,12 @@ async function dispatch(argv: readonly string[], io: CliIo, output: Output): Pro
   }
 
   const args = new Arguments(name, [...command.options, HELP_OPTION], rest);
-  if (args.has("help")) return print(formatCommandHelp(command));
+  if (args.has("help")) {
+    const [operand] = args.files;
+    return print(
+      operand && await command.formatOperandHelp?.(operand) || formatCommandHelp(command),
+    );
+  }
   if (!command.readsFiles) return await command.run(args, io, output);
   const { files } = args;
   if (files.length === 0) throw args.usageError("Missing input file.");

@@ -2,7 +2,6 @@
 
 import { parseMessages } from "../../../schemas/generate/generate.ts";
 import { fieldName } from "../../../schemas/generate/names.ts";
-import { parseOverlays } from "../../../schemas/generate/overlay.ts";
 import type { FieldSpec, MessageSpec, StructSpec } from "../../../schemas/generate/spec.ts";
 import { structName } from "../../../schemas/generate/types.ts";
 import { formatVersions, isSame } from "../../../schemas/generate/versions.ts";
@@ -13,8 +12,6 @@ import { formatVersions, isSame } from "../../../schemas/generate/versions.ts";
  * @param sources The text of each schema file, by its path from the repository root.
  */
 export function buildFieldDocs(sources: ReadonlyMap<string, string>): Record<string, string> {
-  const files = [...sources].sort().map(([file, text]) => ({ file, text }));
-  const overlays = parseOverlays(files.filter(({ file }) => file.startsWith("schemas/overlays/")));
   const docs: Record<string, string> = {};
   const addFields = (message: MessageSpec, struct: StructSpec, prefix: string) => {
     for (const field of struct.fields) {
@@ -24,7 +21,7 @@ export function buildFieldDocs(sources: ReadonlyMap<string, string>): Record<str
       if (nested) addFields(message, nested, key);
     }
   };
-  for (const message of parseMessages(sources, overlays)) addFields(message, message, message.name);
+  for (const message of parseMessages(sources)) addFields(message, message, message.name);
   return docs;
 }
 

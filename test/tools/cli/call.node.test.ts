@@ -244,16 +244,24 @@ describe("kafka-wire call", () => {
     });
   }
 
-  it("lists the APIs and the fields of each without a broker", async () => {
-    const { out } = await runCli(["call", "--fields", "Metadata"]);
-    expect(splitLines(out).slice(1, 4).map((line) => line.split(/ {2,}/))).toEqual([
-      ["topics", "object[] or null", "0-13", "required"],
-      ["", "topicId", "uuid", "10-13"],
-      ["", "name", "string or null", "0-13"],
+  it("describes an API and the fields of its request without a broker", async () => {
+    const { status, out } = await runCli(["call", "metadata", "--help"]);
+    expect(status).toBe(0);
+    expect(out).toContain("Metadata has API key 3 and versions 0-13.");
+    expect(splitLines(out).filter((line) => /^ {2,4}\w+ \(/.test(line)).slice(0, 3)).toEqual([
+      "  topics (object[] or null, required)",
+      "    topicId (uuid, versions 10-13)",
+      "    name (string or null)",
     ]);
-    const names = splitLines((await runCli(["call", "--fields"])).out).slice(1)
+    expect((await runCli(["call", "Produce", "-h"])).out)
+      .toMatch(/acks \(int16, required\)\n +When the leader responds/);
+    expect(await runCli(["call", "Metdata", "--help"]))
+      .toMatchObject({ status: 2, err: expect.stringContaining("Metadata") });
+  });
+
+  it("lists the APIs", async () => {
+    const names = splitLines((await runCli(["call", "--list"])).out).slice(1)
       .map((line) => line.split(" ")[0]!);
-    expect(names.length).toBe(clientApis.length);
-    for (const name of names) expect((await runCli(["call", "--fields", name])).status).toBe(0);
+    expect(names).toEqual(clientApis.map(({ name }) => name));
   });
 });

@@ -28,7 +28,7 @@ export function parseRequest(shape: Shape, text: string): object {
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
     const location = `${formatPath([shape.name, ...error.path])} at character ${error.offset}`;
-    const command = `kafka-wire call --fields ${shape.name.replace(/Request$/, "")}`;
+    const command = `kafka-wire call ${shape.name.replace(/Request$/, "")} --help`;
     // A shell removes the double quotes of an argument that is not quoted itself.
     const problem = error.expected === "key"
       ? "expected a field name in double quotes"

@@ -3,19 +3,18 @@ import { hasResponse } from "../../../client/connection/calls.ts";
 import { SOFTWARE } from "../../../client/connection/version_negotiator.ts";
 import { findFailures } from "../../../client/toolkit/response_errors.ts";
 import { connectCluster, type Route } from "../../../../mod.ts";
-import { clientApis } from "../../../protocol/catalog/client_apis.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { findShape } from "../../../protocol/catalog/shapes.ts";
 import { formatPath } from "../../../protocol/wire/errors.ts";
 import type { Api } from "../../../protocol/wire/mod.ts";
-import { type Arguments, describeUnknown } from "../arguments.ts";
+import type { Arguments } from "../arguments.ts";
 import { rethrowAsCliError } from "../client/errors.ts";
 import { MAX_INT32, readClientOptions } from "../client/options.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
 import { readText } from "../read_text.ts";
-import { formatApiList, formatFields } from "./fields.ts";
+import { findApi, formatApiList } from "./apis.ts";
 import { parseRequest } from "./request.ts";
 import { formatResponse } from "./response.ts";
 import { listRoutedTopics, selectRoute } from "./route.ts";
@@ -28,12 +27,8 @@ const MAX_LISTED_ERRORS = 20;
 export async function runCall(args: Arguments, io: CliIo, output: Output): Promise<number> {
   const [name, json = "{}", ...extra] = args.files;
   if (extra.length > 0) throw args.usageError("Too many arguments. Put the JSON in single quotes.");
-  if (args.has("fields")) {
-    await output.print(
-      name === undefined
-        ? formatApiList(clientApis)
-        : formatFields(findShape(`${findApi(name).name}Request`)!),
-    );
+  if (args.has("list")) {
+    await output.print(formatApiList());
     return ExitStatus.SUCCESS;
   }
   if (name === undefined) throw args.usageError("Missing API.");
@@ -75,18 +70,6 @@ export async function runCall(args: Arguments, io: CliIo, output: Output): Promi
   } finally {
     await client.close({ drainTimeoutMs: hasResponse(api, message) ? 0 : 1_000 });
   }
-}
-
-/** Accepts `DescribeCluster`, `describe-cluster`, `DESCRIBE_CLUSTER` or the API key. */
-function findApi(name: string): Api<object, object> {
-  const normalized = name.toLowerCase().replace(/[-_]|request$/g, "");
-  const api = clientApis.find((api) => [api.name.toLowerCase(), `${api.key}`].includes(normalized));
-  if (api) return api;
-  // The argument may be a misplaced request, which can contain passwords.
-  const problem = /^[\w-]*$/.test(name)
-    ? describeUnknown("API", name, clientApis.map(({ name }) => name))
-    : "The first argument must be the name of an API.";
-  throw new CliError(`${problem} Run "kafka-wire call --fields" for a list.`, ExitStatus.USAGE);
 }
 
 async function readStandardInput(io: CliIo): Promise<string> {

@@ -6,9 +6,11 @@ export const callCommand: Command = {
   operands: "API [JSON]",
   summary: "Send a request to a cluster and print the response as JSON.",
   description: `Usage: kafka-wire call --bootstrap-server HOST:PORT [OPTIONS] API [JSON]
-       kafka-wire call --fields [API]
+       kafka-wire call API --help
+       kafka-wire call --list
 
-Sends one request and prints the response as JSON. API is a name such as DescribeCluster.
+Sends one request and prints the response as JSON. API is a name such as DescribeCluster. With
+--help, it describes the API and the fields of its request.
 
 JSON is the request, or - to read it from standard input. It defaults to {}. Bytes are base64, and
 an int64 is a number or a string.
@@ -34,7 +36,7 @@ to a bootstrap server.`,
       description: "The time limit for the call, including retries. Default: 30000.",
     },
     { name: "no-redact", description: "Show secrets in the response, such as delegation tokens." },
-    { name: "fields", description: "List the fields of the request, or without API, all APIs." },
+    { name: "list", description: "List all APIs." },
   ],
   epilogue: `Examples:
   kafka-wire call --bootstrap-server localhost:9092 DescribeCluster
@@ -48,4 +50,5 @@ Exit status:
 
   // Loaded on demand, so that the other commands start without the client.
   run: async (args, io, output) => (await import("../call/run_call.ts")).runCall(args, io, output),
+  formatOperandHelp: async (name) => (await import("../call/api_help.ts")).formatApiHelp(name),
 };
