@@ -16,6 +16,17 @@ function emitCode(schema: object): string {
 const DATA = { type: "data", validVersions: "0-3", flexibleVersions: "2+" };
 
 describe("emitMessageFile()", () => {
+  it("describes both the decoded and the input type, and prefers a field's own text", () => {
+    const field = { type: "int32", versions: "0+" };
+    const fields = [{ ...field, name: "Port", about: "Own." }, { ...field, name: "Size" }];
+    const text = JSON.stringify({ ...DATA, name: "M", about: "Whole.", fields });
+    const descriptions = new Map([["Port", "Unused."], ["Size", "Shared."]]);
+    const spec = parseMessage({ file: "M.json", module: "clients", text }, { descriptions });
+    const types = emitMessageFile(groupIntoFiles([spec])[0]!).split("export const MCodec")[1]!;
+    expect(types.match(/Whole|Own|Unused|Shared/g))
+      .toEqual(["Whole", "Own", "Shared", "Whole", "Own", "Shared"]);
+  });
+
   it("emits only the necessary version checks", () => {
     const code = emitCode({
       ...DATA,

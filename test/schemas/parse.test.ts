@@ -11,7 +11,7 @@ describe("parseMessage()", () => {
     const text = `// A request.
       { "name": "FooRequest", "type": "request", "apiKey": 7, "validVersions": "0-3",
         "deprecatedVersions": "0-1", "flexibleVersions": "2+", "listeners": ["zkBroker", "broker"],
-        "latestVersionUnstable": true, "headerVersions": { "0-1": "1", "2+": "2" },
+        "about": "Sends a foo.", "latestVersionUnstable": true, "headerVersions": { "0-1": "1", "2+": "2" },
         "commonStructs": [ { "name": "Pair", "versions": "0-2", "deprecatedVersions": "0", "fields": [
           { "name": "Key", "type": "string", "versions": "0+", "mapKey": true } ] } ],
         "fields": [ { "name": "Pairs", "type": "[]Pair", "versions": "0-2" } ] }`;
@@ -26,6 +26,7 @@ describe("parseMessage()", () => {
       versions: { lowest: 0, highest: 3 },
       validVersions: { lowest: 0, highest: 3 },
       flexibleVersions: { lowest: 2, highest: 32767 },
+      about: "Sends a foo.",
       listeners: ["zkBroker", "broker"],
       latestVersionUnstable: true,
       headerVersions: [

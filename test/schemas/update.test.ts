@@ -46,6 +46,11 @@ function merge(current: object, release: object): unknown {
 }
 
 describe("merging a release", () => {
+  it("keeps the description of a message", () => {
+    expect(merge(data("0", [], { about: "Ours" }), data("0-1", [], { about: "Kafka's" })))
+      .toEqual(data("0-1", [], { about: "Ours" }));
+  });
+
   it("keeps retired versions with their fields and ranges", () => {
     const text = { type: "string", nullableVersions: "0+" };
     const old = field("Old", { versions: "0" });

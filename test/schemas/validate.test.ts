@@ -13,7 +13,7 @@ const G = 'line 3: Invalid field "G":';
 describe("validateMessage() rejects", () => {
   it("unknown keys at every level", () => {
     const data = '"type": "data", "validVersions": "0", "flexibleVersions": "none"';
-    expect(parseError(messageText(`${data}, "about": "x"`))).toBe(`${M} unknown key "about"`);
+    expect(parseError(messageText(`${data}, "doc": "x"`))).toBe(`${M} unknown key "doc"`);
     expect(fieldError('"type": "int8", "versions": "0+", "deprecatedVersions": "0"')).toBe(
       `${F} unknown key "deprecatedVersions"`,
     );

@@ -3,6 +3,10 @@
 /**
  * The DescribeCluster message, versions 0-2.
  *
+ * Returns the cluster ID, the nodes with their addresses, and the node to send controller
+ * requests to. MISMATCHED_ENDPOINT_TYPE (114) means that the client connected to a controller
+ * when it wanted brokers, or the reverse, and must use another address.
+ *
  * @module
  */
 import {
@@ -108,16 +112,12 @@ export interface DescribeClusterResponseBroker {
    */
   brokerId: number;
   /**
-   * The host name or IP address that the node advertises.
-   *
    * Type string, versions 0+.
    *
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.Host
    */
   host: string;
   /**
-   * The TCP port that the node advertises.
-   *
    * Type int32, versions 0+.
    *
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.Port
@@ -148,21 +148,40 @@ export interface DescribeClusterResponseBroker {
  * The input for encoding DescribeClusterResponseBroker. Omitted fields get their default value.
  */
 export interface DescribeClusterResponseBrokerInit {
-  /** See {@linkcode DescribeClusterResponseBroker.brokerId}. */
+  /**
+   * The node ID of the broker, or of the controller if `endpointType` is 2.
+   *
+   * See {@linkcode DescribeClusterResponseBroker.brokerId}.
+   */
   brokerId: number;
   /** See {@linkcode DescribeClusterResponseBroker.host}. */
   host: string;
   /** See {@linkcode DescribeClusterResponseBroker.port}. */
   port: number;
-  /** See {@linkcode DescribeClusterResponseBroker.rack}. */
+  /**
+   * The broker's `broker.rack` setting. It is null if that is not set, and for controllers.
+   *
+   * See {@linkcode DescribeClusterResponseBroker.rack}.
+   */
   rack?: string | null | undefined;
-  /** See {@linkcode DescribeClusterResponseBroker.isFenced}. */
+  /**
+   * Whether the broker is registered but out of service. Such brokers are listed only if the
+   * request sets `includeFencedBrokers`.
+   *
+   * See {@linkcode DescribeClusterResponseBroker.isFenced}.
+   */
   isFenced?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A response with API key 60. Versions: 0-2. Flexible versions: 0+. */
+/**
+ * Returns the cluster ID, the nodes with their addresses, and the node to send controller
+ * requests to. MISMATCHED_ENDPOINT_TYPE (114) means that the client connected to a controller
+ * when it wanted brokers, or the reverse, and must use another address.
+ *
+ * A response with API key 60. Versions: 0-2. Flexible versions: 0+.
+ */
 export interface DescribeClusterResponse {
   /**
    * The delay that a quota imposes on the client, in milliseconds, or 0 for none. Kafka's Java
@@ -238,23 +257,65 @@ export interface DescribeClusterResponse {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding DescribeClusterResponse. Omitted fields get their default value. */
+/**
+ * Returns the cluster ID, the nodes with their addresses, and the node to send controller
+ * requests to. MISMATCHED_ENDPOINT_TYPE (114) means that the client connected to a controller
+ * when it wanted brokers, or the reverse, and must use another address.
+ *
+ * The input for encoding DescribeClusterResponse. Omitted fields get their default value.
+ */
 export interface DescribeClusterResponseInit {
-  /** See {@linkcode DescribeClusterResponse.throttleTimeMs}. */
+  /**
+   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. Kafka's Java
+   * client does not wait for it in this API.
+   *
+   * See {@linkcode DescribeClusterResponse.throttleTimeMs}.
+   */
   throttleTimeMs: number;
-  /** See {@linkcode DescribeClusterResponse.errorCode}. */
+  /**
+   * 0 on success. Errors include MISMATCHED_ENDPOINT_TYPE (114) if the listener serves the other
+   * kind of node, and UNSUPPORTED_ENDPOINT_TYPE (115).
+   *
+   * See {@linkcode DescribeClusterResponse.errorCode}.
+   */
   errorCode: number;
-  /** See {@linkcode DescribeClusterResponse.errorMessage}. */
+  /**
+   * A human-readable explanation of `errorCode`, or null if there is none.
+   *
+   * See {@linkcode DescribeClusterResponse.errorMessage}.
+   */
   errorMessage?: string | null | undefined;
-  /** See {@linkcode DescribeClusterResponse.endpointType}. */
+  /**
+   * Which nodes `brokers` lists: 1 for brokers or 2 for controllers. It is always 1 on an error.
+   *
+   * See {@linkcode DescribeClusterResponse.endpointType}.
+   */
   endpointType?: number | undefined;
-  /** See {@linkcode DescribeClusterResponse.clusterId}. */
+  /**
+   * Identifies the cluster that responded. It is empty on an error.
+   *
+   * See {@linkcode DescribeClusterResponse.clusterId}.
+   */
   clusterId: string;
-  /** See {@linkcode DescribeClusterResponse.controllerId}. */
+  /**
+   * The node ID of the active controller if `endpointType` is 2, and otherwise of any live broker.
+   * It is -1 if no such node is known.
+   *
+   * See {@linkcode DescribeClusterResponse.controllerId}.
+   */
   controllerId?: number | undefined;
-  /** See {@linkcode DescribeClusterResponse.brokers}. */
+  /**
+   * The brokers or the controllers, depending on `endpointType`, with their addresses.
+   *
+   * See {@linkcode DescribeClusterResponse.brokers}.
+   */
   brokers: readonly DescribeClusterResponseBrokerInit[];
-  /** See {@linkcode DescribeClusterResponse.clusterAuthorizedOperations}. */
+  /**
+   * What the client may do on the cluster, as a bit mask in which bit n is set if ACL operation n
+   * is allowed. It is -2147483648 if it was not requested.
+   *
+   * See {@linkcode DescribeClusterResponse.clusterAuthorizedOperations}.
+   */
   clusterAuthorizedOperations?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -3,6 +3,11 @@
 /**
  * The RegisterBrokerRecord message, versions 0-4.
  *
+ * A record in the KRaft metadata log that adds a broker to the cluster or replaces its
+ * registration (KIP-631). The active controller writes it for BrokerRegistration, which a broker
+ * sends each time it starts. The registration remains after the broker stops, until an
+ * UnregisterBrokerRecord removes it.
+ *
  * @module
  */
 import {
@@ -148,13 +153,31 @@ export interface RegisterBrokerRecordBrokerEndpoint {
  * The input for encoding RegisterBrokerRecordBrokerEndpoint. Omitted fields get their default value.
  */
 export interface RegisterBrokerRecordBrokerEndpointInit {
-  /** See {@linkcode RegisterBrokerRecordBrokerEndpoint.name}. */
+  /**
+   * The listener's name in the broker configuration. It is often the same as its security protocol,
+   * such as `PLAINTEXT`.
+   *
+   * See {@linkcode RegisterBrokerRecordBrokerEndpoint.name}.
+   */
   name: string;
-  /** See {@linkcode RegisterBrokerRecordBrokerEndpoint.host}. */
+  /**
+   * The host name or IP address at which this listener can be reached.
+   *
+   * See {@linkcode RegisterBrokerRecordBrokerEndpoint.host}.
+   */
   host: string;
-  /** See {@linkcode RegisterBrokerRecordBrokerEndpoint.port}. */
+  /**
+   * The TCP port at which this listener can be reached, from 0 to 65535.
+   *
+   * See {@linkcode RegisterBrokerRecordBrokerEndpoint.port}.
+   */
   port: number;
-  /** See {@linkcode RegisterBrokerRecordBrokerEndpoint.securityProtocol}. */
+  /**
+   * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
+   * or 3 for SASL_SSL.
+   *
+   * See {@linkcode RegisterBrokerRecordBrokerEndpoint.securityProtocol}.
+   */
   securityProtocol: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -195,17 +218,37 @@ export interface RegisterBrokerRecordBrokerFeature {
  * The input for encoding RegisterBrokerRecordBrokerFeature. Omitted fields get their default value.
  */
 export interface RegisterBrokerRecordBrokerFeatureInit {
-  /** See {@linkcode RegisterBrokerRecordBrokerFeature.name}. */
+  /**
+   * Identifies the feature, for example `metadata.version`.
+   *
+   * See {@linkcode RegisterBrokerRecordBrokerFeature.name}.
+   */
   name: string;
-  /** See {@linkcode RegisterBrokerRecordBrokerFeature.minSupportedVersion}. */
+  /**
+   * The lowest level of the feature that the broker can run. 0 means that it can also run with the
+   * feature disabled.
+   *
+   * See {@linkcode RegisterBrokerRecordBrokerFeature.minSupportedVersion}.
+   */
   minSupportedVersion: number;
-  /** See {@linkcode RegisterBrokerRecordBrokerFeature.maxSupportedVersion}. */
+  /**
+   * The highest level of the feature that the broker can run.
+   *
+   * See {@linkcode RegisterBrokerRecordBrokerFeature.maxSupportedVersion}.
+   */
   maxSupportedVersion: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** A metadata record of type 0. Versions: 0-4. Flexible versions: 0+. */
+/**
+ * A record in the KRaft metadata log that adds a broker to the cluster or replaces its
+ * registration (KIP-631). The active controller writes it for BrokerRegistration, which a broker
+ * sends each time it starts. The registration remains after the broker stops, until an
+ * UnregisterBrokerRecord removes it.
+ *
+ * A metadata record of type 0. Versions: 0-4. Flexible versions: 0+.
+ */
 export interface RegisterBrokerRecord {
   /**
    * The node ID of the broker. A later record with the same ID replaces this registration.
@@ -305,29 +348,84 @@ export interface RegisterBrokerRecord {
   invalidText?: readonly InvalidText[];
 }
 
-/** The input for encoding RegisterBrokerRecord. Omitted fields get their default value. */
+/**
+ * A record in the KRaft metadata log that adds a broker to the cluster or replaces its
+ * registration (KIP-631). The active controller writes it for BrokerRegistration, which a broker
+ * sends each time it starts. The registration remains after the broker stops, until an
+ * UnregisterBrokerRecord removes it.
+ *
+ * The input for encoding RegisterBrokerRecord. Omitted fields get their default value.
+ */
 export interface RegisterBrokerRecordInit {
-  /** See {@linkcode RegisterBrokerRecord.brokerId}. */
+  /**
+   * The node ID of the broker. A later record with the same ID replaces this registration.
+   *
+   * See {@linkcode RegisterBrokerRecord.brokerId}.
+   */
   brokerId: number;
-  /** See {@linkcode RegisterBrokerRecord.isMigratingZkBroker}. */
+  /**
+   * Whether the broker ran in ZooKeeper mode and registered as part of a migration to KRaft.
+   *
+   * See {@linkcode RegisterBrokerRecord.isMigratingZkBroker}.
+   */
   isMigratingZkBroker?: boolean | undefined;
-  /** See {@linkcode RegisterBrokerRecord.incarnationId}. */
+  /**
+   * A random UUID that the broker generates each time it starts. It distinguishes two processes
+   * with the same node ID.
+   *
+   * See {@linkcode RegisterBrokerRecord.incarnationId}.
+   */
   incarnationId: string;
-  /** See {@linkcode RegisterBrokerRecord.brokerEpoch}. */
+  /**
+   * Identifies this registration. It is normally the offset of this record, so it increases each
+   * time the broker registers.
+   *
+   * See {@linkcode RegisterBrokerRecord.brokerEpoch}.
+   */
   brokerEpoch: bigint;
-  /** See {@linkcode RegisterBrokerRecord.endPoints}. */
+  /**
+   * The addresses that the broker advertises, one for each listener.
+   *
+   * See {@linkcode RegisterBrokerRecord.endPoints}.
+   */
   endPoints: readonly RegisterBrokerRecordBrokerEndpointInit[];
-  /** See {@linkcode RegisterBrokerRecord.features}. */
+  /**
+   * The range of levels that the broker can run for each feature.
+   *
+   * See {@linkcode RegisterBrokerRecord.features}.
+   */
   features: readonly RegisterBrokerRecordBrokerFeatureInit[];
-  /** See {@linkcode RegisterBrokerRecord.rack}. */
+  /**
+   * The broker's `broker.rack` setting, or null if it is not set.
+   *
+   * See {@linkcode RegisterBrokerRecord.rack}.
+   */
   rack: string | null;
-  /** See {@linkcode RegisterBrokerRecord.fenced}. */
+  /**
+   * Whether the broker is out of service. A fenced broker cannot lead any partition until it is
+   * unfenced.
+   *
+   * See {@linkcode RegisterBrokerRecord.fenced}.
+   */
   fenced?: boolean | undefined;
-  /** See {@linkcode RegisterBrokerRecord.inControlledShutdown}. */
+  /**
+   * Whether the broker is handing over the leadership of its partitions in order to shut down.
+   *
+   * See {@linkcode RegisterBrokerRecord.inControlledShutdown}.
+   */
   inControlledShutdown?: boolean | undefined;
-  /** See {@linkcode RegisterBrokerRecord.logDirs}. */
+  /**
+   * The IDs of the broker's usable log directories. It is empty if the broker reported none.
+   *
+   * See {@linkcode RegisterBrokerRecord.logDirs}.
+   */
   logDirs?: readonly string[] | undefined;
-  /** See {@linkcode RegisterBrokerRecord.cordonedLogDirs}. */
+  /**
+   * The IDs of the log directories that accept no new replicas, or null if the broker did not
+   * report them.
+   *
+   * See {@linkcode RegisterBrokerRecord.cordonedLogDirs}.
+   */
   cordonedLogDirs?: readonly string[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
