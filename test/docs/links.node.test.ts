@@ -35,6 +35,20 @@ describe("the Markdown pages", () => {
     })).toEqual([]);
   });
 
+  it("include a design that names only paths, classes and functions that exist", () => {
+    const sources = ["codec", "schemas"].flatMap((folder) =>
+      readdirSync(folder, { recursive: true, encoding: "utf8" })
+        .filter((name) => name.endsWith(".ts"))
+        .map((name) => readFileSync(join(folder, name), "utf8"))
+    ).join("\n").replace(/\/\*[^]*?\*\/|\/\/ .*/g, "");
+    const words = new Set(sources.match(/\w+/g));
+    const design = readFileSync("docs/design.md", "utf8");
+    const paths = design.match(/(?<=`)(codec|schemas|test)\/[^`]*/g)!;
+    const names = design.match(/(?<=`)\w+(?=`)/g)!;
+    expect(paths.filter((path) => !existsSync(path))).toEqual([]);
+    expect(names.filter((name) => !words.has(name))).toEqual([]);
+  });
+
   it("include an index that lists every guide", () => {
     const index = readFileSync("docs/README.md", "utf8");
     const guides = readdirSync("docs/guide").filter((file) => file.endsWith(".md"));
