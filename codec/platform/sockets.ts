@@ -1,4 +1,5 @@
-// The runtime's means to open TCP and TLS connections.
+// The runtime's means to open TCP and TLS connections. Deno uses Node's modules too, because
+// `Deno.startTls` takes no client certificate.
 
 import { findBuiltin } from "./builtins.ts";
 

@@ -2,7 +2,7 @@ import { findBuiltin } from "./builtins.ts";
 
 /**
  * The two primitives that decrypting TLS needs. By default they come from `node:crypto`. The TLS
- * guide has an implementation for browsers.
+ * guide has an implementation for browsers. They must be synchronous, which rules out Web Crypto.
  */
 export interface TlsCrypto {
   /** Returns the HMAC of `data` (RFC 2104). */

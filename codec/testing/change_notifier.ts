@@ -5,7 +5,8 @@ export class ChangeNotifier {
   /**
    * Calls `listener` once, at the next change. Returns a function that cancels the call.
    *
-   * @param sources Ignores the changes that have another source.
+   * @param sources Ignores the changes that have another source. If every Fetch woke every other,
+   * the cost of idle consumers would grow with the square of their number.
    */
   once(listener: () => void, sources?: ReadonlySet<object>): () => void {
     this.#listeners.set(listener, sources);

@@ -59,7 +59,8 @@ interface OptionalMark extends Mark {
  * - `{ "secrets": [{ "path", "when" }] }` marks fields whose values must be masked.
  * - `{ "repeating": ["Message.Field"] }` marks strings whose values recur.
  * - `{ "optional": [{ "path", "default" }] }` lets callers omit fields. `default` is written as in
- *   a schema, and without it the default of the type applies.
+ *   a schema, and without it the default of the type applies. This is a list and not a rule, because
+ *   a default can be destructive: in AlterConfigs, an empty array resets every setting.
  */
 export function parseOverlays(files: readonly OverlaySource[]): Overlay[] {
   return files.map(({ file, text }) => parseOverlay(file, parseJson(file, text)));

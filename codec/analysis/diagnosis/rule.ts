@@ -44,7 +44,10 @@ export interface Report extends Omit<Finding, "when"> {
   readonly needsEveryMessage?: boolean;
 }
 
-/** Detects one kind of finding. Times are in seconds from the first packet. */
+/**
+ * Detects one kind of finding. Times are in seconds from the first packet. A flaw of the capture must
+ * never be blamed on a client or broker: it cancels the evidence that it touches.
+ */
 export interface Rule {
   /** Receives every event, before the other methods. `connection` is set for Kafka traffic. */
   onEvent?(event: CaptureEvent, time: number, connection: Connection | undefined): void;

@@ -203,7 +203,10 @@ export class Summary {
     if (isResponse) this.#learnFromResponse(frame, connection);
   }
 
-  /** Returns whether a frame completes a pair whose request is counted. */
+  /**
+   * Returns whether a frame completes a pair whose request is counted. A response does so even if it
+   * does not match the filter, or its request would be called unanswered.
+   */
   #completesPair(frame: FrameEvent, matches: boolean): boolean {
     const { id, direction, pairedWith } = frame;
     if (this.#matchesFilter === undefined) return pairedWith !== undefined;

@@ -25,6 +25,9 @@ const NO_ENDPOINTS: Endpoints = [undefined, undefined];
  * Each method returns the events that have become ready, in order. Only the headers of record
  * batches are decoded; pass an event to {@linkcode openBatches} to get its records.
  *
+ * The events do not depend on how the bytes are split into chunks, except after a gap, where the
+ * boundaries help to find the next frame.
+ *
  * @example
  * ```ts
  * import assert from "node:assert/strict";

@@ -1,4 +1,6 @@
 // Tests whether a response that may be paired with the wrong request could hold a secret.
+// A response can decode exactly as the wrong API: a SyncGroup v4 response is also a SaslAuthenticate
+// v0 response.
 
 import { DecodeError, type MessageCodec, Reader, type Registry } from "../../protocol/wire/mod.ts";
 import { visitFieldsAt } from "./fields.ts";

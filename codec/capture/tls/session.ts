@@ -1,4 +1,5 @@
 // Follows one TLS connection: reads its handshake, decrypts its records and reports the outcome.
+// Encrypted records are never kept for keys that may come later.
 
 import type { OtherProtocol, TlsAlert, TlsFailure, TlsInfo } from "../event.ts";
 import type { BufferBudget, Buffering, Usage } from "../kafka/buffer_budget.ts";

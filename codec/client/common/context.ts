@@ -183,7 +183,10 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
     return Math.max(exponentialBackoff(failures, baseMs, retryBackoffMaxMs, this.random), 1);
   }
 
-  /** Sends a request once. The cluster client's retries are off, because they would hide attempts. */
+  /**
+   * Sends a request once. The cluster client's retries are off, because they would hide attempts and
+   * let later calls overtake earlier ones.
+   */
   async call<Req, Res>(
     api: Api<Req, Res>,
     request: Req,

@@ -43,6 +43,10 @@ export interface TransactionInput {
    *   or an earlier one is in another transaction.
    */
   checkCurrent(): void;
+  /**
+   * After a commit, the partition moves on. After an abort, it goes back to the batch's first record.
+   * If the outcome is unknown, it fetches the committed offset.
+   */
   end(outcome: TransactionOutcome): void;
 }
 

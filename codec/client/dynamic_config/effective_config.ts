@@ -36,6 +36,9 @@ const MAX_TEXT_LENGTH = 99;
 /**
  * The values in effect for one producer or consumer. It validates the values in each response,
  * applies the valid ones and emits the resulting events.
+ *
+ * If the broker stops supporting the proposal, the values stay, so that a rolling upgrade does not
+ * flip `acks`. The session timeout and the heartbeat interval change together.
  */
 export class EffectiveConfig {
   private readonly emit: (event: UnnumberedEvent) => void;

@@ -11,8 +11,8 @@ export type Unnumbered<Effect> = Effect extends unknown ? Omit<Effect, "seq"> : 
 /**
  * What every state machine needs: the current time, timers, random numbers and a queue of effects.
  *
- * Tests copy machines structurally in order to explore their states. The classes that make up a
- * machine therefore use `private` rather than `#private` fields, and store no closures over state.
+ * Tests copy a `Connection` structurally in order to explore its states. The classes that make up
+ * one therefore use `private` rather than `#private` fields, and store no closures over state.
  */
 export class Engine<Effect extends { readonly seq: number }, Timer extends string> {
   /** The time of the latest input. It never decreases. */

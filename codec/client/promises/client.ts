@@ -259,6 +259,7 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
     return true;
   }
 
+  /** Rejects with a `ClientError` and not the signal's reason, so that `sent` is always available. */
   #abort(operation: Operation, { reason: cause }: AbortSignal): void {
     const why = `the signal was aborted${cause instanceof Error ? ` (${cause.message})` : ""}`;
     this.fail(operation, { reason: "ABORTED", why, cause });

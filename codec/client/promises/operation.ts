@@ -53,7 +53,10 @@ export class Operation {
   }
 }
 
-/** One request and its eventual response. */
+/**
+ * One request and its eventual response. The encoder copies the caller's bytes, so they can be reused
+ * after an abort, while the write may still be pending.
+ */
 export class Call extends Operation {
   /** The caller's API, limited to the requested version and reusing its latest encoding. */
   readonly api: Api<unknown, unknown>;

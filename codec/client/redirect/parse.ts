@@ -74,6 +74,7 @@ export function parseRedirector(
 
   const issues = issuesByRule.flatMap((ruleIssues) => ruleIssues.toArray());
   if (issues.some(({ level }) => level === "error")) throw new OptionsError(issues);
+  // The result evaluates itself, so that the state machines do not import the parser.
   return {
     rules: rules.map(({ source }) => source),
     warnings: issues,

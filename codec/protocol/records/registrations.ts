@@ -26,7 +26,8 @@ const RECORD_TYPES: { readonly [type: number]: string } = {
  * @param source A segment or snapshot of `__cluster_metadata`.
  * @param registry Must have the broker registration, fencing and transaction records.
  * @returns The brokers, sorted by node ID.
- * @throws {DecodeError} If a batch or one of those records is corrupt.
+ * @throws {DecodeError} If a batch or one of those records is corrupt, because the result depends on
+ * the whole log.
  * @throws {OptionsError} If an option is unknown or invalid.
  * @throws {TypeError} If the registry lacks one of those records.
  * @example

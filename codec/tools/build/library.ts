@@ -41,6 +41,7 @@ async function emitJavaScript(entries: Entries, outdir: string): Promise<void> {
     comments: { jsdoc: false },
     minifyInternalExports: false,
   };
+  // Not minified, so that stack traces are readable.
   await bundle.write({ ...output, dir: `${outdir}/esm`, format: "esm" });
   // Node's `require` loads the ES modules since 20.19, so this copy is mostly for Jest.
   await bundle.write({

@@ -1,5 +1,6 @@
 // The index of a source. It has one row per event, with enough data to list and filter the events
-// and to find their bytes in the file again.
+// and to find their bytes in the file again. The worker keeps no decoded messages, so that it can
+// handle large files.
 
 import {
   findErrors,

@@ -1,4 +1,6 @@
-// Selects the entries of a PKCS12 key store or trust store, and converts them to PEM.
+// Selects the entries of a PKCS12 key store or trust store, and converts them to PEM. That gives
+// the dialers one format on all runtimes. node-forge is too large for the library, so only the CLI
+// does this.
 
 import type { X509Certificate } from "node:crypto";
 import type { BinaryStore } from "../../../../client/properties/security.ts";
