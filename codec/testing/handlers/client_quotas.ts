@@ -16,15 +16,19 @@ import { parseIpv4Range } from "../security/access.ts";
 import { type Quotas, validateCapacity } from "../security/security_store.ts";
 import { invalidRequest, SUCCESS } from "./shared.ts";
 
-const ENTITY_TYPES = ["user", "client-id", "ip"];
+/** In the order in which Kafka lists them. */
+const ENTITY_TYPES = ["client-id", "user", "ip"];
 const MATCH_TYPES = ["MATCH_TYPE_EXACT", "MATCH_TYPE_DEFAULT", "MATCH_TYPE_SPECIFIED"];
 const [EXACT, SPECIFIED] = [0, 2];
-/** The type of each quota. Only `connection_creation_rate` applies to IP addresses. */
+/**
+ * The type of each quota, in the order in which Kafka lists up to three of them. Only
+ * `connection_creation_rate` applies to IP addresses.
+ */
 const QUOTA_TYPES = new Map([
-  ["producer_byte_rate", "LONG"],
   ["consumer_byte_rate", "LONG"],
-  ["request_percentage", "DOUBLE"],
   ["controller_mutation_rate", "DOUBLE"],
+  ["request_percentage", "DOUBLE"],
+  ["producer_byte_rate", "LONG"],
   ["connection_creation_rate", "INT"],
 ]);
 
@@ -41,10 +45,9 @@ export const alterClientQuotasHandler: ApiHandler = defineHandler(
         ),
     );
     const entries = [...byEntity].map(([key, [entry, duplicate]]) => {
-      const entity = entry!.entity.map(({ entityType, entityName }) => ({
-        entityType,
-        entityName,
-      }));
+      const entity = entry!.entity
+        .map(({ entityType, entityName }) => ({ entityType, entityName }))
+        .sort((a, b) => ENTITY_TYPES.indexOf(a.entityType) - ENTITY_TYPES.indexOf(b.entityType));
       const { ops } = entry!;
       const isRepeated = duplicate || new Set(ops.map(({ key }) => key)).size < ops.length;
       const error = isRepeated
@@ -81,7 +84,9 @@ export const describeClientQuotasHandler: ApiHandler = defineHandler(
       )
       .map(({ entity, values }) => ({
         entity,
-        values: [...values].map(([key, value]) => ({ key, value })),
+        values: [...QUOTA_TYPES.keys()]
+          .filter((key) => values.has(key))
+          .map((key) => ({ key, value: values.get(key)! })),
       }));
     return { throttleTimeMs: 0, ...SUCCESS, errorMessage: "", entries };
   },

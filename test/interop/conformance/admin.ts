@@ -83,8 +83,11 @@ export const adminScenarios: Scenarios = {
     const user = side.name("user");
     for (const version of listVersions(AlterClientQuotas)) {
       const quotas: [Entity, Record<string, number>][] = [
-        [{ user }, { producer_byte_rate: 1e9, request_percentage: 99.5 }],
-        [{ user: `${user}-2`, "client-id": null }, { consumer_byte_rate: 1e9 }],
+        [{ user }, { producer_byte_rate: 1e9, consumer_byte_rate: 1e9, request_percentage: 99.5 }],
+        [{ user: `${user}-2`, "client-id": null }, {
+          request_percentage: 99,
+          controller_mutation_rate: 1e6,
+        }],
         [{ ip: "10.0.0.1" }, { connection_creation_rate: 1000 }],
       ];
       await alterQuotas(side, { user: "other" }, { producer_byte_rate: 1 }, {
@@ -92,7 +95,7 @@ export const adminScenarios: Scenarios = {
         validateOnly: true,
       });
       for (const [entity, values] of quotas) await alterQuotas(side, entity, values, { version });
-      await waitForQuotas(side, 4);
+      await waitForQuotas(side, 6);
       for (
         const [entityType, matchType, match, strict] of [
           ["user", 0, user, false],
