@@ -36,6 +36,8 @@ export type Participant = Partition | string;
 /** What InitProducerId sets for the transactions that follow. */
 interface Settings {
   readonly timeoutMs: number;
+  /** How often the broker looks for transactions that have timed out. */
+  readonly abortIntervalMs: number;
   /** The broker's `transactional.id.expiration.ms`. */
   readonly expirationMs: number;
   /** The broker's `transaction.version`. */
@@ -132,7 +134,9 @@ export class TransactionCoordinator {
     if (transaction.state !== "Ongoing") {
       transaction.state = "Ongoing";
       transaction.start = { nowMs, timestamp: BigInt(Date.now()) };
-      this.#deadlines.set(transaction, nowMs + transaction.settings.timeoutMs);
+      const { timeoutMs, abortIntervalMs } = transaction.settings;
+      const checks = Math.ceil((nowMs + timeoutMs) / abortIntervalMs);
+      this.#deadlines.set(transaction, checks * abortIntervalMs);
     }
     for (const participant of participants) transaction.participants.add(participant);
     return ErrorCode.NONE;

@@ -524,6 +524,7 @@ function newBroker(throttleTimeMs = 0): FakeBroker {
   broker.cluster.topic("orders")!.partitions[0]!.log.append(batch);
   broker.cluster.transactions.initProducer(producer, {
     timeoutMs: 1000,
+    abortIntervalMs: 1,
     expirationMs: Infinity,
     version: 2,
   });

@@ -68,6 +68,7 @@ describe("A fake cluster that receives extreme values", () => {
         for (const log of logs) log.append(BATCH);
         cluster.transactions.initProducer({ ...PRODUCER, transactionalId: "a" }, {
           timeoutMs: 1000,
+          abortIntervalMs: 1,
           expirationMs: Infinity,
           version: 2,
         });

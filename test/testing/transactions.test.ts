@@ -174,6 +174,7 @@ describe("FakeBroker InitProducerId", () => {
     for (let i = 1; i < 32_766; i++) {
       transactions.initProducer(fresh, {
         timeoutMs: TIMEOUT_MS,
+        abortIntervalMs: 1,
         expirationMs: Infinity,
         version: 2,
       });
@@ -298,6 +299,16 @@ describe("FakeBroker with a read_committed consumer", () => {
     expect([producer.produce(1), producer.end(true, 4), producer.end(true), producer.init()])
       .toEqual([INVALID_PRODUCER_EPOCH, PRODUCER_FENCED, INVALID_TXN_STATE, NONE]);
     expect(producer.id.producerEpoch).toBe(1);
+  });
+  it("aborts a transaction that has timed out only at the next periodic check", () => {
+    const configs = { "transaction.abort.timed.out.transaction.cleanup.interval.ms": "25000" };
+    const producer = new Producer(new FakeBroker({ topics: [{ name: "orders" }], configs }));
+    const { transactions } = producer.broker.cluster;
+    producer.produce(0);
+    transactions.expire(74_999);
+    expect(producer.produce(1)).toBe(NONE);
+    transactions.expire(75_000);
+    expect(producer.produce(2)).toBe(INVALID_PRODUCER_EPOCH);
   });
 });
 

@@ -26,6 +26,7 @@ const PRESETS: FakeConfigs = {
   "group.consumer.heartbeat.interval.ms": "100",
   "group.consumer.min.heartbeat.interval.ms": "100",
   "group.initial.rebalance.delay.ms": "0",
+  "transaction.abort.timed.out.transaction.cleanup.interval.ms": "1",
 };
 
 /** The broker configs that apply if one in milliseconds is not set, and the length of their units. */

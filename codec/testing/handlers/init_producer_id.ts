@@ -34,6 +34,9 @@ function initProducer(request: InitProducerIdRequest, context: RequestContext): 
   const producer = { transactionalId, producerId, producerEpoch };
   return transactions.initProducer(producer, {
     timeoutMs,
+    abortIntervalMs: configs.getNumber(
+      "transaction.abort.timed.out.transaction.cleanup.interval.ms",
+    ),
     expirationMs: configs.getNumber("transactional.id.expiration.ms"),
     version: context.transactionVersion,
   });
