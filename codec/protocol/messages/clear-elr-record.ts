@@ -83,8 +83,8 @@ export const ClearElrRecordCodec: MessageCodec<ClearElrRecord, ClearElrRecordIni
  */
 export interface ClearElrRecord {
   /**
-   * The topic whose partitions are cleared, or an empty string for all topics, as after a change to
-   * the cluster-wide config.
+   * The topic whose eligible leader replicas are cleared. An empty string clears those of all
+   * topics, which happens when the cluster-wide `min.insync.replicas` changes.
    *
    * Type string, versions 0+, entity type topicName.
    *
@@ -107,8 +107,8 @@ export interface ClearElrRecord {
  */
 export interface ClearElrRecordInit {
   /**
-   * The topic whose partitions are cleared, or an empty string for all topics, as after a change to
-   * the cluster-wide config.
+   * The topic whose eligible leader replicas are cleared. An empty string clears those of all
+   * topics, which happens when the cluster-wide `min.insync.replicas` changes.
    *
    * See {@linkcode ClearElrRecord.topicName}.
    */

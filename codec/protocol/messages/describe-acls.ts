@@ -488,9 +488,9 @@ export interface DescribeAclsResponseResourceInit {
  */
 export interface DescribeAclsResponse {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * Type int32, versions 0+.
    *
@@ -538,9 +538,9 @@ export interface DescribeAclsResponse {
  */
 export interface DescribeAclsResponseInit {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * See {@linkcode DescribeAclsResponse.throttleTimeMs}.
    */

@@ -121,8 +121,9 @@ export interface DescribeConfigsRequestResource {
    */
   resourceType: number;
   /**
-   * The name of the topic, group or metrics subscription, or the broker ID in decimal. For resource
-   * type 4, an empty string selects the defaults of all brokers.
+   * The name of the topic, group or metrics subscription, or the broker ID in decimal, which must
+   * be that of the receiving broker. For resource type 4, an empty string selects the dynamic
+   * defaults of all brokers.
    *
    * Type string, versions 0+.
    *
@@ -154,8 +155,9 @@ export interface DescribeConfigsRequestResourceInit {
    */
   resourceType: number;
   /**
-   * The name of the topic, group or metrics subscription, or the broker ID in decimal. For resource
-   * type 4, an empty string selects the defaults of all brokers.
+   * The name of the topic, group or metrics subscription, or the broker ID in decimal, which must
+   * be that of the receiving broker. For resource type 4, an empty string selects the dynamic
+   * defaults of all brokers.
    *
    * See {@linkcode DescribeConfigsRequestResource.resourceName}.
    */

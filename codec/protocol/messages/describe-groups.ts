@@ -430,7 +430,7 @@ export interface DescribeGroupsResponseDescribedGroup {
   members: readonly DescribeGroupsResponseDescribedGroupMember[];
   /**
    * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
-   * is allowed. It is -2147483648 if it was not requested.
+   * is allowed. It is -2147483648 if it was not requested or the group has an error.
    *
    * Type int32, versions 3+, default -2147483648.
    *
@@ -495,7 +495,7 @@ export interface DescribeGroupsResponseDescribedGroupInit {
   members: readonly DescribeGroupsResponseDescribedGroupMemberInit[];
   /**
    * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
-   * is allowed. It is -2147483648 if it was not requested.
+   * is allowed. It is -2147483648 if it was not requested or the group has an error.
    *
    * See {@linkcode DescribeGroupsResponseDescribedGroup.authorizedOperations}.
    */
@@ -513,9 +513,9 @@ export interface DescribeGroupsResponseDescribedGroupInit {
  */
 export interface DescribeGroupsResponse {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * Type int32, versions 1+, ignorable.
    *
@@ -546,9 +546,9 @@ export interface DescribeGroupsResponse {
  */
 export interface DescribeGroupsResponseInit {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * See {@linkcode DescribeGroupsResponse.throttleTimeMs}.
    */

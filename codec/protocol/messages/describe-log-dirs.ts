@@ -352,8 +352,8 @@ export interface DescribeLogDirsResponsePartition {
    */
   offsetLag: bigint;
   /**
-   * Whether this is the copy that AlterReplicaLogDirs is building, which replaces the current log
-   * when it has caught up.
+   * True for the temporary copy of a replica that is moving into this directory. Until the move
+   * finishes, the partition is also listed under its old directory, with false.
    *
    * Type bool, versions 0+.
    *
@@ -389,8 +389,8 @@ export interface DescribeLogDirsResponsePartitionInit {
    */
   offsetLag: bigint;
   /**
-   * Whether this is the copy that AlterReplicaLogDirs is building, which replaces the current log
-   * when it has caught up.
+   * True for the temporary copy of a replica that is moving into this directory. Until the move
+   * finishes, the partition is also listed under its old directory, with false.
    *
    * See {@linkcode DescribeLogDirsResponsePartition.isFutureKey}.
    */
@@ -560,9 +560,9 @@ export interface DescribeLogDirsResponseResultInit {
  */
 export interface DescribeLogDirsResponse {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * Type int32, versions 0+.
    *
@@ -602,9 +602,9 @@ export interface DescribeLogDirsResponse {
  */
 export interface DescribeLogDirsResponseInit {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * See {@linkcode DescribeLogDirsResponse.throttleTimeMs}.
    */

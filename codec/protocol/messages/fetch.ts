@@ -1292,8 +1292,9 @@ export interface FetchResponsePartitionData {
    */
   snapshotId: FetchResponseSnapshotId;
   /**
-   * The aborted transactions that overlap the returned range, for a READ_COMMITTED fetch; otherwise
-   * null or empty. Their records are still in `records`, and the consumer must drop them.
+   * For a READ_COMMITTED fetch, the aborted transactions that overlap the returned range, and
+   * possibly some later ones; otherwise null or empty. Their records are still in `records`, and
+   * the consumer must drop them.
    *
    * Type []AbortedTransaction, versions 4+, nullable in 4+, ignorable.
    *
@@ -1385,8 +1386,9 @@ export interface FetchResponsePartitionDataInit {
    */
   snapshotId?: FetchResponseSnapshotIdInit | undefined;
   /**
-   * The aborted transactions that overlap the returned range, for a READ_COMMITTED fetch; otherwise
-   * null or empty. Their records are still in `records`, and the consumer must drop them.
+   * For a READ_COMMITTED fetch, the aborted transactions that overlap the returned range, and
+   * possibly some later ones; otherwise null or empty. Their records are still in `records`, and
+   * the consumer must drop them.
    *
    * See {@linkcode FetchResponsePartitionData.abortedTransactions}.
    */
@@ -1552,9 +1554,9 @@ export interface FetchResponseNodeEndpointInit {
  */
 export interface FetchResponse {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * Type int32, versions 1+, ignorable.
    *
@@ -1615,9 +1617,9 @@ export interface FetchResponse {
  */
 export interface FetchResponseInit {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * See {@linkcode FetchResponse.throttleTimeMs}.
    */

@@ -500,8 +500,8 @@ export interface LeaderAndIsrRequest {
    */
   topicStates: readonly LeaderAndIsrRequestTopicState[];
   /**
-   * The addresses of the live leaders of the listed partitions, on the inter-broker listener, from
-   * which followers fetch.
+   * The addresses of the live leaders of the listed partitions, on the inter-broker listener. Kafka
+   * 3.9 brokers ignore them, and use the addresses from UpdateMetadata instead.
    *
    * Type []LeaderAndIsrLiveLeader, versions 0+.
    *
@@ -573,8 +573,8 @@ export interface LeaderAndIsrRequestInit {
    */
   topicStates?: readonly LeaderAndIsrRequestTopicStateInit[] | undefined;
   /**
-   * The addresses of the live leaders of the listed partitions, on the inter-broker listener, from
-   * which followers fetch.
+   * The addresses of the live leaders of the listed partitions, on the inter-broker listener. Kafka
+   * 3.9 brokers ignore them, and use the addresses from UpdateMetadata instead.
    *
    * See {@linkcode LeaderAndIsrRequest.liveLeaders}.
    */

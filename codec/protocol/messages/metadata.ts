@@ -165,8 +165,9 @@ export interface MetadataRequest {
    */
   topics: readonly MetadataRequestTopic[] | null;
   /**
-   * Set this to false to prevent the request from creating topics that do not exist. Before version
-   * 4, a client cannot prevent that.
+   * Set this to false to prevent the request from creating topics that do not exist. True, which
+   * earlier versions imply, creates them only if the broker has `auto.create.topics.enable` and the
+   * client has the `CREATE` permission.
    *
    * Type bool, versions 4+, default true.
    *
@@ -213,8 +214,9 @@ export interface MetadataRequestInit {
    */
   topics: readonly MetadataRequestTopicInit[] | null;
   /**
-   * Set this to false to prevent the request from creating topics that do not exist. Before version
-   * 4, a client cannot prevent that.
+   * Set this to false to prevent the request from creating topics that do not exist. True, which
+   * earlier versions imply, creates them only if the broker has `auto.create.topics.enable` and the
+   * client has the `CREATE` permission.
    *
    * See {@linkcode MetadataRequest.allowAutoTopicCreation}.
    */
@@ -613,7 +615,8 @@ export interface MetadataResponseTopic {
    */
   name: string | null;
   /**
-   * The ID that the topic keeps until it is deleted, or the zero UUID if it is not known.
+   * The ID that the topic keeps until it is deleted. It is the zero UUID if the topic was requested
+   * by name and does not exist or the client may not describe it.
    *
    * Type uuid, versions 10+, ignorable.
    *
@@ -667,7 +670,8 @@ export interface MetadataResponseTopicInit {
    */
   name: string | null;
   /**
-   * The ID that the topic keeps until it is deleted, or the zero UUID if it is not known.
+   * The ID that the topic keeps until it is deleted. It is the zero UUID if the topic was requested
+   * by name and does not exist or the client may not describe it.
    *
    * See {@linkcode MetadataResponseTopic.topicId}.
    */
@@ -741,7 +745,8 @@ export interface MetadataResponse {
    */
   controllerId: number;
   /**
-   * One entry for each topic that was looked up, including those that failed.
+   * One entry for each requested topic, including those that failed, in no particular order. A
+   * request for all topics returns only those that the client may describe.
    *
    * Type []MetadataResponseTopic, versions 0+.
    *
@@ -809,7 +814,8 @@ export interface MetadataResponseInit {
    */
   controllerId?: number | undefined;
   /**
-   * One entry for each topic that was looked up, including those that failed.
+   * One entry for each requested topic, including those that failed, in no particular order. A
+   * request for all topics returns only those that the client may describe.
    *
    * See {@linkcode MetadataResponse.topics}.
    */

@@ -204,7 +204,8 @@ export interface RegisterBrokerRecordBrokerFeature {
    */
   minSupportedVersion: number;
   /**
-   * The highest level of the feature that the broker can run.
+   * The highest level of the feature that the broker can run, inclusive. The controller rejects a
+   * registration whose range does not contain the cluster's finalized level.
    *
    * Type int16, versions 0+.
    *
@@ -233,7 +234,8 @@ export interface RegisterBrokerRecordBrokerFeatureInit {
    */
   minSupportedVersion: number;
   /**
-   * The highest level of the feature that the broker can run.
+   * The highest level of the feature that the broker can run, inclusive. The controller rejects a
+   * registration whose range does not contain the cluster's finalized level.
    *
    * See {@linkcode RegisterBrokerRecordBrokerFeature.maxSupportedVersion}.
    */

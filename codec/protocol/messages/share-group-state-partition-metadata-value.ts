@@ -178,8 +178,8 @@ export interface ShareGroupStatePartitionMetadataValueTopicInfo {
    */
   topicId: string;
   /**
-   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
-   * hyphens.
+   * The name of the topic whose share state is being deleted, or `<UNKNOWN>` if the topic was no
+   * longer in the cluster's metadata when the record was written.
    *
    * Type string, versions 0+.
    *
@@ -202,8 +202,8 @@ export interface ShareGroupStatePartitionMetadataValueTopicInfoInit {
    */
   topicId: string;
   /**
-   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
-   * hyphens.
+   * The name of the topic whose share state is being deleted, or `<UNKNOWN>` if the topic was no
+   * longer in the cluster's metadata when the record was written.
    *
    * See {@linkcode ShareGroupStatePartitionMetadataValueTopicInfo.topicName}.
    */

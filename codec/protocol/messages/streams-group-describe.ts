@@ -1071,8 +1071,8 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionNode {
    */
   stores: readonly string[];
   /**
-   * The names of the nodes to which this node forwards records. Predecessors are not sent, and can
-   * be derived from these lists.
+   * The outgoing edges of this node, each as the `name` of a node that receives its records. To
+   * find a node's inputs, search the other nodes' lists for its name.
    *
    * Type []string, versions 1+.
    *
@@ -1122,8 +1122,8 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionNodeInit {
    */
   stores: readonly string[];
   /**
-   * The names of the nodes to which this node forwards records. Predecessors are not sent, and can
-   * be derived from these lists.
+   * The outgoing edges of this node, each as the `name` of a node that receives its records. To
+   * find a node's inputs, search the other nodes' lists for its name.
    *
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.successors}.
    */
@@ -1373,8 +1373,9 @@ export interface StreamsGroupDescribeResponseDescribedGroup {
    */
   topologyDescriptionStatus: number;
   /**
-   * The task assignor that the coordinator uses for the group, such as `sticky`, which the group's
-   * `streams.assignor.name` config can select (KIP-1357). It is null if the group has an error.
+   * The task assignor that the group's `streams.assignor.name` config or the broker's default now
+   * selects, such as `sticky` (KIP-1357). The current assignment can come from an earlier choice.
+   * It is null if the group has an error.
    *
    * Type string, versions 1+, nullable in 1+, default null, ignorable.
    *
@@ -1468,8 +1469,9 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
    */
   topologyDescriptionStatus?: number | undefined;
   /**
-   * The task assignor that the coordinator uses for the group, such as `sticky`, which the group's
-   * `streams.assignor.name` config can select (KIP-1357). It is null if the group has an error.
+   * The task assignor that the group's `streams.assignor.name` config or the broker's default now
+   * selects, such as `sticky` (KIP-1357). The current assignment can come from an earlier choice.
+   * It is null if the group has an error.
    *
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.assignorName}.
    */
@@ -1488,9 +1490,9 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
  */
 export interface StreamsGroupDescribeResponse {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * Type int32, versions 0+.
    *
@@ -1522,9 +1524,9 @@ export interface StreamsGroupDescribeResponse {
  */
 export interface StreamsGroupDescribeResponseInit {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * See {@linkcode StreamsGroupDescribeResponse.throttleTimeMs}.
    */

@@ -1748,9 +1748,9 @@ export interface StreamsGroupHeartbeatResponseEndpointToPartitionsInit {
  */
 export interface StreamsGroupHeartbeatResponse {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * Type int32, versions 0+.
    *
@@ -1759,8 +1759,9 @@ export interface StreamsGroupHeartbeatResponse {
   throttleTimeMs: number;
   /**
    * 0 if the heartbeat was accepted, even if `status` reports a problem. Fatal errors include
-   * TOPIC_AUTHORIZATION_FAILED (29), GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81)
-   * and STREAMS_INVALID_TOPOLOGY (130).
+   * GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81) and STREAMS_INVALID_TOPOLOGY
+   * (130). After TOPIC_AUTHORIZATION_FAILED (29), the member can continue once it has the
+   * permission.
    *
    * Type int16, versions 0+.
    *
@@ -1912,17 +1913,18 @@ export interface StreamsGroupHeartbeatResponse {
  */
 export interface StreamsGroupHeartbeatResponseInit {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * See {@linkcode StreamsGroupHeartbeatResponse.throttleTimeMs}.
    */
   throttleTimeMs: number;
   /**
    * 0 if the heartbeat was accepted, even if `status` reports a problem. Fatal errors include
-   * TOPIC_AUTHORIZATION_FAILED (29), GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81)
-   * and STREAMS_INVALID_TOPOLOGY (130).
+   * GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81) and STREAMS_INVALID_TOPOLOGY
+   * (130). After TOPIC_AUTHORIZATION_FAILED (29), the member can continue once it has the
+   * permission.
    *
    * See {@linkcode StreamsGroupHeartbeatResponse.errorCode}.
    */

@@ -135,7 +135,8 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    */
   nodeType: number;
   /**
-   * The names of the topics that a source node reads. It is empty for processors and sinks.
+   * The names of the topics that a source node reads. It is empty for processors and sinks, and can
+   * be empty for a source whose topics are not known in advance.
    *
    * Type []string, versions 0+, entity type topicName.
    *
@@ -192,7 +193,8 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    */
   nodeType: number;
   /**
-   * The names of the topics that a source node reads. It is empty for processors and sinks.
+   * The names of the topics that a source node reads. It is empty for processors and sinks, and can
+   * be empty for a source whose topics are not known in advance.
    *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.sourceTopics}.
    */
@@ -829,9 +831,9 @@ export const StreamsGroupTopologyDescriptionUpdateResponseCodec: MessageCodec<
  */
 export interface StreamsGroupTopologyDescriptionUpdateResponse {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * Type int32, versions 0+.
    *
@@ -873,9 +875,9 @@ export interface StreamsGroupTopologyDescriptionUpdateResponse {
  */
 export interface StreamsGroupTopologyDescriptionUpdateResponseInit {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.throttleTimeMs}.
    */

@@ -341,8 +341,8 @@ export interface SubscriptionInfoData {
    */
   latestSupportedVersion: number;
   /**
-   * Identifies the Kafka Streams instance. All its stream threads send the same ID, and it is kept
-   * across restarts if the instance has a state directory.
+   * Identifies the Kafka Streams instance, so all its stream threads send the same ID. It survives
+   * a restart only if the topology has persistent stores and the state directory is kept.
    *
    * Type uuid, versions 1+.
    *
@@ -441,8 +441,8 @@ export interface SubscriptionInfoDataInit {
    */
   latestSupportedVersion?: number | undefined;
   /**
-   * Identifies the Kafka Streams instance. All its stream threads send the same ID, and it is kept
-   * across restarts if the instance has a state directory.
+   * Identifies the Kafka Streams instance, so all its stream threads send the same ID. It survives
+   * a restart only if the topology has persistent stores and the state directory is kept.
    *
    * See {@linkcode SubscriptionInfoData.processId}.
    */

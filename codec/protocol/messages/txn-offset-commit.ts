@@ -313,8 +313,8 @@ export interface TxnOffsetCommitRequest {
    */
   memberId: string;
   /**
-   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
-   * (KIP-345). It is null for a dynamic member.
+   * The `group.instance.id` config of the consumer whose offsets the producer commits, if it is a
+   * static member (KIP-345). It is null for a dynamic member.
    *
    * Type string, versions 3+, nullable in 3+, default null.
    *
@@ -389,8 +389,8 @@ export interface TxnOffsetCommitRequestInit {
    */
   memberId?: string | undefined;
   /**
-   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
-   * (KIP-345). It is null for a dynamic member.
+   * The `group.instance.id` config of the consumer whose offsets the producer commits, if it is a
+   * static member (KIP-345). It is null for a dynamic member.
    *
    * See {@linkcode TxnOffsetCommitRequest.groupInstanceId}.
    */
@@ -737,9 +737,9 @@ export interface TxnOffsetCommitResponseTopicInit {
  */
 export interface TxnOffsetCommitResponse {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * Type int32, versions 0+.
    *
@@ -771,9 +771,9 @@ export interface TxnOffsetCommitResponse {
  */
 export interface TxnOffsetCommitResponseInit {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. Since
-   * KIP-219, the broker responds at once and the client must wait this long before its next
-   * request. In older versions, the response itself was delayed.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * See {@linkcode TxnOffsetCommitResponse.throttleTimeMs}.
    */
