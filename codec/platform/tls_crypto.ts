@@ -1,8 +1,9 @@
 import { findBuiltin } from "./builtins.ts";
 
 /**
- * The two primitives that decrypting TLS needs. By default they come from `node:crypto`. The TLS
- * guide has an implementation for browsers. They must be synchronous, which rules out Web Crypto.
+ * The two primitives that decrypting TLS needs. By default they come from `node:crypto`. They must
+ * be synchronous, which rules out Web Crypto. See docs/reference/captures.md for an implementation
+ * for browsers.
  */
 export interface TlsCrypto {
   /** Returns the HMAC of `data` (RFC 2104). */

@@ -1,9 +1,9 @@
-// Runs every example in the guides to the producer and the consumer.
+// Runs every example in the guides to the producer, the consumer and the cluster client.
 
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { type ConsumerBatch, ErrorCode, type Transaction } from "kafka-wire";
+import { connectCluster, type ConsumerBatch, ErrorCode, type Transaction } from "kafka-wire";
 import { FetchServer } from "kafka-wire/messages";
 import { readBatches } from "kafka-wire/records";
 import kafkajs from "kafkajs";
@@ -202,25 +202,6 @@ describeGuide("docs/guide/consuming.md", {
     expect([section.lines, section.getCommitted()]).toEqual([["Try later"], 4n]);
   },
 
-  async "Skip a corrupt batch"(section) {
-    const { kafka } = section;
-    for (const values of [["1"], ["2", "3"], ["4"]]) kafka.appendRecords("orders", values);
-    for (const broker of kafka.brokers) {
-      broker.on(FetchServer, (request, context) => {
-        const response = structuredClone(context.next(request)!);
-        for (const { records } of response.responses.flatMap(({ partitions }) => partitions)) {
-          for (const { baseOffset, bytes } of readBatches(records ?? new Uint8Array())) {
-            if (baseOffset === 1n) bytes[bytes.length - 2]! ^= 1;
-          }
-        }
-        return response;
-      });
-    }
-    const bill = createSpy();
-    await runUntil(section, () => expect(bill.calls).toEqual([1, 4]), { bill });
-    expect(section.lines).toEqual([1, 2].map((offset) => `Skipping offset ${offset} of orders-0`));
-  },
-
   async "Handle rebalances"(section) {
     section.kafka.appendRecords("orders", ["paid"]);
     // The first request gets no response, so the consumer exceeds maxPollIntervalMs.
@@ -327,6 +308,15 @@ function createKafkajs({ kafka }: Section): kafkajs.Kafka {
 }
 
 describeGuide("docs/guide/from-kafkajs.md", {
+  async "Coming from kafkajs"(section) {
+    section.kafka.appendRecords("orders", ["1"]);
+    const bill = createSpy();
+    const running = section.run({ bill });
+    await eventually(() => expect(bill.calls).toEqual([1]));
+    await section.consumers[0]!.close();
+    await running;
+  },
+
   async "Move a running group"(section) {
     const [theirs, ours]: [string[], string[]] = [[], []];
     const append = async (value: string) => {
@@ -380,5 +370,74 @@ describeGuide("docs/guide/from-kafkajs.md", {
   async "Replace the admin client"(section) {
     await section.run();
     expect(section.kafka.topic("refunds")?.partitions).toHaveLength(3);
+  },
+});
+
+/** Runs the next example with a cluster client in the variable `client`. */
+async function runWithClient(section: Section): Promise<void> {
+  const client = await connectCluster({ bootstrapServers: section.kafka.bootstrapServers });
+  await section.run({ client }).finally(() => client.close());
+}
+
+describeGuide("docs/guide/client.md", {
+  async "Call Kafka's APIs"(section) {
+    await section.run();
+    const addresses = section.kafka.bootstrapServers.split(",");
+    expect(section.lines).toEqual(addresses.map((address, i) => `${i + 1} at ${address}`));
+  },
+
+  async "Check a response for errors"(section) {
+    await runWithClient(section);
+    await runWithClient(section);
+    expect(section.kafka.topic("refunds")?.partitions).toHaveLength(3);
+    expect(section.kafka.topic("returns")).toBeDefined();
+    expect(section.lines).toEqual(["refunds exists already"]);
+  },
+
+  async "Choose the broker with a route"(section) {
+    section.kafka.appendRecords("orders", ["created", "paid"]);
+    await runWithClient(section);
+    expect(section.lines).toEqual(["2n"]);
+  },
+
+  async "Retry safely"(section) {
+    const errorCode = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
+    section.kafka.injectFault({ kind: "error", api: "OffsetFetch", errorCode });
+    await runWithClient(section);
+    expect(section.lines).toEqual(["-1n"]);
+  },
+
+  async "Handle a call that fails"(section) {
+    section.kafka.injectFault({ kind: "close", api: "DeleteTopics" });
+    await runWithClient(section);
+    expect(section.lines).toEqual(["Possibly deleted: OUTCOME_UNKNOWN"]);
+  },
+
+  async "Read the metadata"(section) {
+    await runWithClient(section);
+    expect(section.lines).toEqual(
+      [0, 1].map((i) => `Broker ${section.kafka.findLeader("orders", i)} leads orders-${i}`),
+    );
+  },
+});
+
+describeGuide("docs/reference/client.md", {
+  async "Skip a corrupt batch"(section) {
+    const { kafka } = section;
+    for (const values of [["1"], ["2", "3"], ["4"]]) kafka.appendRecords("orders", values);
+    for (const broker of kafka.brokers) {
+      broker.on(FetchServer, (request, context) => {
+        const response = structuredClone(context.next(request)!);
+        for (const { records } of response.responses.flatMap(({ partitions }) => partitions)) {
+          for (const { baseOffset, bytes } of readBatches(records ?? new Uint8Array())) {
+            if (baseOffset === 1n) bytes[bytes.length - 2]! ^= 1;
+          }
+        }
+        return response;
+      });
+    }
+    const bill = createSpy();
+    await runUntil(section, () => expect(bill.calls).toEqual([1, 4]), { bill });
+    expect(section.lines).toEqual([1, 2].map((offset) => `Skipping offset ${offset} of orders-0`));
   },
 });

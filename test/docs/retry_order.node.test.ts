@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 for (
   const file of [
     "docs/guide/client.md",
-    "docs/guide/building-clients.md",
+    "docs/guide/records.md",
     "codec/client/toolkit/response_errors.ts",
   ]
 ) {
