@@ -1,5 +1,5 @@
 import { ErrorCode } from "../protocol/catalog/constants.ts";
-import { ConfigResourceType } from "../protocol/enums.ts";
+import { ConfigResourceType, ConfigSource, CoordinatorType } from "../protocol/enums.ts";
 import { formatUuid } from "../protocol/wire/uuid.ts";
 import { ChangeNotifier } from "./change_notifier.ts";
 import { ConfigStore, type FakeConfigs } from "./configs/config_store.ts";
@@ -78,6 +78,12 @@ export interface FakeTopic {
      * @internal
      */
     readonly logDirs: Map<number, string>;
+    /**
+     * Where the log ended when each replica last left the ISR, keyed by node ID.
+     *
+     * @internal
+     */
+    readonly replicaEndOffsets: Map<number, bigint>;
   }[];
 }
 
@@ -206,8 +212,12 @@ export interface ClusterState {
   hasFreeSpace(): boolean;
   /** Returns the error that CreateTopics reports if the topic's replicas cannot be placed. */
   validatePlacement(init: FakeTopicInit): { errorCode: number; errorMessage: string } | undefined;
-  /** Returns the live broker that coordinates a group ID or transactional ID. */
-  findCoordinator(key: string): FakeNode | undefined;
+  /**
+   * Returns the live broker that coordinates a group ID or transactional ID.
+   *
+   * @param keyType 0 for a group, which is the default, or 1 for a transactional ID.
+   */
+  findCoordinator(key: string, keyType?: number): FakeNode | undefined;
 }
 
 export type FakeNodeInit = Parameters<ClusterState["addNode"]>[0];
@@ -345,14 +355,26 @@ export class StaticClusterState implements ClusterState {
     return validateReplicationFactor(replicaCount, this.liveNodes.length);
   }
 
-  findCoordinator(key: string): FakeNode | undefined {
+  findCoordinator(key: string, keyType?: number): FakeNode | undefined {
     let hash = 0; // Java's String.hashCode(), as in Kafka.
     for (let i = 0; i < key.length; i++) hash = Math.imul(hash, 31) + key.charCodeAt(i) | 0;
     // Fenced brokers are counted, so that a failure moves only the keys of the failed broker.
     const nodes = [...this.nodes.values()].sort((a, b) => a.nodeId - b.nodeId);
     const chosen = this.nodes.get(this.coordinatorIds.get(key) ?? -1);
-    return [chosen, ...nodes.slice((hash & 0x7fffffff) % nodes.length), ...nodes]
-      .find((node) => node?.isFenced === false);
+    // Kafka's defaults need three brokers, so the configs of its internal topics apply only if set.
+    const getConfig = (name: string, unset: number) => {
+      const { source, value } = this.configs.getBrokerSynonyms(name, nodes[0]?.nodeId)[0]!;
+      return source === ConfigSource.DEFAULT_CONFIG ? unset : Number(value);
+    };
+    const isTransaction = keyType === CoordinatorType.TRANSACTION;
+    const prefix = isTransaction ? "transaction.state.log" : "offsets.topic";
+    const factor = getConfig(`${prefix}.replication.factor`, nodes.length);
+    const minIsr = isTransaction ? Math.min(factor, getConfig(`${prefix}.min.isr`, 1)) : 1;
+    const first = (hash & 0x7fffffff) % nodes.length;
+    const isr = [...new Set([...chosen ? [chosen] : [], ...nodes.slice(first), ...nodes])]
+      .slice(0, factor)
+      .filter(({ isFenced }) => !isFenced);
+    return factor <= nodes.length && isr.length >= minIsr ? isr[0] : undefined;
   }
 
   protected createPartition(replicas: readonly number[], index: number): FakePartition {
@@ -372,6 +394,7 @@ export class StaticClusterState implements ClusterState {
       eligibleLeaderReplicas: [],
       lastKnownElr: [],
       logDirs: new Map(),
+      replicaEndOffsets: new Map(),
     };
   }
 
@@ -403,10 +426,19 @@ function normalizeTopicName(name: string): string {
 }
 
 export function applyPartitionChange(partition: FakePartition, change: PartitionChange): void {
+  const { isr, eligibleLeaderReplicas, lastKnownElr, log, replicaEndOffsets } = partition;
+  for (const id of change.isr ? isr : []) replicaEndOffsets.set(id, log.endOffset);
   for (const field of REPLICA_LISTS) partition[field] = change[field] ?? partition[field];
-  if (change.leader === undefined) return;
-  partition.leaderId = change.leader;
+  const { leader } = change;
+  if (leader === undefined) return;
+  partition.leaderId = leader;
   partition.leaderEpoch++;
+  if (isr.length > 0 || [-1, ...eligibleLeaderReplicas, ...lastKnownElr].includes(leader)) return;
+  // An unclean election loses the records that the new leader has not copied.
+  log.truncate(replicaEndOffsets.get(leader) ?? 0n);
+  for (const [id, end] of replicaEndOffsets) {
+    if (end > log.endOffset) replicaEndOffsets.set(id, log.endOffset);
+  }
 }
 
 export function createNode(init: FakeNodeInit): FakeNode {

@@ -558,9 +558,9 @@ export class FakeCluster implements ClusterState {
     return this.#state.validatePlacement(init);
   }
 
-  /** Returns the live broker that coordinates a group ID or transactional ID. */
-  findCoordinator(key: string): FakeNode | undefined {
-    return this.#state.findCoordinator(key);
+  /** Returns the live coordinator of a key. See {@linkcode ClusterState.findCoordinator}. */
+  findCoordinator(key: string, keyType?: number): FakeNode | undefined {
+    return this.#state.findCoordinator(key, keyType);
   }
 
   #addBroker(options: FakeNodeOptions): FakeBroker {

@@ -83,7 +83,10 @@ export function hideTarget(
     return { ...topic, partitions };
   };
   const view: Partial<ClusterState> = fault.topic === undefined
-    ? { findCoordinator: (key) => key === fault.groupId ? undefined : cluster.findCoordinator(key) }
+    ? {
+      findCoordinator: (key, type) =>
+        key === fault.groupId ? undefined : cluster.findCoordinator(key, type),
+    }
     : {
       topic: (name) => hide(cluster.topic(name)),
       topicById: (topicId) => hide(cluster.topicById(topicId)),

@@ -94,6 +94,8 @@ describe("The configs of a fake broker", () => {
       [{ "num.partitions": "0" }, "Value must be at least 1"],
       [{ "num.partition": "2" }, 'Did you mean "num.partitions"?'],
       [{ "create.topic.policy.class.name": "a.B" }, "does not implement"],
+      [{ "auto.leader.rebalance.enable": "true" }, "Use setLeader() or ElectLeaders"],
+      [{ "ssl.enabled.protocols": "TLSv1.3" }, "does not implement"],
       [{ "broker.rack": "a" }, "Use its `rack` option"],
     ] as const
   ) {

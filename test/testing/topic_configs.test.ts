@@ -170,6 +170,30 @@ describe("A fake topic", () => {
     });
     expect(leaders).toEqual([-1, 2]);
   });
+  it("loses the records that an unclean leader has not copied", async () => {
+    const cluster = createCluster({ "unclean.leader.election.enable": "true" });
+    cluster.appendRecords("t", ["a"]);
+    cluster.stop(2);
+    cluster.appendRecords("t", ["lost"]);
+    cluster.stop(1);
+    cluster.start(2);
+    cluster.appendRecords("t", ["also lost"]);
+    expect(await read(cluster)).toBe("0:null=a 1:null=also lost");
+    cluster.stop(2);
+    cluster.start(1);
+    expect(await read(cluster)).toBe("0:null=a");
+  });
+  it("elects a replica whose departure took the ISR below min.insync.replicas", () => {
+    const cluster = createCluster({ "min.insync.replicas": "2" });
+    const partition = cluster.topic("t")!.partitions[0]!;
+    cluster.stop(2);
+    cluster.stop(1);
+    expect(partition).toMatchObject({ leaderId: -1, eligibleLeaderReplicas: [1, 2] });
+    cluster.start(2);
+    expect(partition).toMatchObject({ leaderId: 2, eligibleLeaderReplicas: [1] });
+    cluster.start(1);
+    expect(partition).toMatchObject({ isr: [2, 1], eligibleLeaderReplicas: [] });
+  });
 });
 
 describe("FakeCluster.compact()", () => {

@@ -22,6 +22,7 @@ const { BROKER, GROUP, TOPIC } = ConfigResourceType;
 /** The static configs of every fake broker, unless an option overrides them. */
 const PRESETS: FakeConfigs = {
   "auto.create.topics.enable": "false",
+  "auto.leader.rebalance.enable": "false",
   "group.consumer.assignment.interval.ms": "0",
   "group.consumer.heartbeat.interval.ms": "100",
   "group.consumer.min.heartbeat.interval.ms": "100",

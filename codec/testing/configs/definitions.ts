@@ -64,7 +64,11 @@ const UNSUPPORTED = new Map<string, string | undefined>([
   ["sasl.jaas.config", "sasl"],
   ["sasl.server.callback.handler.class", "sasl"],
   ["socket.request.max.bytes", "socketRequestMaxBytes"],
+  ["ssl.cipher.suites", undefined],
   ["ssl.client.auth", undefined],
+  ["ssl.enabled.protocols", undefined],
+  ["ssl.keystore.key", "tls"],
+  ["ssl.keystore.location", "tls"],
   ["transaction.two.phase.commit.enable", undefined],
 ]);
 
@@ -151,6 +155,9 @@ export function findUnsupported(definition: ConfigDefinition, value: string): st
   }
   if (name === "replica.selector.class" && value.trim() !== RACK_AWARE_SELECTOR) {
     return `The fake cluster has no replica selector other than ${RACK_AWARE_SELECTOR}.`;
+  }
+  if (name === "auto.leader.rebalance.enable" && formatValue(definition, value) === "true") {
+    return `The fake cluster does not implement ${name}. Use setLeader() or ElectLeaders.`;
   }
   if (!UNSUPPORTED.has(name) || formatValue(definition, value) === defaultValue) return undefined;
   const option = UNSUPPORTED.get(name);

@@ -1,7 +1,8 @@
-// Computes the leader and ISR changes when a broker leaves or returns, for min.insync.replicas=1.
+// Computes the leader and ISR changes when a broker leaves or returns.
 
 import type { PartitionChangeRecord } from "../../protocol/messages/partition-change-record.ts";
 import type { FakePartition } from "../cluster_state.ts";
+import { expandIsr, isUnderMinIsr } from "../isr.ts";
 import { advanceReassignment } from "../reassignment.ts";
 import type { LoggedClusterState } from "./logged_cluster_state.ts";
 import { encodeBrokerChange, encodePartitionChange } from "./records.ts";
@@ -32,15 +33,16 @@ export function createLeaveRecords(
   brokerId: number,
   isClean: boolean,
 ): Uint8Array[] {
-  const isrChanges = changePartitions(cluster, (partition) => {
+  const isrChanges = changePartitions(cluster, (partition, topic) => {
     if (!partition.isr.includes(brokerId)) return undefined;
     const isr = partition.isr.filter((id) => id !== brokerId);
-    if (isr.length === 0) {
-      const eligibleLeaderReplicas = isClean ? [brokerId] : null;
-      return { isr, leader: -1, eligibleLeaderReplicas, lastKnownElr: [brokerId] };
-    }
-    if (partition.leaderId !== brokerId) return { isr };
-    return { isr, leader: partition.replicas.find((id) => isr.includes(id)) ?? -1 };
+    // Below the minimum, the high watermark stops, so the broker keeps every committed record.
+    const isEligible = isClean && isUnderMinIsr(cluster, topic, { ...partition, isr });
+    const elr = isEligible ? [...partition.eligibleLeaderReplicas, brokerId] : null;
+    const change = { isr, eligibleLeaderReplicas: elr?.sort((a, b) => a - b) ?? null };
+    if (isr.length === 0) return { ...change, leader: -1, lastKnownElr: [brokerId] };
+    if (partition.leaderId !== brokerId) return change;
+    return { ...change, leader: partition.replicas.find((id) => isr.includes(id)) ?? -1 };
   });
   const elrChanges = changePartitions(cluster, (partition) => {
     const elr = partition.eligibleLeaderReplicas;
@@ -56,7 +58,12 @@ export function createRejoinRecords(cluster: LoggedClusterState, brokerId: numbe
     if (partition.leaderId >= 0) return undefined;
     const { eligibleLeaderReplicas: elr, lastKnownElr } = partition;
     const elected = { isr: [brokerId], leader: brokerId, lastKnownElr: [] };
-    if (elr.includes(brokerId)) return { ...elected, eligibleLeaderReplicas: [] };
+    if (elr.includes(brokerId)) {
+      return {
+        ...elected,
+        eligibleLeaderReplicas: elr.filter((id) => id !== brokerId),
+      };
+    }
     const isUncleanAllowed = partition.replicas.includes(brokerId) &&
       cluster.configs.topic(topic).getBoolean("unclean.leader.election.enable");
     if (isUncleanAllowed) {
@@ -67,15 +74,15 @@ export function createRejoinRecords(cluster: LoggedClusterState, brokerId: numbe
   }
   // All replicas of a fake partition share one log, so a follower catches up immediately.
   const isrChanges = changePartitions(cluster, (partition, topic) => {
-    const { leader: leaderId = partition.leaderId, isr = partition.isr } =
-      elect(partition, topic) ?? {};
+    const elected = { ...partition, leader: partition.leaderId, ...elect(partition, topic) };
+    const { leader: leaderId, isr } = elected;
     const joining = partition.replicas.filter((id) =>
       !isr.includes(id) &&
       (id === brokerId ||
         leaderId !== partition.leaderId && isActive(cluster.registrations.get(id)))
     );
     if (leaderId < 0 || joining.length === 0) return undefined;
-    const change = { isr: [...isr, ...joining] };
+    const change = expandIsr(cluster, topic, elected, joining);
     return { ...change, ...advanceReassignment({ ...partition, leaderId, ...change }) };
   });
   return [...changePartitions(cluster, elect), ...isrChanges];

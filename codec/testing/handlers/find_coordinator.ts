@@ -15,7 +15,7 @@ export const findCoordinatorHandler: ApiHandler = defineHandler(
       ? { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE }
       : INVALID_REQUEST_ERROR;
     const find = (key: string) => {
-      const node = isValidType ? cluster.findCoordinator(key) : undefined;
+      const node = isValidType ? cluster.findCoordinator(key, request.keyType) : undefined;
       const { nodeId = -1, host = "", port = -1 } = node ?? {};
       return { ...node ? { errorCode: ErrorCode.NONE } : failure, nodeId, host, port };
     };

@@ -9,14 +9,10 @@ import {
 import type { Batch } from "../../protocol/records/batch.ts";
 import { BATCH_LIMITS_MESSAGE, BatchReader } from "../batch_codec.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { isUnderMinIsr } from "../isr.ts";
 import { validateBatch } from "../log_validator.ts";
 import { parseBatch } from "../partition_log.ts";
-import {
-  findLeaderPartition,
-  FIRST_TOPIC_ID_VERSION,
-  getLeaderEndpoints,
-  isUnderMinIsr,
-} from "./shared.ts";
+import { findLeaderPartition, FIRST_TOPIC_ID_VERSION, getLeaderEndpoints } from "./shared.ts";
 import { expireProducers, validateTransactionalWrite } from "./transactions.ts";
 
 const FIRST_ZSTD_VERSION = 7;
@@ -106,7 +102,7 @@ function append(
   if (isUnknown && batch.baseSequence !== 0 && isBeforeKafka25(context)) {
     return fail(ErrorCode.UNKNOWN_PRODUCER_ID, log.startOffset);
   }
-  if (acks === -1 && isUnderMinIsr(context, topic.name, partition)) {
+  if (acks === -1 && isUnderMinIsr(context.cluster, topic.name, partition)) {
     return fail(ErrorCode.NOT_ENOUGH_REPLICAS, log.startOffset);
   }
   const target = { partitionName: `${topic.name}-${index}`, configs, nowMs: BigInt(Date.now()) };

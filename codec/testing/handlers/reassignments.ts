@@ -9,6 +9,7 @@ import {
 import { ListPartitionReassignmentsServer } from "../../protocol/messages/list-partition-reassignments.ts";
 import type { ClusterState, FakePartition, FakeTopic } from "../cluster_state.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
+import { expandIsr } from "../isr.ts";
 import {
   advanceReassignment,
   endReassignment,
@@ -97,11 +98,13 @@ function reassign(
   const caughtUp = addingReplicas.filter((id) =>
     partition.leaderId >= 0 && !partition.isr.includes(id) && !cluster.nodes.get(id)!.isFenced
   );
-  const isr = [...partition.isr, ...caughtUp];
-  cluster.changePartition(topic, partition, {
+  const change = {
     ...started,
-    isr,
-    ...advanceReassignment({ ...partition, ...started, isr }),
+    ...expandIsr(cluster, name, { ...partition, ...started }, caughtUp),
+  };
+  cluster.changePartition(topic, partition, {
+    ...change,
+    ...advanceReassignment({ ...partition, ...change }),
   });
 }
 

@@ -11,6 +11,7 @@ import type {
 } from "../cluster_state.ts";
 import { truncate } from "../groups/group.ts";
 import type { RequestContext } from "../handler.ts";
+import { isUnderMinIsr } from "../isr.ts";
 
 // The `authorizedOperations` bit fields of a broker without an authorizer (KIP-430).
 export const ALL_CLUSTER_OPERATIONS = 8096;
@@ -75,7 +76,7 @@ export function findLeaderPartition(
   const partition = topic?.partitions[index];
   if (!partition) return { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION };
   // Only requests can observe the high watermark, so this is early enough to update it.
-  partition.log.holdHighWatermark(isUnderMinIsr(context, topic.name, partition));
+  partition.log.holdHighWatermark(isUnderMinIsr(cluster, topic.name, partition));
   const { leaderId, leaderEpoch } = partition;
   const currentLeader = { leaderId, leaderEpoch };
   if (currentLeaderEpoch >= 0 && currentLeaderEpoch !== leaderEpoch) {
@@ -86,16 +87,6 @@ export function findLeaderPartition(
   return leaderId === nodeId || allowFollower && partition.replicas.includes(nodeId)
     ? { errorCode: ErrorCode.NONE, partition, topic }
     : { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER, currentLeader };
-}
-
-/** Returns whether the ISR is below `min.insync.replicas`, which Kafka caps at the replica count. */
-export function isUnderMinIsr(
-  { cluster }: RequestContext,
-  topic: string,
-  { isr, replicas }: FakePartition,
-): boolean {
-  return isr.length < replicas.length &&
-    isr.length < cluster.configs.topic(topic).getNumber("min.insync.replicas");
 }
 
 /** Returns the latest epoch of a partition up to `leaderEpoch` and its end offset, or -1 for both. */

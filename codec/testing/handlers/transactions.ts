@@ -1,6 +1,7 @@
 // Checks that several transaction handlers share.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { CoordinatorType } from "../../protocol/enums.ts";
 import type { FakePartition } from "../cluster_state.ts";
 import type { RequestContext } from "../handler.ts";
 import type { Participant, TransactionalProducer } from "../transaction_coordinator.ts";
@@ -11,8 +12,8 @@ export function validateTransactionalId(
   transactionalId: string,
 ): number | undefined {
   if (transactionalId === "") return ErrorCode.INVALID_REQUEST;
-  const isCoordinator = cluster.findCoordinator(transactionalId)?.nodeId === node.nodeId;
-  return isCoordinator ? undefined : ErrorCode.NOT_COORDINATOR;
+  const coordinator = cluster.findCoordinator(transactionalId, CoordinatorType.TRANSACTION);
+  return coordinator?.nodeId === node.nodeId ? undefined : ErrorCode.NOT_COORDINATOR;
 }
 
 /** Replaces PRODUCER_FENCED in the versions of an API that are older than that code (KIP-588). */

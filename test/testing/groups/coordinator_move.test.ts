@@ -1,6 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { CoordinatorType } from "../../../codec/protocol/enums.ts";
+import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinator.ts";
 import { FakeCluster } from "../../../codec/testing/mod.ts";
+import { call } from "../requests.ts";
 import { GroupHarness, groupId, ORDERS, SESSION_TIMEOUT_MS } from "./harness.ts";
 
 const { NONE, NOT_COORDINATOR, UNKNOWN_MEMBER_ID } = ErrorCode;
@@ -22,6 +25,37 @@ it("A broker that stops loses only its own groups", () => {
   const before = find();
   cluster.stop(2);
   expect(find()).toEqual(before.map((nodeId) => nodeId === 2 ? 3 : nodeId));
+});
+
+describe("A coordinator", () => {
+  const hasCoordinators = (cluster: FakeCluster) =>
+    [CoordinatorType.GROUP, CoordinatorType.TRANSACTION].map((keyType) => {
+      const request = { keyType, coordinatorKeys: ["b"] };
+      const [found] = call(cluster.broker(1), FindCoordinator, request).coordinators;
+      return found!.errorCode === NONE;
+    });
+
+  it("needs as many brokers as the replication factor of its topic", () => {
+    const defaultConfigs = {
+      "offsets.topic.replication.factor": "2",
+      "transaction.state.log.replication.factor": "3",
+    };
+    expect(
+      [1, 2, 3].map((brokers) => hasCoordinators(new FakeCluster({ brokers, defaultConfigs }))),
+    )
+      .toEqual([[false, false], [true, false], [true, true]]);
+  });
+
+  it("does not move without a second replica, or work below transaction.state.log.min.isr", () => {
+    const defaultConfigs = {
+      "offsets.topic.replication.factor": "1",
+      "transaction.state.log.min.isr": "3",
+    };
+    const cluster = new FakeCluster({ brokers: 3, defaultConfigs });
+    expect(hasCoordinators(cluster)).toEqual([true, true]);
+    cluster.stop(cluster.findCoordinator("b")!.nodeId);
+    expect(hasCoordinators(cluster)).toEqual([false, false]);
+  });
 });
 
 describe("FakeCluster.setCoordinator", () => {
