@@ -10,6 +10,7 @@ import { DescribeTopicPartitions } from "../../../codec/protocol/messages/descri
 import { ElectLeaders } from "../../../codec/protocol/messages/elect-leaders.ts";
 import { ListPartitionReassignments } from "../../../codec/protocol/messages/list-partition-reassignments.ts";
 import { eventually } from "../eventually.ts";
+import { createBatch, Topic } from "./helpers/topic.ts";
 import { listVersions, type Scenarios, type Side } from "./side.ts";
 
 const [PREFERRED, UNCLEAN] = [0, 1];
@@ -18,11 +19,18 @@ const [PREFERRED, UNCLEAN] = [0, 1];
 async function createPartition(side: Side, brokerIds: number[], suffix = "topic") {
   const name = side.name(suffix);
   const assignments = [{ partitionIndex: 0, brokerIds }];
-  await side.call(CreateTopics, {
-    topics: [{ name, numPartitions: -1, replicationFactor: -1, assignments, configs: [] }],
+  const configs = [{ name: "retention.ms", value: "-1" }];
+  const { topics } = await side.call(CreateTopics, {
+    topics: [{ name, numPartitions: -1, replicationFactor: -1, assignments, configs }],
   });
   const partition = {
     name,
+    /** Waits until a broker is the leader, and returns the topic with that broker as its target. */
+    async onLeader(nodeId: number) {
+      const topic = new Topic(side.broker(nodeId), name, topics[0]!.topicId);
+      await topic.waitForPartitions(1);
+      return topic;
+    },
     /** Waits for a state of the partition, and then records it with any ongoing reassignment. */
     async waitFor(leaderId: number, replicaNodes: number[], isr = replicaNodes) {
       const request = { topics: [{ name }] };
@@ -125,10 +133,11 @@ export const replicaScenarios: Scenarios = {
     await side.fails("REPLICA_NOT_AVAILABLE", side.broker(3).call(AlterReplicaLogDirs, { dirs }));
   },
 
-  async "keeps a reassignment in progress while a broker is down"(side) {
+  async "reassigns partitions and elects an unclean leader while a broker is down"(side) {
     const moved = await createPartition(side, [1, 2], "moved");
     const offline = await createPartition(side, [3], "offline");
     const preferred = await createPartition(side, [3, 1], "preferred");
+    await (await offline.onLeader(3)).produce(createBatch(2));
     await side.target.stop(3);
     try {
       await preferred.waitFor(1, [3, 1], [1]);
@@ -143,6 +152,11 @@ export const replicaScenarios: Scenarios = {
       await offline.waitFor(-1, [2, 3], []);
       await offline.elect(UNCLEAN);
       await offline.waitFor(2, [2, 3], [2]);
+      // The unclean election has lost the records.
+      const emptied = await offline.onLeader(2);
+      await side.fails("OFFSET_OUT_OF_RANGE", emptied.fetch({ fetchOffset: 2n }));
+      await emptied.produce(createBatch());
+      await emptied.fetch();
 
       await moved.reassign([3, 2]);
       await moved.waitFor(1, [3, 2, 1], [1, 2]);

@@ -5,7 +5,7 @@ import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinat
 import { SaslAuthenticate } from "../../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshake } from "../../../codec/protocol/messages/sasl-handshake.ts";
 import type { Api } from "../../../codec/protocol/wire/mod.ts";
-import { FakeBroker } from "../../../codec/testing/mod.ts";
+import { FakeBroker, type FakeCluster } from "../../../codec/testing/mod.ts";
 import { ConnectionClosedError, RawClient } from "../raw_client.ts";
 
 export type ErrorName = keyof typeof ErrorCode;
@@ -23,6 +23,8 @@ export interface Target {
   /** Performs a controlled shutdown. The scenario must start the broker again. */
   stop(nodeId: number): Promise<void>;
   start(nodeId: number): Promise<void>;
+  /** Only the fake has this. Kafka compacts topics and applies retention in the background. */
+  readonly cleaner?: Pick<FakeCluster, "applyRetention" | "compact">;
 }
 
 /** A recorded request and its response. */

@@ -13,12 +13,22 @@ export interface Targets {
   readonly close: () => Promise<void>;
 }
 
+/** The configs that both sides have. */
+const CONFIGS = {
+  "auto.leader.rebalance.enable": "false",
+  "connections.max.reauth.ms": "3600000",
+  "log.cleaner.backoff.ms": "200",
+  "log.retention.check.interval.ms": "500",
+  "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",
+};
+
 const KAFKA_EXTRA = [
+  ...Object.entries(CONFIGS).map(([name, value]) => `${name}=${value}`),
+  "log.initial.task.delay.ms=0",
   "group.initial.rebalance.delay.ms=0",
   "group.consumer.assignment.interval.ms=0",
   "group.consumer.assignor.offload.enable=false",
   "transaction.abort.timed.out.transaction.cleanup.interval.ms=100",
-  "connections.max.reauth.ms=3600000",
   "sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
 ].join("\n");
 
@@ -26,9 +36,9 @@ const FAKE_OPTIONS = {
   clusterId: CLUSTER_ID,
   brokers: [{ rack: "r1" }],
   defaultConfigs: {
+    ...CONFIGS,
     "auto.create.topics.enable": "false",
     "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-    "connections.max.reauth.ms": "3600000",
     "super.users": "User:ANONYMOUS;User:admin",
     "allow.everyone.if.no.acl.found": "true",
   },
@@ -48,9 +58,10 @@ export async function startOneBroker(): Promise<Targets> {
 }
 
 export async function startThreeBrokers(): Promise<Targets> {
-  const nodes = await Cluster.start({ KAFKA_EXTRA });
+  const nodes = await Cluster.start({ KAFKA_EXTRA: `${KAFKA_EXTRA}\ndelete.topic.enable=false` });
   const brokers = [{ rack: "r1" }, { rack: "r2" }, { rack: "r3" }];
-  const cluster = await startCluster({ ...FAKE_OPTIONS, brokers });
+  const defaultConfigs = { ...FAKE_OPTIONS.defaultConfigs, "delete.topic.enable": "false" };
+  const cluster = await startCluster({ ...FAKE_OPTIONS, brokers, defaultConfigs });
   return {
     kafka: await toKafkaTarget(nodes, nodes.ports),
     fake: toFakeTarget(cluster),
@@ -75,6 +86,7 @@ async function toKafkaTarget(nodes: Broker | Cluster, ports: readonly number[]):
 function toFakeTarget(cluster: RunningCluster): Target {
   return {
     isFake: true,
+    cleaner: cluster,
     ports: cluster.brokers.map(({ port }) => port),
     stop: (nodeId) => Promise.resolve(cluster.stop(nodeId)),
     async start(nodeId) {

@@ -2,8 +2,10 @@
 
 import { gzipSync } from "node:zlib";
 import { expect } from "vitest";
-import { OffsetSpec } from "../../../codec/protocol/enums.ts";
+import { IsolationLevel, OffsetSpec } from "../../../codec/protocol/enums.ts";
 import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
+import { DeleteTopics } from "../../../codec/protocol/messages/delete-topics.ts";
+import { DescribeTopicPartitions } from "../../../codec/protocol/messages/describe-topic-partitions.ts";
 import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { Produce } from "../../../codec/protocol/messages/produce.ts";
@@ -13,6 +15,7 @@ import {
   openBatch,
   readBatches,
 } from "../../../codec/protocol/records/mod.ts";
+import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
 import { eventually } from "../eventually.ts";
 import { createBatch, FIRST_TIMESTAMP, Topic } from "./helpers/topic.ts";
 import { listVersions, type Scenarios, type Side } from "./side.ts";
@@ -28,11 +31,14 @@ function encode(codec: BatchInit["codec"] & string, ...records: object[]): Promi
 }
 
 /** Returns the batches of partition 0. The response is not recorded, since its bytes can differ. */
-async function readLog(side: Side, { topicId }: Topic) {
-  const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 100_000 }];
-  const request = { maxWaitMs: 0, minBytes: 1, topics: [{ topicId, partitions }] };
-  const { responses } = await side.probe(Fetch, request);
-  return [...readBatches(responses[0]!.partitions[0]!.records)];
+async function readLog(side: Side, topic: Topic) {
+  return [...readBatches((await probeFetch(side, topic)).records)];
+}
+
+async function probeFetch(side: Side, { topicId }: Topic, fetchOffset = 0n, rackId = "") {
+  const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 100_000 }];
+  const request = { maxWaitMs: 0, minBytes: 1, rackId, topics: [{ topicId, partitions }] };
+  return (await side.probe(Fetch, request)).responses[0]!.partitions[0]!;
 }
 
 export const topicConfigScenarios: Scenarios = {
@@ -47,6 +53,59 @@ export const topicConfigScenarios: Scenarios = {
       await topic.produce(await encode(codec, { key: KEY }));
     }
     await side.fails("POLICY_VIOLATION", topic.deleteRecords(1n));
+  },
+
+  async "compacts a topic"(side) {
+    const topic = await Topic.create(side, 1, "topic", {
+      "cleanup.policy": "compact",
+      "min.cleanable.dirty.ratio": "0",
+      "segment.ms": "1000",
+    });
+    const [a, b, c, d] = [1, 2, 3, 4].map((key) => ({ key: Uint8Array.of(key), value: KEY }));
+    await topic.produce(await encode("none", a!));
+    await topic.produce(await encode("none", a!, b!, c!, d!));
+    await topic.produce(await encode("none", a!));
+    await topic.produce(await encode("lz4", c!, { ...d, value: null }, c!));
+    // Kafka compacts only closed segments. A later timestamp starts a new one.
+    const last = { key: Uint8Array.of(5), value: KEY, timestamp: FIRST_TIMESTAMP + 2000n };
+    await topic.produce(await encode("none", last));
+    side.target.cleaner?.compact(topic.name);
+    await eventually(async () => expect((await readLog(side, topic))[0]!.baseOffset).toBe(1n));
+
+    for (const fetchOffset of [0n, 3n, 5n, 9n]) {
+      await topic.fetch({ fetchOffset, partitionMaxBytes: 1 });
+    }
+    await topic.listOffset(OffsetSpec.EARLIEST);
+    await topic.listOffset(FIRST_TIMESTAMP);
+    const batch = (await readLog(side, topic))[2]!;
+    expect(batch).toMatchObject({ baseOffset: 6n, codec: "lz4" });
+    expect(batch.deleteHorizonMs).toBeGreaterThan(Date.now());
+    expect(await openBatch(batch)).toMatchObject([{ offset: 7n, value: null }, { offset: 8n }]);
+  },
+
+  async "deletes the records that are beyond retention"(side) {
+    const old = await encode("none", {}, {});
+    const recent = await encode("none", { timestamp: BigInt(Date.now()) });
+    const cases = [
+      [{ "retention.ms": "3600000" }, recent, 2n],
+      [{ "retention.ms": "3600000" }, old, 4n],
+      [{ "retention.bytes": `${recent.length}` }, recent, 2n],
+    ] as const;
+    for (const [i, [configs, second, startOffset]] of cases.entries()) {
+      const topic = await Topic.create(side, 1, `${i}`, { ...configs, "segment.ms": "3600000" });
+      // Kafka can delete a batch before it responds, so these responses are not compared.
+      for (const records of [old, second]) {
+        const topicData = [{ topicId: topic.topicId, partitionData: [{ index: 0, records }] }];
+        await side.probe(Produce, { acks: -1, timeoutMs: 30_000, topicData });
+      }
+      side.target.cleaner?.applyRetention(topic.name);
+      await eventually(async () => {
+        expect((await probeFetch(side, topic, startOffset)).logStartOffset).toBe(startOffset);
+      });
+      await side.fails("OFFSET_OUT_OF_RANGE", topic.fetch({ fetchOffset: startOffset - 1n }));
+      await topic.listOffset(OffsetSpec.EARLIEST);
+      await topic.listOffset(OffsetSpec.LATEST);
+    }
   },
 
   async "limits timestamps"(side) {
@@ -180,12 +239,41 @@ export const followerScenarios: Scenarios = {
     await side.fails("OFFSET_OUT_OF_RANGE", follower!.fetch({ fetchOffset: 3n }));
   },
 
+  async "redirects a consumer to the follower in its rack"(side) {
+    const [leader, follower] = await createReplicated(side, 1);
+    await leader!.produce(createBatch(2));
+    await eventually(async () => {
+      expect((await probeFetch(side, leader!, 0n, "r2")).preferredReadReplica).toBe(2);
+      expect((await readLog(side.broker(2), follower!)).length).toBe(1);
+    });
+    for (const rackId of ["", "r1", "r2", "r3"]) {
+      for (const topic of [leader!, follower!]) await topic.fetch({ rackId });
+    }
+    await leader!.fetch({ rackId: "r2", fetchOffset: 2n });
+    await leader!.fetch({ rackId: "r2", isolationLevel: IsolationLevel.READ_COMMITTED });
+    await side.fails("OFFSET_OUT_OF_RANGE", leader!.fetch({ rackId: "r2", fetchOffset: 3n }));
+  },
+
+  async "keeps a topic if delete.topic.enable is false"(side) {
+    const { name, topicId } = (await createReplicated(side, 1))[0]!;
+    for (const version of listVersions(DeleteTopics)) {
+      const request = version < 6
+        ? { topicNames: [name, "unknown"] }
+        : { topics: [{ name: null, topicId }, { name: "unknown", topicId: ZERO_UUID }] };
+      await side.fails(
+        version < 3 ? "INVALID_REQUEST" : "TOPIC_DELETION_DISABLED",
+        side.call(DeleteTopics, { ...request, timeoutMs: 30_000 }, version),
+      );
+    }
+  },
+
   async "enforces min.insync.replicas"(side) {
     const topic = (await createReplicated(side, 2))[0]!;
     await topic.produce(createBatch());
     await side.target.stop(2);
     try {
       await waitForIsr(side, topic.name, 1);
+      await side.call(DescribeTopicPartitions, { topics: [{ name: topic.name }] });
       await side.fails("NOT_ENOUGH_REPLICAS", topic.produce(createBatch()));
       await topic.produce(createBatch(), { acks: 1 });
       await topic.fetch();
@@ -194,6 +282,7 @@ export const followerScenarios: Scenarios = {
       await side.target.start(2);
     }
     await waitForIsr(side, topic.name, 2);
+    await side.call(DescribeTopicPartitions, { topics: [{ name: topic.name }] });
     await eventually(async () => expect((await readLog(side, topic)).length).toBe(2));
   },
 };

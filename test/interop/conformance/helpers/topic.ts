@@ -65,11 +65,11 @@ export class Topic {
     const name = side.name(suffix);
     // The records have old timestamps. Kafka must not delete them, or start a new segment for a
     // transaction marker, because a fetch stops at the end of a segment.
-    const configs = [
-      { name: "retention.ms", value: "-1" },
-      { name: "segment.ms", value: `${Number.MAX_SAFE_INTEGER}` },
-      ...Object.entries(extraConfigs).map(([name, value]) => ({ name, value })),
-    ];
+    const configs = Object.entries({
+      "retention.ms": "-1",
+      "segment.ms": `${Number.MAX_SAFE_INTEGER}`,
+      ...extraConfigs,
+    }).map(([name, value]) => ({ name, value }));
     const topics = [{ name, numPartitions, replicationFactor: 1, assignments: [], configs }];
     const response = await side.call(CreateTopics, { topics });
     const topic = new Topic(side, name, response.topics[0]!.topicId);
