@@ -1,5 +1,6 @@
 import { ErrorCode } from "../protocol/catalog/constants.ts";
 import { ConfigResourceType, ConfigSource, CoordinatorType } from "../protocol/enums.ts";
+import { readBatches } from "../protocol/records/read_batches.ts";
 import { formatUuid } from "../protocol/wire/uuid.ts";
 import { ChangeNotifier } from "./change_notifier.ts";
 import { ConfigStore, type FakeConfigs } from "./configs/config_store.ts";
@@ -433,9 +434,13 @@ export function applyPartitionChange(partition: FakePartition, change: Partition
   if (leader === undefined) return;
   partition.leaderId = leader;
   partition.leaderEpoch++;
-  if (isr.length > 0 || [-1, ...eligibleLeaderReplicas, ...lastKnownElr].includes(leader)) return;
-  // An unclean election loses the records that the new leader has not copied.
-  log.truncate(replicaEndOffsets.get(leader) ?? 0n);
+  if (isr.length > 0 || leader < 0 || lastKnownElr.includes(leader)) return;
+  // A leader from outside the ISR loses the records that it has not copied. If it is eligible, no
+  // marker among them was acknowledged. Kafka would write those again, so the fake keeps the log.
+  const endOffset = replicaEndOffsets.get(leader) ?? 0n;
+  const lacksMarker = eligibleLeaderReplicas.includes(leader) &&
+    [...readBatches(log.read(endOffset))].some(({ isControl }) => isControl);
+  if (!lacksMarker) log.truncate(endOffset);
   for (const [id, end] of replicaEndOffsets) {
     if (end > log.endOffset) replicaEndOffsets.set(id, log.endOffset);
   }

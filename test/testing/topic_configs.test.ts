@@ -187,12 +187,24 @@ describe("A fake topic", () => {
     const cluster = createCluster({ "min.insync.replicas": "2" });
     const partition = cluster.topic("t")!.partitions[0]!;
     cluster.stop(2);
+    cluster.appendRecords("t", ["lost"]);
     cluster.stop(1);
     expect(partition).toMatchObject({ leaderId: -1, eligibleLeaderReplicas: [1, 2] });
     cluster.start(2);
     expect(partition).toMatchObject({ leaderId: 2, eligibleLeaderReplicas: [1] });
     cluster.start(1);
     expect(partition).toMatchObject({ isr: [2, 1], eligibleLeaderReplicas: [] });
+    expect(partition.log.endOffset).toBe(0n);
+  });
+  it("keeps a transaction marker that an eligible leader has not copied", () => {
+    const cluster = createCluster({ "min.insync.replicas": "2" });
+    const abort = { timestamp: 1n, key: new Uint8Array(4), value: new Uint8Array(6) };
+    const producer = { isTransactional: true, producerId: 1n, producerEpoch: 0 };
+    cluster.stop(2);
+    getLog(cluster).append(encodePlainBatch({ ...producer, isControl: true, records: [abort] }));
+    cluster.stop(1);
+    cluster.start(2);
+    expect([cluster.findLeader("t", 0), getLog(cluster).endOffset]).toEqual([2, 1n]);
   });
 });
 
