@@ -823,9 +823,8 @@ export interface AlterPartitionResponseTopicDataInit {
  */
 export interface AlterPartitionResponse {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
-   * responds at once and reads no more requests from the connection for this long, so the client
-   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
+   * A delay imposed by a quota, in milliseconds. The KRaft controller does not throttle this API,
+   * so it is 0.
    *
    * Type int32, versions 0+.
    *
@@ -865,9 +864,8 @@ export interface AlterPartitionResponse {
  */
 export interface AlterPartitionResponseInit {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
-   * responds at once and reads no more requests from the connection for this long, so the client
-   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
+   * A delay imposed by a quota, in milliseconds. The KRaft controller does not throttle this API,
+   * so it is 0.
    *
    * See {@linkcode AlterPartitionResponse.throttleTimeMs}.
    */

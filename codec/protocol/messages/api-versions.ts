@@ -108,8 +108,9 @@ export const ApiVersionsRequestCodec: MessageCodec<ApiVersionsRequest, ApiVersio
  */
 export interface ApiVersionsRequest {
   /**
-   * Identifies the client library in the broker's metrics. Characters other than letters, digits,
-   * dots and hyphens cause INVALID_REQUEST (42).
+   * Identifies the client library in the broker's metrics. It must start and end with a letter or
+   * digit, and can also contain dots and hyphens. Anything else, including an empty string, fails
+   * with INVALID_REQUEST (42).
    *
    * Type string, versions 3+, ignorable.
    *
@@ -117,8 +118,8 @@ export interface ApiVersionsRequest {
    */
   clientSoftwareName: string;
   /**
-   * Identifies the release of the client library in the broker's metrics. The same characters are
-   * allowed as in `clientSoftwareName`.
+   * Identifies the release of the client library in the broker's metrics. It must have the same
+   * form as `clientSoftwareName`, so it cannot be empty.
    *
    * Type string, versions 3+, ignorable.
    *
@@ -127,7 +128,8 @@ export interface ApiVersionsRequest {
   clientSoftwareVersion: string;
   /**
    * The cluster that the client expects to reach, or null to skip the check. A broker of another
-   * cluster returns REBOOTSTRAP_REQUIRED (129).
+   * cluster returns REBOOTSTRAP_REQUIRED (129). Setting only one of this and `nodeId` fails with
+   * INVALID_REQUEST (42).
    *
    * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
@@ -136,7 +138,7 @@ export interface ApiVersionsRequest {
   clusterId: string | null;
   /**
    * The node that the client expects to reach, or -1 to skip the check. Any other node returns
-   * REBOOTSTRAP_REQUIRED (129).
+   * REBOOTSTRAP_REQUIRED (129). It must be -1 exactly if `clusterId` is null.
    *
    * Type int32, versions 5+, default -1, ignorable.
    *
@@ -159,29 +161,31 @@ export interface ApiVersionsRequest {
  */
 export interface ApiVersionsRequestInit {
   /**
-   * Identifies the client library in the broker's metrics. Characters other than letters, digits,
-   * dots and hyphens cause INVALID_REQUEST (42).
+   * Identifies the client library in the broker's metrics. It must start and end with a letter or
+   * digit, and can also contain dots and hyphens. Anything else, including an empty string, fails
+   * with INVALID_REQUEST (42).
    *
    * See {@linkcode ApiVersionsRequest.clientSoftwareName}.
    */
   clientSoftwareName?: string | undefined;
   /**
-   * Identifies the release of the client library in the broker's metrics. The same characters are
-   * allowed as in `clientSoftwareName`.
+   * Identifies the release of the client library in the broker's metrics. It must have the same
+   * form as `clientSoftwareName`, so it cannot be empty.
    *
    * See {@linkcode ApiVersionsRequest.clientSoftwareVersion}.
    */
   clientSoftwareVersion?: string | undefined;
   /**
    * The cluster that the client expects to reach, or null to skip the check. A broker of another
-   * cluster returns REBOOTSTRAP_REQUIRED (129).
+   * cluster returns REBOOTSTRAP_REQUIRED (129). Setting only one of this and `nodeId` fails with
+   * INVALID_REQUEST (42).
    *
    * See {@linkcode ApiVersionsRequest.clusterId}.
    */
   clusterId?: string | null | undefined;
   /**
    * The node that the client expects to reach, or -1 to skip the check. Any other node returns
-   * REBOOTSTRAP_REQUIRED (129).
+   * REBOOTSTRAP_REQUIRED (129). It must be -1 exactly if `clusterId` is null.
    *
    * See {@linkcode ApiVersionsRequest.nodeId}.
    */
@@ -361,7 +365,8 @@ export interface ApiVersionsResponseSupportedFeatureKey {
    */
   minVersion: number;
   /**
-   * The highest level of the feature that this node can run.
+   * The highest level of the feature that this node can run, inclusive. UpdateFeatures cannot
+   * finalize a higher level while the node is registered.
    *
    * Type int16, versions 3+.
    *
@@ -390,7 +395,8 @@ export interface ApiVersionsResponseSupportedFeatureKeyInit {
    */
   minVersion: number;
   /**
-   * The highest level of the feature that this node can run.
+   * The highest level of the feature that this node can run, inclusive. UpdateFeatures cannot
+   * finalize a higher level while the node is registered.
    *
    * See {@linkcode ApiVersionsResponseSupportedFeatureKey.maxVersion}.
    */
@@ -484,8 +490,9 @@ export interface ApiVersionsResponse {
    */
   apiKeys: readonly ApiVersionsResponseApiVersion[];
   /**
-   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 2,
-   * the broker responds at once and the client must wait before its next request.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * Type int32, versions 1+, ignorable.
    *
@@ -519,7 +526,8 @@ export interface ApiVersionsResponse {
    */
   finalizedFeatures: readonly ApiVersionsResponseFinalizedFeatureKey[];
   /**
-   * Whether the KRaft quorum is ready to take over a cluster from ZooKeeper.
+   * Whether this controller is configured to migrate a cluster from ZooKeeper (KIP-866). Kafka 4
+   * always returns false.
    *
    * Type bool, versions 3+, tag 3 in 3+, default false, ignorable.
    *
@@ -557,8 +565,9 @@ export interface ApiVersionsResponseInit {
    */
   apiKeys: readonly ApiVersionsResponseApiVersionInit[];
   /**
-   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 2,
-   * the broker responds at once and the client must wait before its next request.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * See {@linkcode ApiVersionsResponse.throttleTimeMs}.
    */
@@ -584,7 +593,8 @@ export interface ApiVersionsResponseInit {
    */
   finalizedFeatures?: readonly ApiVersionsResponseFinalizedFeatureKeyInit[] | undefined;
   /**
-   * Whether the KRaft quorum is ready to take over a cluster from ZooKeeper.
+   * Whether this controller is configured to migrate a cluster from ZooKeeper (KIP-866). Kafka 4
+   * always returns false.
    *
    * See {@linkcode ApiVersionsResponse.zkMigrationReady}.
    */

@@ -137,7 +137,8 @@ export interface BrokerRegistrationRequestListener {
    */
   name: string;
   /**
-   * The host name or IP address at which this listener can be reached.
+   * The host name or IP address from the broker's `advertised.listeners`, which Metadata returns to
+   * clients of this listener.
    *
    * Type string, versions 0+.
    *
@@ -145,7 +146,8 @@ export interface BrokerRegistrationRequestListener {
    */
   host: string;
   /**
-   * The TCP port at which this listener can be reached, from 0 to 65535.
+   * The TCP port from the broker's `advertised.listeners`, which can differ from the port that it
+   * binds to.
    *
    * Type uint16, versions 0+.
    *
@@ -177,13 +179,15 @@ export interface BrokerRegistrationRequestListenerInit {
    */
   name: string;
   /**
-   * The host name or IP address at which this listener can be reached.
+   * The host name or IP address from the broker's `advertised.listeners`, which Metadata returns to
+   * clients of this listener.
    *
    * See {@linkcode BrokerRegistrationRequestListener.host}.
    */
   host: string;
   /**
-   * The TCP port at which this listener can be reached, from 0 to 65535.
+   * The TCP port from the broker's `advertised.listeners`, which can differ from the port that it
+   * binds to.
    *
    * See {@linkcode BrokerRegistrationRequestListener.port}.
    */
@@ -219,7 +223,8 @@ export interface BrokerRegistrationRequestFeature {
    */
   minSupportedVersion: number;
   /**
-   * The highest level of the feature that the broker can run.
+   * The highest level of the feature that the broker can run, inclusive. While the broker is
+   * registered, UpdateFeatures cannot finalize a higher level.
    *
    * Type int16, versions 0+.
    *
@@ -248,7 +253,8 @@ export interface BrokerRegistrationRequestFeatureInit {
    */
   minSupportedVersion: number;
   /**
-   * The highest level of the feature that the broker can run.
+   * The highest level of the feature that the broker can run, inclusive. While the broker is
+   * registered, UpdateFeatures cannot finalize a higher level.
    *
    * See {@linkcode BrokerRegistrationRequestFeature.maxSupportedVersion}.
    */
@@ -320,7 +326,7 @@ export interface BrokerRegistrationRequest {
   rack: string | null;
   /**
    * Whether the broker still runs in ZooKeeper mode and is registering as part of a migration to
-   * KRaft.
+   * KRaft. Kafka 4 rejects true with BROKER_ID_NOT_REGISTERED (102).
    *
    * Type bool, versions 1+, default false.
    *
@@ -413,7 +419,7 @@ export interface BrokerRegistrationRequestInit {
   rack: string | null;
   /**
    * Whether the broker still runs in ZooKeeper mode and is registering as part of a migration to
-   * KRaft.
+   * KRaft. Kafka 4 rejects true with BROKER_ID_NOT_REGISTERED (102).
    *
    * See {@linkcode BrokerRegistrationRequest.isMigratingZkBroker}.
    */

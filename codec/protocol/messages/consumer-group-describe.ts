@@ -613,7 +613,7 @@ export interface ConsumerGroupDescribeResponseDescribedGroup {
   members: readonly ConsumerGroupDescribeResponseMember[];
   /**
    * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
-   * is allowed. It is -2147483648 if it was not requested.
+   * is allowed. It is -2147483648 if it was not requested or the group has an error.
    *
    * Type int32, versions 0+, default -2147483648.
    *
@@ -686,7 +686,7 @@ export interface ConsumerGroupDescribeResponseDescribedGroupInit {
   members: readonly ConsumerGroupDescribeResponseMemberInit[];
   /**
    * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
-   * is allowed. It is -2147483648 if it was not requested.
+   * is allowed. It is -2147483648 if it was not requested or the group has an error.
    *
    * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.authorizedOperations}.
    */

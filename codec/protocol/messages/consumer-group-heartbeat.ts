@@ -216,8 +216,8 @@ export interface ConsumerGroupHeartbeatRequest {
    */
   instanceId: string | null;
   /**
-   * The consumer's `client.rack` config, which an assignor can use to prefer nearby replicas. Null
-   * means that there is none or keeps the last value. An empty string is rejected.
+   * The consumer's `client.rack` config, for custom assignors; Kafka's own ignore it. Null means
+   * that there is none or keeps the last value. An empty string is rejected.
    *
    * Type string, versions 0+, nullable in 0+, default null.
    *
@@ -244,9 +244,9 @@ export interface ConsumerGroupHeartbeatRequest {
    */
   subscribedTopicNames: readonly string[] | null;
   /**
-   * A pattern in RE2/J syntax that the coordinator matches against topic names. Null keeps the last
-   * pattern, and an empty string removes it. A malformed one fails with INVALID_REGULAR_EXPRESSION
-   * (128).
+   * A pattern in RE2/J syntax that the coordinator matches against the topics that the client may
+   * describe. Null keeps the last pattern, and an empty string removes it. A malformed one fails
+   * with INVALID_REGULAR_EXPRESSION (128).
    *
    * Type string, versions 1+, nullable in 1+, default null.
    *
@@ -320,8 +320,8 @@ export interface ConsumerGroupHeartbeatRequestInit {
    */
   instanceId?: string | null | undefined;
   /**
-   * The consumer's `client.rack` config, which an assignor can use to prefer nearby replicas. Null
-   * means that there is none or keeps the last value. An empty string is rejected.
+   * The consumer's `client.rack` config, for custom assignors; Kafka's own ignore it. Null means
+   * that there is none or keeps the last value. An empty string is rejected.
    *
    * See {@linkcode ConsumerGroupHeartbeatRequest.rackId}.
    */
@@ -342,9 +342,9 @@ export interface ConsumerGroupHeartbeatRequestInit {
    */
   subscribedTopicNames?: readonly string[] | null | undefined;
   /**
-   * A pattern in RE2/J syntax that the coordinator matches against topic names. Null keeps the last
-   * pattern, and an empty string removes it. A malformed one fails with INVALID_REGULAR_EXPRESSION
-   * (128).
+   * A pattern in RE2/J syntax that the coordinator matches against the topics that the client may
+   * describe. Null keeps the last pattern, and an empty string removes it. A malformed one fails
+   * with INVALID_REGULAR_EXPRESSION (128).
    *
    * See {@linkcode ConsumerGroupHeartbeatRequest.subscribedTopicRegex}.
    */
@@ -630,9 +630,10 @@ export interface ConsumerGroupHeartbeatResponse {
    */
   throttleTimeMs: number;
   /**
-   * 0 if the heartbeat was accepted. Besides coordinator and fencing errors, there are fatal ones,
-   * such as GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81), UNRELEASED_INSTANCE_ID
-   * (111) and UNSUPPORTED_ASSIGNOR (112).
+   * 0 if the heartbeat was accepted. Fatal errors include GROUP_AUTHORIZATION_FAILED (30),
+   * GROUP_MAX_SIZE_REACHED (81), FENCED_INSTANCE_ID (82), UNRELEASED_INSTANCE_ID (111) and
+   * UNSUPPORTED_ASSIGNOR (112). After TOPIC_AUTHORIZATION_FAILED (29), the member can continue once
+   * it has the permission.
    *
    * Type int16, versions 0+.
    *
@@ -709,9 +710,10 @@ export interface ConsumerGroupHeartbeatResponseInit {
    */
   throttleTimeMs: number;
   /**
-   * 0 if the heartbeat was accepted. Besides coordinator and fencing errors, there are fatal ones,
-   * such as GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81), UNRELEASED_INSTANCE_ID
-   * (111) and UNSUPPORTED_ASSIGNOR (112).
+   * 0 if the heartbeat was accepted. Fatal errors include GROUP_AUTHORIZATION_FAILED (30),
+   * GROUP_MAX_SIZE_REACHED (81), FENCED_INSTANCE_ID (82), UNRELEASED_INSTANCE_ID (111) and
+   * UNSUPPORTED_ASSIGNOR (112). After TOPIC_AUTHORIZATION_FAILED (29), the member can continue once
+   * it has the permission.
    *
    * See {@linkcode ConsumerGroupHeartbeatResponse.errorCode}.
    */

@@ -110,8 +110,8 @@ export const ConsumerGroupRegularExpressionValueCodec: MessageCodec<
  */
 export interface ConsumerGroupRegularExpressionValue {
   /**
-   * The names of the matching topics, sorted. They count as subscribed for every member that uses
-   * the pattern.
+   * The names of the matching topics, sorted, without those that the member that triggered the
+   * match may not describe. They count as subscribed for every member that uses the pattern.
    *
    * Type []string, versions 0+.
    *
@@ -151,8 +151,8 @@ export interface ConsumerGroupRegularExpressionValue {
  */
 export interface ConsumerGroupRegularExpressionValueInit {
   /**
-   * The names of the matching topics, sorted. They count as subscribed for every member that uses
-   * the pattern.
+   * The names of the matching topics, sorted, without those that the member that triggered the
+   * match may not describe. They count as subscribed for every member that uses the pattern.
    *
    * See {@linkcode ConsumerGroupRegularExpressionValue.topics}.
    */

@@ -195,7 +195,8 @@ export interface ControllerRegistrationRequestFeature {
    */
   name: string;
   /**
-   * The lowest level of the feature with which this controller can run, inclusive.
+   * The lowest level of the feature that this controller can run, inclusive. 0 means that it can
+   * also run with the feature disabled.
    *
    * Type int16, versions 0+.
    *
@@ -203,7 +204,8 @@ export interface ControllerRegistrationRequestFeature {
    */
   minSupportedVersion: number;
   /**
-   * The highest level of the feature with which this controller can run, inclusive.
+   * The highest level of the feature that this controller can run, inclusive. While the controller
+   * is registered, UpdateFeatures cannot finalize a higher level.
    *
    * Type int16, versions 0+.
    *
@@ -225,13 +227,15 @@ export interface ControllerRegistrationRequestFeatureInit {
    */
   name: string;
   /**
-   * The lowest level of the feature with which this controller can run, inclusive.
+   * The lowest level of the feature that this controller can run, inclusive. 0 means that it can
+   * also run with the feature disabled.
    *
    * See {@linkcode ControllerRegistrationRequestFeature.minSupportedVersion}.
    */
   minSupportedVersion: number;
   /**
-   * The highest level of the feature with which this controller can run, inclusive.
+   * The highest level of the feature that this controller can run, inclusive. While the controller
+   * is registered, UpdateFeatures cannot finalize a higher level.
    *
    * See {@linkcode ControllerRegistrationRequestFeature.maxSupportedVersion}.
    */

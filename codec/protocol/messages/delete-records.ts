@@ -138,8 +138,9 @@ export interface DeleteRecordsRequestPartitionInit {
 /** A struct in DeleteRecordsRequest, versions 0-2. */
 export interface DeleteRecordsRequestTopic {
   /**
-   * The topic to delete records from. If its `cleanup.policy` is only `compact`, its partitions
-   * fail with POLICY_VIOLATION (44).
+   * The topic to delete records from. Its partitions fail with POLICY_VIOLATION (44) if its
+   * `cleanup.policy` is only `compact`, and with INVALID_TOPIC_EXCEPTION (17) if it is an internal
+   * topic.
    *
    * Type string, versions 0+, entity type topicName.
    *
@@ -163,8 +164,9 @@ export interface DeleteRecordsRequestTopic {
  */
 export interface DeleteRecordsRequestTopicInit {
   /**
-   * The topic to delete records from. If its `cleanup.policy` is only `compact`, its partitions
-   * fail with POLICY_VIOLATION (44).
+   * The topic to delete records from. Its partitions fail with POLICY_VIOLATION (44) if its
+   * `cleanup.policy` is only `compact`, and with INVALID_TOPIC_EXCEPTION (17) if it is an internal
+   * topic.
    *
    * See {@linkcode DeleteRecordsRequestTopic.name}.
    */

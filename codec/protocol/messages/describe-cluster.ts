@@ -5,7 +5,8 @@
  *
  * Reads the cluster ID and the list of brokers, without the topics that Metadata returns
  * (KIP-700). An admin client sends it to any broker or, from version 1, to a controller to list
- * the controllers (KIP-919). It requires no permission.
+ * the controllers (KIP-919). A broker requires no permission, but a controller requires `ALTER`
+ * on the cluster.
  *
  * @module
  */
@@ -111,7 +112,8 @@ export const DescribeClusterRequestCodec: MessageCodec<
 /**
  * Reads the cluster ID and the list of brokers, without the topics that Metadata returns
  * (KIP-700). An admin client sends it to any broker or, from version 1, to a controller to list
- * the controllers (KIP-919). It requires no permission.
+ * the controllers (KIP-919). A broker requires no permission, but a controller requires `ALTER`
+ * on the cluster.
  *
  * A request with API key 60. Versions: 0-2. Flexible versions: 0+.
  */
@@ -152,7 +154,8 @@ export interface DescribeClusterRequest {
 /**
  * Reads the cluster ID and the list of brokers, without the topics that Metadata returns
  * (KIP-700). An admin client sends it to any broker or, from version 1, to a controller to list
- * the controllers (KIP-919). It requires no permission.
+ * the controllers (KIP-919). A broker requires no permission, but a controller requires `ALTER`
+ * on the cluster.
  *
  * The input for encoding DescribeClusterRequest. Omitted fields get their default value.
  */
@@ -433,7 +436,8 @@ export interface DescribeClusterResponse {
    */
   controllerId: number;
   /**
-   * The brokers or the controllers, depending on `endpointType`, with their addresses.
+   * The brokers or the controllers, depending on `endpointType`, with their addresses for the
+   * listener that received the request. Brokers that lack that listener are left out.
    *
    * Type []DescribeClusterBroker, versions 0+.
    *
@@ -441,8 +445,9 @@ export interface DescribeClusterResponse {
    */
   brokers: readonly DescribeClusterResponseBroker[];
   /**
-   * What the client may do on the cluster, as a bit mask in which bit n is set if ACL operation n
-   * is allowed. It is -2147483648 if it was not requested.
+   * What the client may do on the cluster, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is 0 without the `DESCRIBE` permission, and -2147483648 if it was not requested
+   * or there is an error.
    *
    * Type int32, versions 0+, default -2147483648.
    *
@@ -503,14 +508,16 @@ export interface DescribeClusterResponseInit {
    */
   controllerId?: number | undefined;
   /**
-   * The brokers or the controllers, depending on `endpointType`, with their addresses.
+   * The brokers or the controllers, depending on `endpointType`, with their addresses for the
+   * listener that received the request. Brokers that lack that listener are left out.
    *
    * See {@linkcode DescribeClusterResponse.brokers}.
    */
   brokers: readonly DescribeClusterResponseBrokerInit[];
   /**
-   * What the client may do on the cluster, as a bit mask in which bit n is set if ACL operation n
-   * is allowed. It is -2147483648 if it was not requested.
+   * What the client may do on the cluster, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is 0 without the `DESCRIBE` permission, and -2147483648 if it was not requested
+   * or there is an error.
    *
    * See {@linkcode DescribeClusterResponse.clusterAuthorizedOperations}.
    */
@@ -650,7 +657,8 @@ function writeDescribeClusterResponse(
  *
  * Reads the cluster ID and the list of brokers, without the topics that Metadata returns
  * (KIP-700). An admin client sends it to any broker or, from version 1, to a controller to list
- * the controllers (KIP-919). It requires no permission.
+ * the controllers (KIP-919). A broker requires no permission, but a controller requires `ALTER`
+ * on the cluster.
  *
  * Returns the cluster ID, the nodes with their addresses, and the node to send controller
  * requests to. MISMATCHED_ENDPOINT_TYPE (114) means that the client connected to a controller

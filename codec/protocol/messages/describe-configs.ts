@@ -495,8 +495,8 @@ export interface DescribeConfigsResponseResourceResult {
    */
   configSource: number;
   /**
-   * Whether the setting is a secret, such as a password. The broker does not return the values of
-   * secrets.
+   * Whether the broker withholds the value, as it does for passwords and for any setting whose type
+   * it does not know, such as that of a plugin.
    *
    * Type bool, versions 0+.
    *
@@ -572,8 +572,8 @@ export interface DescribeConfigsResponseResourceResultInit {
    */
   configSource?: number | undefined;
   /**
-   * Whether the setting is a secret, such as a password. The broker does not return the values of
-   * secrets.
+   * Whether the broker withholds the value, as it does for passwords and for any setting whose type
+   * it does not know, such as that of a plugin.
    *
    * See {@linkcode DescribeConfigsResponseResourceResult.isSensitive}.
    */
@@ -700,8 +700,9 @@ export interface DescribeConfigsResponseResultInit {
  */
 export interface DescribeConfigsResponse {
   /**
-   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 2,
-   * the broker responds at once and the client must wait before its next request.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * Type int32, versions 0+.
    *
@@ -731,8 +732,9 @@ export interface DescribeConfigsResponse {
  */
 export interface DescribeConfigsResponseInit {
   /**
-   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 2,
-   * the broker responds at once and the client must wait before its next request.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * See {@linkcode DescribeConfigsResponse.throttleTimeMs}.
    */

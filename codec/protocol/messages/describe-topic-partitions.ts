@@ -469,8 +469,8 @@ export interface DescribeTopicPartitionsResponsePartition {
    */
   replicaNodes: readonly number[];
   /**
-   * The node IDs of the in-sync replicas, which have caught up with the leader. They include the
-   * leader.
+   * The node IDs of the in-sync replicas, including the leader. While there is no leader, it can be
+   * empty or name a broker that is down.
    *
    * Type []int32, versions 0+, entity type brokerId.
    *
@@ -498,8 +498,8 @@ export interface DescribeTopicPartitionsResponsePartition {
    */
   lastKnownElr: readonly number[] | null;
   /**
-   * The node IDs of the replicas that are unavailable because their broker or log directory is
-   * down.
+   * The node IDs of the replicas whose broker or log directory is down, or whose broker lacks the
+   * listener that received the request.
    *
    * Type []int32, versions 0+, ignorable, entity type brokerId.
    *
@@ -549,8 +549,8 @@ export interface DescribeTopicPartitionsResponsePartitionInit {
    */
   replicaNodes: readonly number[];
   /**
-   * The node IDs of the in-sync replicas, which have caught up with the leader. They include the
-   * leader.
+   * The node IDs of the in-sync replicas, including the leader. While there is no leader, it can be
+   * empty or name a broker that is down.
    *
    * See {@linkcode DescribeTopicPartitionsResponsePartition.isrNodes}.
    */
@@ -572,8 +572,8 @@ export interface DescribeTopicPartitionsResponsePartitionInit {
    */
   lastKnownElr?: readonly number[] | null | undefined;
   /**
-   * The node IDs of the replicas that are unavailable because their broker or log directory is
-   * down.
+   * The node IDs of the replicas whose broker or log directory is down, or whose broker lacks the
+   * listener that received the request.
    *
    * See {@linkcode DescribeTopicPartitionsResponsePartition.offlineReplicas}.
    */

@@ -344,8 +344,8 @@ export interface DescribeTransactionsResponseTransactionState {
    */
   producerId: bigint;
   /**
-   * Increases when the producer ID is initialized again, so that brokers can reject requests from
-   * an earlier instance.
+   * The current epoch, which fences earlier instances of the producer. It increases on
+   * InitProducerId, on a timeout and, with `transaction.version` 2, after every transaction.
    *
    * Type int16, versions 0+.
    *
@@ -412,8 +412,8 @@ export interface DescribeTransactionsResponseTransactionStateInit {
    */
   producerId: bigint;
   /**
-   * Increases when the producer ID is initialized again, so that brokers can reject requests from
-   * an earlier instance.
+   * The current epoch, which fences earlier instances of the producer. It increases on
+   * InitProducerId, on a timeout and, with `transaction.version` 2, after every transaction.
    *
    * See {@linkcode DescribeTransactionsResponseTransactionState.producerEpoch}.
    */

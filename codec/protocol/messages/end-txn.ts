@@ -104,8 +104,8 @@ export interface EndTxnRequest {
    */
   transactionalId: string;
   /**
-   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
-   * open transactions by it.
+   * The ID from InitProducerId or, with `transaction.version` 2, from the previous EndTxn response.
+   * A wrong one fails with INVALID_PRODUCER_ID_MAPPING (49).
    *
    * Type int64, versions 0+, entity type producerId.
    *
@@ -113,8 +113,8 @@ export interface EndTxnRequest {
    */
   producerId: bigint;
   /**
-   * Increases when the producer ID is initialized again, so that brokers can reject requests from
-   * an earlier instance.
+   * The epoch from InitProducerId or, with `transaction.version` 2, from the previous EndTxn
+   * response. The coordinator uses it to fence earlier instances of the producer.
    *
    * Type int16, versions 0+.
    *
@@ -154,15 +154,15 @@ export interface EndTxnRequestInit {
    */
   transactionalId: string;
   /**
-   * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
-   * open transactions by it.
+   * The ID from InitProducerId or, with `transaction.version` 2, from the previous EndTxn response.
+   * A wrong one fails with INVALID_PRODUCER_ID_MAPPING (49).
    *
    * See {@linkcode EndTxnRequest.producerId}.
    */
   producerId: bigint;
   /**
-   * Increases when the producer ID is initialized again, so that brokers can reject requests from
-   * an earlier instance.
+   * The epoch from InitProducerId or, with `transaction.version` 2, from the previous EndTxn
+   * response. The coordinator uses it to fence earlier instances of the producer.
    *
    * See {@linkcode EndTxnRequest.producerEpoch}.
    */
@@ -250,8 +250,8 @@ export const EndTxnResponseCodec: MessageCodec<EndTxnResponse, EndTxnResponseIni
 /**
  * Confirms that the coordinator has durably stored the decision. It writes the markers
  * afterwards, so consumers may not see the records yet. The producer retries after
- * CONCURRENT_TRANSACTIONS (51) and coordinator errors, must abort after TRANSACTION_ABORTABLE
- * (120), and cannot continue after PRODUCER_FENCED (90).
+ * CONCURRENT_TRANSACTIONS (51) and coordinator errors, and aborts if a commit fails with
+ * TRANSACTION_ABORTABLE (120). That error on an abort is fatal, as is PRODUCER_FENCED (90).
  *
  * A response with API key 26. Versions: 0-5. Flexible versions: 3+.
  */
@@ -303,8 +303,8 @@ export interface EndTxnResponse {
 /**
  * Confirms that the coordinator has durably stored the decision. It writes the markers
  * afterwards, so consumers may not see the records yet. The producer retries after
- * CONCURRENT_TRANSACTIONS (51) and coordinator errors, must abort after TRANSACTION_ABORTABLE
- * (120), and cannot continue after PRODUCER_FENCED (90).
+ * CONCURRENT_TRANSACTIONS (51) and coordinator errors, and aborts if a commit fails with
+ * TRANSACTION_ABORTABLE (120). That error on an abort is fatal, as is PRODUCER_FENCED (90).
  *
  * The input for encoding EndTxnResponse. Omitted fields get their default value.
  */
@@ -383,8 +383,8 @@ function writeEndTxnResponse(w: Writer, m: EndTxnResponseInit, version: number):
  *
  * Confirms that the coordinator has durably stored the decision. It writes the markers
  * afterwards, so consumers may not see the records yet. The producer retries after
- * CONCURRENT_TRANSACTIONS (51) and coordinator errors, must abort after TRANSACTION_ABORTABLE
- * (120), and cannot continue after PRODUCER_FENCED (90).
+ * CONCURRENT_TRANSACTIONS (51) and coordinator errors, and aborts if a commit fails with
+ * TRANSACTION_ABORTABLE (120). That error on an abort is fatal, as is PRODUCER_FENCED (90).
  *
  * See {@linkcode EndTxnRequest} and {@linkcode EndTxnResponse} for the fields.
  */

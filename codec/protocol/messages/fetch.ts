@@ -484,9 +484,9 @@ export interface FetchRequest {
    */
   minBytes: number;
   /**
-   * A soft limit on the bytes of records in the whole response, from `fetch.max.bytes`. The first
-   * batch of the first partition with data is returned even if it is larger, so that the reader
-   * makes progress (KIP-74).
+   * A soft limit on the bytes of records in the whole response, from `fetch.max.bytes`. The broker
+   * lowers it to its own config of that name. The first batch of the first partition with data is
+   * returned even if it is larger (KIP-74).
    *
    * Type int32, versions 3+, default 2147483647, ignorable.
    *
@@ -602,9 +602,9 @@ export interface FetchRequestInit {
    */
   minBytes: number;
   /**
-   * A soft limit on the bytes of records in the whole response, from `fetch.max.bytes`. The first
-   * batch of the first partition with data is returned even if it is larger, so that the reader
-   * makes progress (KIP-74).
+   * A soft limit on the bytes of records in the whole response, from `fetch.max.bytes`. The broker
+   * lowers it to its own config of that name. The first batch of the first partition with data is
+   * returned even if it is larger (KIP-74).
    *
    * See {@linkcode FetchRequest.maxBytes}.
    */
@@ -1546,9 +1546,10 @@ export interface FetchResponseNodeEndpointInit {
 
 /**
  * Returns record batches and the current offsets of each partition. After OFFSET_OUT_OF_RANGE
- * (1), a consumer resets its position according to `auto.offset.reset`. After
- * NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74), it finds the new leader, and after a
- * session error it sends a full fetch.
+ * (1), a consumer resets its position according to `auto.offset.reset`, unless it was reading
+ * from a follower, in which case it tries the leader first. After NOT_LEADER_OR_FOLLOWER (6) or
+ * FENCED_LEADER_EPOCH (74), it finds the new leader, and after a session error it sends a full
+ * fetch.
  *
  * A response with API key 1. Versions: 0-18. Flexible versions: 12+.
  */
@@ -1574,9 +1575,9 @@ export interface FetchResponse {
    */
   errorCode: number;
   /**
-   * The fetch session to use in the next request (KIP-227). It is 0 if the broker keeps no session,
-   * for example because none was requested or its cache is full, and the next fetch must then be a
-   * full one.
+   * The fetch session to use in the next request (KIP-227). It is 0 if none was requested, the
+   * broker's cache is full or a full fetch was throttled, and the next fetch must then be a full
+   * one.
    *
    * Type int32, versions 7+, default 0.
    *
@@ -1585,7 +1586,8 @@ export interface FetchResponse {
   sessionId: number;
   /**
    * The results, grouped by topic; a topic can appear more than once. An incremental response omits
-   * partitions that have no records, no error and no change to their offsets.
+   * partitions that have no records, no error and no change to their offsets. It is empty if the
+   * fetch was throttled.
    *
    * Type []FetchableTopicResponse, versions 0+.
    *
@@ -1609,9 +1611,10 @@ export interface FetchResponse {
 
 /**
  * Returns record batches and the current offsets of each partition. After OFFSET_OUT_OF_RANGE
- * (1), a consumer resets its position according to `auto.offset.reset`. After
- * NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74), it finds the new leader, and after a
- * session error it sends a full fetch.
+ * (1), a consumer resets its position according to `auto.offset.reset`, unless it was reading
+ * from a follower, in which case it tries the leader first. After NOT_LEADER_OR_FOLLOWER (6) or
+ * FENCED_LEADER_EPOCH (74), it finds the new leader, and after a session error it sends a full
+ * fetch.
  *
  * The input for encoding FetchResponse. Omitted fields get their default value.
  */
@@ -1633,16 +1636,17 @@ export interface FetchResponseInit {
    */
   errorCode?: number | undefined;
   /**
-   * The fetch session to use in the next request (KIP-227). It is 0 if the broker keeps no session,
-   * for example because none was requested or its cache is full, and the next fetch must then be a
-   * full one.
+   * The fetch session to use in the next request (KIP-227). It is 0 if none was requested, the
+   * broker's cache is full or a full fetch was throttled, and the next fetch must then be a full
+   * one.
    *
    * See {@linkcode FetchResponse.sessionId}.
    */
   sessionId?: number | undefined;
   /**
    * The results, grouped by topic; a topic can appear more than once. An incremental response omits
-   * partitions that have no records, no error and no change to their offsets.
+   * partitions that have no records, no error and no change to their offsets. It is empty if the
+   * fetch was throttled.
    *
    * See {@linkcode FetchResponse.responses}.
    */
@@ -2126,9 +2130,10 @@ function newFetchResponseSnapshotId(): FetchResponseSnapshotId {
  * versions 0 to 3.
  *
  * Returns record batches and the current offsets of each partition. After OFFSET_OUT_OF_RANGE
- * (1), a consumer resets its position according to `auto.offset.reset`. After
- * NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74), it finds the new leader, and after a
- * session error it sends a full fetch.
+ * (1), a consumer resets its position according to `auto.offset.reset`, unless it was reading
+ * from a follower, in which case it tries the leader first. After NOT_LEADER_OR_FOLLOWER (6) or
+ * FENCED_LEADER_EPOCH (74), it finds the new leader, and after a session error it sends a full
+ * fetch.
  *
  * See {@linkcode FetchRequest} and {@linkcode FetchResponse} for the fields.
  */

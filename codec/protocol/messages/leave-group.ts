@@ -354,8 +354,8 @@ export interface LeaveGroupResponseMemberResponse {
    */
   memberId: string;
   /**
-   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
-   * (KIP-345). It is null for a dynamic member.
+   * The instance ID from the request. It is null if the request selected the member by `memberId`
+   * alone, even if that member is static.
    *
    * Type string, versions 3+, nullable in 3+.
    *
@@ -387,8 +387,8 @@ export interface LeaveGroupResponseMemberResponseInit {
    */
   memberId: string;
   /**
-   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
-   * (KIP-345). It is null for a dynamic member.
+   * The instance ID from the request. It is null if the request selected the member by `memberId`
+   * alone, even if that member is static.
    *
    * See {@linkcode LeaveGroupResponseMemberResponse.groupInstanceId}.
    */

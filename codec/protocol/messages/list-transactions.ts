@@ -134,7 +134,8 @@ export interface ListTransactionsRequest {
   producerIdFilters: readonly bigint[];
   /**
    * Includes only transactions that started more than this many milliseconds ago, or -1 for all
-   * (KIP-994). Finished transactions pass too, so combine it with `stateFilters` to find open ones.
+   * (KIP-994). Finished transactions and IDs that have started none pass too, so combine it with
+   * `stateFilters` to find open ones.
    *
    * Type int64, versions 1+, default -1.
    *
@@ -181,7 +182,8 @@ export interface ListTransactionsRequestInit {
   producerIdFilters?: readonly bigint[] | undefined;
   /**
    * Includes only transactions that started more than this many milliseconds ago, or -1 for all
-   * (KIP-994). Finished transactions pass too, so combine it with `stateFilters` to find open ones.
+   * (KIP-994). Finished transactions and IDs that have started none pass too, so combine it with
+   * `stateFilters` to find open ones.
    *
    * See {@linkcode ListTransactionsRequest.durationFilter}.
    */

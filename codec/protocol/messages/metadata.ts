@@ -107,8 +107,8 @@ export const MetadataRequestCodec: MessageCodec<MetadataRequest, MetadataRequest
 /** A struct in MetadataRequest, versions 0-13. */
 export interface MetadataRequestTopic {
   /**
-   * Selects the topic by ID, which works reliably only from version 12. Use the zero UUID to select
-   * it by name.
+   * Selects the topic by ID, which requires version 12. Use the zero UUID to select it by name. If
+   * any entry has an ID, the broker ignores the entries that have only a name.
    *
    * Type uuid, versions 10+, ignorable.
    *
@@ -130,8 +130,8 @@ export interface MetadataRequestTopic {
 /** The input for encoding MetadataRequestTopic. Omitted fields get their default value. */
 export interface MetadataRequestTopicInit {
   /**
-   * Selects the topic by ID, which works reliably only from version 12. Use the zero UUID to select
-   * it by name.
+   * Selects the topic by ID, which requires version 12. Use the zero UUID to select it by name. If
+   * any entry has an ID, the broker ignores the entries that have only a name.
    *
    * See {@linkcode MetadataRequestTopic.topicId}.
    */
@@ -492,8 +492,8 @@ export interface MetadataResponsePartition {
    */
   partitionIndex: number;
   /**
-   * The node ID of the broker to produce to and, by default, to fetch from. It is -1 while the
-   * partition has no leader.
+   * The node ID of the broker to produce to and, by default, to fetch from. It is -1 if the
+   * partition has no leader, or if the leader lacks the listener that received the request.
    *
    * Type int32, versions 0+, entity type brokerId.
    *
@@ -518,8 +518,8 @@ export interface MetadataResponsePartition {
    */
   replicaNodes: readonly number[];
   /**
-   * The node IDs of the in-sync replicas, which have caught up with the leader. They include the
-   * leader.
+   * The node IDs of the in-sync replicas, including the leader. While there is no leader, it can be
+   * empty or name a broker that is down.
    *
    * Type []int32, versions 0+, entity type brokerId.
    *
@@ -527,8 +527,8 @@ export interface MetadataResponsePartition {
    */
   isrNodes: readonly number[];
   /**
-   * The node IDs of the replicas that are unavailable because their broker or log directory is
-   * down.
+   * The node IDs of the replicas whose broker or log directory is down, or whose broker lacks the
+   * listener that received the request.
    *
    * Type []int32, versions 5+, ignorable, entity type brokerId.
    *
@@ -557,8 +557,8 @@ export interface MetadataResponsePartitionInit {
    */
   partitionIndex: number;
   /**
-   * The node ID of the broker to produce to and, by default, to fetch from. It is -1 while the
-   * partition has no leader.
+   * The node ID of the broker to produce to and, by default, to fetch from. It is -1 if the
+   * partition has no leader, or if the leader lacks the listener that received the request.
    *
    * See {@linkcode MetadataResponsePartition.leaderId}.
    */
@@ -577,15 +577,15 @@ export interface MetadataResponsePartitionInit {
    */
   replicaNodes: readonly number[];
   /**
-   * The node IDs of the in-sync replicas, which have caught up with the leader. They include the
-   * leader.
+   * The node IDs of the in-sync replicas, including the leader. While there is no leader, it can be
+   * empty or name a broker that is down.
    *
    * See {@linkcode MetadataResponsePartition.isrNodes}.
    */
   isrNodes: readonly number[];
   /**
-   * The node IDs of the replicas that are unavailable because their broker or log directory is
-   * down.
+   * The node IDs of the replicas whose broker or log directory is down, or whose broker lacks the
+   * listener that received the request.
    *
    * See {@linkcode MetadataResponsePartition.offlineReplicas}.
    */
@@ -597,8 +597,9 @@ export interface MetadataResponsePartitionInit {
 /** A struct in MetadataResponse, versions 0-13. */
 export interface MetadataResponseTopic {
   /**
-   * 0 if the topic was found. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
-   * TOPIC_AUTHORIZATION_FAILED (29) and UNKNOWN_TOPIC_ID (100).
+   * 0 if the topic was found. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), UNKNOWN_TOPIC_ID
+   * (100), and TOPIC_AUTHORIZATION_FAILED (29) if the client may not describe the topic or, with
+   * automatic creation, create it.
    *
    * Type int16, versions 0+.
    *
@@ -606,8 +607,8 @@ export interface MetadataResponseTopic {
    */
   errorCode: number;
   /**
-   * The name of the topic. From version 12, it is null if a requested topic ID could not be
-   * resolved.
+   * The name of the topic. From version 12, it is null if the topic was requested by ID and does
+   * not exist or the client may not describe it.
    *
    * Type string, versions 0+, nullable in 12+, entity type topicName.
    *
@@ -641,8 +642,9 @@ export interface MetadataResponseTopic {
    */
   partitions: readonly MetadataResponsePartition[];
   /**
-   * What the client may do on this topic, as a bit mask in which bit n is set if ACL operation n is
-   * allowed. It is -2147483648 if it was not requested.
+   * What the client may do on this topic, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is -2147483648 if it was not requested, the topic ID is unknown or authorization
+   * failed.
    *
    * Type int32, versions 8+, default -2147483648.
    *
@@ -656,15 +658,16 @@ export interface MetadataResponseTopic {
 /** The input for encoding MetadataResponseTopic. Omitted fields get their default value. */
 export interface MetadataResponseTopicInit {
   /**
-   * 0 if the topic was found. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
-   * TOPIC_AUTHORIZATION_FAILED (29) and UNKNOWN_TOPIC_ID (100).
+   * 0 if the topic was found. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), UNKNOWN_TOPIC_ID
+   * (100), and TOPIC_AUTHORIZATION_FAILED (29) if the client may not describe the topic or, with
+   * automatic creation, create it.
    *
    * See {@linkcode MetadataResponseTopic.errorCode}.
    */
   errorCode: number;
   /**
-   * The name of the topic. From version 12, it is null if a requested topic ID could not be
-   * resolved.
+   * The name of the topic. From version 12, it is null if the topic was requested by ID and does
+   * not exist or the client may not describe it.
    *
    * See {@linkcode MetadataResponseTopic.name}.
    */
@@ -690,8 +693,9 @@ export interface MetadataResponseTopicInit {
    */
   partitions: readonly MetadataResponsePartitionInit[];
   /**
-   * What the client may do on this topic, as a bit mask in which bit n is set if ACL operation n is
-   * allowed. It is -2147483648 if it was not requested.
+   * What the client may do on this topic, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is -2147483648 if it was not requested, the topic ID is unknown or authorization
+   * failed.
    *
    * See {@linkcode MetadataResponseTopic.topicAuthorizedOperations}.
    */
@@ -710,8 +714,9 @@ export interface MetadataResponseTopicInit {
  */
 export interface MetadataResponse {
   /**
-   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 6,
-   * the broker responds at once and the client must wait before its next request.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * Type int32, versions 3+, ignorable.
    *
@@ -719,7 +724,8 @@ export interface MetadataResponse {
    */
   throttleTimeMs: number;
   /**
-   * The live brokers, with their addresses for the listener that received the request.
+   * The live brokers, with their addresses for the listener that received the request. Brokers that
+   * lack that listener are left out.
    *
    * Type []MetadataResponseBroker, versions 0+.
    *
@@ -754,8 +760,8 @@ export interface MetadataResponse {
    */
   topics: readonly MetadataResponseTopic[];
   /**
-   * What the client may do on the cluster, as a bit mask in which bit n is set if ACL operation n
-   * is allowed. It is -2147483648 if it was not requested.
+   * What the client may do on the cluster, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is 0 without the `DESCRIBE` permission, and -2147483648 if it was not requested.
    *
    * Type int32, versions 8-10, default -2147483648.
    *
@@ -787,14 +793,16 @@ export interface MetadataResponse {
  */
 export interface MetadataResponseInit {
   /**
-   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 6,
-   * the broker responds at once and the client must wait before its next request.
+   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
+   * responds at once and reads no more requests from the connection for this long, so the client
+   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
    * See {@linkcode MetadataResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
   /**
-   * The live brokers, with their addresses for the listener that received the request.
+   * The live brokers, with their addresses for the listener that received the request. Brokers that
+   * lack that listener are left out.
    *
    * See {@linkcode MetadataResponse.brokers}.
    */
@@ -821,8 +829,8 @@ export interface MetadataResponseInit {
    */
   topics: readonly MetadataResponseTopicInit[];
   /**
-   * What the client may do on the cluster, as a bit mask in which bit n is set if ACL operation n
-   * is allowed. It is -2147483648 if it was not requested.
+   * What the client may do on the cluster, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is 0 without the `DESCRIBE` permission, and -2147483648 if it was not requested.
    *
    * See {@linkcode MetadataResponse.clusterAuthorizedOperations}.
    */

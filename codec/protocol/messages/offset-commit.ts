@@ -293,8 +293,8 @@ export interface OffsetCommitRequest {
    */
   memberId: string;
   /**
-   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
-   * (KIP-345). It is null for a dynamic member.
+   * The `group.instance.id` config of a static member (KIP-345). It is null for a dynamic member,
+   * and for a non-member such as an admin client.
    *
    * Type string, versions 7+, nullable in 7+, default null.
    *
@@ -356,8 +356,8 @@ export interface OffsetCommitRequestInit {
    */
   memberId?: string | undefined;
   /**
-   * The `group.instance.id` config of a static member, which keeps its assignment across restarts
-   * (KIP-345). It is null for a dynamic member.
+   * The `group.instance.id` config of a static member (KIP-345). It is null for a dynamic member,
+   * and for a non-member such as an admin client.
    *
    * See {@linkcode OffsetCommitRequest.groupInstanceId}.
    */

@@ -609,8 +609,9 @@ export interface OffsetFetchResponsePartition {
    */
   partitionIndex: number;
   /**
-   * The offset of the next record that the group should read, or -1 if none was committed or it has
-   * expired. A consumer then applies `auto.offset.reset`.
+   * The offset of the next record that the group should read. It is -1 if the partition has an
+   * error. Otherwise, -1 means that none was committed or it has expired, and a consumer applies
+   * `auto.offset.reset`.
    *
    * Type int64, versions 0-7.
    *
@@ -659,8 +660,9 @@ export interface OffsetFetchResponsePartitionInit {
    */
   partitionIndex: number;
   /**
-   * The offset of the next record that the group should read, or -1 if none was committed or it has
-   * expired. A consumer then applies `auto.offset.reset`.
+   * The offset of the next record that the group should read. It is -1 if the partition has an
+   * error. Otherwise, -1 means that none was committed or it has expired, and a consumer applies
+   * `auto.offset.reset`.
    *
    * See {@linkcode OffsetFetchResponsePartition.committedOffset}.
    */
@@ -747,8 +749,9 @@ export interface OffsetFetchResponsePartitions {
    */
   partitionIndex: number;
   /**
-   * The offset of the next record that the group should read, or -1 if none was committed or it has
-   * expired. A consumer then applies `auto.offset.reset`.
+   * The offset of the next record that the group should read. It is -1 if the partition has an
+   * error. Otherwise, -1 means that none was committed or it has expired, and a consumer applies
+   * `auto.offset.reset`.
    *
    * Type int64, versions 8+.
    *
@@ -797,8 +800,9 @@ export interface OffsetFetchResponsePartitionsInit {
    */
   partitionIndex: number;
   /**
-   * The offset of the next record that the group should read, or -1 if none was committed or it has
-   * expired. A consumer then applies `auto.offset.reset`.
+   * The offset of the next record that the group should read. It is -1 if the partition has an
+   * error. Otherwise, -1 means that none was committed or it has expired, and a consumer applies
+   * `auto.offset.reset`.
    *
    * See {@linkcode OffsetFetchResponsePartitions.committedOffset}.
    */
@@ -899,7 +903,8 @@ export interface OffsetFetchResponseGroup {
    */
   groupId: string;
   /**
-   * The group's committed offsets, grouped by topic. It is empty if the group has an error.
+   * The group's committed offsets, grouped by topic. It is empty if the group has an error. If all
+   * offsets were requested, topics that the client may not describe are omitted.
    *
    * Type []OffsetFetchResponseTopics, versions 8+.
    *
@@ -931,7 +936,8 @@ export interface OffsetFetchResponseGroupInit {
    */
   groupId: string;
   /**
-   * The group's committed offsets, grouped by topic. It is empty if the group has an error.
+   * The group's committed offsets, grouped by topic. It is empty if the group has an error. If all
+   * offsets were requested, topics that the client may not describe are omitted.
    *
    * See {@linkcode OffsetFetchResponseGroup.topics}.
    */

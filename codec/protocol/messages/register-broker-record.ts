@@ -122,7 +122,8 @@ export interface RegisterBrokerRecordBrokerEndpoint {
    */
   name: string;
   /**
-   * The host name or IP address at which this listener can be reached.
+   * The host name or IP address from the broker's `advertised.listeners`, which Metadata returns to
+   * clients of this listener.
    *
    * Type string, versions 0+.
    *
@@ -130,7 +131,8 @@ export interface RegisterBrokerRecordBrokerEndpoint {
    */
   host: string;
   /**
-   * The TCP port at which this listener can be reached, from 0 to 65535.
+   * The TCP port from the broker's `advertised.listeners`, which can differ from the port that it
+   * binds to.
    *
    * Type uint16, versions 0+.
    *
@@ -162,13 +164,15 @@ export interface RegisterBrokerRecordBrokerEndpointInit {
    */
   name: string;
   /**
-   * The host name or IP address at which this listener can be reached.
+   * The host name or IP address from the broker's `advertised.listeners`, which Metadata returns to
+   * clients of this listener.
    *
    * See {@linkcode RegisterBrokerRecordBrokerEndpoint.host}.
    */
   host: string;
   /**
-   * The TCP port at which this listener can be reached, from 0 to 65535.
+   * The TCP port from the broker's `advertised.listeners`, which can differ from the port that it
+   * binds to.
    *
    * See {@linkcode RegisterBrokerRecordBrokerEndpoint.port}.
    */
@@ -296,7 +300,8 @@ export interface RegisterBrokerRecord {
    */
   endPoints: readonly RegisterBrokerRecordBrokerEndpoint[];
   /**
-   * The range of levels that the broker can run for each feature.
+   * The range of levels that the broker can run for each feature. The controller rejects an
+   * UpdateFeatures request for a level outside it, even while the broker is down.
    *
    * Type []BrokerFeature, versions 0+.
    *
@@ -404,7 +409,8 @@ export interface RegisterBrokerRecordInit {
    */
   endPoints: readonly RegisterBrokerRecordBrokerEndpointInit[];
   /**
-   * The range of levels that the broker can run for each feature.
+   * The range of levels that the broker can run for each feature. The controller rejects an
+   * UpdateFeatures request for a level outside it, even while the broker is down.
    *
    * See {@linkcode RegisterBrokerRecord.features}.
    */

@@ -546,7 +546,7 @@ export interface ShareGroupDescribeResponseDescribedGroup {
   members: readonly ShareGroupDescribeResponseMember[];
   /**
    * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
-   * is allowed. It is -2147483648 if it was not requested.
+   * is allowed. It is -2147483648 if it was not requested or the group has an error.
    *
    * Type int32, versions 0+, default -2147483648.
    *
@@ -618,7 +618,7 @@ export interface ShareGroupDescribeResponseDescribedGroupInit {
   members: readonly ShareGroupDescribeResponseMemberInit[];
   /**
    * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
-   * is allowed. It is -2147483648 if it was not requested.
+   * is allowed. It is -2147483648 if it was not requested or the group has an error.
    *
    * See {@linkcode ShareGroupDescribeResponseDescribedGroup.authorizedOperations}.
    */

@@ -116,8 +116,8 @@ export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfo {
    */
   topicId: string;
   /**
-   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
-   * hyphens.
+   * The name of the topic, or `<UNKNOWN>` if the coordinator could not find `topicId` in the
+   * cluster's metadata.
    *
    * Type string, versions 0+.
    *
@@ -149,8 +149,8 @@ export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit {
    */
   topicId: string;
   /**
-   * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
-   * hyphens.
+   * The name of the topic, or `<UNKNOWN>` if the coordinator could not find `topicId` in the
+   * cluster's metadata.
    *
    * See {@linkcode ShareGroupStatePartitionMetadataValueTopicPartitionsInfo.topicName}.
    */

@@ -855,8 +855,8 @@ export interface StreamsGroupDescribeResponseMember {
    */
   userEndpoint: StreamsGroupDescribeResponseEndpoint | null;
   /**
-   * The instance's `client.tag.` configs, such as its zone, by which standby tasks can be spread
-   * across locations.
+   * The instance's `client.tag.` configs, such as its zone. They are available to the assignor, but
+   * Kafka's `sticky` assignor ignores them.
    *
    * Type []KeyValue, versions 0+.
    *
@@ -979,8 +979,8 @@ export interface StreamsGroupDescribeResponseMemberInit {
    */
   userEndpoint?: StreamsGroupDescribeResponseEndpointInit | null | undefined;
   /**
-   * The instance's `client.tag.` configs, such as its zone, by which standby tasks can be spread
-   * across locations.
+   * The instance's `client.tag.` configs, such as its zone. They are available to the assignor, but
+   * Kafka's `sticky` assignor ignores them.
    *
    * See {@linkcode StreamsGroupDescribeResponseMember.clientTags}.
    */
@@ -1045,7 +1045,8 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionNode {
    */
   nodeType: number;
   /**
-   * The names of the topics that a source node reads. It is empty for processors and sinks.
+   * The names of the topics that a source node reads. It is empty for processors and sinks, and can
+   * be empty for a source whose topics are not known in advance.
    *
    * Type []string, versions 1+, entity type topicName.
    *
@@ -1102,7 +1103,8 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionNodeInit {
    */
   nodeType: number;
   /**
-   * The names of the topics that a source node reads. It is empty for processors and sinks.
+   * The names of the topics that a source node reads. It is empty for processors and sinks, and can
+   * be empty for a source whose topics are not known in advance.
    *
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.sourceTopics}.
    */
@@ -1347,7 +1349,7 @@ export interface StreamsGroupDescribeResponseDescribedGroup {
   members: readonly StreamsGroupDescribeResponseMember[];
   /**
    * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
-   * is allowed. It is -2147483648 if it was not requested.
+   * is allowed. It is -2147483648 if it was not requested or the group has an error.
    *
    * Type int32, versions 0+, default -2147483648.
    *
@@ -1449,7 +1451,7 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
   members: readonly StreamsGroupDescribeResponseMemberInit[];
   /**
    * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
-   * is allowed. It is -2147483648 if it was not requested.
+   * is allowed. It is -2147483648 if it was not requested or the group has an error.
    *
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.authorizedOperations}.
    */

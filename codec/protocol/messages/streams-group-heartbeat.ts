@@ -770,8 +770,8 @@ export interface StreamsGroupHeartbeatRequest {
    */
   userEndpoint: StreamsGroupHeartbeatRequestEndpoint | null;
   /**
-   * The instance's `client.tag.` configs, such as its zone, by which standby tasks can be spread
-   * across locations. Null keeps the last tags.
+   * The instance's `client.tag.` configs, such as its zone. They are available to the assignor, but
+   * Kafka's `sticky` assignor ignores them. Null keeps the last tags.
    *
    * Type []KeyValue, versions 0+, nullable in 0+, default null.
    *
@@ -915,8 +915,8 @@ export interface StreamsGroupHeartbeatRequestInit {
    */
   userEndpoint?: StreamsGroupHeartbeatRequestEndpointInit | null | undefined;
   /**
-   * The instance's `client.tag.` configs, such as its zone, by which standby tasks can be spread
-   * across locations. Null keeps the last tags.
+   * The instance's `client.tag.` configs, such as its zone. They are available to the assignor, but
+   * Kafka's `sticky` assignor ignores them. Null keeps the last tags.
    *
    * See {@linkcode StreamsGroupHeartbeatRequest.clientTags}.
    */

@@ -273,8 +273,8 @@ export interface StreamsGroupMemberMetadataValue {
    */
   userEndpoint: StreamsGroupMemberMetadataValueEndpoint | null;
   /**
-   * The instance's `client.tag.` configs, sorted by key. They describe where it runs, for
-   * rack-aware placement of standby tasks.
+   * The instance's `client.tag.` configs, such as its zone, sorted by key. They are available to
+   * the assignor, but Kafka's `sticky` assignor ignores them.
    *
    * Type []KeyValue, versions 0+.
    *
@@ -350,8 +350,8 @@ export interface StreamsGroupMemberMetadataValueInit {
    */
   userEndpoint?: StreamsGroupMemberMetadataValueEndpointInit | null | undefined;
   /**
-   * The instance's `client.tag.` configs, sorted by key. They describe where it runs, for
-   * rack-aware placement of standby tasks.
+   * The instance's `client.tag.` configs, such as its zone, sorted by key. They are available to
+   * the assignor, but Kafka's `sticky` assignor ignores them.
    *
    * See {@linkcode StreamsGroupMemberMetadataValue.clientTags}.
    */

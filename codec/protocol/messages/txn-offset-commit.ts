@@ -285,8 +285,8 @@ export interface TxnOffsetCommitRequest {
    */
   producerId: bigint;
   /**
-   * Increases when the producer ID is initialized again, so that brokers can reject requests from
-   * an earlier instance.
+   * The epoch from InitProducerId or, with `transaction.version` 2, from the previous EndTxn
+   * response. Brokers use it to fence earlier instances of the producer.
    *
    * Type int16, versions 0+.
    *
@@ -367,8 +367,8 @@ export interface TxnOffsetCommitRequestInit {
    */
   producerId: bigint;
   /**
-   * Increases when the producer ID is initialized again, so that brokers can reject requests from
-   * an earlier instance.
+   * The epoch from InitProducerId or, with `transaction.version` 2, from the previous EndTxn
+   * response. Brokers use it to fence earlier instances of the producer.
    *
    * See {@linkcode TxnOffsetCommitRequest.producerEpoch}.
    */

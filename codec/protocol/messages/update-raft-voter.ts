@@ -576,9 +576,7 @@ export interface UpdateRaftVoterResponseCurrentLeaderInit {
  */
 export interface UpdateRaftVoterResponse {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
-   * responds at once and reads no more requests from the connection for this long, so the client
-   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
+   * A delay imposed by a quota, in milliseconds. Kafka does not throttle this API, so it is 0.
    *
    * Type int32, versions 0+.
    *
@@ -619,9 +617,7 @@ export interface UpdateRaftVoterResponse {
  */
 export interface UpdateRaftVoterResponseInit {
   /**
-   * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
-   * responds at once and reads no more requests from the connection for this long, so the client
-   * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
+   * A delay imposed by a quota, in milliseconds. Kafka does not throttle this API, so it is 0.
    *
    * See {@linkcode UpdateRaftVoterResponse.throttleTimeMs}.
    */

@@ -235,7 +235,8 @@ export interface DescribeClusterResponse {
    */
   controllerId: number;
   /**
-   * The brokers or the controllers, depending on `endpointType`, with their addresses.
+   * The brokers or the controllers, depending on `endpointType`, with their addresses for the
+   * listener that received the request. Brokers that lack that listener are left out.
    *
    * Type []DescribeClusterBroker, versions 0+.
    *
@@ -243,8 +244,9 @@ export interface DescribeClusterResponse {
    */
   brokers: readonly DescribeClusterResponseBroker[];
   /**
-   * What the client may do on the cluster, as a bit mask in which bit n is set if ACL operation n
-   * is allowed. It is -2147483648 if it was not requested.
+   * What the client may do on the cluster, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is 0 without the `DESCRIBE` permission, and -2147483648 if it was not requested
+   * or there is an error.
    *
    * Type int32, versions 0+, default -2147483648.
    *
@@ -305,14 +307,16 @@ export interface DescribeClusterResponseInit {
    */
   controllerId?: number | undefined;
   /**
-   * The brokers or the controllers, depending on `endpointType`, with their addresses.
+   * The brokers or the controllers, depending on `endpointType`, with their addresses for the
+   * listener that received the request. Brokers that lack that listener are left out.
    *
    * See {@linkcode DescribeClusterResponse.brokers}.
    */
   brokers: readonly DescribeClusterResponseBrokerInit[];
   /**
-   * What the client may do on the cluster, as a bit mask in which bit n is set if ACL operation n
-   * is allowed. It is -2147483648 if it was not requested.
+   * What the client may do on the cluster, as a bit mask in which bit n is set if `AclOperation` n
+   * is allowed. It is 0 without the `DESCRIBE` permission, and -2147483648 if it was not requested
+   * or there is an error.
    *
    * See {@linkcode DescribeClusterResponse.clusterAuthorizedOperations}.
    */

@@ -121,7 +121,8 @@ export interface RegisterBrokerRecordBrokerEndpoint {
    */
   name: string;
   /**
-   * The host name or IP address at which this listener can be reached.
+   * The host name or IP address from the broker's `advertised.listeners`, which Metadata returns to
+   * clients of this listener.
    *
    * Type string, versions 0+.
    *
@@ -129,7 +130,8 @@ export interface RegisterBrokerRecordBrokerEndpoint {
    */
   host: string;
   /**
-   * The TCP port at which this listener can be reached, from 0 to 65535.
+   * The TCP port from the broker's `advertised.listeners`, which can differ from the port that it
+   * binds to.
    *
    * Type uint16, versions 0+.
    *
@@ -161,13 +163,15 @@ export interface RegisterBrokerRecordBrokerEndpointInit {
    */
   name: string;
   /**
-   * The host name or IP address at which this listener can be reached.
+   * The host name or IP address from the broker's `advertised.listeners`, which Metadata returns to
+   * clients of this listener.
    *
    * See {@linkcode RegisterBrokerRecordBrokerEndpoint.host}.
    */
   host: string;
   /**
-   * The TCP port at which this listener can be reached, from 0 to 65535.
+   * The TCP port from the broker's `advertised.listeners`, which can differ from the port that it
+   * binds to.
    *
    * See {@linkcode RegisterBrokerRecordBrokerEndpoint.port}.
    */
@@ -203,7 +207,8 @@ export interface RegisterBrokerRecordBrokerFeature {
    */
   minSupportedVersion: number;
   /**
-   * The highest level of the feature that the broker can run.
+   * The highest level of the feature that the broker can run, inclusive. The controller rejects a
+   * registration whose range does not contain the cluster's finalized level.
    *
    * Type int16, versions 0+.
    *
@@ -232,7 +237,8 @@ export interface RegisterBrokerRecordBrokerFeatureInit {
    */
   minSupportedVersion: number;
   /**
-   * The highest level of the feature that the broker can run.
+   * The highest level of the feature that the broker can run, inclusive. The controller rejects a
+   * registration whose range does not contain the cluster's finalized level.
    *
    * See {@linkcode RegisterBrokerRecordBrokerFeature.maxSupportedVersion}.
    */
@@ -293,7 +299,8 @@ export interface RegisterBrokerRecord {
    */
   endPoints: readonly RegisterBrokerRecordBrokerEndpoint[];
   /**
-   * The range of levels that the broker can run for each feature.
+   * The range of levels that the broker can run for each feature. The controller rejects an
+   * UpdateFeatures request for a level outside it, even while the broker is down.
    *
    * Type []BrokerFeature, versions 0+.
    *
@@ -390,7 +397,8 @@ export interface RegisterBrokerRecordInit {
    */
   endPoints: readonly RegisterBrokerRecordBrokerEndpointInit[];
   /**
-   * The range of levels that the broker can run for each feature.
+   * The range of levels that the broker can run for each feature. The controller rejects an
+   * UpdateFeatures request for a level outside it, even while the broker is down.
    *
    * See {@linkcode RegisterBrokerRecord.features}.
    */
