@@ -10,7 +10,7 @@ import { ErrorCode } from "../protocol/catalog/constants.ts";
  * - `retriable`: the client recovers by itself if the cause is brief, as when a leader moves.
  * - `fatal`: the operation has failed, and it fails again until someone intervenes.
  */
-export type ErrorImpact = "routine" | "retriable" | "fatal";
+type ErrorImpact = "routine" | "retriable" | "fatal";
 
 /** Error codes that have the same impact and the same remedy. */
 export interface ErrorFamily {

@@ -158,7 +158,7 @@ function convertField(key: string, value: unknown): unknown {
 
 function convertValue(value: unknown): unknown {
   if (typeof value === "number") return Number.isFinite(value) ? value : `${value}`;
-  if (typeof value === "bigint") return isSafeInteger(value) ? Number(value) : `${value}`;
+  if (typeof value === "bigint") return convertInt64(value);
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return mapIfChanged(value, convertValue);
   if (isBytes(value)) return formatBase64(value);
@@ -166,9 +166,9 @@ function convertValue(value: unknown): unknown {
   return convertStruct({ ...value, name: undefined, message: value.message });
 }
 
-/** Returns whether an int64 can be converted to a number without losing precision. */
-export function isSafeInteger(value: bigint): boolean {
-  return Number.isSafeInteger(Number(value));
+/** Returns an int64 as a number, or as a string if a number would lose precision. */
+export function convertInt64(value: bigint): number | string {
+  return Number.isSafeInteger(Number(value)) ? Number(value) : `${value}`;
 }
 
 /** Returns a packet time, or a record timestamp in milliseconds, as seconds with nine decimals. */

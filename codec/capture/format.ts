@@ -39,6 +39,11 @@ export function formatNumber(n: number | bigint): string {
   return digits.length <= 3 ? digits : digits.replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
+/** Returns a number with its noun, such as `1 batch` or `2,000 records`. */
+export function formatCount(count: number, noun: string, pluralSuffix = "s"): string {
+  return `${formatNumber(count)} ${noun}${count === 1 ? "" : pluralSuffix}`;
+}
+
 /** Returns the placeholder for `length` bytes that are not shown, such as a secret. */
 export function formatMask(length: number): string {
   return `«${length} bytes»`;

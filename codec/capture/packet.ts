@@ -1,5 +1,7 @@
 // The plain data that the file, link and TCP layers pass to each other.
 
+export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+
 /** A packet timestamp. It has two parts because a number cannot hold nanoseconds since 1970. */
 export interface CaptureTime {
   /** Whole seconds since the Unix epoch. */
@@ -113,8 +115,6 @@ export interface Pdu {
   readonly kind: "pdu";
   /** Absent if the record has no addresses. */
   readonly flow?: Flow;
-  /** The dissector that it was exported for, such as `kafka` or `tls`. */
-  readonly dissector?: string;
   /** A view of the captured payload. */
   readonly payload: Uint8Array;
   /** The number of bytes after `payload` that were not captured because of the snapshot length. */
@@ -191,3 +191,6 @@ export type TcpChunk =
     readonly attempt?: FailedAttempt;
   }
   | (CaptureProblem & { readonly connection: TcpConnection });
+
+/** Why a connection is considered closed. */
+export type CloseCause = Extract<TcpChunk, { kind: "close" }>["how"];

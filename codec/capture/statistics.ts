@@ -1,10 +1,8 @@
 // The totals of a capture, to which every layer adds.
 
 import type { CaptureStatistics, SkippedCounts } from "./event.ts";
-import type { CaptureTime } from "./packet.ts";
+import type { CaptureTime, Mutable } from "./packet.ts";
 import { elapsedMs } from "./time.ts";
-
-type Mutable<T> = { -readonly [Name in keyof T]: T[Name] };
 
 export type SkipCounters = Mutable<SkippedCounts>;
 

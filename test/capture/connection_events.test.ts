@@ -135,6 +135,14 @@ describe("failed connection attempts", () => {
     expect(statistics.skipped.otherPortConnections).toBe(1);
   });
 
+  it("reports attempts to the ports that the diagnosis treats as Kafka's", async () => {
+    for (const port of [9_098, 19_095, 49_092]) {
+      const server = { ...DATABASE, port };
+      const { events } = await readPackets([syn(0, server), refusal(0, server), ...kafkaAt(1)]);
+      expect(select(events, "refused")).toMatchObject([{ server }]);
+    }
+  });
+
   it("reports attempts to any port that later serves Kafka, is listed, or is all there is", async () => {
     const attempt = [syn(0, DATABASE), refusal(0, DATABASE)];
     for (

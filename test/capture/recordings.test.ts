@@ -1,7 +1,8 @@
 // Compares every recording with what Kafka's own classes decoded from it.
 
 import { describe, expect, it } from "vitest";
-import { type CaptureSummary, Summary } from "../../codec/analysis/summary/summary.ts";
+import { Summary } from "../../codec/analysis/summary/summary.ts";
+import type { CaptureSummary } from "../../codec/analysis/summary/types.ts";
 import {
   type CaptureEvent,
   decodeCapture,

@@ -64,7 +64,7 @@ export interface Partition {
 }
 
 /** A Metadata response that no longer listed a broker, which means that it was fenced. */
-export interface Removal extends Moment {
+interface Removal extends Moment {
   readonly nodeId: number;
   /** The time of the last response that listed it. */
   readonly lastListed: number;

@@ -1,6 +1,6 @@
 // Lists what a capture was sufficient to check. An all-clear is only as good as this list.
 
-import { formatCount } from "../text/strings.ts";
+import { formatCount } from "../../capture/format.ts";
 import { type Evidence, Names } from "./evidence.ts";
 import type { Observations } from "./rule.ts";
 import { MIN_STALL_SECONDS } from "./rules/stuck_consumer.ts";

@@ -20,6 +20,10 @@ export class Evidence {
   end: number = -Infinity;
   readonly #events: number[] = [];
 
+  constructor(occurrences: Iterable<Moment> = []) {
+    for (const moment of occurrences) this.add(moment);
+  }
+
   /** The seconds from the first occurrence to the last. */
   get duration(): number {
     return this.end - this.start;

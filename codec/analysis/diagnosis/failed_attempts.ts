@@ -2,19 +2,13 @@
 // address is wrong depends on what that address did before and after.
 
 import type { TcpConnectionEvent } from "../../capture/event.ts";
-import { formatEndpoint } from "../../capture/format.ts";
+import { formatCount, formatEndpoint } from "../../capture/format.ts";
+import { isCommonBrokerPort } from "../../capture/kafka/broker_ports.ts";
 import type { TcpEndpoint } from "../../capture/packet.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
-import { formatCount } from "../text/strings.ts";
 import { Evidence, mergeEvidence, Names, Table } from "./evidence.ts";
-import {
-  type Connection,
-  findSilences,
-  isKafkaPort,
-  type Silence,
-  type Traffic,
-} from "./traffic.ts";
+import { type Connection, findSilences, type Silence, type Traffic } from "./traffic.ts";
 
 const MAX_ENTRIES = 10_000;
 const MAX_HOSTS = 20;
@@ -86,7 +80,9 @@ export class FailedAttempts {
     for (const failures of this.#failures.values()) {
       const { name, evidence: { start }, counts: { refused, unanswered, dropped } } = failures;
       const server = this.#traffic.servers.get(name);
-      if (!server?.lastResponse || !(server.hasKafka || isKafkaPort(failures.endpoint.port))) {
+      if (
+        !server?.lastResponse || !(server.hasKafka || isCommonBrokerPort(failures.endpoint.port))
+      ) {
         continue;
       }
       const [silence] = findSilences(server, start, start);

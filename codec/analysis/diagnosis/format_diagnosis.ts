@@ -1,4 +1,4 @@
-import { formatCount } from "../text/strings.ts";
+import { formatCount } from "../../capture/format.ts";
 import type { ExaminedTraffic, Finding } from "./types.ts";
 import { formatDuration } from "./wording.ts";
 

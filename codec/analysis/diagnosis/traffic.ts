@@ -2,6 +2,7 @@
 
 import type { TcpConnectionEvent } from "../../capture/event.ts";
 import { formatEndpoint } from "../../capture/format.ts";
+import { isCommonBrokerPort } from "../../capture/kafka/broker_ports.ts";
 import type { TcpEndpoint } from "../../capture/packet.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { ApiVersionsResponse } from "../../protocol/messages/api-versions.ts";
@@ -196,7 +197,7 @@ export class Traffic {
 
   /** Returns whether a server is probably a broker, even if none of its traffic is readable. */
   mayBeBroker({ hasKafka, endpoint }: Server): boolean {
-    if (hasKafka || endpoint === undefined || isKafkaPort(endpoint.port)) return true;
+    if (hasKafka || endpoint === undefined || isCommonBrokerPort(endpoint.port)) return true;
     const brokers = [...this.servers.values()].filter((server) => server.hasKafka);
     return brokers.length === 0 ||
       brokers.some((server) => server.endpoint?.address === endpoint.address);
@@ -333,11 +334,6 @@ export class Traffic {
       request: last?.id === pairedWith ? last : undefined,
     };
   }
-}
-
-/** Returns whether a port is one that Kafka's listeners conventionally use. */
-export function isKafkaPort(port: number): boolean {
-  return port % 10_000 >= 9_092 && port % 10_000 <= 9_098;
 }
 
 /** Returns whether the time of a response shows when the broker sent it. */

@@ -1,8 +1,8 @@
 // Formats the values that appear in findings.
 
-import { formatNumber } from "../../capture/format.ts";
+import { formatCount, formatNumber } from "../../capture/format.ts";
 import type { PartitionLog, Progress } from "../offsets/types.ts";
-import { escapeControls, formatCount } from "../text/strings.ts";
+import { escapeControls } from "../text/strings.ts";
 
 /** Long enough for any topic name or host name. */
 const MAX_LENGTH = 255;

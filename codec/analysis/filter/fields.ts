@@ -27,7 +27,7 @@ import {
 import { getMicrosecondsSince } from "../text/time.ts";
 
 /** A field that a filter expression can compare, such as `api` or `latency`. */
-export interface FilterField {
+interface FilterField {
   /** The name used in expressions. */
   readonly name: string;
   /** A one-line description for help texts. */

@@ -26,6 +26,7 @@ import type {
 } from "../../protocol/messages/offset-commit.ts";
 import type { OffsetFetchResponse } from "../../protocol/messages/offset-fetch.ts";
 import type { ProduceResponse } from "../../protocol/messages/produce.ts";
+import { isFinalState } from "../connection_table.ts";
 import { getTopic, isFollowerFetch, isReliable, type Struct } from "../event_fields.ts";
 import { MemoryBudget } from "../summary/counting.ts";
 import type { ConsumerLag, OffsetChange, PartitionLog, Progress, SeekCause } from "./types.ts";
@@ -108,9 +109,8 @@ export class OffsetTracker {
     } else if (event.kind === "gap" || event.kind === "undecodable" || event.kind === "message") {
       this.#forgetPositions(event.connection);
     } else if (event.kind === "connection") {
-      const isOpen = ["open", "midstream", "tls"].includes(event.state);
-      if (isOpen) this.#getConnection(event.connection, event.client?.address);
-      else this.#removeConnection(event.connection);
+      if (isFinalState(event.state)) this.#removeConnection(event.connection);
+      else this.#getConnection(event.connection, event.client?.address);
     }
     return this.#changes;
   }

@@ -2,6 +2,7 @@ import type { TcpConnectionEvent } from "../../capture/event.ts";
 import { formatEndpoint } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import { elapsedMs } from "../../capture/time.ts";
+import { isFinalState } from "../connection_table.ts";
 import type { FrameEvent } from "../event_fields.ts";
 import { expectsResponse, getRequestVersion } from "./api_statistics.ts";
 import type { SupportedVersions } from "./broker_versions.ts";
@@ -50,7 +51,7 @@ export class ConnectionStatistics {
 
   /** Applies a change in the state of a connection. */
   update({ connection: id, state, client, server, detail, time, tls }: TcpConnectionEvent): void {
-    if (state === "open" || state === "midstream" || state === "tls") {
+    if (!isFinalState(state)) {
       const connection = this.#getOrAdd(id);
       if (client) connection.clientAddress = client.address;
       if (server) connection.server = formatEndpoint(server);

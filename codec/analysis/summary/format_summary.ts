@@ -1,4 +1,4 @@
-import { formatNumber } from "../../capture/format.ts";
+import { formatCount, formatNumber } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import { elapsedMs } from "../../capture/time.ts";
 import type { RecordCount } from "../event_fields.ts";
@@ -6,8 +6,8 @@ import { describeGroupHistory } from "../groups/format_groups.ts";
 import { formatErrorCode } from "../text/frames.ts";
 import {
   escapeControls,
-  formatCount,
   formatFirst,
+  formatRange,
   formatRecordCount,
   formatString,
   formatThreeDigits,
@@ -320,7 +320,7 @@ export function formatSoftware({ name, version }: ClientSummary["software"][numb
 
 /** Returns the version ranges that a client's brokers support, such as `0-9 or 0-12`. */
 export function formatBrokerRanges({ offered }: ClientApiUsage): string {
-  return offered.map(([min, max]) => min === max ? `${min}` : `${min}-${max}`).join(" or ");
+  return offered.map(([min, max]) => formatRange(min, max)).join(" or ");
 }
 
 function formatVersionProblems(client: ClientSummary): string[] {

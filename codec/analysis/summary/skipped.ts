@@ -1,8 +1,7 @@
 // Explains what a capture contains apart from Kafka messages.
 
 import type { SkippedCounts } from "../../capture/event.ts";
-import { formatNumber } from "../../capture/format.ts";
-import { formatCount } from "../text/strings.ts";
+import { formatCount, formatNumber } from "../../capture/format.ts";
 import type { CaptureSummary } from "./types.ts";
 
 type Reason = Exclude<keyof SkippedCounts, "unsupportedLinkPackets">;

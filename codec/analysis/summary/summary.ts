@@ -26,8 +26,6 @@ import { TopicStatistics } from "./topic_statistics.ts";
 import { TrafficStatistics } from "./traffic_statistics.ts";
 import type { CaptureSummary } from "./types.ts";
 
-export type { CaptureSummary };
-
 /** Kafka 4.4 has 368 combinations of API and version. */
 const MAX_API_VERSIONS = 500;
 const MAX_CLIENTS = 10_000;
@@ -238,12 +236,9 @@ export class Summary {
     const client = clientId === undefined ? undefined : this.#getClient(clientId);
     client?.traffic.add(frame, errors);
     if (frame.direction === "request") {
-      if (!isDirect) client?.addRequest(frame);
-      else {client?.addRequest(
-          frame,
-          clientAddress,
-          brokerVersions ?? this.#brokerVersions.get(server),
-        );}
+      const versions = brokerVersions ?? this.#brokerVersions.get(server);
+      if (isDirect) client?.addRequest(frame, clientAddress, versions);
+      else client?.addRequest(frame);
     }
 
     this.#topics.add(frame, errors);

@@ -1,12 +1,11 @@
 import type { DecodeFailure, UndecodableEvent } from "../../capture/event.ts";
-import { formatEndpoint, formatNumber } from "../../capture/format.ts";
+import { formatCount, formatEndpoint, formatNumber } from "../../capture/format.ts";
 import { formatPath } from "../../protocol/wire/mod.ts";
 import type { KnownConnection } from "../connection_table.ts";
 import { isStruct, type Struct } from "../event_fields.ts";
 import { dumpAroundOffset } from "./bytes.ts";
 import { buildFieldTree } from "./field_tree.ts";
 import { DETAIL_INDENT, fitOnLine, layOutFields } from "./layout.ts";
-import { formatCount } from "./strings.ts";
 
 /** How many array elements are shown before the one that failed. */
 const PRECEDING_ELEMENTS = 2;

@@ -5,7 +5,7 @@ import type {
   GapEvent,
   TcpConnectionEvent,
 } from "../../capture/event.ts";
-import { formatEndpoint, formatNumber } from "../../capture/format.ts";
+import { formatCount, formatEndpoint, formatNumber } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import type { StructShape } from "../../protocol/json/shape.ts";
 import {
@@ -22,7 +22,7 @@ import { formatToken } from "./bytes.ts";
 import { formatFrame } from "./frames.ts";
 import { DEFAULT_WIDTH, DETAIL_INDENT, findShape, type TextSettings, wrapWords } from "./layout.ts";
 import { formatEventId, LogFormatter } from "./log_formatter.ts";
-import { escapeControls, formatCount, formatString } from "./strings.ts";
+import { escapeControls, formatString } from "./strings.ts";
 import { formatRelativeTime, formatWallClock } from "./time.ts";
 
 /** Options for {@linkcode EventFormatter}. */

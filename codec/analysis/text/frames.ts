@@ -1,7 +1,7 @@
 // Formats requests and responses.
 
 import type { UndecodableEvent } from "../../capture/event.ts";
-import { formatNumber } from "../../capture/format.ts";
+import { formatCount, formatNumber } from "../../capture/format.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import { formatPath } from "../../protocol/wire/mod.ts";
 import type { KnownConnection } from "../connection_table.ts";
@@ -13,7 +13,7 @@ import { DETAIL_INDENT, layOutFields, type TextSettings } from "./layout.ts";
 import { formatMaskingHint } from "./masking.ts";
 import { describeContents, describeProblems, prepareMessage } from "./message_text.ts";
 import { formatIssues, formatRecordSet } from "./records.ts";
-import { formatCount, formatLongString } from "./strings.ts";
+import { formatLongString } from "./strings.ts";
 
 /** API names are 4 to 37 characters long, so the name and the correlation ID share one column. */
 const API_COLUMN_WIDTH = 28;

@@ -1,10 +1,9 @@
 // Fits field trees into lines of a given width. A single word is never split.
 
-import { formatNumber } from "../../capture/format.ts";
+import { formatCount, formatNumber } from "../../capture/format.ts";
 import { shapes } from "../../protocol/catalog/shapes.ts";
 import type { StructShape } from "../../protocol/json/shape.ts";
 import { type Branch, type FieldTree, formatList, type Leaf } from "./field_tree.ts";
-import { formatCount } from "./strings.ts";
 
 /** The formatter's options with their defaults applied. */
 export interface TextSettings {

@@ -1,7 +1,7 @@
 // Describes the contents of a request or response on one line. The CLI and the inspector share it.
 
 import type { Direction, MessageEvent } from "../../capture/event.ts";
-import { formatNumber } from "../../capture/format.ts";
+import { formatCount, formatNumber } from "../../capture/format.ts";
 import { listGroups, toName, visitTopics } from "../../capture/kafka/resources.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { CoordinatorType } from "../../protocol/enums.ts";
@@ -20,7 +20,7 @@ import {
 import type { MessageContext } from "./field_tree.ts";
 import type { TextSettings } from "./layout.ts";
 import { formatOutline, formatPartitions, isEmptyArray } from "./outline.ts";
-import { formatCount, formatLongString, formatName, formatRecordCount } from "./strings.ts";
+import { formatLongString, formatName, formatRecordCount } from "./strings.ts";
 
 const MAX_ERROR_CODES = 3;
 const MAX_NAMES = 3;

@@ -4,7 +4,7 @@
 // names decide what comes first, so a new API needs no code here.
 
 import type { RecordSet } from "../../capture/event.ts";
-import { formatNumber } from "../../capture/format.ts";
+import { formatCount, formatNumber } from "../../capture/format.ts";
 import { getTopicId, getTopicName, limitName, toName } from "../../capture/kafka/resources.ts";
 import type { FieldShape, StructShape } from "../../protocol/json/shape.ts";
 import { countRecords, getPartition, isStruct, MAX_DEPTH, type Struct } from "../event_fields.ts";
@@ -16,7 +16,7 @@ import {
   listFields,
   type MessageContext,
 } from "./field_tree.ts";
-import { formatBatchOffsets, formatCount, formatName, formatRecordCount } from "./strings.ts";
+import { formatBatchOffsets, formatName, formatRange, formatRecordCount } from "./strings.ts";
 
 /** What is known about a message apart from its fields. */
 interface OutlineContext extends MessageContext {
@@ -393,7 +393,7 @@ export function formatPartitions(topic: string, partitions: readonly number[]): 
     else ranges.push([partition, partition]);
     shown++;
   }
-  const text = ranges.map(([first, last]) => first === last ? first : `${first}-${last}`).join(",");
+  const text = ranges.map(([first, last]) => formatRange(first, last)).join(",");
   const more = shown < partitions.length
     ? ` … ${formatNumber(partitions.length - shown)} more`
     : "";

@@ -1,6 +1,7 @@
 // Formats record batches and records, both in log segments and inside Produce and Fetch messages.
 
 import type { LogRecordEvent, MessageEvent, RecordBatch, RecordSet } from "../../capture/event.ts";
+import { formatCount } from "../../capture/format.ts";
 import { formatPath } from "../../protocol/wire/mod.ts";
 import { expandCoordinatorRecord, type Struct } from "../event_fields.ts";
 import { formatBytes, formatPayload } from "./bytes.ts";
@@ -14,7 +15,7 @@ import {
   type TextSettings,
 } from "./layout.ts";
 import { formatOutline } from "./outline.ts";
-import { formatBatchOffsets, formatCount, formatName, formatString } from "./strings.ts";
+import { formatBatchOffsets, formatName, formatString } from "./strings.ts";
 
 type RecordData = Omit<LogRecordEvent, "kind" | "id" | "batch">;
 

@@ -1,7 +1,7 @@
 // Formats counts and untrusted strings for a terminal or a web page.
 
 import type { RecordBatch } from "../../capture/event.ts";
-import { formatNumber } from "../../capture/format.ts";
+import { formatCount, formatNumber } from "../../capture/format.ts";
 import { escapeControls as escapeAllControls } from "../../protocol/wire/escape.ts";
 import type { RecordCount } from "../event_fields.ts";
 
@@ -43,6 +43,11 @@ export function formatName(name: string): string {
   return formatLongString(name, MAX_NAME_LENGTH);
 }
 
+/** Returns `4` or `4-9`. */
+export function formatRange(first: number, last: number): string {
+  return first === last ? `${first}` : `${first}-${last}`;
+}
+
 /** Returns `offset 4` or `offsets 4-9`. */
 export function formatOffsetRange(first: bigint, last: bigint): string {
   return first === last ? `offset ${first}` : `offsets ${first}-${last}`;
@@ -54,11 +59,6 @@ export function formatBatchOffsets(batches: readonly RecordBatch[]): string {
   const first = count === null ? records?.[0]?.offset : baseOffset;
   const { lastOffset } = batches.at(-1)!;
   return first === undefined ? `offsets up to ${lastOffset}` : formatOffsetRange(first, lastOffset);
-}
-
-/** Returns a number with its noun, such as `1 batch` or `2,000 records`. */
-export function formatCount(count: number, noun: string, pluralSuffix = "s"): string {
-  return `${formatNumber(count)} ${noun}${count === 1 ? "" : pluralSuffix}`;
 }
 
 /** Returns `3 records`, `at least 3 records` or `an unknown number of records`. */

@@ -1,8 +1,8 @@
 // The interface and the problem reports that the pcap and pcapng parsers share.
 
 import { formatByteCount } from "../../protocol/wire/mod.ts";
+import { formatCount } from "../format.ts";
 import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";
-import { countItems } from "./problem_limiter.ts";
 
 export type PacketItem = Packet | CaptureNote | CaptureProblem;
 
@@ -52,7 +52,7 @@ export class InvalidTimestamps {
 
   end(): readonly CaptureProblem[] {
     if (this.#count === 0) return [];
-    const text = `Invalid timestamp in ${countItems(this.#count, "packet")}: ${this.#explanation}`;
+    const text = `Invalid timestamp in ${formatCount(this.#count, "packet")}: ${this.#explanation}`;
     return [{ ...fileProblem("bad-time", text, this.#first), count: this.#count }];
   }
 }

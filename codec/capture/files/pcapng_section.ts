@@ -198,8 +198,10 @@ export class PcapngSection {
     return { kind: "note", note: "lost", count };
   }
 
+  /** Returns the value of a uint64 option, or 0 if it is absent. */
   #readCounter(view: DataView, code: number, from: number, end: number): number {
-    return readCounterOption(view, code, from, end, this.#littleEndian);
+    const at = findOption(view, code, 8, from, end, this.#littleEndian);
+    return at < 0 ? 0 : Number(view.getBigUint64(at, this.#littleEndian));
   }
 
   #readSecrets({ bytes, view, at }: ChunkQueue, length: number): CaptureNote | Fault | undefined {
@@ -253,16 +255,4 @@ function findOption(
     at = value + length + (-length & 3);
   }
   return -1;
-}
-
-/** Returns the value of a uint64 option, or 0 if it is absent. */
-function readCounterOption(
-  view: DataView,
-  code: number,
-  start: number,
-  end: number,
-  littleEndian: boolean,
-): number {
-  const at = findOption(view, code, 8, start, end, littleEndian);
-  return at < 0 ? 0 : Number(view.getBigUint64(at, littleEndian));
 }

@@ -1,7 +1,7 @@
 // Limits repeated problems: the first few of each kind are reported individually, and the rest as
 // one summary at the end.
 
-import { formatNumber } from "../format.ts";
+import { formatCount } from "../format.ts";
 import type { CaptureProblem } from "../packet.ts";
 
 /** A kind of problem. Kinds are compared by identity, so each is created once. */
@@ -48,17 +48,12 @@ export class ProblemLimiter {
     for (const [fault, { seen, fileOffset }] of this.#tallies) {
       const n = seen - this.#max;
       if (n <= 0) continue;
-      const what = countItems(n, this.#max > 0 ? `more ${fault.noun}` : fault.noun);
+      const what = formatCount(n, this.#max > 0 ? `more ${fault.noun}` : fault.noun);
       problems.push(toProblem(fault, what, n, fileOffset));
     }
     this.#tallies.clear();
     return problems;
   }
-}
-
-/** Formats a count with its noun, such as "1 packet" or "2,000 packets". */
-export function countItems(n: number, noun: string): string {
-  return `${formatNumber(n)} ${noun}${n === 1 ? "" : "s"}`;
 }
 
 function toProblem(

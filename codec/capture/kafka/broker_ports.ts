@@ -12,11 +12,6 @@ import { BrokerHint } from "./detector.ts";
 import type { Draft } from "./event_queue.ts";
 import type { Timeline } from "./timeline.ts";
 
-export const COMMON_BROKER_PORTS: ReadonlySet<number> = /* @__PURE__ */ new Set([
-  ...[9091, 9092, 9093, 9094, 9095, 9096, 9097, 9098],
-  ...[19091, 19092, 19093, 19094, 29091, 29092, 29093, 29094, 39092, 39093],
-]);
-
 /** The maximum number of connections that wait for their port to be identified. */
 const MAX_HELD = 1_000;
 
@@ -34,9 +29,14 @@ interface Advertisement extends Address {
   readonly nodeEndpoints?: readonly Address[];
 }
 
+/** Returns whether a port is one that Kafka's listeners conventionally use, such as 9092 or 29093. */
+export function isCommonBrokerPort(port: number): boolean {
+  return port % 10_000 >= 9_092 && port % 10_000 <= 9_098;
+}
+
 /** Learns the ports of brokers, and holds back the events for other ports in case it learns more. */
 export class BrokerPorts {
-  /** The common, listed, advertised and serving ports. */
+  /** The listed, advertised and serving ports. */
   readonly #ports: Set<number>;
   /** The ports from the `ports` option. */
   readonly #listedPorts: ReadonlySet<number>;
@@ -54,7 +54,7 @@ export class BrokerPorts {
     timeline: Timeline,
   ) {
     const serverPorts = servers.flatMap((server) => /[\].]\d*:(\d+)$/.exec(server)?.[1] ?? []);
-    this.#ports = new Set([...COMMON_BROKER_PORTS, ...ports, ...serverPorts.map(Number)]);
+    this.#ports = new Set([...ports, ...serverPorts.map(Number)]);
     this.#listedPorts = new Set(ports);
     this.#servers = new Set(servers);
     this.#skipped = skipped;
@@ -67,7 +67,7 @@ export class BrokerPorts {
     const isKnown = this.#listedPorts.has(endpoint.port) || this.#servers.has(endpoint.address) ||
       this.#servers.has(formatEndpoint(endpoint));
     if (isKnown) return BrokerHint.KNOWN;
-    return COMMON_BROKER_PORTS.has(endpoint.port) ? BrokerHint.COMMON_PORT : BrokerHint.NONE;
+    return isCommonBrokerPort(endpoint.port) ? BrokerHint.COMMON_PORT : BrokerHint.NONE;
   }
 
   /** Without the SYN or any data, the server is the side with a broker's port or the lower port. */
@@ -124,11 +124,11 @@ export class BrokerPorts {
   }
 
   #has(port: number | undefined): boolean {
-    return port !== undefined && this.#ports.has(port);
+    return port !== undefined && (isCommonBrokerPort(port) || this.#ports.has(port));
   }
 
   #add(port: number | undefined): void {
-    if (port === undefined || port < 1 || port > 65_535 || this.#ports.has(port)) return;
+    if (port === undefined || port < 1 || port > 65_535 || this.#has(port)) return;
     this.#ports.add(port);
     this.#hasNewPorts = true;
   }

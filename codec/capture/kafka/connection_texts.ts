@@ -1,8 +1,8 @@
 // The texts that describe how a connection or an attempt to connect ended.
 
 import type { TcpConnectionEvent } from "../event.ts";
-import { countItems } from "../files/problem_limiter.ts";
-import type { FailedAttempt } from "../packet.ts";
+import { formatCount } from "../format.ts";
+import type { CloseCause, FailedAttempt } from "../packet.ts";
 import { formatSeconds } from "../time.ts";
 
 /** For each way to end: the event's `detail`, and the wording in the "unanswered" warning. */
@@ -21,8 +21,6 @@ const ICMP_ERRORS = {
   port: "ICMP port unreachable",
   prohibited: "ICMP administratively prohibited",
 } as const;
-
-export type CloseCause = keyof typeof CLOSE_TEXTS;
 
 /**
  * Returns the `detail` of a close event, and the end of the sentence "The connection …", which the
@@ -48,5 +46,5 @@ export function describeAttempt(
 ): string | undefined {
   if (icmp) return ICMP_ERRORS[icmp];
   if (outcome !== "unanswered") return undefined;
-  return `no response to ${countItems(syns, "SYN")} in ${formatSeconds(waitedMs)}`;
+  return `no response to ${formatCount(syns, "SYN")} in ${formatSeconds(waitedMs)}`;
 }

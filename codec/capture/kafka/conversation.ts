@@ -10,8 +10,8 @@ import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
 import type { Chunk } from "./chunk.ts";
 import type { CaptureContext } from "./context.ts";
 import { ErrorThrottle } from "./error_throttle.ts";
-import type { Slot } from "./event_queue.ts";
-import type { Frame, FrameDraft } from "./frame_decoder.ts";
+import type { FrameDraft, Slot } from "./event_queue.ts";
+import type { Frame } from "./frame_decoder.ts";
 import { FrameSplitter, type StreamPart } from "./frame_splitter.ts";
 import {
   type ApiHeader,

@@ -1,8 +1,8 @@
 // Suppresses repeated decode errors on one connection (`limits.eventsPerError`).
 
-import type { MessageEvent, UndecodableEvent, WarningEvent } from "../event.ts";
+import type { WarningEvent } from "../event.ts";
 import type { CaptureTime } from "../packet.ts";
-import type { Draft } from "./event_queue.ts";
+import type { Draft, FrameDraft } from "./event_queue.ts";
 
 interface ErrorCount {
   emitted: number;
@@ -23,7 +23,7 @@ export class ErrorThrottle {
   }
 
   /** Counts an event, and returns whether it should be suppressed. */
-  suppress(event: Draft<MessageEvent | UndecodableEvent>): boolean {
+  suppress(event: FrameDraft): boolean {
     // A frame that is incomplete in the capture is not an error, and still has a time and a latency.
     if (event.kind !== "undecodable") return false;
     if (event.reason === "snaplen" || event.reason === "lost-segment") return false;

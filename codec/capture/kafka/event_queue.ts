@@ -1,10 +1,12 @@
 // Emits events in capture order, even if an event cannot be completed until later packets arrive.
 
-import type { CaptureEvent } from "../event.ts";
+import type { CaptureEvent, MessageEvent, UndecodableEvent } from "../event.ts";
 import type { CaptureTime } from "../packet.ts";
 
 /** An event that does not have its ID yet. */
 export type Draft<E = CaptureEvent> = E extends CaptureEvent ? Omit<E, "id"> : never;
+
+export type FrameDraft = Draft<MessageEvent | UndecodableEvent>;
 
 /** A position in the output. Until it has an event, everything after it is delayed. */
 export interface Slot {

@@ -39,12 +39,3 @@ export function visitFieldsAt(
   parents.pop();
   return false;
 }
-
-/** Groups the rows of a catalog table by message name. */
-export function groupByMessage<T extends { readonly message: string }>(
-  rows: readonly T[],
-): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>();
-  for (const row of rows) groups.set(row.message, [...groups.get(row.message) ?? [], row]);
-  return groups;
-}

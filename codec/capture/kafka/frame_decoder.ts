@@ -3,6 +3,7 @@
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { taggedFields } from "../../protocol/catalog/field_locations.ts";
 import { type ApiInfo, isRemoved } from "../../protocol/frame/mod.ts";
+import { groupBy } from "../../protocol/group_by.ts";
 import { traceMessage } from "../../protocol/inspect/mod.ts";
 import type { FieldIssue } from "../../protocol/records/mod.ts";
 import { omitTagLimit } from "../../protocol/records/record_content.ts";
@@ -15,15 +16,14 @@ import {
 } from "../../protocol/wire/mod.ts";
 import type { ByteRange, Direction, FrameFlag, MessageEvent, UndecodableEvent } from "../event.ts";
 import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
-import type { CaptureTime } from "../packet.ts";
-import type { Draft } from "./event_queue.ts";
-import { groupByMessage, type Struct, visitFieldsAt } from "./fields.ts";
+import type { CaptureTime, Mutable } from "../packet.ts";
+import type { Draft, FrameDraft } from "./event_queue.ts";
+import { type Struct, visitFieldsAt } from "./fields.ts";
 import {
   type ApiHeader,
   type HeaderFault,
   MAX_API_KEY,
   MAX_API_VERSION,
-  type Mutable,
   readRequestHeader,
   readResponseCorrelationId,
   readResponseHeader,
@@ -49,8 +49,6 @@ export interface Frame {
   /** Why the frame is incomplete, if it is. */
   readonly holeCause?: "snaplen" | "lost-segment" | "discarded" | undefined;
 }
-
-export type FrameDraft = Draft<MessageEvent | UndecodableEvent>;
 
 export interface DecodedFrame {
   readonly event: FrameDraft;
@@ -422,7 +420,7 @@ function addTransportFlags({ range, retransmitted }: Frame, flags: FrameFlag[]):
   return flags;
 }
 
-const TAGGED_FIELDS = /* @__PURE__ */ groupByMessage(taggedFields);
+const TAGGED_FIELDS = /* @__PURE__ */ groupBy(taggedFields, ({ message }) => message);
 
 /**
  * Adds an issue for each tag that the schema defines only for other versions, which Kafka's Java

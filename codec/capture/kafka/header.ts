@@ -10,6 +10,7 @@ import {
 import { DecodeError, Reader, readTags, type Registry } from "../../protocol/wire/mod.ts";
 import { readInt32 } from "../bytes.ts";
 import type { FrameHeader } from "../event.ts";
+import type { Mutable } from "../packet.ts";
 import { findKnownApi } from "./known_apis.ts";
 
 /** The length of the size prefix. */
@@ -26,8 +27,6 @@ const FLEXIBLE_REQUEST_HEADER = 2;
 export const MAX_API_KEY = 999;
 export const MAX_API_VERSION = 255;
 const MAX_CLIENT_ID_BYTES = 255;
-
-export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** A header whose API and version are known. */
 export type ApiHeader = FrameHeader & { readonly apiKey: number; readonly apiVersion: number };

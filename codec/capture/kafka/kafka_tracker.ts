@@ -2,7 +2,7 @@ import { invalidOption, throwOnErrors } from "../../protocol/options/validate.ts
 import type { Registry } from "../../protocol/wire/mod.ts";
 import type { CaptureEvent, CaptureStatistics, Direction, WarningEvent } from "../event.ts";
 import { captureLimits, type CaptureOptions, validateCaptureOptions } from "../options.ts";
-import type { CaptureTime, Side, TcpChunk, TcpEndpoint } from "../packet.ts";
+import type { CaptureTime, Mutable, Side, TcpChunk, TcpEndpoint } from "../packet.ts";
 import { createStatistics, type StatisticsCounters } from "../statistics.ts";
 import { KeyStore } from "../tls/key_store.ts";
 import { BrokerPorts } from "./broker_ports.ts";
@@ -11,7 +11,6 @@ import type { Chunk } from "./chunk.ts";
 import type { CaptureContext } from "./context.ts";
 import { EventQueue } from "./event_queue.ts";
 import { FrameDecoder } from "./frame_decoder.ts";
-import type { Mutable } from "./header.ts";
 import { RequestHistory } from "./inference.ts";
 import { Timeline } from "./timeline.ts";
 import { type ConnectionStart, type Endpoints, TrackedConnection } from "./tracked_connection.ts";

@@ -20,11 +20,10 @@ import {
 } from "../../protocol/records/record_content.ts";
 import { DecodeError, type Path, type Registry } from "../../protocol/wire/mod.ts";
 import type { CaptureEvent, MessageEvent, RecordBatch, RecordSet } from "../event.ts";
-import { countItems } from "../files/problem_limiter.ts";
-import { formatNumber } from "../format.ts";
+import { formatCount, formatNumber } from "../format.ts";
 import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
+import type { Mutable } from "../packet.ts";
 import { visitFieldsAt } from "./fields.ts";
-import type { Mutable } from "./header.ts";
 import { redactRecord } from "./redaction.ts";
 import type { TopicNames } from "./topic_names.ts";
 
@@ -130,7 +129,7 @@ export function readRecordSets(
 }
 
 function createTailError(offset: number, bytes: number, isPartial: boolean): DecodeError {
-  const size = countItems(bytes, "byte");
+  const size = formatCount(bytes, "byte");
   return new DecodeError({
     reason: isPartial ? "truncated" : "corrupt",
     subject: "records",

@@ -20,12 +20,12 @@ import type {
 } from "../event.ts";
 import { formatMask } from "../format.ts";
 import { mapIfChanged } from "../map_if_changed.ts";
-import type { Draft } from "./event_queue.ts";
+import type { Mutable } from "../packet.ts";
+import type { FrameDraft } from "./event_queue.ts";
 import type { Struct } from "./fields.ts";
 import {
   CLIENT_ID_START,
   findRequestBody,
-  type Mutable,
   REQUEST_HEADER_END,
   RESPONSE_HEADER_END,
   SIZE_BYTES,
@@ -33,7 +33,6 @@ import {
 } from "./header.ts";
 import { METADATA_TOPIC } from "./topic_names.ts";
 
-type FrameDraft = Draft<MessageEvent | UndecodableEvent>;
 type Masking = FrameEventBase["masked"];
 type RecordData = Pick<LogRecord, "key" | "value" | "headers">;
 

@@ -3,9 +3,9 @@
 
 import { CoordinatorType } from "../../protocol/enums.ts";
 import type { MessageEvent, RequestSubject } from "../event.ts";
+import type { Mutable } from "../packet.ts";
 import { expandConsumerProtocol } from "./consumer_protocol.ts";
 import type { Struct } from "./fields.ts";
-import type { Mutable } from "./header.ts";
 import { listGroups, toName, visitTopics } from "./resources.ts";
 
 /** The approximate size of one generation of subjects. */

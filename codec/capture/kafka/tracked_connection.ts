@@ -4,17 +4,23 @@
 // a session is inserted, and a second detector decides about its plaintext.
 
 import type { Direction, TcpConnectionEvent } from "../event.ts";
-import type { CaptureTime, FailedAttempt, Side, TcpEndpoint } from "../packet.ts";
+import type {
+  CaptureTime,
+  CloseCause,
+  FailedAttempt,
+  Mutable,
+  Side,
+  TcpEndpoint,
+} from "../packet.ts";
 import { elapsedMsIfKnown } from "../time.ts";
 import { describeAlert, describeTls, findTlsAdvice } from "../tls/description.ts";
 import { TlsSession } from "../tls/session.ts";
 import { type Chunk, skipBytes } from "./chunk.ts";
-import { type CloseCause, describeAttempt, describeClose } from "./connection_texts.ts";
+import { describeAttempt, describeClose } from "./connection_texts.ts";
 import type { CaptureContext } from "./context.ts";
 import { Conversation } from "./conversation.ts";
 import { type KafkaDetection, ProtocolDetector, type TlsDetection } from "./detector.ts";
 import type { Barrier, Draft } from "./event_queue.ts";
-import type { Mutable } from "./header.ts";
 import { createOtherProtocolWarning } from "./other_protocols.ts";
 
 /** Indexed by side. */

@@ -10,7 +10,6 @@ import { packetFault, readUint16, readUint32 } from "./packet_cursor.ts";
 export const EXPORTED_PDU = 252;
 
 const END = 0;
-const DISSECTOR = 12;
 const IPV4_SOURCE = 20;
 const IPV4_DESTINATION = 21;
 const IPV6_SOURCE = 22;
@@ -22,7 +21,6 @@ const TRUNCATED = packetFault("the tags of the exported PDU are truncated");
 
 /** The tags that are used here. */
 interface Tags {
-  dissector?: string;
   source?: Uint8Array;
   destination?: Uint8Array;
   sourcePort?: number;
@@ -39,12 +37,7 @@ export function readExportedPdu(packet: Packet, flows: FlowTable, flows6: FlowTa
     if (end > data.length) break;
     if (type === END) {
       const flow = findFlow(tags, flows, flows6);
-      const { dissector } = tags;
-      return {
-        ...toPdu(packet, end),
-        ...(flow && { flow }),
-        ...(dissector !== undefined && { dissector }),
-      };
+      return { ...toPdu(packet, end), ...(flow && { flow }) };
     }
     readTag(tags, type, data.subarray(at + 4, end));
     at = end;
@@ -54,9 +47,6 @@ export function readExportedPdu(packet: Packet, flows: FlowTable, flows6: FlowTa
 
 function readTag(tags: Tags, type: number, value: Uint8Array): void {
   switch (type) {
-    case DISSECTOR:
-      tags.dissector = decodePaddedString(value);
-      break;
     case IPV4_SOURCE:
     case IPV6_SOURCE:
       tags.source = value;
@@ -72,12 +62,6 @@ function readTag(tags: Tags, type: number, value: Uint8Array): void {
       if (value.length === 4) tags.destinationPort = readUint32(value, 0);
       break;
   }
-}
-
-/** Decodes a string that is padded with zeros. */
-function decodePaddedString(value: Uint8Array): string {
-  const zero = value.indexOf(0);
-  return new TextDecoder().decode(zero < 0 ? value : value.subarray(0, zero));
 }
 
 /** Returns the packet's data from `at` on as a PDU. */

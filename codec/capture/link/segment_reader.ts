@@ -1,6 +1,7 @@
 // Extracts TCP segments from packets.
 
-import { countItems, type Fault, ProblemLimiter } from "../files/problem_limiter.ts";
+import { type Fault, ProblemLimiter } from "../files/problem_limiter.ts";
+import { formatCount } from "../format.ts";
 import { captureLimits, type CaptureOptions, type DecoderLimits } from "../options.ts";
 import type { CaptureProblem, Flow, Packet, Pdu, Segment, Unreachable } from "../packet.ts";
 import { createSkipCounters, type SkipCounters } from "../statistics.ts";
@@ -207,7 +208,7 @@ export class SegmentReader {
 
   #summarizeSkipped(): CaptureProblem[] {
     return [...this.#unsupportedLinks].map(([linkType, count]) => {
-      const text = `Skipped ${countItems(count, "packet")} of unsupported link type ${
+      const text = `Skipped ${formatCount(count, "packet")} of unsupported link type ${
         formatLinkType(linkType)
       }`;
       return { kind: "problem", code: "link-type", text, count, linkType };

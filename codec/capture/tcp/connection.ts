@@ -2,8 +2,10 @@
 
 import type {
   CaptureTime,
+  CloseCause,
   FailedAttempt,
   Flow,
+  Mutable,
   Segment,
   Side,
   TcpChunk,
@@ -22,11 +24,6 @@ import {
   type StreamOwner,
   TcpStream,
 } from "./stream.ts";
-
-/** Why a connection is considered closed. */
-export type CloseReason = Extract<TcpChunk, { kind: "close" }>["how"];
-
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /**
  * An open connection, or a closed one that is remembered so that its late packets are recognised.
@@ -106,7 +103,7 @@ export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwne
   }
 
   /** Flushes the buffered data, with holes for any gaps, and emits the `close` chunk. */
-  close(cause: CloseReason, rejection?: FailedAttempt): void {
+  close(cause: CloseCause, rejection?: FailedAttempt): void {
     for (const stream of this.streams) stream.skipAllGaps();
     if (this.isClosed) return; // Flushing may have reached both FINs.
     for (const stream of this.streams) stream.skipAcknowledgedTail();

@@ -1,9 +1,9 @@
 // TCP reassembly for all the connections of a capture.
 
 import { captureLimits, type DecoderLimits } from "../options.ts";
-import type { CaptureTime, Flow, Segment, TcpChunk, Unreachable } from "../packet.ts";
+import type { CaptureTime, CloseCause, Flow, Segment, TcpChunk, Unreachable } from "../packet.ts";
 import { createSkipCounters, type SkipCounters } from "../statistics.ts";
-import { type CloseReason, TrackedConnection } from "./connection.ts";
+import { TrackedConnection } from "./connection.ts";
 import { LruList } from "./lru_list.ts";
 import { ReassemblyContext, type TcpStream } from "./stream.ts";
 
@@ -159,7 +159,7 @@ export class TcpTracker {
     }
   }
 
-  #closeAndForget(tracked: TrackedConnection, how: CloseReason): void {
+  #closeAndForget(tracked: TrackedConnection, how: CloseCause): void {
     tracked.close(how);
     this.#forget(tracked);
   }

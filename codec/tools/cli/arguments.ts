@@ -13,6 +13,8 @@ export interface Option {
   readonly description: string;
 }
 
+export const MAX_INT32 = 2_147_483_647;
+
 /** The option that every command accepts. */
 export const HELP_OPTION: Option = { name: "help", description: "Show this help." };
 

@@ -7,7 +7,7 @@ import type { Output } from "./output.ts";
 /** A subcommand of the CLI, with its help text. */
 export interface Command {
   readonly name: string;
-  /** The positional arguments, as the list of commands shows them. */
+  /** The positional arguments, as the list of commands shows them. Empty if it accepts none. */
   readonly operands: string;
   /** One line for the list of commands. */
   readonly summary: string;

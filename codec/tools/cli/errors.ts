@@ -28,3 +28,9 @@ export class CliError extends Error {
 export class BrokenPipeError extends Error {
   override readonly name = "BrokenPipeError";
 }
+
+/** Returns the line to print for an error that the CLI does not expect. */
+export function describeBug(error: unknown): string {
+  const message = error instanceof Error ? error.message : error;
+  return `Internal error (this is a bug in kafka-wire): ${message}`;
+}

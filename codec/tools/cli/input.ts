@@ -1,8 +1,8 @@
 import { Decompress } from "fzstd";
-import { escapeControls, formatCount } from "../../analysis/text/strings.ts";
+import { escapeControls } from "../../analysis/text/strings.ts";
 import type { CaptureEvent } from "../../capture/event.ts";
 import { UNRECOGNIZED } from "../../capture/files/capture_format.ts";
-import { formatNumber } from "../../capture/format.ts";
+import { formatCount, formatNumber } from "../../capture/format.ts";
 import { peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
 import { readChunks } from "../../protocol/records/byte_source.ts";
 import { findNativeDecompressor } from "../../protocol/records/compression/native.ts";

@@ -1,4 +1,4 @@
-import { formatUnixTime, isSafeInteger } from "../../analysis/ndjson.ts";
+import { convertInt64, formatUnixTime } from "../../analysis/ndjson.ts";
 import { escapeControls } from "../../analysis/text/strings.ts";
 import { formatMask } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
@@ -16,6 +16,6 @@ export function formatJsonLine(data: object): string {
       return value instanceof Uint8Array ? formatMask(value.length) : value;
     }
     if (key === "time") return value < 0n ? null : formatUnixTime(value);
-    return isSafeInteger(value) ? Number(value) : `${value}`;
+    return convertInt64(value);
   }));
 }

@@ -1,6 +1,7 @@
 // Selects and orders the files of a partition's directory, as passed by name or by a shell pattern.
 
-import { formatCount } from "../../analysis/text/strings.ts";
+import { formatCount } from "../../capture/format.ts";
+import { METADATA_TOPIC } from "../../capture/kafka/topic_names.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { identifyLogFile } from "../../protocol/records/log_file.ts";
 import { decompressors, describeFile, type Input, readError } from "./input.ts";
@@ -114,9 +115,7 @@ function groupByDirectory(paths: readonly string[]): string[][] {
 /** Returns the topic of log files if they all have the same. A directory is `<topic>-<partition>`. */
 export function inferTopic(paths: readonly string[]): string | undefined {
   const topics = paths.map((path) =>
-    path.endsWith(".checkpoint")
-      ? "__cluster_metadata"
-      : /([^\\/]+)-\d+[\\/]\d{20}\.log$/.exec(path)?.[1]
+    path.endsWith(".checkpoint") ? METADATA_TOPIC : /([^\\/]+)-\d+[\\/]\d{20}\.log$/.exec(path)?.[1]
   );
   return topics.every((topic) => topic === topics[0]) ? topics[0] : undefined;
 }

@@ -1,4 +1,5 @@
-import { escapeControls, formatCount } from "../../analysis/text/strings.ts";
+import { escapeControls } from "../../analysis/text/strings.ts";
+import { formatCount } from "../../capture/format.ts";
 import { BrokenPipeError, CliError } from "./errors.ts";
 import type { CliIo } from "./io.ts";
 

@@ -1,3 +1,4 @@
+import { formatString } from "../../analysis/text/strings.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { Arguments, describeUnknown, HELP_OPTION, usageError } from "./arguments.ts";
 import type { Command } from "./command.ts";
@@ -13,7 +14,7 @@ import { registrationsCommand } from "./commands/registrations.ts";
 import { serveCommand } from "./commands/serve.ts";
 import { tunnelCommand } from "./commands/tunnel.ts";
 import { versionsCommand } from "./commands/versions.ts";
-import { BrokenPipeError, CliError, ExitStatus } from "./errors.ts";
+import { BrokenPipeError, CliError, describeBug, ExitStatus } from "./errors.ts";
 import { formatCommandHelp, formatOverview, VERSION_TEXT } from "./help.ts";
 import type { CliIo } from "./io.ts";
 import { Output } from "./output.ts";
@@ -51,10 +52,9 @@ export async function run(argv: readonly string[], io: CliIo): Promise<number> {
       for (const line of lines) output.printError(line);
       return error instanceof CliError ? error.status : ExitStatus.USAGE;
     }
-    const message = error instanceof Error ? error.message : error;
     // Deno's error for a missing permission names the flag that grants it.
-    const isBug = Object(error).name !== "NotCapable";
-    output.printError(`${isBug ? "Internal error (this is a bug in kafka-wire): " : ""}${message}`);
+    const { name, message } = Object(error);
+    output.printError(name === "NotCapable" ? message : describeBug(error));
     return ExitStatus.FAILURE;
   }
 }
@@ -72,16 +72,18 @@ async function dispatch(argv: readonly string[], io: CliIo, output: Output): Pro
   }
 
   const args = new Arguments(name, [...command.options, HELP_OPTION], rest);
+  const { files } = args;
+  const [operand] = files;
   if (args.has("help")) {
-    const [operand] = args.files;
     return print(
       operand && await command.formatOperandHelp?.(operand) || formatCommandHelp(command),
     );
   }
-  if (!command.readsFiles) return await command.run(args, io, output);
-  const { files } = args;
-  if (files.length === 0) throw args.usageError("Missing input file.");
-  if (files.indexOf("-") !== files.lastIndexOf("-")) {
+  if (command.operands === "" && operand !== undefined) {
+    throw args.usageError(`Unexpected argument ${formatString(operand)}.`);
+  }
+  if (command.readsFiles && operand === undefined) throw args.usageError("Missing input file.");
+  if (command.readsFiles && files.indexOf("-") !== files.lastIndexOf("-")) {
     throw args.usageError("Standard input (-) can be used only once.");
   }
   return await command.run(args, io, output);

@@ -277,7 +277,6 @@ describe("SegmentReader with exported PDUs", () => {
       {
         kind: "pdu",
         flow: { source, destination, key: "10.0.0.1:40000 > 10.0.0.2:9092" },
-        dissector: "kafka",
         payload,
         hole: 5,
         t: timeAt(1),
@@ -293,7 +292,6 @@ describe("SegmentReader with exported PDUs", () => {
     };
     const [pdu] = of(exportedPdu(payload, { ...ends, dissector: "tls" }));
     expect(pdu).toMatchObject({
-      dissector: "tls",
       flow: { ...ends, key: "[::1]:65535 > [::2]:40000" },
     });
   });
@@ -301,6 +299,7 @@ describe("SegmentReader with exported PDUs", () => {
     const address = counting(4);
     const cases = [
       exportedPdu(payload),
+      exportedPdu(payload, { dissector: null }),
       exportedPdu(payload, { source }),
       exportedPdu(payload, { destination }),
       exportedPdu(payload, { tags: [[20, address], [21, address]] }),
@@ -310,10 +309,9 @@ describe("SegmentReader with exported PDUs", () => {
     ];
     for (const data of cases) {
       const [pdu] = of(data);
-      expect(pdu).toMatchObject({ kind: "pdu", payload, dissector: "kafka" });
+      expect(pdu).toMatchObject({ kind: "pdu", payload });
       expect("flow" in pdu!).toBe(false);
     }
-    expect("dissector" in of(exportedPdu(payload, { dissector: null }))[0]!).toBe(false);
   });
   it("reports tags without an end marker", () => {
     const data = exportedPdu(counting(0), { source, destination });

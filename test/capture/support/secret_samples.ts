@@ -6,7 +6,8 @@ import {
   formatEventAsJson,
   formatSummary,
 } from "../../../codec/analysis/mod.ts";
-import { type CaptureSummary, Summary } from "../../../codec/analysis/summary/summary.ts";
+import { Summary } from "../../../codec/analysis/summary/summary.ts";
+import type { CaptureSummary } from "../../../codec/analysis/summary/types.ts";
 import {
   type CaptureEvent,
   type CaptureOptions,

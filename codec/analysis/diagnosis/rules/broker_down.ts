@@ -5,19 +5,14 @@
 // In a controlled shutdown, a broker hands over its partitions while it still responds, and leaves
 // the metadata as it closes its connections. After a crash, both take `broker.session.timeout.ms`.
 
+import { isCommonBrokerPort } from "../../../capture/kafka/broker_ports.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import { isLongPoll } from "../../summary/traffic_statistics.ts";
 import type { LeaderChange } from "../cluster.ts";
 import { Evidence, mergeEvidence, type Moment, Names, Table } from "../evidence.ts";
 import { describeFailures, type Failures, mergeFailures, type Outage } from "../failed_attempts.ts";
 import type { Closure, Observations, Report, Rule } from "../rule.ts";
-import {
-  type Connection,
-  findSilences,
-  isKafkaPort,
-  type Response,
-  type Server,
-} from "../traffic.ts";
+import { type Connection, findSilences, type Response, type Server } from "../traffic.ts";
 import { formatTimes, joinSentences, listExamples } from "../wording.ts";
 
 /** Fewer failures than this are not reported unless they fall into an outage. */
@@ -283,7 +278,7 @@ export class BrokerDown implements Rule {
     const servedHosts = new Set(servers.flatMap(({ hosts }) => [...hosts.keys()]));
     const servedPorts = new Set(servers.map(({ endpoint }) => endpoint?.port));
     return attempts.listUnreachable().filter(({ endpoint, evidence, hosts }) =>
-      isKafkaPort(endpoint.port) && evidence.count >= MIN_REPEATED_FAILURES &&
+      isCommonBrokerPort(endpoint.port) && evidence.count >= MIN_REPEATED_FAILURES &&
       !servedPorts.has(endpoint.port) && cluster.findByPort(endpoint.port).length === 0 &&
       ![...hosts].some((host) => servedHosts.has(host))
     ).map((failures) => ({

@@ -67,7 +67,7 @@ export class ConsumerLag implements Rule {
       const rate = sum(({ first, peak }) => (read(peak) - read(first)) / (peak.time - first.time));
       return rate < 1 ? rate.toFixed(2) : formatNumber(Math.round(rate));
     };
-    const evidence = growths.reduce((all, g) => all.add(g.first).add(g.peak), new Evidence());
+    const evidence = new Evidence(growths.flatMap(({ first, peak }) => [first, peak]));
     const partitions = new Names(growths.map(({ progress }) => formatPartition(progress.log)));
     const clients = new Names(growths.map(({ progress }) => quote(progress.clientId ?? "")));
     const { group, log } = growths[0]!.progress;

@@ -1,11 +1,10 @@
 // Connections keep ending before their requests get a response, although the broker is running.
 // Kafka has no error code for any of this. Who closes the connection, and when, shows the cause.
 
-import { formatNumber } from "../../../capture/format.ts";
+import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import { isLongPoll } from "../../summary/traffic_statistics.ts";
-import { formatCount } from "../../text/strings.ts";
 import { Evidence, findMedian, type Moment, Names, Table } from "../evidence.ts";
 import type { Closure, Observations, Report, Rule } from "../rule.ts";
 import {

@@ -4,6 +4,7 @@
 // matters is whether the same client keeps getting it for the same resource, and whether it ever
 // succeeds afterwards.
 
+import { formatCount } from "../../../capture/format.ts";
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../../../protocol/enums.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
@@ -11,7 +12,6 @@ import { suggestNames } from "../../../protocol/options/suggest.ts";
 import type { ResponseError } from "../../../protocol/response/find_errors.ts";
 import { type ErrorFamily, getErrorFamily } from "../../error_impact.ts";
 import type { Struct } from "../../event_fields.ts";
-import { formatCount } from "../../text/strings.ts";
 import { Evidence, mergeEvidence, Names, Table } from "../evidence.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
 import type { Subject } from "../subject.ts";

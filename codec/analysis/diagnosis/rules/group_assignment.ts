@@ -1,10 +1,10 @@
 // A group is slow to agree on an assignment, or its assignment leaves members or partitions out.
 
+import { formatCount } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import { type FrameEvent, getFrameBody } from "../../event_fields.ts";
 import type { GroupGeneration, GroupSummary } from "../../groups/types.ts";
-import { formatCount } from "../../text/strings.ts";
 import { Evidence, type Moment, Names, Table } from "../evidence.ts";
 import { getMemberName, listIdleMembers } from "../groups.ts";
 import type { Closure, Observations, Report, Rule } from "../rule.ts";
@@ -75,7 +75,7 @@ export class GroupAssignment implements Rule {
   ): Wait | undefined {
     const isLong = request && responses > 0 && end.time - request.time >= MIN_JOIN_SECONDS;
     const group = isLong && this.#joins.get(request);
-    return group ? { group, client, evidence: new Evidence().add(request).add(end) } : undefined;
+    return group ? { group, client, evidence: new Evidence([request, end]) } : undefined;
   }
 
   #describeWaits(waits: Wait[], summary: GroupSummary | undefined): Report {
@@ -161,11 +161,7 @@ export class GroupAssignment implements Rule {
           "metadata.max.age.ms, or restart a member."
         : "Members beyond the number of partitions only stand by. Add partitions to use them. If " +
           "there are enough in all, replace the range assignor.",
-      ...new Evidence().add({ id: event, time: times[index]! }).add({
-        id: event,
-        time: times[index + 1]!,
-      })
-        .read(),
+      ...new Evidence(times.slice(index, index + 2).map((time) => ({ id: event, time }))).read(),
       needsEveryMessage: true,
       explains: unread.length > 0 ? [`stall ${group}`] : [],
       symptomOf: unread.length > 0 ? [] : [`lag ${group}`],

@@ -122,8 +122,9 @@ export class HighLatency implements Rule {
   #describe(slow: readonly Slowness[], isReplication: boolean): Report {
     const { cluster, formatTime } = this.#observations;
     const brokers = new Names(slow.map(({ series }) => cluster.describe(series.server)));
-    const evidence = slow.flatMap(({ periods }) => [periods[0]!.first, periods.at(-1)!.last])
-      .reduce((all, moment) => all.add(moment), new Evidence());
+    const evidence = new Evidence(
+      slow.flatMap(({ periods }) => [periods[0]!.first, periods.at(-1)!.last]),
+    );
     const latency = formatDuration(Math.max(...slow.map(({ periods }) => findLatency(periods))));
     const isRestFast = isReplication &&
       slow.every(({ series: { server } }) =>

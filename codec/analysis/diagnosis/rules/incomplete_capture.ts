@@ -2,7 +2,7 @@
 // These are properties of the capture, and never a fault of a client or broker.
 
 import type { CaptureEvent, CaptureStatistics } from "../../../capture/event.ts";
-import { formatCount } from "../../text/strings.ts";
+import { formatCount } from "../../../capture/format.ts";
 import { Evidence, Names } from "../evidence.ts";
 import type { Closure, Observations, Report, Rule } from "../rule.ts";
 import type { Connection } from "../traffic.ts";

@@ -3,10 +3,9 @@
 // Clients are identified by host and client ID without its digits, because libraries number their
 // instances, as in `producer-1`.
 
-import { formatNumber } from "../../../capture/format.ts";
+import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { type FrameEvent, getFrameBody } from "../../event_fields.ts";
-import { formatCount } from "../../text/strings.ts";
 import { Evidence, Names, Table } from "../evidence.ts";
 import type { Closure, Observations, Report, Rule } from "../rule.ts";
 import { type Connection, HANDSHAKE_APIS, type Request, type Response } from "../traffic.ts";

@@ -1,8 +1,7 @@
 // A broker rejects a record batch that exceeds the topic's limit or its segment size.
 
-import { formatNumber } from "../../../capture/format.ts";
+import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
-import { formatCount } from "../../text/strings.ts";
 import { Evidence, Names, Table } from "../evidence.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
 import type { Connection, ProducedBatch, Response } from "../traffic.ts";

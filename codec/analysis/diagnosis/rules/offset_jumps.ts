@@ -4,10 +4,9 @@
 // Going back to the committed offset is no jump. Clients discard what they have fetched ahead
 // whenever they pause or rebalance, and fetch it again.
 
-import { formatNumber } from "../../../capture/format.ts";
+import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { OffsetChange, PartitionLog, Progress } from "../../offsets/types.ts";
-import { formatCount } from "../../text/strings.ts";
 import { Evidence, mergeEvidence, type Moment, Names } from "../evidence.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
 import type { Connection, Server } from "../traffic.ts";

@@ -1,8 +1,8 @@
 // The network loses packets. TCP hides that from the clients, but each retransmission after a
 // timeout holds up a connection for a fifth of a second or more.
 
+import { formatCount } from "../../../capture/format.ts";
 import { isLongPoll } from "../../summary/traffic_statistics.ts";
-import { formatCount } from "../../text/strings.ts";
 import { Evidence, Names, Table } from "../evidence.ts";
 import type { Closure, Observations, Report, Rule } from "../rule.ts";
 import type { Connection } from "../traffic.ts";

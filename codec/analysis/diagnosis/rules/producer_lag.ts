@@ -52,7 +52,7 @@ export class ProducerLag implements Rule {
       ({ client, server, topic, series, requests, bytes }) => {
         const { first, peak } = findGrowth(series.samples) ?? {};
         if (!first || !peak) return [];
-        const evidence = new Evidence().add(first).add(peak);
+        const evidence = new Evidence([first, peak]);
         const growth = (peak.lag - first.lag) / UNITS_PER_SECOND;
         if (growth > (1 - MIN_PACE) * evidence.duration) return [];
         return {

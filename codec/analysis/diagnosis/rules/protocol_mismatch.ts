@@ -3,18 +3,17 @@
 // This rule also reports a server that is not a broker, and a client that does not follow the protocol.
 
 import type { CaptureEvent, TcpConnectionEvent } from "../../../capture/event.ts";
-import { formatEndpoint } from "../../../capture/format.ts";
+import { formatCount, formatEndpoint } from "../../../capture/format.ts";
+import { isCommonBrokerPort } from "../../../capture/kafka/broker_ports.ts";
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { FrameEvent } from "../../event_fields.ts";
 import { MemoryBudget } from "../../summary/counting.ts";
-import { formatCount } from "../../text/strings.ts";
-import { Evidence, type Moment, Names, Table } from "../evidence.ts";
+import { Evidence, mergeEvidence, type Moment, Names, Table } from "../evidence.ts";
 import type { Closure, Observations, Report, Rule } from "../rule.ts";
 import {
   type Connection,
   HANDSHAKE_APIS,
-  isKafkaPort,
   isUnsupported,
   type Request,
   type Response,
@@ -138,7 +137,6 @@ export class ProtocolMismatch implements Rule {
   /** The HTTP and SSH clients by symptom and address. They matter only if the address is a broker's. */
   readonly #otherClients: Table<string, Omit<Mismatch, "server"> & { address: string }>;
   readonly #behaviours = new WeakMap<Server, Behaviour>();
-  readonly #encrypted = new WeakSet<Connection>();
   readonly #hasTruncatedBatch = new WeakSet<Connection>();
 
   constructor(observations: Observations) {
@@ -155,9 +153,7 @@ export class ProtocolMismatch implements Rule {
       if (connection) this.#add(`${event.protocol!}-server`, connection, { id: event.id, time });
     }
     if (connection === undefined) return;
-    if (event.kind === "connection" && event.tls) {
-      this.#encrypted.add(connection);
-      if (event.tls.reason !== "no-server-hello") return;
+    if (event.kind === "connection" && event.tls?.reason === "no-server-hello") {
       this.#add("tls-client", connection, { id: event.id, time });
     } else if (event.kind === "warning" && event.code === "tls-required") {
       this.#add("plaintext-client", connection, { id: event.id, time });
@@ -201,7 +197,7 @@ export class ProtocolMismatch implements Rule {
     }
     if (isMidstream || mechanism) return;
     const needsLogin = !HANDSHAKE_APIS.has(request.apiKey);
-    if (responses === 0 && !this.#encrypted.has(connection)) {
+    if (responses === 0 && !connection.isEncrypted) {
       this.#add("no-response", connection, closure, request).skippedHandshake ||= needsLogin;
     } else if (needsLogin) this.#add("missing-sasl", connection, closure, request);
   }
@@ -222,11 +218,9 @@ export class ProtocolMismatch implements Rule {
     );
     return [...mistakes.values()].map((mismatches) => {
       const { server, verdict } = mismatches[0]!;
-      const [evidence, clients] = [new Evidence(), new Names()];
-      for (const mismatch of mismatches) {
-        evidence.merge(mismatch.evidence);
-        clients.merge(mismatch.clients);
-      }
+      const evidence = mergeEvidence(mismatches);
+      const clients = new Names();
+      for (const mismatch of mismatches) clients.merge(mismatch.clients);
       const { problem, evidence: observation, advice } = SYMPTOMS[verdict.symptom];
       const isHarmless = verdict.symptom === "http-client" || verdict.symptom === "ssh-client";
       return {
@@ -255,7 +249,7 @@ export class ProtocolMismatch implements Rule {
       case "tls-client": {
         if (server.hasTls) return undefined;
         if (hasResponded) return { symptom };
-        const isLikely = evidence.count > 1 || isKafkaPort(server.endpoint?.port ?? 0);
+        const isLikely = evidence.count > 1 || isCommonBrokerPort(server.endpoint?.port ?? 0);
         const doubt = "no client got a response from this address, so it could also be a proxy " +
           "that cannot reach its broker";
         return isLikely ? { symptom, doubt } : undefined;

@@ -5,9 +5,9 @@
 // is that its replacements stay. So the rule links each join to the departure before it, and looks
 // for long chains.
 
+import { formatCount } from "../../../capture/format.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { GroupSummary, MembershipChange } from "../../groups/types.ts";
-import { formatCount } from "../../text/strings.ts";
 import { Evidence, type Moment, Names } from "../evidence.ts";
 import { type Activity, getMemberName } from "../groups.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
@@ -228,7 +228,7 @@ function describeEvictions(group: string, stays: readonly Stay[]): Report | unde
   const evicted = stays.filter(isEvicted);
   if (evicted.length === 0) return undefined;
   const clients = new Names(evicted.map(({ client }) => client));
-  const evidence = evicted.reduce((all, { departure }) => all.add(departure!.at), new Evidence());
+  const evidence = new Evidence(evicted.map(({ departure }) => departure!.at));
   return {
     kind: "rebalance-storm",
     severity: "warning",
@@ -259,7 +259,7 @@ function findRejoiningMember(
   });
   const [own = []] = [...groupBy(rejoins, ({ client }) => client).values()]
     .sort((a, b) => b.length - a.length);
-  const evidence = own.reduce((all, { at }) => all.add(at), new Evidence());
+  const evidence = new Evidence(own.map(({ at }) => at));
   if (!isFrequent(evidence, MIN_REPEATS)) return undefined;
   const culprit = `client ${own[0]!.client}`;
   const reasons = new Names(own.flatMap(({ reason }) => reason ?? []).map(quote));
@@ -280,7 +280,7 @@ function findUnseenCause(
   changes: readonly Change[],
   generations: readonly Moment[],
 ): Cause | undefined {
-  const evidence = generations.slice(1).reduce((all, moment) => all.add(moment), new Evidence());
+  const evidence = new Evidence(generations.slice(1));
   if (!isFrequent(evidence, changes.length + MIN_UNEXPLAINED_REBALANCES)) return undefined;
   return {
     severity: "info",

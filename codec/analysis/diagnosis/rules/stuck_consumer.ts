@@ -202,7 +202,7 @@ function noteAdvance(
     intervals >= MIN_INTERVALS &&
     seconds >= Math.max(MIN_UNCOMMITTED_SECONDS, MIN_MISSED_COMMITS * interval);
   if (isStall && seconds > (pastStall?.evidence.duration ?? 0)) {
-    history.pastStall = { offset: from, evidence: new Evidence().add(waiting).add({ id, time }) };
+    history.pastStall = { offset: from, evidence: new Evidence([waiting, { id, time }]) };
   } else if (!isStall && advancedAt !== undefined) {
     history.interval = Math.max(interval, seconds);
     history.intervals++;
@@ -278,7 +278,7 @@ function findStall(
     symptom,
     severity,
     progress,
-    evidence: new Evidence().add(waiting).add({ id: waiting.id, time: end }).merge(sameCommits),
+    evidence: new Evidence([waiting, { id: waiting.id, time: end }]).merge(sameCommits),
     detail: `For ${formatDuration(end - waiting.time)}, ${formatPartition(log)} stayed at ` +
       `offset ${formatNumber(offset)}${committed === undefined ? ", without any commit" : ""}. ` +
       `The log ends at ${formatNumber(log.endOffset ?? offset)}. Client ${client} ` +

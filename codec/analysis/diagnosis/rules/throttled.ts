@@ -1,9 +1,9 @@
 // A broker that enforces a quota reports the delay in `throttleTimeMs` (KIP-219). A Produce
 // request with `acks=0` has no response, so there the only sign is that later requests have to wait.
 
+import { formatCount } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { getThrottleTimeMs } from "../../event_fields.ts";
-import { formatCount } from "../../text/strings.ts";
 import { Evidence, Names, Table } from "../evidence.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
 import { type Connection, hasReliableTime, type Request, type Response } from "../traffic.ts";
@@ -64,7 +64,7 @@ export class Throttled implements Rule {
   #addWait({ client, server: { name: server } }: Connection, response: Response): void {
     const { request } = response;
     if (request?.apiKey !== ApiKey.Metadata || !hasReliableTime(response)) return;
-    const evidence = new Evidence().add(request).add(response);
+    const evidence = new Evidence([request, response]);
     if (evidence.duration < MIN_UNREPORTED_SECONDS) return;
     const longest = this.#waits.getOrAdd(client, () => ({ server, evidence }));
     if (evidence.duration > longest.evidence.duration) Object.assign(longest, { server, evidence });

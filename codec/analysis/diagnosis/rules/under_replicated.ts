@@ -1,7 +1,7 @@
 // Metadata shows partitions that have no leader, or replicas that are not in sync.
 
+import { formatCount } from "../../../capture/format.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
-import { formatCount } from "../../text/strings.ts";
 import type { Partition } from "../cluster.ts";
 import { Evidence, Names } from "../evidence.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
@@ -49,8 +49,7 @@ export class UnderReplicated implements Rule {
         this.#describeLagging(
           nodeId,
           [...new Set(entries.map(({ partition }) => partition))],
-          shrinks.filter((shrink) => shrink.nodeId === nodeId)
-            .reduce((all, shrink) => all.add(shrink), new Evidence()),
+          new Evidence(shrinks.filter((shrink) => shrink.nodeId === nodeId)),
         )
       ),
     ];

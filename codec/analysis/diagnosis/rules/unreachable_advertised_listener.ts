@@ -153,8 +153,7 @@ export class UnreachableAdvertisedListener implements Rule {
       advice:
         "Check that all bootstrap.servers and advertised.listeners lead to one cluster, and " +
         "that its brokers were formatted with the same cluster ID.",
-      ...[...client.clusters.values()].reduce((all, first) => all.add(first), new Evidence())
-        .read(),
+      ...new Evidence(client.clusters.values()).read(),
       explains: ["brokers"],
     }));
   }
@@ -177,7 +176,7 @@ export class UnreachableAdvertisedListener implements Rule {
       advice:
         "Give each broker its own host name or port in advertised.listeners. A load balancer " +
         "for all brokers belongs only in bootstrap.servers.",
-      ...new Evidence().add(all[0]!.advertised).add(all[0]!.source.lastResponse!).read(),
+      ...new Evidence([all[0]!.advertised, all[0]!.source.lastResponse!]).read(),
       explains: ["brokers"],
     }));
   }
@@ -213,7 +212,7 @@ export class UnreachableAdvertisedListener implements Rule {
             "suggests that the advertised address does not resolve or has no route.",
         ),
         advice: `Try the address from the client's host. ${this.#advise(listeners[0]!, source)}`,
-        ...clients.reduce((all, { bootstrap }) => all.add(bootstrap!), new Evidence()).read(),
+        ...new Evidence(clients.map(({ bootstrap }) => bootstrap!)).read(),
       };
     });
   }

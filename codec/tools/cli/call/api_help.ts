@@ -1,11 +1,12 @@
 import { parseMessages } from "../../../../schemas/generate/generate.ts";
 import type { MessageSpec, StructSpec } from "../../../../schemas/generate/spec.ts";
 import { structName } from "../../../../schemas/generate/types.ts";
+import { formatRange } from "../../../analysis/text/strings.ts";
 import { findShape } from "../../../protocol/catalog/shapes.ts";
 import type { FieldShape, StructShape } from "../../../protocol/json/shape.ts";
 import { readSchemas } from "../../schemas.ts";
 import { wrapText } from "../help.ts";
-import { findApi, formatRange } from "./apis.ts";
+import { findApi } from "./apis.ts";
 
 /** Returns the output of `kafka-wire call API --help`. */
 export function formatApiHelp(apiName: string): string {

@@ -1,3 +1,4 @@
+import { formatRange } from "../../../analysis/text/strings.ts";
 import { formatTable } from "../../../analysis/text/table.ts";
 import { clientApis } from "../../../protocol/catalog/client_apis.ts";
 import type { Api } from "../../../protocol/wire/mod.ts";
@@ -24,8 +25,4 @@ export function formatApiList(): string[] {
     formatRange(minVersion, maxVersion),
   ]);
   return formatTable(rows, "lrl", ["API", "key", "versions"]);
-}
-
-export function formatRange(lowest: number, highest: number): string {
-  return lowest === highest ? `${lowest}` : `${lowest}-${highest}`;
 }

@@ -1,4 +1,4 @@
-import { isSafeInteger } from "../../../analysis/ndjson.ts";
+import { convertInt64 } from "../../../analysis/ndjson.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
 import { formatMask } from "../../../capture/format.ts";
 import { secrets } from "../../../protocol/catalog/secrets.ts";
@@ -44,7 +44,7 @@ export function formatResponse(
       return formatMask((bytes as Uint8Array).length);
     }
     if (value instanceof Uint8Array) return formatBase64(value);
-    if (typeof value === "bigint") return isSafeInteger(value) ? Number(value) : `${value}`;
+    if (typeof value === "bigint") return convertInt64(value);
     // JSON has no NaN or infinity, and `JSON.stringify` would turn them into null.
     return typeof value === "number" && !Number.isFinite(value) ? `${value}` : value;
   }

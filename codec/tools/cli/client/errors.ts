@@ -7,7 +7,7 @@ import type { Setting } from "../../../client/machine/settings.ts";
 import { PRODUCER_SETTINGS } from "../../../client/producer/options.ts";
 import { OptionsError } from "../../../protocol/options/options_error.ts";
 import { DecodeError, EncodeError } from "../../../protocol/wire/mod.ts";
-import { CliError, ExitStatus } from "../errors.ts";
+import { CliError, describeBug, ExitStatus } from "../errors.ts";
 
 const PHRASES: readonly (readonly [RegExp, string])[] = [
   [
@@ -76,6 +76,5 @@ export function rethrowAsCliError(error: unknown): never {
 
 /** Returns the line to print for a forwarded connection that has failed. */
 export function describeFailure(error: unknown): string {
-  if (error instanceof ClientError) return describeError(error);
-  return `Internal error (this is a bug in kafka-wire): ${Object(error).message}`;
+  return error instanceof ClientError ? describeError(error) : describeBug(error);
 }

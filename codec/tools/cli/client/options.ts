@@ -1,6 +1,5 @@
 // Converts the arguments of the commands that connect to a cluster to the options of a client.
 
-import { formatString } from "../../../analysis/text/strings.ts";
 import { CLUSTER_SETTINGS } from "../../../client/cluster/settings.ts";
 import type { Properties, Setting } from "../../../client/machine/settings.ts";
 import {
@@ -10,11 +9,10 @@ import {
 } from "../../../client/properties/read.ts";
 import type { CanaryOptions } from "../../../proposals/pods/canary.ts";
 import { LINK_CHECKS, type LinkSettings } from "../../../testing/proxy/options.ts";
-import { type Arguments, describeUnknown } from "../arguments.ts";
+import { type Arguments, describeUnknown, MAX_INT32 } from "../arguments.ts";
 import { rethrowAsCliError } from "./errors.ts";
 import { convertStore } from "./stores/convert.ts";
 
-export const MAX_INT32 = 2_147_483_647;
 const DEFAULT_TIMEOUT_MS = 30_000;
 
 /** The properties that are read, but are in no table of settings. */
@@ -104,8 +102,6 @@ function parseCommandProperties(args: Arguments, known: readonly string[]): Prop
 
 /** Validates the arguments that `produce` and `consume` have in common. */
 export function validateRecordArguments(args: Arguments): void {
-  const [operand] = args.files;
-  if (operand !== undefined) throw args.usageError(`Unexpected argument ${formatString(operand)}.`);
   for (const topic of args.getAll("topic")) {
     if (/^[\w.-]{1,249}$/.test(topic)) continue;
     throw args.invalidValue("topic", topic, 'a name of letters, digits, ".", "_" and "-"');

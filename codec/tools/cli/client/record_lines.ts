@@ -1,7 +1,7 @@
 // The two formats of `produce` and `consume`. Plain lines have a value and optionally a key. NDJSON
 // has the whole record, with bytes as text if they are UTF-8, and otherwise in a `…Base64` field.
 
-import { isSafeInteger } from "../../../analysis/ndjson.ts";
+import { convertInt64 } from "../../../analysis/ndjson.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
 import type { ConsumerRecord } from "../../../client/consumer/types.ts";
 import type { ProducerRecord, RecordData } from "../../../client/producer/types.ts";
@@ -11,7 +11,7 @@ import { describeUnknown } from "../arguments.ts";
 import { CliError } from "../errors.ts";
 
 /** A record from standard input. The command may supply its topic. */
-export type InputRecord = Omit<ProducerRecord, "topic"> & { readonly topic?: string | undefined };
+type InputRecord = Omit<ProducerRecord, "topic"> & { readonly topic?: string | undefined };
 
 type JsonObject = { readonly [field: string]: unknown };
 
@@ -55,7 +55,7 @@ export function formatJsonRecord(record: ConsumerRecord): string {
   return escapeControls(JSON.stringify({
     topic,
     partition,
-    offset: isSafeInteger(offset) ? Number(offset) : `${offset}`,
+    offset: convertInt64(offset),
     timestamp,
     ...formatData("key", key),
     ...formatData("value", value),

@@ -8,7 +8,7 @@ import {
 } from "../../../client/consumer/options.ts";
 import type { ConsumerRecord } from "../../../client/consumer/types.ts";
 import { canaryAssignor } from "../../../proposals/pods/assignor.ts";
-import type { Arguments } from "../arguments.ts";
+import { type Arguments, MAX_INT32 } from "../arguments.ts";
 import { BrokenPipeError, ExitStatus } from "../errors.ts";
 import { decompressors } from "../input.ts";
 import type { CliIo } from "../io.ts";
@@ -17,7 +17,6 @@ import { runInterruptibly, waitForAbort } from "../signals.ts";
 import { rethrowAsCliError } from "./errors.ts";
 import {
   listProperties,
-  MAX_INT32,
   parseCanaryOptions,
   readClientOptions,
   validateRecordArguments,

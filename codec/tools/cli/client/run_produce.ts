@@ -1,4 +1,4 @@
-import { formatCount } from "../../../analysis/text/strings.ts";
+import { formatCount } from "../../../capture/format.ts";
 import { COMMON_SETTINGS } from "../../../client/common/options.ts";
 import { applyDefaults } from "../../../client/machine/settings.ts";
 import {
@@ -10,7 +10,7 @@ import { connectProducer } from "../../../client/producer/producer.ts";
 import type { Producer, ProducerRecord } from "../../../client/producer/types.ts";
 import { canaryPartitioner } from "../../../proposals/pods/partitioner.ts";
 import { readChunks } from "../../../protocol/records/byte_source.ts";
-import type { Arguments } from "../arguments.ts";
+import { type Arguments, MAX_INT32 } from "../arguments.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
@@ -18,7 +18,6 @@ import { runInterruptibly, waitForAbort } from "../signals.ts";
 import { describeError } from "./errors.ts";
 import {
   listProperties,
-  MAX_INT32,
   parseCanaryOptions,
   readClientOptions,
   validateRecordArguments,

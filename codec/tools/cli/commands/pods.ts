@@ -1,7 +1,6 @@
-import { formatCount } from "../../../analysis/text/strings.ts";
 import { formatTable } from "../../../analysis/text/table.ts";
 import { decodeCapture } from "../../../capture/decode_capture.ts";
-import { formatNumber } from "../../../capture/format.ts";
+import { formatCount, formatNumber } from "../../../capture/format.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
 import { isLogFile } from "../../../capture/source.ts";
 import {
@@ -11,7 +10,7 @@ import {
   type PodFinding,
 } from "../../../proposals/pods/mod.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
-import type { Arguments } from "../arguments.ts";
+import { type Arguments, MAX_INT32 } from "../arguments.ts";
 import { CAPTURE_OPTIONS, parseCaptureOptions } from "../capture_input.ts";
 import type { Command } from "../command.ts";
 import { CliError, ExitStatus } from "../errors.ts";
@@ -46,7 +45,6 @@ interface Canaries {
 }
 
 const DEFAULT_CANARY_POD = "canary-broker";
-const MAX_INT32 = 2_147_483_647;
 const MAX_LISTED_ISSUES = 20;
 const POD_HEADINGS = "Pod,brokers,fenced,racks,leaders,per broker,replicas,per broker".split(",");
 
@@ -97,11 +95,8 @@ async function runPods(args: Arguments, io: CliIo, output: Output): Promise<numb
   const [interval = 0] = args.getIntegers("canary-interval", 0, MAX_INT32);
   const pod = args.get("canary-name") ?? DEFAULT_CANARY_POD;
   if (pod === "") throw args.invalidValue("canary-name", pod, "a pod name");
-  for (const name of ["plan", "canary-name"]) {
-    if (args.has(name) && !args.has("canary-interval")) {
-      throw args.usageError(`--${name} requires --canary-interval.`);
-    }
-  }
+  args.requireCombination("plan", "canary-interval");
+  args.requireCombination("canary-name", "canary-interval");
   args.rejectCombination("plan", "ndjson");
   const keys = await KeyLogFile.open(args, io);
   const hints = { ...parseCaptureOptions(args), ...(keys && { keyLog: keys.keyLog }) };

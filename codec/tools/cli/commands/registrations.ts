@@ -1,5 +1,6 @@
 import { formatTimestamp } from "../../../analysis/text/records.ts";
-import { escapeControls, formatCount, formatString } from "../../../analysis/text/strings.ts";
+import { escapeControls, formatString } from "../../../analysis/text/strings.ts";
+import { formatCount } from "../../../capture/format.ts";
 import { isLogFile } from "../../../capture/source.ts";
 import type { RegisterBrokerRecord } from "../../../protocol/messages/register-broker-record.ts";
 import type { BrokerHistory } from "../../../protocol/records/mod.ts";

@@ -5,9 +5,9 @@ import {
 } from "../../../analysis/summary/format_summary.ts";
 import { Summary } from "../../../analysis/summary/summary.ts";
 import type { CaptureSummary, ClientSummary } from "../../../analysis/summary/types.ts";
-import { escapeControls, formatCount, formatFirst } from "../../../analysis/text/strings.ts";
+import { escapeControls, formatFirst } from "../../../analysis/text/strings.ts";
 import { formatTable } from "../../../analysis/text/table.ts";
-import { formatNumber } from "../../../capture/format.ts";
+import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { CAPTURE_OPTIONS, CaptureInput } from "../capture_input.ts";
 import type { Command } from "../command.ts";

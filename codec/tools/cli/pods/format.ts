@@ -1,7 +1,7 @@
 // Text about pods, audit issues and reassignments. The CLI and the inspector share it.
 
-import { formatCount, formatFirst, formatString } from "../../../analysis/text/strings.ts";
-import { formatNumber } from "../../../capture/format.ts";
+import { formatFirst, formatRange, formatString } from "../../../analysis/text/strings.ts";
+import { formatCount, formatNumber } from "../../../capture/format.ts";
 import type { PodDescription, PodFinding, ReassignmentPlan } from "../../../proposals/pods/mod.ts";
 import type { KnownCluster } from "./cluster_collector.ts";
 
@@ -79,7 +79,7 @@ export function formatBrokerIds(ids: readonly number[]): string {
     if (range?.[1] === id - 1) range[1] = id;
     else ranges.push([id, id]);
   }
-  const texts = ranges.map(([first, last]) => first === last ? `${first}` : `${first}-${last}`);
+  const texts = ranges.map(([first, last]) => formatRange(first, last));
   return formatFirst(texts, MAX_LISTED);
 }
 

@@ -1,4 +1,5 @@
 import { formatName, formatOffsetRange } from "../../../analysis/text/strings.ts";
+import { METADATA_TOPIC } from "../../../capture/kafka/topic_names.ts";
 import type { PodBroker, PodCluster, PodTopic } from "../../../proposals/pods/mod.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import type { PartitionChangeRecord } from "../../../protocol/messages/partition-change-record.ts";
@@ -97,7 +98,7 @@ export async function* readLogEvents(
   files: readonly MetadataFile[],
   { decompressors, warn }: ReplayOptions,
 ): AsyncGenerator<SegmentEvent> {
-  const options = { decompressors, registry, topic: "__cluster_metadata" };
+  const options = { decompressors, registry, topic: METADATA_TOPIC };
   let nextOffset: bigint | undefined;
   for (const { source, endOffset } of files) {
     const start = nextOffset;

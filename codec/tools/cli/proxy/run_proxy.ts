@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Diagnosis } from "../../../analysis/mod.ts";
-import { escapeControls, formatString } from "../../../analysis/text/strings.ts";
+import { escapeControls } from "../../../analysis/text/strings.ts";
 import { socketDialer } from "../../../client/dialers/socket_dialer.ts";
 import { MAX_PORT } from "../../../client/redirect/host.ts";
 import { FakeBrokerError, type RunningProxy, startProxy } from "../../../testing/mod.ts";
@@ -23,8 +23,6 @@ const STOP_GRACE_MS = 1_000;
 
 /** Runs `kafka-wire proxy` until the process is interrupted. */
 export async function runProxy(args: Arguments, io: CliIo, output: Output): Promise<number> {
-  const [operand] = args.files;
-  if (operand !== undefined) throw args.usageError(`Unexpected argument ${formatString(operand)}.`);
   const path = args.get("write");
   if (path === "-") throw args.invalidValue("write", path, "the name of a file");
   const { bootstrapServers, settings } = readLinkOptions(args);

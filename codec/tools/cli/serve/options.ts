@@ -1,4 +1,3 @@
-import { formatString } from "../../../analysis/text/strings.ts";
 import { MAX_PORT } from "../../../client/redirect/host.ts";
 import type { FakeNodeOptions, FakeTopicInit, StartClusterOptions } from "../../../testing/mod.ts";
 import type { Arguments } from "../arguments.ts";
@@ -10,8 +9,6 @@ const MAX_PARTITIONS = 10_000;
 
 /** Converts the arguments of `kafka-wire serve` to the options of its cluster. */
 export function parseClusterOptions(args: Arguments): StartClusterOptions & { host: string } {
-  const [operand] = args.files;
-  if (operand !== undefined) throw args.usageError(`Unexpected argument ${formatString(operand)}.`);
   const brokers = parseBrokers(args);
   const [port = 9092] = args.getIntegers("port", 0, MAX_PORT + 1 - brokers.length);
   const [canaryInterval = 0] = args.getIntegers("canary-interval", 0, MAX_PARTITIONS);

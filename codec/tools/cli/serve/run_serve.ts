@@ -1,12 +1,12 @@
-import { formatCount } from "../../../analysis/text/strings.ts";
 import type { CaptureEvent } from "../../../capture/event.ts";
+import { formatCount } from "../../../capture/format.ts";
 import type { AcceptedSocket } from "../../../platform/tcp_server.ts";
 import { ClientConfigStore, enableClientConfigs, FakeBrokerError } from "../../../testing/mod.ts";
 import type { TrafficObserver } from "../../../testing/tcp/serve_socket.ts";
 import { startObservedCluster } from "../../../testing/tcp/start_cluster.ts";
 import type { Arguments } from "../arguments.ts";
 import { isLoopback } from "../command.ts";
-import { CliError, ExitStatus } from "../errors.ts";
+import { CliError, describeBug, ExitStatus } from "../errors.ts";
 import { describeFile, systemError } from "../input.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
@@ -28,8 +28,7 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
   const log = new TrafficLog(args, io, output);
   let fail = (_error: unknown) => {};
   let connectionCount = 0;
-  const onError = (error: unknown) =>
-    output.printError(`Internal error (this is a bug in kafka-wire): ${Object(error).message}`);
+  const onError = (error: unknown) => output.printError(describeBug(error));
 
   const settings = { ...options, ...tls && { tls }, onError };
   const cluster = await startObservedCluster(settings, (socket, session, nodeId) => {

@@ -1,4 +1,3 @@
-import { formatString } from "../../../analysis/text/strings.ts";
 import { parseBootstrapList } from "../../../client/cluster/bootstrap.ts";
 import type { Endpoint } from "../../../client/redirect/decision.ts";
 import { MAX_PORT, parseHost, splitHostPort } from "../../../client/redirect/host.ts";
@@ -16,8 +15,6 @@ import { startTunnel } from "./server.ts";
 
 /** Runs `kafka-wire tunnel` until the process is interrupted. */
 export async function runTunnel(args: Arguments, output: Output): Promise<number> {
-  const [operand] = args.files;
-  if (operand !== undefined) throw args.usageError(`Unexpected argument ${formatString(operand)}.`);
   for (const name of ["allow-origin", "allow-broker"]) {
     if (!args.has(name)) throw args.usageError(`Missing --${name}.`);
   }

@@ -9,6 +9,7 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import { type WebSocket, WebSocketServer } from "ws";
+import { formatEndpoint } from "../../../capture/format.ts";
 import { ClientError } from "../../../client/client_error.ts";
 import type { Duplex } from "../../../client/dialers/dialer.ts";
 import { pushDuplex } from "../../../client/dialers/push_duplex.ts";
@@ -121,7 +122,7 @@ export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
 
   const { address, port } = server.address() as AddressInfo;
   return {
-    url: `ws://${address.includes(":") ? `[${address}]` : address}:${port}`,
+    url: `ws://${formatEndpoint({ address, port })}`,
     async close() {
       server.close();
       webSockets.close();

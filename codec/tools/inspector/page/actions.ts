@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 
-import { formatCount } from "../../../analysis/text/strings.ts";
-import { formatNumber } from "../../../capture/format.ts";
+import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { containsSecret, KeyLog } from "../../../capture/tls/key_log.ts";
 import { ALL_EVENTS, MIN_PERIOD_SECONDS } from "../protocol.ts";
 import type {

@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 
 import type { Finding } from "../../../analysis/diagnosis/types.ts";
-import { formatCount } from "../../../analysis/text/strings.ts";
+import { formatCount } from "../../../capture/format.ts";
 import { ALL_EVENTS, type FindingsReport } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
 import { byId, createButton, createElement, setParagraphs, setText } from "./dom.ts";

@@ -2,7 +2,8 @@
 
 import { recognizePayload } from "../../../analysis/payload.ts";
 import { dumpBytes, toHexPairs } from "../../../analysis/text/bytes.ts";
-import { escapeControls, formatCount } from "../../../analysis/text/strings.ts";
+import { escapeControls } from "../../../analysis/text/strings.ts";
+import { formatCount } from "../../../capture/format.ts";
 
 /** Browsers take seconds to lay out a longer text. */
 const MAX_SHOWN_LENGTH = 2_000_000;
@@ -14,7 +15,7 @@ const FORMAT_NAMES = { json: "JSON", text: "text", bytes: "binary" } as const;
 const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/g;
 
 /** A payload as the record viewer shows it. */
-export interface PayloadView {
+interface PayloadView {
   /** The format and size, such as `JSON, schema ID 7, 120 bytes`. */
   readonly description: string;
   /** The escaped text, or a hex dump. */

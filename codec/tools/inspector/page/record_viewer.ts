@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 
-import { formatCount } from "../../../analysis/text/strings.ts";
-import { formatNumber } from "../../../capture/format.ts";
+import { formatCount, formatNumber } from "../../../capture/format.ts";
 import type { RecordPart } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
 import { byId, copyToClipboard, createButton, createElement, download, setText } from "./dom.ts";

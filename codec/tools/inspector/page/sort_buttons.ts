@@ -4,7 +4,7 @@ import type { Sort } from "../sort.ts";
 import { createButton, hasModifier } from "./dom.ts";
 
 /** The heading of a column that can be sorted. */
-export interface SortableHeading<Column extends string> {
+interface SortableHeading<Column extends string> {
   readonly cell: HTMLElement;
   readonly column: Column;
   readonly isNumeric: boolean;

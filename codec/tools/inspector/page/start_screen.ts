@@ -2,7 +2,7 @@
 
 /// <reference lib="dom" />
 
-import { formatCount } from "../../../analysis/text/strings.ts";
+import { formatCount } from "../../../capture/format.ts";
 import { containsSecret } from "../../../capture/tls/key_log.ts";
 import { parseBase64 } from "../../../protocol/wire/base64.ts";
 import { parseLimits } from "../../limits.ts";

@@ -3,13 +3,13 @@
 
 import { expandCoordinatorRecord, isStruct } from "../../../analysis/event_fields.ts";
 import { formatPayload } from "../../../analysis/text/bytes.ts";
-import { formatCount } from "../../../analysis/text/strings.ts";
 import type {
   LogBatchEvent,
   LogRecordEvent,
   RecordBatch,
   RecordSet,
 } from "../../../capture/event.ts";
+import { formatCount } from "../../../capture/format.ts";
 import { getLegacyKeyOffset, V2_HEADER_SIZE } from "../../../protocol/records/layout.ts";
 import type { Path } from "../../../protocol/wire/errors.ts";
 import type { OffsetRange } from "../protocol.ts";

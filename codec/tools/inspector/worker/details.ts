@@ -3,9 +3,9 @@
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
 import { EventFormatter } from "../../../analysis/text/event_formatter.ts";
 import { describeMasking } from "../../../analysis/text/masking.ts";
-import { formatCount } from "../../../analysis/text/strings.ts";
 import { formatWallClock } from "../../../analysis/text/time.ts";
 import type { FrameFlag, UndecodableEvent } from "../../../capture/event.ts";
+import { formatCount } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { findApi } from "../../../protocol/frame/headers.ts";
 import { formatPath } from "../../../protocol/wire/errors.ts";

@@ -6,9 +6,9 @@ import {
   findErrors,
   findTopics,
   type FrameEvent,
-  getFrameBody,
   getThrottleTimeMs,
 } from "../../../analysis/event_fields.ts";
+import { expectsResponse } from "../../../analysis/summary/api_statistics.ts";
 import { describeFrame } from "../../../analysis/text/frames.ts";
 import { findShape } from "../../../analysis/text/layout.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
@@ -26,7 +26,6 @@ import type {
 import { formatEndpoint } from "../../../capture/format.ts";
 import { getUnmaskedFrame } from "../../../capture/kafka/redaction.ts";
 import type { CaptureTime } from "../../../capture/packet.ts";
-import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { ABSENT, Float64Column, Int32Column, Int8Column } from "./columns.ts";
 import { findWorstError, getRecordTypeName } from "./format.ts";
 import { TextColumn } from "./text_column.ts";
@@ -331,15 +330,12 @@ export class EventIndex {
     else flags |= this.#addMessage(event);
     columns.flags.set(row, flags);
 
-    const { connection, direction, apiKey } = event;
+    const { connection, direction } = event;
     if (enclosedBy === undefined && direction === "response") {
       this.#endWaits(connection, pairedRow, row);
-    } else if (enclosedBy === undefined && pairedRow === ABSENT) {
-      // A Produce request gets no response if `acks` is 0, which is possible if it was not decoded.
-      if (apiKey !== ApiKey.Produce || getFrameBody(event)?.["acks"]) {
-        columns.waitEndRow.set(row, row);
-        this.#waiting.get(connection)?.push(row) ?? this.#waiting.set(connection, [row]);
-      }
+    } else if (enclosedBy === undefined && pairedRow === ABSENT && expectsResponse(event)) {
+      columns.waitEndRow.set(row, row);
+      this.#waiting.get(connection)?.push(row) ?? this.#waiting.set(connection, [row]);
     }
 
     const error = findWorstError(event);

@@ -7,6 +7,7 @@ import type { CaptureEvent, LogBatchEvent, LogRecordEvent } from "../../../captu
 import { KafkaTracker } from "../../../capture/kafka/kafka_tracker.ts";
 import { openBatches } from "../../../capture/kafka/record_sets.ts";
 import { ASTERISK, redactEvent } from "../../../capture/kafka/redaction.ts";
+import { METADATA_TOPIC } from "../../../capture/kafka/topic_names.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
@@ -110,7 +111,7 @@ export class EventReader {
     let batch: LogBatchEvent | undefined;
     const records: LogRecordEvent[] = [];
     // One batch may not be enough to recognise the metadata log, whose secrets must stay masked.
-    const topic = this.#index.isMetadataLog && { topic: "__cluster_metadata" };
+    const topic = this.#index.isMetadataLog && { topic: METADATA_TOPIC };
     for await (const event of decodeCapture(bytes, registry, { ...this.#options, ...topic })) {
       if (event.kind === "batch") batch ??= event;
       if (event.kind === "record") records.push(event);

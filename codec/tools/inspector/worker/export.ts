@@ -6,8 +6,8 @@ import {
   exportConnection,
   type ExportConnectionOptions,
 } from "../../../analysis/export/pcapng.ts";
-import { formatCount } from "../../../analysis/text/strings.ts";
 import type { Direction } from "../../../capture/event.ts";
+import { formatCount } from "../../../capture/format.ts";
 import { formatLinkFragment } from "../link.ts";
 import type { ExportedFile } from "../protocol.ts";
 import { ABSENT } from "./columns.ts";

@@ -3,8 +3,9 @@
 import { getErrorFamily } from "../../../analysis/error_impact.ts";
 import { findErrors, type FrameEvent, isErrorCodeField } from "../../../analysis/event_fields.ts";
 import { toAscii, toHexPairs } from "../../../analysis/text/bytes.ts";
-import { escapeControls, formatCount } from "../../../analysis/text/strings.ts";
+import { escapeControls } from "../../../analysis/text/strings.ts";
 import type { LogRecordEvent } from "../../../capture/event.ts";
+import { formatCount } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { findErrorCode } from "../../../protocol/catalog/error_codes.ts";
 import type { ResponseError } from "../../../protocol/response/find_errors.ts";

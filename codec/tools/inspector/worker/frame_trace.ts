@@ -1,7 +1,7 @@
 // Maps the bytes of a frame to its fields.
 
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
-import { formatCount } from "../../../analysis/text/strings.ts";
+import { formatCount } from "../../../capture/format.ts";
 import { recordFields } from "../../../protocol/catalog/field_locations.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import { secrets } from "../../../protocol/catalog/secrets.ts";

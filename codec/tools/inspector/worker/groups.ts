@@ -3,7 +3,8 @@
 import { describeGroupHistory } from "../../../analysis/groups/format_groups.ts";
 import type { GroupSummary } from "../../../analysis/groups/types.ts";
 import type { CaptureSummary } from "../../../analysis/summary/types.ts";
-import { formatCount, formatString } from "../../../analysis/text/strings.ts";
+import { formatString } from "../../../analysis/text/strings.ts";
+import { formatCount } from "../../../capture/format.ts";
 import type { CaptureTime } from "../../../capture/packet.ts";
 import { elapsedMs } from "../../../capture/time.ts";
 import type { SummaryReport, TextTable } from "../protocol.ts";

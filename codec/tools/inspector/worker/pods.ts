@@ -1,7 +1,6 @@
 // The data for the Pods tab. It is the same report that `kafka-wire pods` prints.
 
-import { formatCount } from "../../../analysis/text/strings.ts";
-import { formatNumber } from "../../../capture/format.ts";
+import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { detectSourceKind, SNIFF_BYTES } from "../../../capture/source.ts";
 import { auditPlacement } from "../../../proposals/pods/audit.ts";
 import { canaryRules } from "../../../proposals/pods/canary.ts";

@@ -6,9 +6,9 @@ import {
   describeGap,
   describeWarning,
 } from "../../../analysis/text/event_formatter.ts";
-import { formatCount } from "../../../analysis/text/strings.ts";
+import { getMicrosecondsSince } from "../../../analysis/text/time.ts";
 import type { TcpConnectionEvent } from "../../../capture/event.ts";
-import { formatEndpoint, formatNumber } from "../../../capture/format.ts";
+import { formatCount, formatEndpoint, formatNumber } from "../../../capture/format.ts";
 import type { EventRow, Severity } from "../protocol.ts";
 import { ABSENT } from "./columns.ts";
 import { type EventIndex, RowFlag, type StoredEvent } from "./event_index.ts";
@@ -160,10 +160,7 @@ export function getListedTime(index: EventIndex, row: number): number | undefine
   if (kind === "batch" || kind === "record") return index.columns.logOffset.get(row);
   const time = index.getTime(row);
   const { startTime } = index;
-  if (!time || !startTime) return undefined;
-  const micros = (time.seconds - startTime.seconds) * 1e6 +
-    Math.floor((time.nanoseconds - startTime.nanoseconds) / 1_000);
-  return micros / 1e6;
+  return time && startTime && getMicrosecondsSince(startTime, time) / 1e6;
 }
 
 function describeFrame(index: EventIndex, row: number): Partial<EventRow> {

@@ -1,8 +1,7 @@
 // Builds the field tree of a frame from the spans of its trace, so every node has a byte range.
 
 import { isErrorCodeField } from "../../../analysis/event_fields.ts";
-import { formatCount } from "../../../analysis/text/strings.ts";
-import { formatMask } from "../../../capture/format.ts";
+import { formatCount, formatMask } from "../../../capture/format.ts";
 import { ASTERISK } from "../../../capture/kafka/redaction.ts";
 import { findFieldSpans, findSpanAt } from "../../../protocol/inspect/find_spans.ts";
 import type { Span } from "../../../protocol/inspect/span.ts";

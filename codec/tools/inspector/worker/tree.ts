@@ -1,6 +1,6 @@
 // The field tree. Nodes are created on demand, because a message can have millions of fields.
 
-import { formatCount } from "../../../analysis/text/strings.ts";
+import { formatCount } from "../../../capture/format.ts";
 import { formatPath, type Path } from "../../../protocol/wire/errors.ts";
 import type { FieldMatch, FieldNode, OffsetRange, Severity } from "../protocol.ts";
 

@@ -74,7 +74,7 @@ export interface Password {
 }
 
 /** A certificate in a store. */
-export interface StoredCertificate {
+interface StoredCertificate {
   readonly certificate: X509Certificate;
   /** Whether it is marked as the certificate of a private key in the store. */
   readonly hasKey: boolean;
