@@ -75,9 +75,8 @@ async function dispatch(argv: readonly string[], io: CliIo, output: Output): Pro
   const { files } = args;
   const [operand] = files;
   if (args.has("help")) {
-    return print(
-      operand && await command.formatOperandHelp?.(operand) || formatCommandHelp(command),
-    );
+    const operandHelp = files.length === 1 && await command.formatOperandHelp?.(operand!);
+    return print(operandHelp || formatCommandHelp(command));
   }
   if (command.operands === "" && operand !== undefined) {
     throw args.usageError(`Unexpected argument ${formatString(operand)}.`);
