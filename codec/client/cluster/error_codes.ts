@@ -61,8 +61,9 @@ export function getThrottleMs(
 }
 
 /**
- * Returns the `errorCode` fields at every level of a response. A 0 is left out if it only encloses
- * other codes, such as that of a topic whose partitions have their own.
+ * Returns the outcome of each part of a response. Unlike `findErrors`, it includes the successes,
+ * which a retry would repeat, and omits secondary codes such as `acknowledgeErrorCode`. A 0 is left
+ * out if it only encloses other codes, such as that of a topic whose partitions have their own.
  */
 export function collectErrorCodes(value: unknown, codes: number[] = []): number[] {
   if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return codes;
@@ -77,7 +78,9 @@ export function collectErrorCodes(value: unknown, codes: number[] = []): number[
     const member = (value as Record<string, unknown>)[name];
     if (typeof member === "object") collectErrorCodes(member, codes);
   }
-  const { errorCode } = value as { readonly errorCode?: unknown };
+  // Only AddPartitionsToTxn has the second name.
+  const struct = value as { readonly errorCode?: unknown; readonly partitionErrorCode?: unknown };
+  const errorCode = struct.errorCode ?? struct.partitionErrorCode;
   if (typeof errorCode === "number" && (errorCode !== 0 || codes.length === countBefore)) {
     codes.push(errorCode);
   }

@@ -129,6 +129,15 @@ for (const transactionVersion of [1, 2] as const) {
     }
 
     it(
+      "finds its coordinator again if that has moved since the previous transaction",
+      withTransactions({}, async (t) => {
+        await transact(t.producer, "a");
+        t.cluster.setCoordinator("t", 2);
+        expect([await transact(t.producer, "b"), await t.readLog()]).toEqual(["committed", "ab"]);
+      }),
+    );
+
+    it(
       "delivers its input again after the callback has thrown",
       withTransactions({}, async (t) => {
         const read = await readInput(t);
