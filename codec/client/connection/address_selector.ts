@@ -237,8 +237,10 @@ export class AddressSelector {
 
   /** Adds the advertised and the dialled address to a failure. */
   describe({ message, code, errorCode }: Failure): FailureDetail {
-    const { advertised, dialled, excludedCount, options: { nodeId, addressFamily } } = this;
-    let where = `advertised ${formatAddress(advertised)}`;
+    const { advertised, dialled, excludedCount } = this;
+    const { nodeId, purpose, addressFamily } = this.options;
+    const origin = purpose === "bootstrap" ? "bootstrap server" : "advertised";
+    let where = `${origin} ${formatAddress(advertised)}`;
     if (nodeId !== null) where = `node ${nodeId} ${where}`;
     if (dialled && (dialled.host !== advertised.host || dialled.port !== advertised.port)) {
       where += `, dialled ${formatAddress(dialled)}`;

@@ -217,9 +217,9 @@ export interface FailureDetail {
   readonly code?: string;
   /** The Kafka error code with which the broker rejected ApiVersions or the login. */
   readonly errorCode?: number;
-  /** A description that includes the advertised address, and the dialled one if it differs. */
+  /** A description that includes `advertised`, and `dialled` if it differs. */
   readonly message: string;
-  /** The broker's advertised address. */
+  /** The broker's address as it was configured or advertised. */
   readonly advertised: Endpoint;
   /** The address after redirection and DNS, if the attempt got that far. */
   readonly dialled?: Endpoint;

@@ -203,6 +203,12 @@ describe("Connection failures", () => {
       dialled: { host: "127.0.0.1", port: 1 },
     });
   });
+  it("do not call the address of a bootstrap server advertised", () => {
+    const conn = new Harness({ purpose: "bootstrap", host: "10.0.0.1" });
+    openFails("ECONNREFUSED")(dial(conn));
+    expect(conn.last("disconnected").detail.message)
+      .toBe("bootstrap server 10.0.0.1:9092: cannot connect: ECONNREFUSED");
+  });
   it("name both addresses if only their ports differ", () => {
     const conn = new Harness({
       host: "10.0.0.1",

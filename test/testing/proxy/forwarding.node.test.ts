@@ -357,7 +357,7 @@ describe("when a broker cannot be reached, the proxy", () => {
       },
     });
     expect(dialled.sort()).toEqual(["10.0.0.1:2", "10.0.0.1:3", "10.0.0.2:2", "10.0.0.2:3"]);
-    expect(errors).toEqual([expect.stringMatching(/^Cannot connect/)]);
+    expect(errors).toEqual([expect.stringMatching(/^Cannot connect.*: bootstrap server b:1\b/)]);
   });
 
   it("applies the connect timeout", async () => {
