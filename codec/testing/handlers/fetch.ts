@@ -22,7 +22,7 @@ const FIRST_CURRENT_LEADER_VERSION = 16;
 
 /** Behaves like a broker whose fetch session cache is full (KIP-227), so clients send full requests. */
 export const fetchHandler: ApiHandler = defineHandler(FetchServer, (request, context) => {
-  const isIncremental = request.sessionEpoch > 0;
+  const isIncremental = request.sessionEpoch > 0 || request.sessionEpoch < -1;
   if (isIncremental) return { errorCode: ErrorCode.FETCH_SESSION_ID_NOT_FOUND, responses: [] };
   return fetch(request, context, context.nowMs + request.maxWaitMs);
 });
@@ -37,6 +37,7 @@ function fetch(
   const configs = cluster.configs.broker(context.node.nodeId);
   const maxTotalBytes = Math.min(request.maxBytes, configs.getNumber("fetch.max.bytes"));
   const isRackAware = configs.getString("replica.selector.class") !== null;
+  const replicaId = getReplicaId(request);
   const logs = new Set<PartitionLog>();
   let totalBytes = 0;
   const responses = request.topics.map(({ topic, topicId, partitions }) => ({
@@ -56,6 +57,14 @@ function fetch(
         const hint = currentLeader && apiVersion >= FIRST_CURRENT_LEADER_VERSION &&
           { currentLeader };
         return { ...createPartitionError(index, errorCode), ...hint };
+      }
+      // This is how a consumer fails if it sends a replica ID of 0 instead of -1.
+      const isFollower = replicaId !== context.node.nodeId &&
+        partition.replicas.includes(replicaId);
+      if (replicaId >= 0 && !isFollower) {
+        const { NOT_LEADER_OR_FOLLOWER, UNKNOWN_LEADER_EPOCH } = ErrorCode;
+        const errorCode = currentLeaderEpoch < 0 ? NOT_LEADER_OR_FOLLOWER : UNKNOWN_LEADER_EPOCH;
+        return createPartitionError(index, errorCode);
       }
       const { log } = partition;
       const isRepeated = logs.has(log);
@@ -101,6 +110,11 @@ function fetch(
     return context.wait(() => fetch(request, context, deadlineMs), retryMs, logs);
   }
   return { responses, nodeEndpoints: getLeaderEndpoints(context, partitions) };
+}
+
+/** Returns the ID of the broker that sent a request, or a negative number for a consumer. */
+export function getReplicaId({ replicaId, replicaState }: FetchRequest): number {
+  return Math.max(replicaId, replicaState.replicaId);
 }
 
 /** Returns the follower to which a leader with `RackAwareReplicaSelector` redirects a consumer. */

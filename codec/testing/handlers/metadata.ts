@@ -1,5 +1,6 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import {
+  type MetadataRequest,
   type MetadataResponseTopicInit,
   MetadataServer,
 } from "../../protocol/messages/metadata.ts";
@@ -22,8 +23,11 @@ export const metadataHandler: ApiHandler = defineHandler(
   MetadataServer,
   (request, context) => {
     const { apiVersion, cluster } = context;
-    // Versions 10 and 11 can encode a topic without a name, but brokers do not support that.
-    if (apiVersion < FIRST_TOPIC_ID_VERSION && request.topics?.some(({ name }) => name === null)) {
+    // Versions 10 and 11 can encode a topic ID or no name, but brokers do not support that.
+    if (
+      apiVersion < FIRST_TOPIC_ID_VERSION &&
+      request.topics?.some(({ name, topicId }) => name === null || topicId !== ZERO_UUID)
+    ) {
       const error = { errorCode: ErrorCode.INVALID_REQUEST, isInternal: false, partitions: [] };
       const topics = request.topics.map(({ name, topicId }) => ({
         name: name ?? "",
@@ -37,8 +41,7 @@ export const metadataHandler: ApiHandler = defineHandler(
     const operations = request.includeTopicAuthorizedOperations &&
       { topicAuthorizedOperations: ALL_TOPIC_OPERATIONS };
     const describe = (topic: FakeTopic) => ({ ...describeTopic(topic, liveIds), ...operations });
-    // Version 0 has no null array, and uses an empty one to request all topics.
-    const requested = apiVersion === 0 && request.topics?.length === 0 ? null : request.topics;
+    const requested = getRequestedTopics(request, apiVersion);
     // Like Kafka, report each topic once, so that a small request cannot cause a huge response.
     const unique = requested &&
       new Map(requested.map((it) => [it.name ?? it.topicId, it])).values();
@@ -67,6 +70,19 @@ export const metadataHandler: ApiHandler = defineHandler(
     };
   },
 );
+
+/** Returns the topics that a request is for, or `null` for all. Those without a name have an ID. */
+export function getRequestedTopics(
+  { topics }: MetadataRequest,
+  apiVersion: number,
+): MetadataRequest["topics"] {
+  // Version 0 has no null array, and uses an empty one to request all topics.
+  if (!topics || apiVersion === 0 && topics.length === 0) return null;
+  // If there is any ID, Kafka ignores all names. The Java client sends an empty name with an ID.
+  const byId = topics.filter(({ topicId }) => topicId !== ZERO_UUID);
+  if (byId.length === 0 || apiVersion < FIRST_TOPIC_ID_VERSION) return topics;
+  return byId.map(({ topicId }) => ({ name: null, topicId }));
+}
 
 function describeTopic(topic: FakeTopic, liveIds: ReadonlySet<number>): MetadataResponseTopicInit {
   const { name, topicId, isInternal } = topic;

@@ -70,7 +70,9 @@ import { type ApiHandler, defineHandler, type RequestContext } from "../handler.
 import { getTopicsToDelete } from "../handlers/delete_topics.ts";
 import { NO_TRANSACTION } from "../handlers/describe_transactions.ts";
 import { failElections } from "../handlers/elect_leaders.ts";
+import { getReplicaId } from "../handlers/fetch.ts";
 import { adaptJoinResponse } from "../handlers/join_group.ts";
+import { getRequestedTopics } from "../handlers/metadata.ts";
 import { type Access, CLUSTER_NAME, findAccess } from "./access.ts";
 
 const { ALTER, ALTER_CONFIGS, CLUSTER_ACTION, CREATE, DELETE, DESCRIBE, DESCRIBE_CONFIGS } =
@@ -120,7 +122,7 @@ const recordGuards = [
     return { ...response, responses: [...response.responses, ...errors] };
   }),
   guard(FetchServer, (request, access, context) => {
-    const isFollower = request.replicaId >= 0 || request.replicaState.replicaId >= 0;
+    const isFollower = getReplicaId(request) >= 0;
     const [topics, denied] = split(
       request.topics,
       ({ topic: name, topicId }) =>
@@ -174,17 +176,17 @@ const recordGuards = [
 
 const topicGuards = [
   guard(MetadataServer, (request, access, context) => {
-    const isAll = !request.topics || context.apiVersion === 0 && request.topics.length === 0;
+    const requested = getRequestedTopics(request, context.apiVersion);
     const createsTopics = request.allowAutoTopicCreation &&
       context.cluster.configs.broker(context.node.nodeId).getBoolean("auto.create.topics.enable");
-    const [allowed, denied] = split(request.topics ?? [], (topic) => {
+    const [allowed, denied] = split(requested ?? [], (topic) => {
       const isNew = createsTopics && topic.name !== null && !context.cluster.topic(topic.name);
       return checkTopic(access, DESCRIBE, topic, context) ||
         (isNew ? checkCreate(access, topic.name!) : 0);
     });
-    const response = context.next({ ...request, topics: isAll ? null : allowed })!;
+    const response = context.next({ ...request, topics: requested && allowed })!;
     // In version 0, an empty list returns all topics, even if it is empty because all were denied.
-    const topics = (isAll || allowed.length > 0 ? response.topics : [])
+    const topics = (!requested || allowed.length > 0 ? response.topics : [])
       .filter(({ name }) => !name || !access.checkTopic(DESCRIBE, name))
       .map((topic) => maskTopicOperations(topic, access));
     const errors = denied.map(({ name, topicId, errorCode }) => (

@@ -4,6 +4,7 @@ import {
   type CreateTopicsRequestInit,
 } from "../../../codec/protocol/messages/create-topics.ts";
 import { DeleteTopics } from "../../../codec/protocol/messages/delete-topics.ts";
+import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
 import { listVersions, type Scenarios } from "./side.ts";
@@ -47,6 +48,43 @@ export const topicScenarios: Scenarios = {
     await topic.fetch();
     await side.fails("UNKNOWN_TOPIC_ID", old.fetch());
     await side.fails("UNKNOWN_TOPIC_ID", old.produce(createBatch()));
+  },
+
+  async "deletes no topic that is repeated or has both a name and an ID"(side) {
+    const { name, topicId } = await Topic.create(side);
+    const [byName, byId] = [{ name, topicId: ZERO_UUID }, { name: null, topicId }];
+    const neither = { name: null, topicId: ZERO_UUID };
+    for (
+      const topics of [[{ name, topicId }], [neither], [byName, byName], [byId, byId], [
+        byId,
+        byName,
+      ]]
+    ) {
+      await side.fails("INVALID_REQUEST", side.call(DeleteTopics, { topics, timeoutMs: 30_000 }));
+    }
+    await side.call(Metadata, { topics: [{ name }] });
+  },
+
+  async "ignores the names in a Metadata request that has a topic ID"(side) {
+    const { name, topicId } = await Topic.create(side);
+    await side.call(Metadata, { topics: [{ name: "", topicId }, { name: "other" }] });
+    await side.fails("INVALID_REQUEST", side.call(Metadata, { topics: [{ name, topicId }] }, 11));
+  },
+
+  async "rejects a Fetch from a broker that is not a follower"(side) {
+    const { name } = await Topic.create(side);
+    const fetch = (replicaId: number, currentLeaderEpoch: number) => {
+      const partitions = [{
+        partition: 0,
+        currentLeaderEpoch,
+        fetchOffset: 0n,
+        partitionMaxBytes: 9,
+      }];
+      const topics = [{ topic: name, partitions }];
+      return side.call(Fetch, { replicaId, maxWaitMs: 0, minBytes: 0, topics }, 12);
+    };
+    await side.fails("NOT_LEADER_OR_FOLLOWER", fetch(0, -1));
+    await side.fails("UNKNOWN_LEADER_EPOCH", fetch(1, 0));
   },
 
   async "rejects invalid topics"(side) {
