@@ -13,6 +13,8 @@ import { SecurityStore } from "./security/security_store.ts";
 import { TransactionCoordinator } from "./transaction_coordinator.ts";
 
 const DEFAULT_MAX_LOG_BYTES = 256 << 20;
+/** Keeps clients from filling the memory with topics, which Metadata alone can create. */
+const MAX_PARTITIONS = 50_000;
 const REPLICA_LISTS = [
   "replicas",
   "isr",
@@ -246,6 +248,7 @@ export class StaticClusterState implements ClusterState {
   readonly transactions: TransactionCoordinator = new TransactionCoordinator(this.offsets);
   readonly security: SecurityStore = new SecurityStore();
   maxLogBytes: number = DEFAULT_MAX_LOG_BYTES;
+  protected partitionCount = 0;
   /** Keyed by the result of `normalizeTopicName()`. */
   readonly #topics = new Map<string, FakeTopic>();
   readonly #topicsById = new Map<string, FakeTopic>();
@@ -299,6 +302,7 @@ export class StaticClusterState implements ClusterState {
     const { name, topicId = this.nextTopicId(), isInternal = false, configs = {} } = init;
     this.checkTopicIsNew(name);
     this.configs.set(ConfigResourceType.TOPIC, name, configs);
+    this.partitionCount += countPartitions(init);
     let partitions: FakePartition[] | undefined;
     const getPartitions = () =>
       partitions ??= this.#assignReplicas(init).map((ids, i) => this.createPartition(ids, i));
@@ -321,6 +325,7 @@ export class StaticClusterState implements ClusterState {
     const partitions = this.topic(init.name)!.partitions as FakePartition[];
     for (const replicas of this.#assignReplicas(init, partitions.length)) {
       partitions.push(this.createPartition(replicas, partitions.length));
+      this.partitionCount++;
     }
     this.changes.notify();
     return undefined;
@@ -332,11 +337,14 @@ export class StaticClusterState implements ClusterState {
   }
 
   deleteTopic(name: string): boolean {
+    const topic = this.topic(name);
+    if (!topic) return false;
     this.configs.delete(ConfigResourceType.TOPIC, name);
-    this.offsets.delete(({ topic }) => topic === name);
+    this.offsets.deleteTopic(name);
     this.changes.notify();
-    this.#topicsById.delete(this.topic(name)?.topicId ?? "");
-    return this.topic(name) !== undefined && this.#topics.delete(normalizeTopicName(name));
+    this.partitionCount -= topic.partitions.length;
+    this.#topicsById.delete(topic.topicId);
+    return this.#topics.delete(normalizeTopicName(name));
   }
 
   hasFreeSpace(): boolean {
@@ -345,15 +353,18 @@ export class StaticClusterState implements ClusterState {
     for (const { name, partitions } of this.topics) {
       for (const { log } of partitions) {
         applyRetention(log, this.configs.topic(name), Date.now());
+        log.producers.forgetBefore(log.startOffset);
         this.#maxStoredBytes += log.sizeBytes;
       }
     }
     return this.#maxStoredBytes < this.maxLogBytes;
   }
 
-  validatePlacement({ assignments, replicationFactor = 1 }: FakeTopicInit): ApiError | undefined {
+  validatePlacement(init: FakeTopicInit): ApiError | undefined {
+    const { assignments, replicationFactor = 1 } = init;
     const replicaCount = assignments?.[0]?.length ?? replicationFactor;
-    return validateReplicationFactor(replicaCount, this.liveNodes.length);
+    return this.validateCapacity(init) ??
+      validateReplicationFactor(replicaCount, this.liveNodes.length);
   }
 
   findCoordinator(key: string, keyType?: number): FakeNode | undefined {
@@ -399,6 +410,12 @@ export class StaticClusterState implements ClusterState {
     };
   }
 
+  protected validateCapacity(init: FakeTopicInit): ApiError | undefined {
+    if (this.partitionCount + countPartitions(init) <= MAX_PARTITIONS) return undefined;
+    const errorMessage = `The fake cluster is limited to ${MAX_PARTITIONS} partitions.`;
+    return { errorCode: ErrorCode.POLICY_VIOLATION, errorMessage };
+  }
+
   protected nextTopicId(): string {
     return createUuid("fake-topic", ++this.#generatedTopicIds);
   }
@@ -420,6 +437,10 @@ export class StaticClusterState implements ClusterState {
       (_, index) => Array.from({ length }, (_, i) => ids[(start + index + i) % ids.length]!),
     );
   }
+}
+
+function countPartitions({ assignments, partitions = 1 }: FakeTopicInit): number {
+  return assignments?.length ?? partitions;
 }
 
 function normalizeTopicName(name: string): string {

@@ -145,7 +145,7 @@ export class FakeBroker {
       maxRequestBytes: options.socketRequestMaxBytes ?? DEFAULT_SOCKET_REQUEST_MAX_BYTES,
       connections: new Map(),
       findHandler: (apiKey) => this.#findHandler(apiKey),
-      logRequest: (request, frameLength) => this.#logRequest(request, frameLength),
+      logRequest: (request, sizeBytes) => this.#logRequest(request, sizeBytes),
       logClose: (reason) => {
         if (this.#closeReasons.push(reason) > MAX_CLOSE_REASONS) this.#closeReasons.shift();
       },
@@ -284,10 +284,10 @@ export class FakeBroker {
     return { handler, versions };
   }
 
-  #logRequest(request: ReceivedRequest, frameLength: number): void {
+  #logRequest(request: ReceivedRequest, sizeBytes: number): void {
     this.#requests.push(request);
-    this.#requestSizes.push(frameLength);
-    this.#loggedBytes += frameLength;
+    this.#requestSizes.push(sizeBytes);
+    this.#loggedBytes += sizeBytes;
     while (this.#requests.length > MAX_LOGGED_REQUESTS || this.#loggedBytes > MAX_LOGGED_BYTES) {
       this.#requests.shift();
       this.#loggedBytes -= this.#requestSizes.shift()!;

@@ -1,10 +1,6 @@
 import { ApiKey, ErrorCode } from "../protocol/catalog/constants.ts";
 import { FrameReader } from "../protocol/frame/frame_reader.ts";
-import {
-  decodeRequestFrame,
-  peekRequestFrame,
-  splitRequestFrame,
-} from "../protocol/frame/frames.ts";
+import { peekRequestFrame, splitRequestFrame } from "../protocol/frame/frames.ts";
 import { findApi } from "../protocol/frame/headers.ts";
 import { DecodeError } from "../protocol/wire/errors.ts";
 import type { FakeConfigValues } from "./configs/config_store.ts";
@@ -13,6 +9,7 @@ import { applyFault, type FakeAction, type Fault, type FaultQueue } from "./faul
 import type { ApiHandler, RequestContext } from "./handler.ts";
 import { addPartialError, hideTarget, isPartialError } from "./injected_error.ts";
 import type { FakeNodeOptions } from "./node_options.ts";
+import { readRequest } from "./request_limits.ts";
 import { FAILED_AUTHENTICATION_DELAY_MS, SaslAuthenticator } from "./sasl.ts";
 
 /**
@@ -41,6 +38,12 @@ export interface FakeSession {
   readonly closeReason: string | undefined;
   /** Whether a request is waiting. The bytes that arrive meanwhile are buffered. */
   readonly isWaiting: boolean;
+  /**
+   * The approximate memory of the request that is waiting, in bytes, or 0.
+   *
+   * @internal
+   */
+  readonly waitingBytes: number;
   /** When to call `resume()` for a waiting request, in milliseconds, or `Infinity`. */
   readonly deadlineMs: number;
   /**
@@ -48,7 +51,8 @@ export interface FakeSession {
    * to end at frame boundaries. Do not modify them afterwards: logged requests refer to them.
    *
    * @param nowMs The time in milliseconds, on one clock for the whole cluster. Default 0.
-   * @throws {FakeBrokerError} If a handler fails. The session ignores all later input.
+   * @throws {FakeBrokerError} If a handler fails or a request is too large for the fake. The
+   * session ignores all later input.
    */
   receive(bytes: Uint8Array, nowMs?: number): readonly FakeAction[];
   /**
@@ -85,7 +89,7 @@ export interface SessionHost extends ExchangeHost {
   /** The open connections, each with the callback that performs its actions. */
   readonly connections: Map<FakeSession, (action: FakeAction) => void>;
   findHandler(apiKey: number): { handler: ApiHandler; versions: SupportedApi } | undefined;
-  logRequest(request: ReceivedRequest, frameLength: number): void;
+  logRequest(request: ReceivedRequest, sizeBytes: number): void;
 }
 
 const SIZE_PREFIX_BYTES = 4;
@@ -108,6 +112,8 @@ export class BrokerSession implements FakeSession {
   #isClosed: boolean;
   #waiting: WaitingRequest | undefined;
   #wake: (() => void) | undefined;
+  /** The memory of the latest request. */
+  #requestBytes = 0;
 
   constructor(host: SessionHost, clientHost: string) {
     this.#host = { ...host, logClose: (reason) => host.logClose(this.closeReason = reason) };
@@ -121,6 +127,10 @@ export class BrokerSession implements FakeSession {
 
   get isWaiting(): boolean {
     return this.#waiting !== undefined;
+  }
+
+  get waitingBytes(): number {
+    return this.#waiting ? this.#requestBytes : 0;
   }
 
   get deadlineMs(): number {
@@ -237,12 +247,13 @@ export class BrokerSession implements FakeSession {
       return this.#close(`Unsupported ${apiName} v${apiVersion}: the broker supports ${range}`);
     }
 
-    // Kafka ignores trailing bytes, and reads only the header of an unknown ApiVersions version.
-    const { header: { correlationId, clientId }, body } = isSupported
-      ? decodeRequestFrame(handler.api, frame, { allowTrailingBytes: true })
-      : { header: splitRequestFrame(frame).header, body: null };
+    // Kafka reads only the header of an unknown ApiVersions version.
+    const { header: { correlationId, clientId }, body, sizeBytes } = isSupported
+      ? readRequest(handler.api, frame)
+      : { header: splitRequestFrame(frame).header, body: null, sizeBytes: frame.length };
     const request = { apiName, apiKey, apiVersion, correlationId, clientId, body };
-    this.#host.logRequest(request, frame.length);
+    this.#host.logRequest(request, sizeBytes);
+    this.#requestBytes = sizeBytes;
     const { cluster } = this.#host.broker;
     const fault = this.#host.faults.takeResponseFault(request, cluster);
     if (fault?.kind === "silence") this.#isClosed = true;

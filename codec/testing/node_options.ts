@@ -77,8 +77,8 @@ export const anApiName: Check = {
   test: (value) => apis.some(({ name }) => name === value),
 };
 
-/** Accepts {@linkcode FakeConfigs}. `ConfigStore.set()` checks the names and values. */
-export const aConfigRecord: Check = aRecordOf(aString);
+/** Accepts {@linkcode FakeConfigs}. `ConfigStore.set()` checks them. They can be passwords. */
+export const aConfigRecord: Check = { ...aRecordOf(aString), secret: true };
 
 export const NODE_CHECKS: Checks<FakeNodeOptions> = {
   nodeId: anInteger(0),

@@ -189,6 +189,7 @@ export class PartitionLog {
     const deleted = this.#batches.splice(0, this.#findBatchIndex(startOffset));
     for (const batch of deleted) this.#sizeBytes -= getSize(batch);
     this.producers.deleteBefore(startOffset);
+    this.#epochs.splice(0, this.#epochs.findIndex(({ endOffset }) => endOffset >= startOffset));
     this.#startOffset = startOffset;
   }
 

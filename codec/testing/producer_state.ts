@@ -80,6 +80,14 @@ export class ProducerState {
     this.#aborted = this.#aborted.filter(({ markerOffset }) => markerOffset >= offset);
   }
 
+  /** Forgets the producers that have no batch from `offset` on and no open transaction. */
+  forgetBefore(offset: bigint): void {
+    for (const [id, { batches }] of this.#producers) {
+      const lastOffset = batches.at(-1)?.baseOffset ?? 0n;
+      if (lastOffset < offset && !this.#open.has(id)) this.#producers.delete(id);
+    }
+  }
+
   /** Forgets the producers that have been idle for `expirationMs` and have no open transaction. */
   expire(expirationMs = 0, nowMs: number = this.#nowMs): void {
     this.#nowMs = nowMs;

@@ -9,6 +9,9 @@ const COMMIT_TYPE = 1;
 const EXHAUSTED_EPOCH = 32_767;
 /** Beyond this number, the least recently used ID expires early. */
 const MAX_TRANSACTIONAL_IDS = 10_000;
+/** All open transactions can time out at once, and each participant then gets a marker. */
+const MAX_OPEN_TRANSACTIONS = 1000;
+const MAX_PARTICIPANTS = 20_000;
 
 export interface Producer {
   readonly producerId: bigint;
@@ -68,6 +71,7 @@ export class TransactionCoordinator {
   readonly #transactions = new Map<string, Transaction>();
   /** When each ongoing transaction times out. */
   readonly #deadlines = new Map<Transaction, number>();
+  #participantCount = 0;
   #nextProducerId = 0n;
   /** The time of the current request. */
   #nowMs = 0;
@@ -126,11 +130,26 @@ export class TransactionCoordinator {
     return succeed(transaction);
   }
 
-  /** Adds participants to a transaction, starting one if necessary. Returns an error code. */
+  /**
+   * Adds participants to a transaction, starting one if necessary. Returns an error code.
+   *
+   * @throws {RangeError} If the open transactions would be too many or too large.
+   */
   add(request: TransactionalProducer, participants: readonly Participant[], nowMs: number): number {
     const transaction = this.#find(request.transactionalId);
     const errorCode = validateProducer(request, transaction);
     if (!transaction || errorCode !== ErrorCode.NONE) return errorCode;
+    const added = new Set(participants.filter((it) => !transaction.participants.has(it)));
+    const openCount = this.#deadlines.size + (transaction.state === "Ongoing" ? 0 : 1);
+    if (
+      openCount > MAX_OPEN_TRANSACTIONS || this.#participantCount + added.size > MAX_PARTICIPANTS
+    ) {
+      throw new RangeError(
+        `The fake cluster is limited to ${MAX_OPEN_TRANSACTIONS} open transactions, with ` +
+          `${MAX_PARTICIPANTS} partitions and groups in all.`,
+      );
+    }
+    this.#participantCount += added.size;
     if (transaction.state !== "Ongoing") {
       transaction.state = "Ongoing";
       transaction.start = { nowMs, timestamp: BigInt(Date.now()) };
@@ -138,7 +157,7 @@ export class TransactionCoordinator {
       const checks = Math.ceil((nowMs + timeoutMs) / abortIntervalMs);
       this.#deadlines.set(transaction, checks * abortIntervalMs);
     }
-    for (const participant of participants) transaction.participants.add(participant);
+    for (const participant of added) transaction.participants.add(participant);
     return ErrorCode.NONE;
   }
 
@@ -219,6 +238,7 @@ export class TransactionCoordinator {
     }
     this.#offsets.endTransaction(producerId, isCommit);
     this.#deadlines.delete(transaction);
+    this.#participantCount -= transaction.participants.size;
     transaction.participants.clear();
     transaction.state = outcome;
     if (bumpsEpoch) this.#bumpEpoch(transaction);

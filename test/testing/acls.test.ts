@@ -13,6 +13,7 @@ import { decodeResponseFrame } from "../../codec/protocol/frame/frames.ts";
 import { findApi } from "../../codec/protocol/frame/headers.ts";
 import { CreateAcls } from "../../codec/protocol/messages/create-acls.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";
 import { SaslAuthenticate } from "../../codec/protocol/messages/sasl-authenticate.ts";
@@ -163,6 +164,35 @@ describe("The fake cluster's authorizer", () => {
       NONE,
       TOPIC_AUTHORIZATION_FAILED,
     ]);
+  });
+
+  it("ignores a super user or a default permission that a request has stored", () => {
+    const { admin, alice } = createCluster();
+    const configs = [["super.users", "User:alice"], ["allow.everyone.if.no.acl.found", "true"]]
+      .map(([name, value]) => ({ name: name!, value: value!, configOperation: 0 }));
+    const resources = [{ resourceType: 4, resourceName: "", configs }];
+    const { responses } = call(admin, IncrementalAlterConfigs, { resources, validateOnly: false });
+    expect([responses[0]!.errorCode, listTopics(alice)]).toEqual([NONE, []]);
+  });
+
+  it("checks the topic with the requested ID, whatever name is next to it", () => {
+    const { cluster, alice, grant } = createCluster();
+    grant();
+    const { topicId } = cluster.topic("payments")!;
+    expect(call(alice, Metadata, { topics: [{ name: "orders", topicId }] }).topics)
+      .toMatchObject([{ name: null, errorCode: TOPIC_AUTHORIZATION_FAILED, partitions: [] }]);
+  });
+
+  it("fails instead of comparing many long names with many prefixes", () => {
+    const { admin, alice } = createCluster();
+    const creations = Array.from({ length: 1000 }, (_, i) => ({
+      ...READ_ORDERS,
+      resourceName: "p".repeat(i + 1),
+      resourcePatternType: AclPatternType.PREFIXED,
+    }));
+    call(admin, CreateAcls, { creations });
+    const topics = Array(1000).fill({ name: "x".repeat(1000) });
+    expect(() => call(alice, Metadata, { topics })).toThrow("too large for the fake cluster");
   });
 
   it("protects the controller", () => {

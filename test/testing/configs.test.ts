@@ -167,7 +167,7 @@ describe("IncrementalAlterConfigs on a fake broker", () => {
       alter(broker, [BROKER, "1"], Array.from({ length }, (_, i) => [`key${i}`, value]));
     const fill = (i: number) =>
       alter(broker, [CLIENT_METRICS, `m${i}`], [["match", "a".repeat(30_000)]]);
-    expect([set(15_000, "a"), set(2000, "a"), set(300, "a".repeat(30_000)), set(300, "a")])
+    expect([set(15_000, "a"), set(2000, "a"), set(100, "a".repeat(30_000)), set(300, "a")])
       .toEqual([POLICY_VIOLATION, POLICY_VIOLATION, POLICY_VIOLATION, NONE]);
     expect([...new Set(Array.from({ length: 300 }, (_, i) => fill(i)))]).toEqual([
       NONE,

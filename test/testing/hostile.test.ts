@@ -13,7 +13,7 @@ import { encodePlainBatch, readBatches } from "../../codec/protocol/records/mod.
 import { FakeBroker, FakeCluster } from "../../codec/testing/mod.ts";
 import { allMessageVersions, type Plan, type PlannedField } from "../support/plan.ts";
 import { hashSeed, Random } from "../support/random.ts";
-import { call, send } from "./requests.ts";
+import { call, LONGEST_STRING, send } from "./requests.ts";
 
 const REQUESTS_PER_VERSION = 25;
 const TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAMQ";
@@ -31,7 +31,7 @@ const VALUES: Record<string, readonly unknown[]> = {
   int64: [0n, 1n, -1n, -2n, -3n, 2n ** 63n - 1n, -(2n ** 63n)],
   float64: [1, 0, -1, 0.5, NaN, Infinity],
   uuid: [TOPIC_ID, "AAAAAAAAAAAAAAAAAAAAAA"],
-  string: ["a", "", "b", "__proto__", "(", "x".repeat(32_767)],
+  string: ["a", "", "b", "__proto__", "(", LONGEST_STRING],
   bytes: [BATCH, new Uint8Array(0), BATCH.subarray(0, 70)],
   records: [
     BATCH,
@@ -107,7 +107,7 @@ describe("A record whose timestamp overflows", () => {
 
 describe("A request with invalid or very long names", () => {
   it("cannot create a topic", () => {
-    const names = ["", "..", "a b", "x".repeat(250), "x".repeat(32_767)];
+    const names = ["", "..", "a b", "x".repeat(250), LONGEST_STRING];
     const fields = { numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
     const broker = new FakeBroker();
     const created = call(broker, CreateTopics, {
@@ -129,11 +129,12 @@ describe("A request with invalid or very long names", () => {
         .errorCode;
     };
     const [x, y] = ["x".repeat(32_767), "y"];
-    expect([append(x, y), append("1", x.slice(50)), append("1", y.repeat(50))]).toEqual([
-      42,
-      0,
-      40,
-    ]);
+    expect([append(LONGEST_STRING, y), append("1", x.slice(50)), append("1", y.repeat(50))])
+      .toEqual([
+        42,
+        0,
+        40,
+      ]);
   });
 });
 

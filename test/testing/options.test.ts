@@ -34,7 +34,10 @@ describe("Option validation of the fakes", () => {
     [{ topics: ["orders"] }, 'Invalid topics[0]: expected an object such as { name: "orders" }'],
     [{ topics: [{ name: "a", numPartitions: 3 }] }, 'Did you mean "topics[0].partitions"?'],
     [{ topics: [{ name: "a" }, {}] }, "Invalid topics[1].name: expected a string"],
-    [{ defaultConfigs: { "num.partitions": 3 } }, "num.partitions: expected a string, found 3"],
+    [
+      { defaultConfigs: { "num.partitions": 3 } },
+      "num.partitions: expected a string, found a number",
+    ],
     [{ sasl: { users: { alice: 1234 } } }, "sasl.users.alice: expected a string, found a number"],
   ];
   for (const [options, message] of invalidOptions) {

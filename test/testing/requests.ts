@@ -5,6 +5,9 @@ import type { Api } from "../../codec/protocol/wire/api.ts";
 import type { FakeAction, FakeBroker, FakeSession } from "../../codec/testing/mod.ts";
 import { toHex } from "../support/hex.ts";
 
+/** Has the most bytes that the protocol allows, so an error message cannot quote it in full. */
+export const LONGEST_STRING = "€".repeat(10_922) + "x";
+
 const HEADER = { correlationId: 7, clientId: "test" };
 
 /** Sends a request with correlation ID 7 and returns the resulting actions. */

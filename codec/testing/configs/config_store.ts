@@ -77,6 +77,8 @@ export class ConfigStore {
   readonly #dynamic = new Map<string, Map<string, string>>();
   /** The contents of `server.properties`, keyed by broker name. */
   readonly #static = new Map([["", new Map(Object.entries(PRESETS))]]);
+  /** The results of `getBrokerSynonyms()`, which a request can need for each of its partitions. */
+  readonly #synonyms = new Map<string, readonly ConfigSynonym[]>();
   #length = 0;
 
   /** Creates the configs of a new cluster. */
@@ -103,6 +105,7 @@ export class ConfigStore {
     validateConfigs(resourceType, configs);
     const entries = Object.entries(configs);
     if (resourceType === BROKER) {
+      this.#synonyms.clear();
       this.#static.set(resourceName, new Map([...this.getStatic(resourceName), ...entries]));
       if (resourceName === "" && configs[MIN_ISR]) {
         this.alter(BROKER, "", MIN_ISR, configs[MIN_ISR]);
@@ -133,6 +136,7 @@ export class ConfigStore {
    * @internal
    */
   alter(resourceType: number, resourceName: string, name: string, value: string | null): void {
+    if (resourceType === BROKER) this.#synonyms.clear();
     const key = `${resourceType}/${resourceName}`;
     const configs = this.#dynamic.get(key) ?? new Map<string, string>();
     const measure = (text: string | null = null) =>
@@ -177,7 +181,10 @@ export class ConfigStore {
    *
    * @internal
    */
-  getBrokerSynonyms(name: string, nodeId: number | undefined): ConfigSynonym[] {
+  getBrokerSynonyms(name: string, nodeId: number | undefined): readonly ConfigSynonym[] {
+    const key = `${nodeId}/${name}`;
+    const cached = this.#synonyms.get(key);
+    if (cached) return cached;
     const [main, fallbacks] =
       [...FALLBACKS].find(([main, it]) => main === name || Object.hasOwn(it, name)) ?? [name, {}];
     const names = [main, ...Object.keys(fallbacks)];
@@ -196,6 +203,7 @@ export class ConfigStore {
       (it) => this.getStatic(own).get(it) ?? this.getStatic("").get(it),
     );
     add(ConfigSource.DEFAULT_CONFIG, (it) => getDefinitions(BROKER).get(it)?.defaultValue);
+    this.#synonyms.set(key, synonyms);
     return synonyms;
   }
 
@@ -226,8 +234,12 @@ export class ConfigStore {
     const getString = (name: string) => {
       const definition = getDefinitions(resourceType).get(name);
       if (!definition) throw new RangeError(`Unknown config "${name}".`);
+      // A request can store a config of the authorizer, but that reads only `server.properties`.
+      const applies = (it: ConfigSynonym) =>
+        it.name === name &&
+        (definition.kind !== "plugin" || it.source >= ConfigSource.STATIC_BROKER_CONFIG);
       const value = resourceType === BROKER
-        ? this.getBrokerSynonyms(name, nodeId).find((it) => it.name === name)?.value ?? null
+        ? this.getBrokerSynonyms(name, nodeId).find(applies)?.value ?? null
         : this.getDynamic(resourceType, resourceName).get(name) ??
           this.getDefault(definition, nodeId);
       return value === null ? null : formatValue(definition, value);

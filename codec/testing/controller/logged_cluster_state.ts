@@ -1,4 +1,3 @@
-import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../../protocol/enums.ts";
 import { AbortTransactionRecordCodec } from "../../protocol/messages/abort-transaction-record.ts";
 import { BeginTransactionRecordCodec } from "../../protocol/messages/begin-transaction-record.ts";
@@ -54,8 +53,6 @@ import type { Placement, TopicPlacer } from "./topic_placer.ts";
 
 /** The metadata log has no flag for internal topics. Kafka recognizes them by name. */
 const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
-/** Keeps clients from filling the memory with topics, which Metadata alone can create. */
-const MAX_PARTITIONS = 50_000;
 
 /**
  * The state of a cluster with a controller. Every change is first written to the metadata log and
@@ -75,7 +72,6 @@ export class LoggedClusterState extends StaticClusterState {
   readonly #brokerNodes = new Map<number, FakeNode>();
   /** The buffered records of an open metadata transaction (KIP-868). */
   #transaction: LoggedRecord[] | undefined;
-  #partitionCount = 0;
   #lastPlacement: { init: FakeTopicInit; logEndOffset: bigint; placement: Placement } | undefined;
 
   /** The record types that affect the state. Others are written to the log and ignored. */
@@ -93,9 +89,7 @@ export class LoggedClusterState extends StaticClusterState {
       super.createTopic({ name, topicId, isInternal, assignments: [] });
     }),
     defineReplayer(RemoveTopicRecordCodec, ({ topicId }) => {
-      const { name, partitions } = this.#getTopic(topicId);
-      this.#partitionCount -= partitions.length;
-      super.deleteTopic(name);
+      super.deleteTopic(this.#getTopic(topicId).name);
     }),
     defineReplayer(PartitionRecordCodec, (record) => this.#setPartition(record)),
     defineReplayer(PartitionChangeRecordCodec, (record) => this.#changePartition(record)),
@@ -196,12 +190,8 @@ export class LoggedClusterState extends StaticClusterState {
   }
 
   #place(init: FakeTopicInit, start = 0): Placement {
-    const count = init.assignments?.length ?? init.partitions ?? 1;
-    if (this.#partitionCount + count <= MAX_PARTITIONS) {
-      return this.#placer.place(init, this.registrations, start);
-    }
-    const errorMessage = `The fake cluster is limited to ${MAX_PARTITIONS} partitions.`;
-    return { assignments: [], error: { errorCode: ErrorCode.POLICY_VIOLATION, errorMessage } };
+    const error = this.validateCapacity(init);
+    return error ? { assignments: [], error } : this.#placer.place(init, this.registrations, start);
   }
 
   #replay(record: LoggedRecord): void {
@@ -246,7 +236,7 @@ export class LoggedClusterState extends StaticClusterState {
     const partitions = this.#getTopic(topicId).partitions as FakePartition[];
     if (partitionId === partitions.length) {
       partitions.push(this.createPartition(replicas, partitionId));
-      this.#partitionCount++;
+      this.partitionCount++;
     }
     const partition = this.#getPartition(topicId, partitionId);
     applyPartitionChange(partition, {

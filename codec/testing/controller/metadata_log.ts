@@ -5,6 +5,9 @@ import { readBatches } from "../../protocol/records/read_batches.ts";
 import { readRecords } from "../../protocol/records/read_records.ts";
 import { PartitionLog } from "../partition_log.ts";
 
+/** Beyond this size, the older half of the log is deleted, as if it were in a snapshot. */
+const MAX_LOG_BYTES = 32 << 20;
+
 /** A metadata record's offset, type, version and encoded body. */
 export type LoggedRecord = ReturnType<typeof readMetadataFrame> & { readonly offset: bigint };
 
@@ -33,6 +36,8 @@ export class MetadataLog {
   /** Appends record values as one batch and returns them as they were stored. */
   append(values: readonly Uint8Array[], timestamp: bigint): LoggedRecord[] {
     if (values.length === 0) return [];
+    const { batches, sizeBytes } = this.log;
+    if (sizeBytes > MAX_LOG_BYTES) this.log.deleteBefore(batches[batches.length >> 1]!.baseOffset);
     const records = values.map((value) => ({ timestamp, value }));
     return this.#appendBatch(encodePlainBatch({ records }), this.leaderEpoch);
   }

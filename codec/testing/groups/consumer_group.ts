@@ -14,7 +14,7 @@ import {
   encodeAssignment,
   type Subscription,
 } from "../../protocol/consumer/consumer_protocol.ts";
-import { MemberEpoch } from "../../protocol/enums.ts";
+import { AclOperation, MemberEpoch } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import type { ConsumerGroupDescribeResponseDescribedGroupInit } from "../../protocol/messages/consumer-group-describe.ts";
 import type {
@@ -60,6 +60,13 @@ const FIRST_MEMBER_EPOCH_VERSION = 9;
 const MemberType = { CLASSIC: 0, CONSUMER: 1 };
 const LATEST_ASSIGNMENT_VERSION = 3;
 
+/** The permissions of a client, if the broker has an authorizer. */
+interface Access {
+  readonly sizeBytes: number;
+  /** Returns an error code, which is 0 if the operation is allowed. */
+  checkTopic(operation: number, name: string): number;
+}
+
 class Member {
   memberId = "";
   instanceId: string | null = null;
@@ -70,7 +77,7 @@ class Member {
   topicNames: ReadonlySet<string> = new Set();
   regex: TopicRegex | undefined;
   /** A regular expression matches only the topics that the member is authorized to describe. */
-  canDescribe: (topic: string) => boolean = () => true;
+  access: Access | undefined;
   /** Set if the member uses the classic protocol. `version` is that of its subscription. */
   classic:
     | { readonly protocols: ReadonlyMap<string, Uint8Array>; readonly version: number }
@@ -91,13 +98,15 @@ class Member {
     const { memberId, instanceId, rackId, client, classic, regex, target, assigned } = this;
     return measure([memberId, instanceId, rackId, client.clientId]) + measure(this.topicNames) +
       measure(classic?.protocols.keys() ?? []) + measure(classic?.protocols.values() ?? []) +
-      (regex?.sizeBytes ?? 0) + ENTRY_BYTES * (target.size + assigned.size);
+      (regex?.sizeBytes ?? 0) + (this.access?.sizeBytes ?? 0) +
+      ENTRY_BYTES * (target.size + assigned.size);
   }
 
   isSubscribedTo(topic: string, budget: WorkBudget): boolean {
     budget.spend(1);
     return this.topicNames.has(topic) ||
-      !!this.regex?.matches(topic, budget) && this.canDescribe(topic);
+      !!this.regex?.matches(topic, budget) &&
+        !this.access?.checkTopic(AclOperation.DESCRIBE, topic);
   }
 }
 
@@ -205,7 +214,7 @@ export class ConsumerGroup {
   consumerHeartbeat(
     request: HeartbeatRequest,
     caller: Caller,
-    canDescribe: (topic: string) => boolean,
+    access: Access | undefined,
   ): HeartbeatResponse {
     const { memberEpoch, subscribedTopicNames, subscribedTopicRegex, topicPartitions } = request;
     const owned = topicPartitions?.flatMap(({ topicId, partitions }) =>
@@ -231,7 +240,7 @@ export class ConsumerGroup {
     const configs = caller.cluster.configs.group(this.#groupId, caller.node.nodeId);
     member.classic = undefined;
     member.client = describeClient(caller);
-    member.canDescribe = canDescribe;
+    member.access = member.regex && access;
     member.rackId = request.rackId ?? member.rackId;
     member.assignor = request.serverAssignor ?? member.assignor;
     member.sessionTimeoutMs = configs.getNumber("consumer.session.timeout.ms");

@@ -93,7 +93,8 @@ export function describeClient(caller: Caller): { clientId: string; clientHost: 
 
 /** Shortens text that contains a client's strings, so that it fits in a string field. */
 export function truncate(text: string): string {
-  return text.length > 1000 ? [...text].slice(0, 1000).join("") : text;
+  // Half of a surrogate pair cannot be encoded.
+  return text.length > 1000 ? text.slice(0, 1000).replace(/[\ud800-\udbff]$/, "") : text;
 }
 
 /** Returns the value with the most votes. The earliest wins a tie. */

@@ -7,7 +7,7 @@ import type { OffsetStore } from "./offset_store.ts";
 
 /** Beyond either limit, the least recently used empty groups are deleted before they expire. */
 const MAX_GROUPS = 10_000;
-const MAX_SIZE_MIB = 256;
+const MAX_SIZE_MIB = 64;
 const MINUTE_MS = 60_000;
 /** The first versions of OffsetCommit and TxnOffsetCommit that have the errors of KIP-848. */
 const FIRST_NEW_ERRORS_VERSION = 9;
@@ -100,21 +100,25 @@ export class GroupCoordinator {
   /**
    * Makes room before a request that can create a group or add data to it.
    *
-   * @throws {RangeError} If the groups that are in use take too much memory.
+   * @throws {RangeError} If the groups that are in use are too many or too large.
    */
   reserve(groupId: string, nowMs: number): void {
     this.#measure(this.#growingId);
     this.#growingId = groupId;
     const isTooLarge = () => this.#sizeBytes > MAX_SIZE_MIB << 20;
+    const hasRoom = () =>
+      !isTooLarge() && (this.#entries.size < MAX_GROUPS || this.#entries.has(groupId));
     for (const id of this.#usage) {
-      if (!isTooLarge() && (this.#entries.size < MAX_GROUPS || this.#entries.has(groupId))) return;
+      if (hasRoom()) return;
       const { group } = this.#entries.get(id)!;
       group.advance(nowMs);
       if (group.state === "Empty" && id !== groupId) this.delete(id);
       else if (isTooLarge()) this.#measure(id);
     }
-    if (!isTooLarge()) return;
-    throw new RangeError(`The groups and offsets of the fake cluster exceed ${MAX_SIZE_MIB} MiB.`);
+    if (hasRoom()) return;
+    throw new RangeError(
+      `The fake cluster is limited to ${MAX_GROUPS} groups, and ${MAX_SIZE_MIB} MiB for them and their offsets.`,
+    );
   }
 
   /** Returns the error code for a commit. Creates the group if the sender is not a member. */

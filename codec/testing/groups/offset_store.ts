@@ -22,14 +22,20 @@ interface Entry {
 
 /** Stands in for the producer ID of the offsets that are committed. */
 const COMMITTED = undefined;
-/** A topic name has at most 249 characters, but a request can look up a much longer one. */
-const MAX_KEY_LENGTH = 250;
+const MAX_DELETED_TOPICS = 10_000;
 
 /** The committed offsets of all groups, and the offsets that open transactions have staged. */
 export class OffsetStore {
   /** Keyed by group ID, then by producer ID, then by partition. */
-  readonly #groups = new Map<string, Map<bigint | typeof COMMITTED, Map<string, Entry>>>();
+  readonly #stored = new Map<string, Map<bigint | typeof COMMITTED, Map<string, Entry>>>();
+  /** The topics whose offsets are still in `#stored`. One pass removes those of many topics. */
+  #deletedTopics = new Set<string>();
   #nextPosition = 0;
+
+  get #groups() {
+    this.#removeDeletedTopics();
+    return this.#stored;
+  }
 
   /** Returns a group's committed offset for a partition. */
   get(groupId: string, topic: string, partition: number): CommittedOffset | undefined {
@@ -86,6 +92,15 @@ export class OffsetStore {
   }
 
   /**
+   * Deletes the offsets of a topic in all groups.
+   *
+   * @internal
+   */
+  deleteTopic(name: string): void {
+    if (this.#deletedTopics.add(name).size === MAX_DELETED_TOPICS) this.#removeDeletedTopics();
+  }
+
+  /**
    * Returns the approximate memory for the offsets of a group, in bytes.
    *
    * @internal
@@ -99,8 +114,15 @@ export class OffsetStore {
     }
     return total;
   }
+
+  #removeDeletedTopics(): void {
+    const names = this.#deletedTopics;
+    if (names.size === 0) return;
+    this.#deletedTopics = new Set();
+    this.delete(({ topic }) => names.has(topic));
+  }
 }
 
 function toKey(topic: string, partition: number): string {
-  return `${partition}:${topic.slice(0, MAX_KEY_LENGTH)}`;
+  return `${partition}:${topic}`;
 }

@@ -14,7 +14,7 @@ export class WorkBudget {
     if ((this.#remaining -= steps) >= 0) return;
     throw new RangeError(
       "The request is too large for the fake cluster. Use a simpler regular expression, or " +
-        "fewer members, topics or partitions.",
+        "fewer members, topics, partitions or prefixed ACLs.",
     );
   }
 }

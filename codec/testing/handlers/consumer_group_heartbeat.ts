@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { AclOperation, MemberEpoch } from "../../protocol/enums.ts";
+import { MemberEpoch } from "../../protocol/enums.ts";
 import {
   type ConsumerGroupHeartbeatRequest,
   ConsumerGroupHeartbeatServer,
@@ -33,9 +33,8 @@ export const consumerGroupHeartbeatHandler: ApiHandler = defineHandler(
     const { errorCode, group } = findGroup(context, groupId);
     if (errorCode) return createHeartbeatError(errorCode, null);
     const access = findAccess(context);
-    const canDescribe = (topic: string) => !access?.checkTopic(AclOperation.DESCRIBE, topic);
     if (memberEpoch >= 0) cluster.groups.reserve(groupId, nowMs);
-    if (group?.type === "consumer") return group.consumerHeartbeat(request, context, canDescribe);
+    if (group?.type === "consumer") return group.consumerHeartbeat(request, context, access);
 
     if (memberEpoch !== MemberEpoch.JOIN_GROUP) {
       const message = group || memberEpoch < 0
@@ -55,7 +54,7 @@ export const consumerGroupHeartbeatHandler: ApiHandler = defineHandler(
         return createHeartbeatError(ErrorCode.GROUP_ID_NOT_FOUND, `${message} ${obstacle}.`);
       }
     }
-    const response = created.consumerHeartbeat(request, context, canDescribe);
+    const response = created.consumerHeartbeat(request, context, access);
     if (response.errorCode) return response;
     group?.removeMembers(ErrorCode.REBALANCE_IN_PROGRESS);
     cluster.groups.set(groupId, created, nowMs);

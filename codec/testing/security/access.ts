@@ -5,6 +5,8 @@ import {
   AclPermissionType,
   AclResourceType,
 } from "../../protocol/enums.ts";
+import { measure } from "../groups/group.ts";
+import { WorkBudget } from "../groups/work_budget.ts";
 import type { RequestContext } from "../handler.ts";
 import type { Acl } from "./security_store.ts";
 
@@ -59,6 +61,7 @@ export class Access {
   readonly #rules = new Map<string, Rule>();
   /** Only the prefixes of a name that have these lengths can match a pattern. */
   readonly #prefixLengths = new Set<number>();
+  readonly #budget = new WorkBudget();
 
   constructor(context: RequestContext) {
     const configs = context.cluster.configs.broker(context.node.nodeId);
@@ -78,6 +81,11 @@ export class Access {
       if (acl.permissionType === AclPermissionType.DENY) rule.denied |= bits;
       else rule.allowed |= bits | 1 << (IMPLIED_OPERATIONS.get(operation) ?? operation);
     }
+  }
+
+  /** The approximate memory that this object uses. */
+  get sizeBytes(): number {
+    return measure(this.#rules.keys());
   }
 
   checkCluster(operation: number): number {
@@ -110,6 +118,9 @@ export class Access {
   getOperations(resourceType: number, name: string): number {
     if (this.#isSuperUser) return ALL_OPERATIONS;
     const prefixes = [...this.#prefixLengths].filter((length) => length <= name.length);
+    // Each prefix takes a lookup, whose time depends on its length.
+    const steps = prefixes.reduce((sum, length) => sum + 5 + length / 16, 0);
+    this.#budget.spend(steps + this.#prefixLengths.size / 4);
     const rules = [
       toKey(resourceType, LITERAL, name),
       toKey(resourceType, LITERAL, "*"),

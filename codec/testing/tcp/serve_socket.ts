@@ -57,7 +57,8 @@ export function serveSocket(
   function read(): void {
     readRequests();
     if (missingBytes <= 0 && !connection.isBusy()) requestBytes = 0;
-    memory.update(close, socket.destroyed ? 0 : requestBytes + socket.writableLength);
+    const bytes = Math.max(requestBytes, session.waitingBytes) + socket.writableLength;
+    memory.update(close, socket.destroyed ? 0 : bytes);
   }
   function readRequests(): void {
     while (!socket.writableNeedDrain) {

@@ -133,7 +133,8 @@ export async function startObservedCluster(
     listeners.onConnection = (socket, { host, port }) => {
       const server = cluster.servers.find((it) => it.host === host && it.port === port);
       if (!server) return socket.destroy();
-      const session = server.accept(socket.remoteAddress);
+      // On a dual-stack port, Java reports an IPv4 client without the prefix, and ACLs rely on that.
+      const session = server.accept(socket.remoteAddress?.replace(/^::ffff:(?=\d+\.)/, ""));
       // A frozen node does not complete the TLS handshake either.
       if (startTls && session.opening === "open") socket = startTls(socket);
       const observer = observe(socket, session, server.node.nodeId);

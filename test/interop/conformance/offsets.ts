@@ -23,14 +23,14 @@ export const offsetScenarios: Scenarios = {
   },
 
   async "rejects offsets that do not fit in one batch"(side) {
-    const topic = await Topic.create(side, 40);
-    const groupId = side.name("g".repeat(32_000));
+    const topic = await Topic.create(side, 66);
+    const groupId = side.name("g".repeat(15_980));
     const commit = (length: number) => {
       const topics = Array.from({ length }, (_, i) => topic.toOffsets(1n, i)).flat();
       return topic.commitOffset(1n, { groupId, topics });
     };
-    await commit(32);
-    await side.fails("UNKNOWN_SERVER_ERROR", commit(33));
+    await commit(65);
+    await side.fails("UNKNOWN_SERVER_ERROR", commit(66));
   },
 
   async "deletes offsets while a subscription is incomplete or malformed"(side) {

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { DescribeGroups } from "../../../codec/protocol/messages/describe-groups.ts";
 import { LeaveGroup } from "../../../codec/protocol/messages/leave-group.ts";
+import { LONGEST_STRING } from "../requests.ts";
 import {
   createProtocols,
   GroupHarness,
@@ -144,7 +145,7 @@ describe("A classic group", () => {
       expect(group.join({ sessionTimeoutMs })()?.errorCode).toBe(ErrorCode.INVALID_SESSION_TIMEOUT);
     }
     expect(group.join({ groupId: "" })()?.errorCode).toBe(ErrorCode.INVALID_GROUP_ID);
-    const request = { groupInstanceId: "x".repeat(32_767), rebalanceTimeoutMs: -(2 ** 31) };
+    const request = { groupInstanceId: LONGEST_STRING, rebalanceTimeoutMs: -(2 ** 31) };
     expect(group.join(request)()?.errorCode).toBe(ErrorCode.NONE);
     expect(group.state).toBe("Empty");
   });

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { ConsumerGroupDescribe } from "../../../codec/protocol/messages/consumer-group-describe.ts";
 import { CreatePartitions } from "../../../codec/protocol/messages/create-partitions.ts";
+import { LONGEST_STRING } from "../requests.ts";
 import { GroupHarness, groupId, REBALANCE_TIMEOUT_MS, topicId } from "./harness.ts";
 
 const own = (...partitions: number[]) => ({ topicPartitions: [{ topicId, partitions }] });
@@ -133,9 +134,9 @@ describe("A KIP-848 group", () => {
     const responses = [
       group.beat("", 0),
       group.beat("a", -3),
-      group.beat("a", 1, { groupId: "x".repeat(32_767) }),
+      group.beat("a", 1, { groupId: LONGEST_STRING }),
       group.beat("a", 0, { serverAssignor: "constructor" }),
-      group.beat("a", 0, { subscribedTopicRegex: "(".repeat(32_767) }),
+      group.beat("a", 0, { subscribedTopicRegex: LONGEST_STRING }),
     ];
     expect(responses.map(({ errorCode }) => errorCode)).toEqual([
       ErrorCode.INVALID_REQUEST,

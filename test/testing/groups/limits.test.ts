@@ -18,29 +18,37 @@ describe("The group coordinator", () => {
     expect(offsets.list("idle")).toEqual([]);
   });
 
-  it("deletes empty groups beyond 256 MiB, and then fails", () => {
+  it("fails when 10,000 groups have members", () => {
     const harness = new GroupHarness();
-    const protocols = [{ name: "range", metadata: new Uint8Array(33 << 20) }];
+    harness.join({ groupId: "0" });
+    const { groups } = harness.broker.cluster;
+    for (let i = 1; i < 10_000; i++) groups.set(`${i}`, groups.peek("0")!, 0);
+    expect(() => harness.join({ groupId: "new" })).toThrow("10000 groups");
+  });
+
+  it("deletes empty groups beyond 64 MiB, and then fails", () => {
+    const harness = new GroupHarness();
+    const protocols = [{ name: "range", metadata: new Uint8Array(9 << 20) }];
     const join = (groupId: string) => harness.join({ groupId, protocols })()?.errorCode;
     harness.commit({ groupId: "empty" });
     for (let i = 0; i < 8; i++) expect(join(`${i}`)).toBe(ErrorCode.NONE);
-    expect(() => join("more")).toThrow("exceed 256 MiB");
+    expect(() => join("more")).toThrow("64 MiB");
     expect(harness.broker.cluster.offsets.list("empty")).toEqual([]);
     harness.nowMs = 60_000;
     expect(join("more")).toBe(ErrorCode.NONE);
   });
 
   it("rejects a commit that does not fit in a batch of __consumer_offsets", () => {
-    const broker = new FakeBroker({ topics: [{ name: "orders", topicId, partitions: 10_000 }] });
-    const groupId = "g".repeat(32_000);
-    const partitions = Array.from({ length: 10_000 }, (_, partitionIndex) => ({
+    const broker = new FakeBroker({ topics: [{ name: "orders", topicId, partitions: 100 }] });
+    const groupId = "g".repeat(16_000);
+    const partitions = Array.from({ length: 100 }, (_, partitionIndex) => ({
       partitionIndex,
       committedOffset: 1n,
       committedMetadata: null,
     }));
     const request = { groupId, topics: [{ topicId, partitions }] };
     const { topics } = new GroupHarness(broker).call(OffsetCommit, request);
-    expect(topics[0]?.partitions[9999]?.errorCode).toBe(ErrorCode.UNKNOWN_SERVER_ERROR);
+    expect(topics[0]?.partitions[99]?.errorCode).toBe(ErrorCode.UNKNOWN_SERVER_ERROR);
     expect(broker.cluster.offsets.list(groupId)).toEqual([]);
   });
 

@@ -105,5 +105,6 @@ function createTransitionRecords(
 }
 
 function hasSameItems(a: readonly string[], b: readonly string[] | null): boolean {
-  return a.length === b?.length && a.every((item) => b.includes(item));
+  const items = new Set(b);
+  return a.length === b?.length && a.every((item) => items.has(item));
 }

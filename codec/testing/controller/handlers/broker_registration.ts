@@ -15,8 +15,19 @@ import type { Quorum } from "../quorum.ts";
 /** The first 100 UUIDs cannot be directory IDs (KIP-858). */
 const RESERVED_DIRECTORIES = new Set(Array.from({ length: 100 }, (_, i) => createUuid("", i)));
 
+/** The limit on the brokers that clients can register, and on the lists in each registration. */
+const MAX_COUNT = 100;
+
 export function brokerRegistrationHandler(quorum: Quorum): ApiHandler {
   return defineHandler(BrokerRegistrationServer, (request, { node }) => {
+    const { brokerId, listeners, features, logDirs } = request;
+    const brokers = new Set(quorum.cluster.registrations.keys()).add(brokerId);
+    if (Math.max(brokers.size, listeners.length, features.length, logDirs.length) > MAX_COUNT) {
+      throw new RangeError(
+        `The fake cluster is limited to ${MAX_COUNT} brokers, each with as many listeners, ` +
+          "features and log directories.",
+      );
+    }
     const result = quorum.isLeader(node)
       ? registerBroker(quorum.cluster, request)
       : { errorCode: ErrorCode.NOT_CONTROLLER, brokerEpoch: -1n };
