@@ -5,6 +5,7 @@ import { formatEndpoint } from "../../capture/format.ts";
 import { isCommonBrokerPort } from "../../capture/kafka/broker_ports.ts";
 import type { TcpEndpoint } from "../../capture/packet.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { ConfigResourceType } from "../../protocol/enums.ts";
 import type { ApiVersionsResponse } from "../../protocol/messages/api-versions.ts";
 import type { ResponseError } from "../../protocol/response/find_errors.ts";
 import {
@@ -62,6 +63,8 @@ export const IMMEDIATE_APIS: ReadonlySet<number | undefined> = new Set([
   ApiKey.OffsetFetch,
   ApiKey.DescribeCluster,
 ]);
+
+const RELEASED_RESOURCE_TYPES: readonly number[] = Object.values(ConfigResourceType);
 
 /** The request fields that reveal a client's setting. */
 const SETTING_FIELDS = {
@@ -148,6 +151,8 @@ export interface Request extends Moment {
   readonly idle: number;
   /** Whether the request must go to this particular broker. Metadata, for example, need not. */
   readonly isWork: boolean;
+  /** Whether it only checks for a config resource type that Kafka lacks, as for KIP-649. */
+  readonly isConfigProbe: boolean;
   /** The seconds for which the request allows the broker to wait, if it has such a field. */
   readonly timeout: number | undefined;
   /** For Produce, the `acks` and what was sent to each partition. */
@@ -278,6 +283,7 @@ export class Traffic {
     const { id, apiKey, apiName = "unknown", header: { clientId } } = event;
     const body = getFrameBody(event) ?? {};
     const { maxWaitMs, timeoutMs, rebalanceTimeoutMs, acks, mechanism, transactionalId } = body;
+    const { resourceTypes } = body;
     const waitMs = apiKey === ApiKey.JoinGroup ? rebalanceTimeoutMs : maxWaitMs ?? timeoutMs;
     const request = {
       id,
@@ -289,6 +295,8 @@ export class Traffic {
       bytes: event.range.length,
       idle: connection.pending.length > 0 ? 0 : time - connection.lastActive,
       isWork: !BOOTSTRAP_APIS.has(apiKey) || typeof transactionalId === "string",
+      isConfigProbe: apiKey === ApiKey.ListConfigResources && Array.isArray(resourceTypes) &&
+        resourceTypes.some((type) => !RELEASED_RESOURCE_TYPES.includes(type)),
       timeout: typeof waitMs === "number" && waitMs >= 0 ? waitMs / 1_000 : undefined,
       acks: typeof acks === "number" ? acks : undefined,
       batches: apiKey === ApiKey.Produce ? listBatches(event) : [],

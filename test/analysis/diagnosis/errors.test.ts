@@ -576,6 +576,12 @@ describeCases("message-too-large", {
 
 const DENIED = "error authorization-failure: Client app is not authorized to access";
 
+function denyListing(resourceTypes: number[]): Stage {
+  const errorCode = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
+  const response = { throttleTimeMs: 0, errorCode, configResources: [] };
+  return (s) => s.bootstrap().call(1, "ListConfigResources", 1, { resourceTypes }, response);
+}
+
 describeCases("authorization-failure", {
   "names a transactional ID": [
     (s) => s.bootstrap().initProducer(1, "t", {}, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED),
@@ -589,6 +595,12 @@ describeCases("authorization-failure", {
     (s) => createTopic(s.bootstrap(), 1, ErrorCode.CLUSTER_AUTHORIZATION_FAILED),
     `${DENIED} the cluster…were denied. |`,
   ],
+  "accepts that a client may not probe for dynamic configs": [denyListing([9])],
+  "reports a tool that may not list the configs of topics": [
+    denyListing([2]),
+    `${DENIED} the cluster`,
+  ],
+  "reports a tool that may not list all configs": [denyListing([]), `${DENIED} the cluster`],
   "counts a response once, and names only the topics that were denied": [(s) => {
     const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     const topics = [{ name: "a", errorCode }, { name: "b", errorCode }, { name: "c", errorCode: 0 }]

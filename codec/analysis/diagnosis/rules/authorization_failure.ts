@@ -35,7 +35,8 @@ export class AuthorizationFailure implements Rule {
   }
 
   onResponse({ client, host }: Connection, response: Response): void {
-    const { errors, event } = response;
+    const { errors, event, request } = response;
+    if (request?.isConfigProbe) return; // The client continues with its own configuration.
     let counted: Denials | undefined;
     for (const error of errors) {
       const type = AUTHORIZATION_ERRORS.get(error.code);
