@@ -159,18 +159,13 @@ export function listRecordEvents(event: CaptureEvent): CaptureEvent[] {
     .map((record) => ({ ...record, kind: "record", id: event.id, batch: event.id }));
 }
 
-/**
- * Returns how often each non-zero error code occurs in an event, or `undefined` if the event has no
- * error code field at all.
- */
-export function countErrorCodes(event: CaptureEvent): Map<number, number> | undefined {
-  let counts: Map<number, number> | undefined;
+/** Returns the values of the error code fields in any event, including 0. */
+export function findErrorCodes(event: CaptureEvent): Set<number> {
+  const codes = new Set<number>();
   visitFields(event, (name, value) => {
-    if (typeof value !== "number" || !isErrorCodeField(name)) return;
-    counts ??= new Map();
-    if (value !== 0) counts.set(value, (counts.get(value) ?? 0) + 1);
+    if (typeof value === "number" && isErrorCodeField(name)) codes.add(value);
   });
-  return counts;
+  return codes;
 }
 
 /**

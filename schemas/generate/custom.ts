@@ -1,8 +1,9 @@
 // Generates codecs from an application's schemas and overlays, for `kafka-wire generate`.
 
+import { quote } from "../../codec/protocol/wire/escape.ts";
 import { checkMessages } from "./check.ts";
 import { emitMessageFile, groupIntoFiles } from "./emit_message.ts";
-import { createMessageError, quote, SchemaError } from "./errors.ts";
+import { createMessageError, SchemaError } from "./errors.ts";
 import { type Files, parseMessages, selectFolder } from "./generate.ts";
 import { parseJson } from "./json.ts";
 import { isFlexible, listFields, versionsIn } from "./model.ts";

@@ -1,4 +1,4 @@
-import { quote } from "./errors.ts";
+import { quote } from "../../codec/protocol/wire/escape.ts";
 import type { RawField } from "./raw.ts";
 import type { Default } from "./spec.ts";
 import { canBeNull } from "./types.ts";

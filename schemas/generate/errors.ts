@@ -25,11 +25,3 @@ export function createMessageError(
 ): SchemaError {
   return new SchemaError(message, message.name, problem);
 }
-
-const MAX_QUOTE_LENGTH = 60;
-
-/** Quotes text from a schema for an error message, on one line and truncated if it is long. */
-export function quote(text: string): string {
-  const isLong = text.length > MAX_QUOTE_LENGTH;
-  return JSON.stringify(isLong ? text.slice(0, MAX_QUOTE_LENGTH) + "…" : text);
-}

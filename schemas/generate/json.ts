@@ -1,4 +1,5 @@
-import { quote, SchemaError } from "./errors.ts";
+import { quote } from "../../codec/protocol/wire/escape.ts";
+import { SchemaError } from "./errors.ts";
 
 /**
  * Parses JSON with comments, the format of Kafka's schemas, and records the line of each value.

@@ -1,5 +1,6 @@
+import { quote } from "../../codec/protocol/wire/escape.ts";
 import { readDefault } from "./defaults.ts";
-import { type Location, quote, SchemaError } from "./errors.ts";
+import { type Location, SchemaError } from "./errors.ts";
 import { type JsonObject, type JsonValue, parseJson } from "./json.ts";
 import { buildStructModels } from "./model.ts";
 import { describe, SchemaObject } from "./schema_object.ts";

@@ -1,4 +1,5 @@
-import { type Location, quote, SchemaError } from "./errors.ts";
+import { quote } from "../../codec/protocol/wire/escape.ts";
+import { type Location, SchemaError } from "./errors.ts";
 import type { JsonObject, JsonValue } from "./json.ts";
 import { describe, SchemaObject, toInteger } from "./schema_object.ts";
 import { type FieldType, MESSAGE_TYPES, type MessageType, type Versions } from "./spec.ts";

@@ -1,4 +1,5 @@
-import { type Location, quote, SchemaError } from "./errors.ts";
+import { quote } from "../../codec/protocol/wire/escape.ts";
+import { type Location, SchemaError } from "./errors.ts";
 import type { JsonObject, JsonScalar, JsonValue } from "./json.ts";
 import type { Versions } from "./spec.ts";
 import { parseVersions } from "./versions.ts";

@@ -333,7 +333,7 @@ describe("validateMessage() rejects", () => {
   it("hostile text with an error that is truncated and on one line", () => {
     const name = JSON.stringify("x\n".repeat(1000));
     expect(parseError(`{ "type": "data", "name": "M", "apiKey": ${name} }`)).toBe(
-      `${M} apiKey must be an integer from 0 to 32767, found "${"x\\n".repeat(30)}…"`,
+      `${M} apiKey must be an integer from 0 to 32767, found "${"x\\n".repeat(50)}…"`,
     );
   });
 });

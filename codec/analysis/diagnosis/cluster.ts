@@ -13,9 +13,9 @@ import type { ProduceResponse } from "../../protocol/messages/produce.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import { getTopic, type Struct } from "../event_fields.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
+import { formatName } from "../text/strings.ts";
 import { Evidence, type Moment, Names, Table } from "./evidence.ts";
 import type { Connection, Response, Server } from "./traffic.ts";
-import { quote } from "./wording.ts";
 
 const MAX_BROKERS = 1_000;
 const MAX_NAMES = 20_000;
@@ -124,7 +124,7 @@ export class Cluster {
 
   /** Whether the responses come from several clusters, whose topics may have the same names. */
   get isAmbiguous(): boolean {
-    return [...this.#members.keys()].filter((id) => id !== quote("")).length > 1;
+    return [...this.#members.keys()].filter((id) => id !== formatName("")).length > 1;
   }
 
   /** Returns the node IDs in the latest Metadata response. */
@@ -181,7 +181,7 @@ export class Cluster {
     if (CONTROLLER_APIS.has(event.apiKey)) this.#controllers.getOrAdd(server.name, () => true);
     for (const { code, topic } of errors) {
       if (code !== ErrorCode.UNKNOWN_TOPIC_OR_PARTITION || topic === undefined) continue;
-      this.deletions.getOrAdd(quote(topic), () => ({ time: response.time, isCertain: false }));
+      this.deletions.getOrAdd(formatName(topic), () => ({ time: response.time, isCertain: false }));
     }
     if (event.apiKey === ApiKey.Metadata) return this.#addMetadata(server, response);
     if (event.apiKey === ApiKey.FindCoordinator) return this.#addCoordinators(server, response);
@@ -207,7 +207,10 @@ export class Cluster {
       ),
     );
     if (listeners.size === 0) return [];
-    const members = this.#members.getOrAdd(quote(clusterId ?? ""), () => ({ nodeIds: [], time }));
+    const members = this.#members.getOrAdd(
+      formatName(clusterId ?? ""),
+      () => ({ nodeIds: [], time }),
+    );
     for (const nodeId of members.nodeIds) {
       if (listeners.has(nodeId)) continue;
       this.#remember(this.removals, { id, time, nodeId, lastListed: members.time });
@@ -221,7 +224,7 @@ export class Cluster {
     const leaders = new Set<number>();
     for (const { name, topicId, errorCode, partitions } of topics) {
       if (!name) continue;
-      const topic = quote(name);
+      const topic = formatName(name);
       if (errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) this.#removeTopic(topic);
       if (partitions.length > 0 && topicId !== ZERO_UUID) {
         this.#setTopicId(topic, topicId, response);
@@ -291,7 +294,7 @@ export class Cluster {
       .map((coordinator) => {
         const { key, nodeId } = coordinator;
         if (groups.includes(key)) {
-          this.#coordinators.getOrAdd(quote(key), () => ({ nodeId })).nodeId = nodeId;
+          this.#coordinators.getOrAdd(formatName(key), () => ({ nodeId })).nodeId = nodeId;
         }
         return this.#addListener(coordinator, server, response);
       });
@@ -300,7 +303,7 @@ export class Cluster {
   /** A broker that is no longer the leader names the new one (KIP-951). */
   #addLeaderHints(response: Response): void {
     for (const entry of (response.body as unknown as ProduceResponse | FetchResponse).responses) {
-      const topic = quote(getTopic(response.event, { ...entry }, "responses") ?? "");
+      const topic = formatName(getTopic(response.event, { ...entry }, "responses") ?? "");
       for (const result of "partitions" in entry ? entry.partitions : entry.partitionResponses) {
         const { leaderId, leaderEpoch } = result.currentLeader;
         const index = "index" in result ? result.index : result.partitionIndex;
@@ -333,7 +336,7 @@ export class Cluster {
       case ApiKey.Heartbeat:
       case ApiKey.JoinGroup:
       case ApiKey.ConsumerGroupHeartbeat:
-        return this.#coordinators.get(quote(event.request?.groups[0] ?? ""))?.nodeId;
+        return this.#coordinators.get(formatName(event.request?.groups[0] ?? ""))?.nodeId;
       // Consumers send ListOffsets to the leader, and so their first Fetch too (KIP-392).
       case ApiKey.ListOffsets:
       case ApiKey.Fetch: {
@@ -341,7 +344,7 @@ export class Cluster {
         const [partition] = (topic?.["partitions"] ?? []) as Struct[];
         const name = topic && getTopic(event, topic, "topics");
         return name && partition
-          ? this.#findLeader(quote(name), partition["partitionIndex"] as number)
+          ? this.#findLeader(formatName(name), partition["partitionIndex"] as number)
           : undefined;
       }
       default:
@@ -354,11 +357,11 @@ export class Cluster {
     source: Server,
     { id, time }: Moment,
   ): Listener {
-    return this.listeners.getOrAdd(`${nodeId} ${quote(host)} ${port}`, () => {
+    return this.listeners.getOrAdd(`${nodeId} ${formatName(host)} ${port}`, () => {
       const addresses = resolveHost(host);
       const name = addresses.length === 1
         ? formatEndpoint({ address: addresses[0]!, port })
-        : `${quote(host)}:${port}`;
+        : `${formatName(host)}:${port}`;
       const listener = { nodeId, name, port, addresses, advertised: { id, time }, source };
       if (this.listeners.size < MAX_BROKERS) {
         this.#byPort.set(port, [...this.findByPort(port), listener]);

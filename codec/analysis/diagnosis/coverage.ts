@@ -1,11 +1,12 @@
 // Lists what a capture was sufficient to check. An all-clear is only as good as this list.
 
 import { formatCount } from "../../capture/format.ts";
+import { formatName } from "../text/strings.ts";
 import { type Evidence, Names } from "./evidence.ts";
 import type { Observations } from "./rule.ts";
 import { MIN_STALL_SECONDS } from "./rules/stuck_consumer.ts";
 import type { ExaminedTraffic } from "./types.ts";
-import { formatConsumer, quote } from "./wording.ts";
+import { formatConsumer } from "./wording.ts";
 
 /** Something to check, and the reason why that was impossible, if it was. */
 type Check = readonly [subject: string, obstacle: string | false];
@@ -21,7 +22,7 @@ export function listCoverage(
     .filter(({ position }) => position !== undefined);
   const consumers = new Set(readers.map(formatConsumer)).size;
   const unlinked = new Names(
-    readers.flatMap(({ group, clientId }) => group === undefined ? quote(clientId!) : []),
+    readers.flatMap(({ group, clientId }) => group === undefined ? formatName(clientId!) : []),
   );
   const groupCount = groups.read().length;
   const partitions = cluster.listPartitions().length;

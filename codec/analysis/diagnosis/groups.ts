@@ -6,9 +6,9 @@ import { findTopics, type FrameEvent, getFrameBody } from "../event_fields.ts";
 import { GroupHistory } from "../groups/group_history.ts";
 import type { GroupGeneration, GroupSummary, MemberIdentity } from "../groups/types.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
+import { formatName } from "../text/strings.ts";
 import { Table } from "./evidence.ts";
 import type { Connection, Settings } from "./traffic.ts";
-import { quote } from "./wording.ts";
 
 const MAX_MEMBERS = 20_000;
 const MAX_TOPICS = 10;
@@ -47,7 +47,7 @@ export class Groups {
   }
 
   findActivity(memberId: string): Activity | undefined {
-    return this.#activities.get(quote(memberId));
+    return this.#activities.get(formatName(memberId));
   }
 
   read(): GroupSummary[] {
@@ -65,8 +65,8 @@ export class Groups {
     if (typeof memberId !== "string" || typeof groupId !== "string") return;
     if (memberId === "" && protocols === undefined) return;
     const { connection } = event;
-    const group = quote(groupId);
-    const key = memberId === "" ? `${group} ${host} ${client}` : quote(memberId);
+    const group = formatName(groupId);
+    const key = memberId === "" ? `${group} ${host} ${client}` : formatName(memberId);
     const activity: Activity = this.#activities.getOrAdd(key, () => ({
       group,
       client,
@@ -92,7 +92,7 @@ export class Groups {
 
 /** Returns the escaped name by which an operator knows a member. */
 export function getMemberName({ instanceId, clientId, memberId }: MemberIdentity): string {
-  return quote(instanceId ?? clientId ?? memberId.replace(MEMBER_ID_SUFFIX, ""));
+  return formatName(instanceId ?? clientId ?? memberId.replace(MEMBER_ID_SUFFIX, ""));
 }
 
 /** Returns the names of the members that a generation assigns no partition. */

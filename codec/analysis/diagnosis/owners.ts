@@ -3,8 +3,8 @@
 import { groupBy } from "../../protocol/group_by.ts";
 import type { GroupSummary } from "../groups/types.ts";
 import type { PartitionLog } from "../offsets/types.ts";
+import { formatName } from "../text/strings.ts";
 import type { Activity, Groups } from "./groups.ts";
-import { quote } from "./wording.ts";
 
 /** What the history of a group shows about the members with one client ID. */
 export interface Owner {
@@ -29,14 +29,14 @@ export class Owners {
   }
 
   find(group: string, clientId: string): Owner {
-    const key = `${quote(group)} ${clientId}`;
+    const key = `${formatName(group)} ${clientId}`;
     if (!this.#found.has(key)) this.#found.set(key, this.#create(group, clientId));
     return this.#found.get(key)!;
   }
 
   #create(group: string, clientId: string): Owner {
     const { generations = [], changes = [] } = this.#summaries.get(group) ?? {};
-    const activities = this.#activities.get(quote(group)) ?? [];
+    const activities = this.#activities.get(formatName(group)) ?? [];
     const findLatest = (all: Activity[]) => all.reduce((time, a) => Math.max(time, a.lastSeen), 0);
     // With KIP-848, a member whose assignment does not change may stay at its old epoch.
     const assignments = [...new Map(
@@ -50,7 +50,7 @@ export class Owners {
         .flatMap(({ topic, partitions }) => partitions.map((partition) => `${topic} ${partition}`)),
     );
     return {
-      lastSeen: findLatest(activities.filter(({ client }) => client === quote(clientId))),
+      lastSeen: findLatest(activities.filter(({ client }) => client === formatName(clientId))),
       hasLeft: changes.some((change) => change.type === "left" && change.clientId === clientId),
       groupLastSeen: findLatest(activities),
       rebalancedAt: generations.at(-1)?.event ?? 0,

@@ -18,8 +18,8 @@ import {
 } from "../event_fields.ts";
 import { expectsResponse } from "../summary/api_statistics.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
+import { formatName } from "../text/strings.ts";
 import { type Moment, Table } from "./evidence.ts";
-import { quote } from "./wording.ts";
 
 const MAX_CONNECTIONS = 50_000;
 const MAX_SERVERS = 2_000;
@@ -307,8 +307,10 @@ export class Traffic {
     connection.lastActive = time;
     if (isReliable(event)) learnSettings(connection, event, body);
     server.hasKafka = true;
-    if (clientId && clientId !== connection.client) connection.client = quote(clientId);
-    if (apiKey === ApiKey.SaslHandshake) connection.mechanism = quote(`${mechanism ?? "unknown"}`);
+    if (clientId && clientId !== connection.client) connection.client = formatName(clientId);
+    if (apiKey === ApiKey.SaslHandshake) {
+      connection.mechanism = formatName(`${mechanism ?? "unknown"}`);
+    }
     if (request.isWork && server.hosts.has(host)) server.hosts.set(host, true);
     const size = 1 + request.batches.length;
     const fits = pending.length < MAX_PENDING_PER_CONNECTION &&
@@ -375,7 +377,7 @@ function learnSettings(connection: Connection, { apiKey }: FrameEvent, body: Str
   for (const [field, setting] of Object.entries(SETTING_FIELDS)) {
     const value = body[field] ?? -1;
     const text = Array.isArray(value) ? value.slice(0, 5).map(({ name }) => name).join("+") : value;
-    if (text !== -1 && text !== "") connection.settings[setting] = quote(`${text}`);
+    if (text !== -1 && text !== "") connection.settings[setting] = formatName(`${text}`);
   }
 }
 
@@ -408,7 +410,7 @@ function endSilence({ server, openedAt }: Connection, response: Moment): void {
 function listBatches(event: FrameEvent): ProducedBatch[] {
   if (event.kind !== "message") return [];
   return (event.records ?? []).map(({ topic = "", partition = -1, batches }) => ({
-    topic: quote(topic),
+    topic: formatName(topic),
     partition,
     timestamp: Number(batches[0]?.maxTimestamp ?? -1),
     producerId: batches[0]?.producerId ?? undefined,

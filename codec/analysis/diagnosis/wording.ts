@@ -2,23 +2,9 @@
 
 import { formatCount, formatNumber } from "../../capture/format.ts";
 import type { PartitionLog, Progress } from "../offsets/types.ts";
-import { escapeControls } from "../text/strings.ts";
+import { formatName } from "../text/strings.ts";
 
-/** Long enough for any topic name or host name. */
-const MAX_LENGTH = 255;
 const MAX_EXAMPLES = 3;
-const PLAIN_NAME = /^[\w.:/@+-]+$/;
-
-/** Returns untrusted text escaped, limited in length, and quoted unless it is one word. */
-export function quote(text: string): string {
-  if (text.length <= MAX_LENGTH && PLAIN_NAME.test(text)) return text;
-  let kept = text.slice(0, MAX_LENGTH);
-  for (;;) {
-    const quoted = escapeControls(JSON.stringify(kept));
-    if (quoted.length <= MAX_LENGTH + 2) return kept === text ? quoted : `${quoted}…`;
-    kept = kept.slice(0, kept.length / 2);
-  }
-}
 
 /** Formats a duration, such as `7.0 s` or `40 ms`. */
 export function formatDuration(seconds: number): string {
@@ -39,12 +25,12 @@ export function joinSentences(...sentences: (string | false | undefined)[]): str
 
 /** Returns the escaped name of a partition, such as `orders-0`. */
 export function formatPartition({ topic, partition }: PartitionLog): string {
-  return `${quote(topic)}-${partition}`;
+  return `${formatName(topic)}-${partition}`;
 }
 
 /** Returns `group billing`, or `client reader` for a consumer without a group. */
 export function formatConsumer({ group, clientId = "" }: Progress): string {
-  return group === undefined ? `client ${quote(clientId)}` : `group ${quote(group)}`;
+  return group === undefined ? `client ${formatName(clientId)}` : `group ${formatName(group)}`;
 }
 
 /** Returns the first few sentences, and then how many similar ones were left out. */

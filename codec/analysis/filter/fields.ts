@@ -16,7 +16,7 @@ import { messages } from "../../protocol/catalog/registry.ts";
 import { CONTROL_RECORD_TYPES } from "../../protocol/records/control_record.ts";
 import type { KnownConnection } from "../connection_table.ts";
 import {
-  countErrorCodes,
+  findErrorCodes,
   findGroups,
   findPartitions,
   findTopicIds,
@@ -343,9 +343,9 @@ function readEndpoint(endpoint: TcpEndpoint | undefined): readonly string[] {
  * Includes `NONE` only if there is no other code, so that `error==0` matches successful responses.
  */
 function readErrorCodes(event: CaptureEvent): readonly number[] {
-  const counts = countErrorCodes(event);
-  if (counts === undefined) return [];
-  return counts.size === 0 ? [ErrorCode.NONE] : [...counts.keys()];
+  const codes = findErrorCodes(event);
+  if (codes.size > 1) codes.delete(ErrorCode.NONE);
+  return [...codes];
 }
 
 /** Returns the time of a packet or the timestamp of a record, in microseconds since 1970. */

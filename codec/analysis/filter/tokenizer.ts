@@ -1,6 +1,6 @@
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { suggestNames } from "../../protocol/options/suggest.ts";
-import { escapeControls } from "../text/strings.ts";
+import { quote } from "../../protocol/wire/escape.ts";
 
 /** A token of a filter expression. */
 export interface Token {
@@ -70,9 +70,7 @@ function readToken(filter: string, start: number): [Token["kind"], text: string,
 
 /** Returns a token as it appears in an error message. */
 export function describeToken({ kind, text }: Token): string {
-  if (kind === "end") return "the end of the filter";
-  const shown = text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)}…` : text;
-  return escapeControls(JSON.stringify(shown));
+  return kind === "end" ? "the end of the filter" : quote(text, MAX_SHOWN_LENGTH);
 }
 
 /** Returns the error for a problem at `column` of a filter expression. */

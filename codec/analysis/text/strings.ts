@@ -8,8 +8,8 @@ import type { RecordCount } from "../event_fields.ts";
 const PLAIN_WORD = /^[\w.:/@+*-]+$/;
 const REDACTION_PLACEHOLDER = /^«\d{1,15} bytes»$/;
 const MAX_STRING_LENGTH = 40;
-/** The longest topic name that Kafka allows. */
-const MAX_NAME_LENGTH = 249;
+/** Long enough for any topic name or host name. */
+const MAX_NAME_LENGTH = 255;
 
 /** Matches anything but printable ASCII and the symbols that the formatters print themselves. */
 const UNUSUAL_CHARACTERS = /[^ -~«»×…←→]+/g;
@@ -40,7 +40,11 @@ export function formatLongString(text: string, maxLength: number): string {
 
 /** Formats the name of a topic, group or host, whose end may be what distinguishes it. */
 export function formatName(name: string): string {
-  return formatLongString(name, MAX_NAME_LENGTH);
+  for (let maxLength = MAX_NAME_LENGTH;; maxLength >>= 1) {
+    // Escapes count towards the limit, but the quotes and the ellipsis do not.
+    const text = formatLongString(name, maxLength);
+    if (text.length <= MAX_NAME_LENGTH + 3) return text;
+  }
 }
 
 /** Returns `4` or `4-9`. */

@@ -1,9 +1,8 @@
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import { quote } from "../../protocol/wire/escape.ts";
 import { settingError } from "../machine/settings.ts";
 import type { Endpoint } from "../redirect/decision.ts";
 import { isPort, parseHost, splitHostPort } from "../redirect/host.ts";
-
-const MAX_SHOWN_LENGTH = 99;
 
 /**
  * Parses `bootstrap.servers` or `bootstrap.controllers`. An entry is `host:port` or `[IPv6]:port`.
@@ -25,9 +24,8 @@ export function parseBootstrapList(
     if ("host" in parsed) {
       addresses.set(`${parsed.host.toLowerCase()}:${parsed.port}`, parsed);
     } else {
-      const shown = JSON.stringify(entry.slice(0, MAX_SHOWN_LENGTH));
       issues.push(
-        settingError(parsed.code, setting, `entry ${index}, ${shown}, ${parsed.problem}`),
+        settingError(parsed.code, setting, `entry ${index}, ${quote(entry)}, ${parsed.problem}`),
       );
     }
   }

@@ -7,6 +7,7 @@ import { ClientError, type ClientErrorReason } from "../client_error.ts";
 import { formatErrorCode } from "../cluster/error_codes.ts";
 import { ERROR_ADVICE } from "../promises/errors.ts";
 import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import { formatExplanation } from "../toolkit/response_errors.ts";
 
 export type ErrorDetails = Partial<ConstructorParameters<typeof ClientError>[1]>;
 
@@ -54,8 +55,9 @@ export function createResponseError(
   explanation?: string | null,
   sent: "no" | "maybe" = "maybe",
 ): ClientError {
-  const quoted = explanation ? ` (${JSON.stringify(explanation.slice(0, 500))})` : "";
-  const message = `The broker returned ${formatErrorCode(errorCode)}${quoted}.`;
+  const message = `The broker returned ${formatErrorCode(errorCode)}${
+    formatExplanation(explanation)
+  }.`;
   const advice = ERROR_ADVICE[errorCode];
   return new ClientError(advice ? `${message} ${advice}` : message, {
     reason: "ERROR_RESPONSE",

@@ -2,6 +2,7 @@
 // time of a small record. Errors name types and never values, which may be sensitive.
 
 import type { SerializedRecord } from "../../protocol/records/batch_builder.ts";
+import { quote } from "../../protocol/wire/escape.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
@@ -39,7 +40,7 @@ export function serializeRecord(record: ProducerRecord, strings: StringEncoder):
   }
   for (const name in record) {
     if (FIELDS.includes(name)) continue;
-    const problem = `${JSON.stringify(name.slice(0, 99))} is not one of ${FIELDS.join(", ")}`;
+    const problem = `${quote(name)} is not one of ${FIELDS.join(", ")}`;
     const advice = name === "messages" ? ". Call send() once for each record" : "";
     throw createRecordError(record, problem + advice);
   }
@@ -124,7 +125,7 @@ function toBytes(
   if (typeof data === "string") return strings.encode(data);
   if (data === null || isBytes(data)) return data;
   const isHeader = headerKey !== undefined;
-  const name = isHeader ? `header ${JSON.stringify(headerKey.slice(0, 99))}` : field;
+  const name = isHeader ? `header ${quote(headerKey)}` : field;
   let problem = `${name} must be a string, a Uint8Array or null, but its type is ${typeof data}`;
   if (isHeader && Array.isArray(data)) {
     problem += ". For several values, repeat its key in an array of { key, value }";

@@ -1,9 +1,10 @@
 // Turns a redirector's decision into the addresses to connect to. Decisions may come from the
 // application's own function, so nothing about their shape is assumed.
 
+import { describeValue } from "../../protocol/options/validate.ts";
 import type { Endpoint, RedirectResult, RedirectTarget } from "./decision.ts";
 import { type Host, isPort, MAX_PORT, parseHost, requireHost } from "./host.ts";
-import { quote, RedirectProblem } from "./problem.ts";
+import { RedirectProblem } from "./problem.ts";
 
 /** An address to connect to, with the names that TLS uses for it. */
 export type Candidate = RedirectResult["targets"][number];
@@ -49,7 +50,7 @@ function listTargets(decision: { readonly [name: string]: unknown }): readonly u
   if (type === "keep") return [{}];
   if (type === "to") return [decision];
   if (type !== "candidates") {
-    const message = `the decision's type is ${quote(type)}; ` +
+    const message = `the decision's type is ${describeValue(type)}; ` +
       'return an object of type "keep", "to", "candidates" or "reject"';
     throw new RedirectProblem("BAD_DECISION", message);
   }
@@ -66,14 +67,16 @@ function listTargets(decision: { readonly [name: string]: unknown }): readonly u
 
 function resolveTarget(value: unknown, advertised: Endpoint): Candidate {
   if (typeof value !== "object" || value === null) {
-    const message = `a candidate must be an object such as { host, port }, not ${quote(value)}`;
+    const message = `a candidate must be an object such as { host, port }, not ${
+      describeValue(value)
+    }`;
     throw new RedirectProblem("BAD_DECISION", message);
   }
   const target: RedirectTarget = value;
   const host = resolveHost(target.host ?? advertised.host, advertised);
   const port = target.port ?? advertised.port;
   if (port !== advertised.port && !isPort(port)) {
-    const message = `cannot redirect to port ${quote(port)}; ` +
+    const message = `cannot redirect to port ${describeValue(port)}; ` +
       `the port must be a number from 1 to ${MAX_PORT}`;
     throw new RedirectProblem("PORT_RANGE", message);
   }
@@ -97,7 +100,7 @@ function resolveTlsNames(
   if (tls === "target") return { serverName: target.canonical, verifyName: target.canonical };
   if (tls !== "original" && typeof tls !== "object") {
     const message = 'tls must be "original", "target" or { serverName, verifyName }, ' +
-      `not ${quote(tls)}`;
+      `not ${describeValue(tls)}`;
     throw new RedirectProblem("BAD_DECISION", message);
   }
   const names = tls === "original" ? {} : tls;
@@ -114,7 +117,10 @@ function resolveTlsNames(
  */
 function resolveHost(text: unknown, advertised: Endpoint): Omit<Host, "bits"> {
   if (typeof text !== "string") {
-    throw new RedirectProblem("BAD_DECISION", `a host must be a string, not ${quote(text)}`);
+    throw new RedirectProblem(
+      "BAD_DECISION",
+      `a host must be a string, not ${describeValue(text)}`,
+    );
   }
   if (text !== advertised.host) return requireHost(text);
   const host = parseHost(text);

@@ -1,9 +1,10 @@
 // Finds mistakes in rules whose selectors and targets are each valid on their own.
 
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import { quote } from "../../protocol/wire/escape.ts";
 import { MAX_CANDIDATES } from "./candidates.ts";
 import { parseHost, splitHostPort } from "./host.ts";
-import { createIssue, quote } from "./problem.ts";
+import { createIssue } from "./problem.ts";
 import type { CompiledRule } from "./rule.ts";
 import { isAdvertisedHost, type TargetTemplate } from "./target.ts";
 

@@ -1,7 +1,8 @@
 // Parses hosts and ports, and normalizes hosts so that different spellings compare as equal.
 
+import { quote } from "../../protocol/wire/escape.ts";
 import type { RedirectInput } from "./decision.ts";
-import { quote, RedirectProblem } from "./problem.ts";
+import { RedirectProblem } from "./problem.ts";
 
 /** A valid host name or IP address. */
 export interface Host {

@@ -1,9 +1,9 @@
 import { OptionsError } from "../../protocol/options/options_error.ts";
-import { isPromise } from "../../protocol/options/validate.ts";
+import { describeValue, isPromise } from "../../protocol/options/validate.ts";
 import { checkRules, checkTransport } from "./checks.ts";
 import type { RedirectRule, RedirectRules } from "./decision.ts";
 import { evaluateRules } from "./evaluate.ts";
-import { createIssue, quote, RuleIssues } from "./problem.ts";
+import { createIssue, RuleIssues } from "./problem.ts";
 import { type CompiledRule, compileRule } from "./rule.ts";
 import { parseMapEntry, parseRule, splitRules } from "./syntax.ts";
 
@@ -67,7 +67,7 @@ export function parseRedirector(
     const entries = value instanceof Map ? value : Object.entries(value ?? {});
     for (const [from, to] of entries) addRule((issues) => parseMapEntry(from, to, issues));
   } else {
-    const message = `the rules must be a string, an array or a map, not ${quote(value)}`;
+    const message = `the rules must be a string, an array or a map, not ${describeValue(value)}`;
     throw new OptionsError([createIssue("error", 0, "RULE_SYNTAX", message)]);
   }
   checkRules(rules);

@@ -1,8 +1,4 @@
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
-import { isPromise } from "../../protocol/options/validate.ts";
-import { escapeControls } from "../../protocol/wire/escape.ts";
-
-const MAX_QUOTED_LENGTH = 100;
 
 /**
  * An invalid rule or decision. It never reaches the application: the parser converts it to an
@@ -18,16 +14,6 @@ export class RedirectProblem extends Error {
     this.code = code;
     this.offset = offset;
   }
-}
-
-/** Formats a value for a message. Long strings are truncated, because a broker may send them. */
-export function quote(value: unknown): string {
-  if (isPromise(value)) return "a promise";
-  if (typeof value === "object" && value !== null) return "an object";
-  if (typeof value === "function") return "a function";
-  if (typeof value !== "string") return String(value);
-  const isLong = value.length > MAX_QUOTED_LENGTH;
-  return escapeControls(JSON.stringify(isLong ? `${value.slice(0, MAX_QUOTED_LENGTH)}…` : value));
 }
 
 /** A part of a rule: a selector's key, a target's index, `"tls"`, or `"rule"` for all of it. */

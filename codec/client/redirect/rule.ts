@@ -1,8 +1,10 @@
 // Validates a rule in object form and compiles it for evaluation.
 
+import { describeValue } from "../../protocol/options/validate.ts";
+import { quote } from "../../protocol/wire/escape.ts";
 import type { RedirectRule } from "./decision.ts";
 import { type Host, parseHost } from "./host.ts";
-import { quote, RedirectProblem, type RuleIssues } from "./problem.ts";
+import { RedirectProblem, type RuleIssues } from "./problem.ts";
 import { compileSelector, type Selector } from "./selector.ts";
 import { compileTarget, type TargetTemplate } from "./target.ts";
 
@@ -74,13 +76,13 @@ function validateTls(tls: unknown): void {
   if (tls === "original" || tls === "target") return;
   if (typeof tls !== "object" || tls === null) {
     const message = 'tls must be "original", "target" or { serverName, verifyName }, ' +
-      `not ${quote(tls)}`;
+      `not ${describeValue(tls)}`;
     throw new RedirectProblem("BAD_TLS_NAME", message);
   }
   const advice = 'use "original", "target" or the host name in the certificate';
   for (const name of Object.values(tls)) {
     if (typeof name !== "string" || typeof parseHost(name) === "string") {
-      const message = `${quote(name)} is not a valid TLS name; ${advice}`;
+      const message = `${describeValue(name)} is not a valid TLS name; ${advice}`;
       throw new RedirectProblem("BAD_TLS_NAME", message);
     }
     if (/^(?:off|false|none|no)$/i.test(name)) {

@@ -1,8 +1,10 @@
 // Compiles selectors, the conditions on the left of a rule's "=>".
 
+import { describeValue } from "../../protocol/options/validate.ts";
+import { quote } from "../../protocol/wire/escape.ts";
 import { compileGlob } from "./glob.ts";
 import { type Host, parsePort, requireHost, splitHostPort } from "./host.ts";
-import { quote, RedirectProblem, type RuleIssues } from "./problem.ts";
+import { RedirectProblem, type RuleIssues } from "./problem.ts";
 
 type NodeRange = readonly [first: number, last: number];
 
@@ -64,10 +66,13 @@ export function compileSelector(name: string, value: unknown, issues: RuleIssues
   }
   if (key === "all") {
     if (value === true) return MATCH_ALL;
-    throw new RedirectProblem("RULE_SYNTAX", `match.all must be true, not ${quote(value)}`);
+    throw new RedirectProblem("RULE_SYNTAX", `match.all must be true, not ${describeValue(value)}`);
   }
   if (typeof value !== "string") {
-    throw new RedirectProblem("RULE_SYNTAX", `match.${key} must be a string, not ${quote(value)}`);
+    throw new RedirectProblem(
+      "RULE_SYNTAX",
+      `match.${key} must be a string, not ${describeValue(value)}`,
+    );
   }
   switch (key) {
     case "exact": {

@@ -1,9 +1,11 @@
 // Converts rules from text to object form, and records the column of each part for error messages.
 // The values of selectors and targets are validated later, in the same way for both forms.
 
+import { describeValue } from "../../protocol/options/validate.ts";
+import { quote } from "../../protocol/wire/escape.ts";
 import type { RedirectRule } from "./decision.ts";
 import { splitHostPort } from "./host.ts";
-import { quote, RedirectProblem, type RuleIssues } from "./problem.ts";
+import { RedirectProblem, type RuleIssues } from "./problem.ts";
 
 /** Text, and the column at which it starts within its rule, counted from 1. */
 interface Token {
@@ -53,7 +55,7 @@ export function parseRule(text: string, issues: RuleIssues): RedirectRule {
 /** Parses an entry of the map form. Columns are counted as if it were written `from => to`. */
 export function parseMapEntry(from: unknown, to: unknown, issues: RuleIssues): RedirectRule {
   if (typeof from !== "string" || typeof to !== "string") {
-    const message = `the map has an entry from ${quote(from)} to ${quote(to)}; ` +
+    const message = `the map has an entry from ${describeValue(from)} to ${describeValue(to)}; ` +
       'use strings, as in { "b1:9092": "localhost:19092" }';
     throw new RedirectProblem("RULE_SYNTAX", message);
   }

@@ -1,8 +1,10 @@
 // Compiles targets, the address templates on the right of a rule's "=>", and fills them in.
 
+import { describeValue } from "../../protocol/options/validate.ts";
+import { quote } from "../../protocol/wire/escape.ts";
 import type { RedirectInput, RedirectTarget } from "./decision.ts";
 import { type Host, MAX_PORT, parsePort, requireHost, splitHostPort } from "./host.ts";
-import { quote, RedirectProblem } from "./problem.ts";
+import { RedirectProblem } from "./problem.ts";
 
 export interface TargetTemplate {
   /** The target as it was written. */
@@ -26,7 +28,7 @@ const PORT_EXPRESSION = /^((?:\d|\{(?:port|nodeId)\})*)([+-]\d{1,5})?$/;
 /** Compiles one target of a rule. Throws a problem if it is invalid. */
 export function compileTarget(text: unknown, index: number): TargetTemplate {
   if (typeof text !== "string") {
-    const message = `the target is ${quote(text)}; ` +
+    const message = `the target is ${describeValue(text)}; ` +
       'set "to" to an address, a list of addresses, "keep" or { reject: "reason" }';
     throw new RedirectProblem("RULE_SYNTAX", message);
   }

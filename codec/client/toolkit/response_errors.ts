@@ -2,7 +2,7 @@
 
 import { validateOptions } from "../../protocol/options/validate.ts";
 import { findErrors, type ResponseError } from "../../protocol/response/find_errors.ts";
-import { escapeControls } from "../../protocol/wire/escape.ts";
+import { quote } from "../../protocol/wire/escape.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
@@ -154,16 +154,15 @@ function createError(prefix: string, errors: readonly ResponseError[]): ClientEr
 function describeError(error: ResponseError): string {
   const { name, message, group, topic = error.topicId, partition, resource } = error;
   const subject = [
-    resource !== undefined && quote(resource),
-    group !== undefined && `group ${quote(group)}`,
-    topic !== undefined && `topic ${quote(topic)}`,
+    resource !== undefined && quote(resource, MAX_QUOTED_LENGTH),
+    group !== undefined && `group ${quote(group, MAX_QUOTED_LENGTH)}`,
+    topic !== undefined && `topic ${quote(topic, MAX_QUOTED_LENGTH)}`,
     partition !== undefined && `partition ${partition}`,
   ].filter(Boolean).join(", ");
-  return name + (subject && ` for ${subject}`) + (message === null ? "" : ` (${quote(message)})`);
+  return name + (subject && ` for ${subject}`) + formatExplanation(message);
 }
 
-/** Quotes text from the broker so that it cannot forge or flood a log. */
-function quote(text: string): string {
-  const shortened = text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text;
-  return escapeControls(JSON.stringify(shortened));
+/** Returns a broker's error message in parentheses, to follow the name of the error. */
+export function formatExplanation(message: string | null | undefined): string {
+  return message ? ` (${quote(message, MAX_QUOTED_LENGTH)})` : "";
 }

@@ -1,8 +1,8 @@
 // The cluster model that the pod functions share, and its validation.
 
+import { settingError } from "../../client/machine/settings.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { anInteger, type Check, invalidOption, required } from "../../protocol/options/validate.ts";
-import { escapeControls } from "../../protocol/wire/escape.ts";
 
 /** A registered broker. */
 export interface PodBroker {
@@ -71,24 +71,16 @@ export const anArray: Check = /* @__PURE__ */ required({
  */
 export function indexBrokers(brokers: readonly PodBroker[]): ReadonlyMap<number, PodBroker> {
   const { test, expected } = anInteger(0);
-  const ids = brokers.map(({ id }) => id);
-  for (const id of ids) {
+  const byId = new Map<number, PodBroker>();
+  for (const broker of brokers) {
+    const { id } = broker;
     if (!test(id)) throw new OptionsError([invalidOption("broker ID", expected, id)]);
-  }
-  rejectDuplicates("brokers", ids);
-  return new Map(brokers.map((broker) => [broker.id, broker]));
-}
-
-/** Throws an `OptionsError` for the option named `setting` if a key appears twice. */
-function rejectDuplicates(setting: string, keys: readonly (number | string)[]): void {
-  const seen = new Set<number | string>();
-  for (const key of keys) {
-    if (seen.has(key)) {
-      const message = `${escapeControls(JSON.stringify(key))} is listed twice`;
-      throw new OptionsError([{ level: "error", code: "DUPLICATE", setting, message }]);
+    if (byId.has(id)) {
+      throw new OptionsError([settingError("DUPLICATE", "brokers", `${id} is listed twice`)]);
     }
-    seen.add(key);
+    byId.set(id, broker);
   }
+  return byId;
 }
 
 /** Returns the current leader, else the preferred leader, else -1. */

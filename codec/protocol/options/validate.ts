@@ -1,7 +1,7 @@
 // The library's one option validator. Callers may write plain JavaScript, so every public function
 // that takes options declares a check for each of them and rejects names that it does not know.
 
-import { escapeControls } from "../wire/escape.ts";
+import { escapeControls, quote } from "../wire/escape.ts";
 import { type OptionIssue, OptionsError } from "./options_error.ts";
 import { suggestNames } from "./suggest.ts";
 
@@ -27,7 +27,6 @@ export interface Check {
 export type Checks<Options> = { readonly [Name in keyof Required<Options>]: Check };
 
 const MAX_INT32 = 2_147_483_647;
-const MAX_SHOWN_LENGTH = 99;
 
 /** The equivalents of those kafkajs options for which spelling suggests nothing, or the wrong one. */
 const KAFKAJS_OPTIONS: { readonly [name: string]: string } = {
@@ -125,12 +124,12 @@ function unknownOption(name: string, known: readonly string[], prefix: string): 
   const nearest = known.find((option) => option === KAFKAJS_OPTIONS[name]) ??
     suggestNames(name, known)[0];
   const hint = nearest === undefined ? "" : ` Did you mean "${prefix}${nearest}"?`;
-  const message = `Unknown option ${describeValue(prefix + name, false)}.${hint}`;
+  const message = `Unknown option ${describeValue(prefix + name)}.${hint}`;
   return { level: "error", code: "UNKNOWN", setting: prefix + name, message };
 }
 
 /** Shows primitives only, because objects and functions can contain credentials. */
-function describeValue(value: unknown, secret: boolean): string {
+export function describeValue(value: unknown, secret = false): string {
   if (value === null || value === undefined) return String(value);
   if (Array.isArray(value)) return "an array";
   if (isPromise(value)) return "a promise";
@@ -139,9 +138,7 @@ function describeValue(value: unknown, secret: boolean): string {
     return Symbol.iterator in value ? "a Map or another collection" : "an object";
   }
   if (secret || typeof value === "function") return `a ${typeof value}`;
-  if (typeof value === "string") {
-    return escapeControls(JSON.stringify(value.slice(0, MAX_SHOWN_LENGTH)));
-  }
+  if (typeof value === "string") return quote(value);
   return typeof value === "bigint" ? `${value}n` : String(value);
 }
 

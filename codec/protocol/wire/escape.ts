@@ -12,3 +12,9 @@ export function escapeControls(text: string): string {
     (character) => character.split("").map(escapeUnit).join(""),
   );
 }
+
+/** Quotes untrusted text for a message, so that it cannot forge or flood a log. */
+export function quote(text: string, maxLength = 100): string {
+  const shown = text.length > maxLength ? `${text.slice(0, maxLength)}…` : text;
+  return escapeControls(JSON.stringify(shown));
+}

@@ -207,12 +207,12 @@ describe("parseBootstrapList", () => {
     });
   }
 
-  it("names each invalid entry, without credentials and truncated to 99 characters", () => {
+  it("names each invalid entry, without credentials and truncated to 100 characters", () => {
     const { issues } = parse(["b1:1,b2:0", "sasl://alice:secret@b3:9092", "x".repeat(500)]);
     expect(issues.map(({ message }) => message)).toEqual([
       'entry 1, "b2:0", needs a port from 1 to 65535',
       'entry 2, "…@b3:9092", has no valid host name',
-      `entry 3, "${"x".repeat(99)}", is not of the form host:port or [IPv6 address]:port`,
+      `entry 3, "${"x".repeat(100)}…", is not of the form host:port or [IPv6 address]:port`,
     ]);
   });
 });

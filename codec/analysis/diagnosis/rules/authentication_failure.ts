@@ -2,10 +2,11 @@
 
 import type { CaptureEvent, TlsAlert } from "../../../capture/event.ts";
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { formatName } from "../../text/strings.ts";
 import { Evidence, type Moment, Names, Table } from "../evidence.ts";
 import type { Closure, Observations, Report, Rule } from "../rule.ts";
 import type { Connection, Response, Server } from "../traffic.ts";
-import { formatTimes, joinSentences, quote } from "../wording.ts";
+import { formatTimes, joinSentences } from "../wording.ts";
 
 /** A disconnect counts as a rejection only within this many seconds of a SASL token. */
 const MAX_REJECTION_SECONDS = 10;
@@ -42,7 +43,7 @@ export class AuthenticationFailure implements Rule {
   onEvent(event: CaptureEvent, time: number, connection: Connection | undefined): void {
     if (connection === undefined) return;
     if (event.kind === "connection" && event.tls?.serverName) {
-      this.#serverNames.set(connection, quote(event.tls.serverName));
+      this.#serverNames.set(connection, formatName(event.tls.serverName));
     } else if (event.kind === "sasl" && event.direction === "request") {
       this.#tokens.set(connection, { id: event.id, time });
     } else if ("direction" in event && event.direction === "response") {
@@ -63,10 +64,10 @@ export class AuthenticationFailure implements Rule {
     const mechanism = getMechanism(connection);
     if (apiKey === ApiKey.SaslAuthenticate) {
       const explanation = `The broker responded with ${error.name}` +
-        (error.message === null ? "." : `: ${quote(error.message)}.`);
+        (error.message === null ? "." : `: ${formatName(error.message)}.`);
       this.#add(connection, response, { mechanism, explanation, advice: CREDENTIALS_ADVICE });
     } else if (apiKey === ApiKey.SaslHandshake && error.code !== ErrorCode.ILLEGAL_SASL_STATE) {
-      const enabled = new Names((body!["mechanisms"] as string[]).map(quote));
+      const enabled = new Names((body!["mechanisms"] as string[]).map(formatName));
       this.#add(connection, response, {
         mechanism,
         explanation: `The broker responded with ${error.name}` +

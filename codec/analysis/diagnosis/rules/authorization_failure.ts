@@ -2,10 +2,11 @@
 
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import type { ResponseError } from "../../../protocol/response/find_errors.ts";
+import { formatName } from "../../text/strings.ts";
 import { Evidence, Names, Table } from "../evidence.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
 import type { Connection, Response } from "../traffic.ts";
-import { formatTimes, joinSentences, quote } from "../wording.ts";
+import { formatTimes, joinSentences } from "../wording.ts";
 
 /** The type of resource that each error code refers to. */
 export const AUTHORIZATION_ERRORS: ReadonlyMap<number, string> = new Map([
@@ -54,7 +55,7 @@ export class AuthorizationFailure implements Rule {
       counted = state;
       state.apis.add(event.apiName ?? "unknown");
       if (host) state.hosts.add(host);
-      for (const name of findResources(error, response)) state.resources.add(quote(name));
+      for (const name of findResources(error, response)) state.resources.add(formatName(name));
       state.needsProducerId ||= type === "cluster" && event.apiKey === ApiKey.InitProducerId;
     }
   }

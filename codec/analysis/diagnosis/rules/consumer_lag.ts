@@ -7,16 +7,11 @@ import { formatNumber } from "../../../capture/format.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { GroupGeneration } from "../../groups/types.ts";
 import type { OffsetChange, Progress } from "../../offsets/types.ts";
+import { formatName } from "../../text/strings.ts";
 import { Evidence, type Moment, Names, Table } from "../evidence.ts";
 import { findGrowth, type Growth, MIN_SAMPLES, type Sample, Series } from "../growth.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
-import {
-  formatConsumer,
-  formatDuration,
-  formatPartition,
-  joinSentences,
-  quote,
-} from "../wording.ts";
+import { formatConsumer, formatDuration, formatPartition, joinSentences } from "../wording.ts";
 
 const MAX_PARTITIONS = 10_000;
 
@@ -69,9 +64,9 @@ export class ConsumerLag implements Rule {
     };
     const evidence = new Evidence(growths.flatMap(({ first, peak }) => [first, peak]));
     const partitions = new Names(growths.map(({ progress }) => formatPartition(progress.log)));
-    const clients = new Names(growths.map(({ progress }) => quote(progress.clientId ?? "")));
+    const clients = new Names(growths.map(({ progress }) => formatName(progress.clientId ?? "")));
     const { group, log } = growths[0]!.progress;
-    const all = this.#observations.cluster.getPartitions(quote(log.topic))?.size ?? 0;
+    const all = this.#observations.cluster.getPartitions(formatName(log.topic))?.size ?? 0;
     return {
       kind: "consumer-lag",
       severity: "warning",
@@ -86,12 +81,12 @@ export class ConsumerLag implements Rule {
       advice: `Make the handler faster, or ${remedy}. If each fetch returns little, raise ` +
         "max.partition.fetch.bytes.",
       ...evidence.read(),
-      explains: [`lag ${quote(group ?? "")}`],
+      explains: [`lag ${formatName(group ?? "")}`],
       symptomOf: [
         "brokers",
-        `group ${quote(group ?? "")}`,
-        `restarts ${quote(group ?? "")}`,
-        `stall ${quote(group ?? "")}`,
+        `group ${formatName(group ?? "")}`,
+        `restarts ${formatName(group ?? "")}`,
+        `stall ${formatName(group ?? "")}`,
         ...clients.toSubjects("client"),
       ],
     };

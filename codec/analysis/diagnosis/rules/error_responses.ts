@@ -12,11 +12,12 @@ import { suggestNames } from "../../../protocol/options/suggest.ts";
 import type { ResponseError } from "../../../protocol/response/find_errors.ts";
 import { type ErrorFamily, getErrorFamily } from "../../error_impact.ts";
 import type { Struct } from "../../event_fields.ts";
+import { formatName } from "../../text/strings.ts";
 import { Evidence, mergeEvidence, Names, Table } from "../evidence.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
 import type { Subject } from "../subject.ts";
 import type { Connection, Response, Setting, Settings } from "../traffic.ts";
-import { formatDuration, formatTimes, joinSentences, quote } from "../wording.ts";
+import { formatDuration, formatTimes, joinSentences } from "../wording.ts";
 import { AUTHORIZATION_ERRORS } from "./authorization_failure.ts";
 import { isSizeError } from "./message_too_large.ts";
 import { isFencingError } from "./transactions.ts";
@@ -250,7 +251,7 @@ function addError(
 ): void {
   const { code, name, partition } = error;
   const [topic, group, resource] = [error.topic, error.group, error.resource]
-    .map((text) => text === undefined ? undefined : quote(text));
+    .map((text) => text === undefined ? undefined : formatName(text));
   const family = getErrorFamily(code);
   const streak = streaks.getOrAdd(`${code} ${topic} ${group} ${resource}`, () => {
     const message = findMessage(response, error);
@@ -265,7 +266,7 @@ function addError(
       group,
       resource,
       api: response.event.apiName ?? "unknown",
-      message: message === null ? undefined : quote(message),
+      message: message === null ? undefined : formatName(message),
       // A follower repairs its own log, for example after OFFSET_OUT_OF_RANGE.
       isFatal: family.impact === "fatal" && !isFollower,
       evidence: new Evidence(),
@@ -307,14 +308,14 @@ function findMessage({ body, event }: Response, { path, message }: ResponseError
 function hasSucceeded({ topic, partition }: Streak, response: Response): boolean {
   const { event, body, errors, request } = response;
   const isFailed = errors.some((error) =>
-    topic === undefined || error.topic === undefined || quote(error.topic) === topic
+    topic === undefined || error.topic === undefined || formatName(error.topic) === topic
   );
   if (isFailed || topic === undefined) return !isFailed;
   if (event.apiKey === ApiKey.Produce && request) {
     return request.batches.some((batch) => batch.topic === topic && batch.partition === partition);
   }
   if (event.apiKey !== ApiKey.Metadata) return true;
-  return (body!["topics"] as Struct[]).some(({ name }) => quote(`${name}`) === topic);
+  return (body!["topics"] as Struct[]).some(({ name }) => formatName(`${name}`) === topic);
 }
 
 function describeResource({ topic, group, resource, family }: Streak): string | undefined {

@@ -5,11 +5,12 @@ import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import { type FrameEvent, getFrameBody } from "../../event_fields.ts";
 import type { GroupGeneration, GroupSummary } from "../../groups/types.ts";
+import { formatName } from "../../text/strings.ts";
 import { Evidence, type Moment, Names, Table } from "../evidence.ts";
 import { getMemberName, listIdleMembers } from "../groups.ts";
 import type { Closure, Observations, Report, Rule } from "../rule.ts";
 import type { Connection, Request, Response } from "../traffic.ts";
-import { formatDuration, joinSentences, listExamples, quote } from "../wording.ts";
+import { formatDuration, joinSentences, listExamples } from "../wording.ts";
 
 /** More than `group.initial.rebalance.delay.ms` and a few heartbeat intervals. */
 const MIN_JOIN_SECONDS = 10;
@@ -35,7 +36,7 @@ export class GroupAssignment implements Rule {
 
   onRequest(_connection: Connection, request: Request, event: FrameEvent): void {
     if (request.apiKey !== ApiKey.JoinGroup && request.apiKey !== ApiKey.SyncGroup) return;
-    this.#joins.set(request, quote(`${getFrameBody(event)?.["groupId"]}`));
+    this.#joins.set(request, formatName(`${getFrameBody(event)?.["groupId"]}`));
   }
 
   onResponse(connection: Connection, response: Response): void {
@@ -56,7 +57,9 @@ export class GroupAssignment implements Rule {
     return [
       ...[...groupBy([...this.#waits.values(), ...open], ({ group }) => group)].map((
         [name, waits],
-      ) => this.#describeWaits(waits, summaries.find(({ groupId }) => quote(groupId) === name))),
+      ) =>
+        this.#describeWaits(waits, summaries.find(({ groupId }) => formatName(groupId) === name))
+      ),
       ...summaries.flatMap((group) => this.#describeAssignment(group, now) ?? []),
     ];
   }
@@ -89,7 +92,8 @@ export class GroupAssignment implements Rule {
     const missing = (previous?.members ?? []).flatMap((member) => {
       const { lastSeen = 0, settings = {} } = groups.findActivity(member.memberId) ?? {};
       const isRunning = lastSeen > evidence.start + MIN_JOIN_SECONDS / 2;
-      const isWaiting = waiting.has(quote(member.clientId ?? "")) && lastSeen >= evidence.start - 1;
+      const isWaiting = waiting.has(formatName(member.clientId ?? "")) &&
+        lastSeen >= evidence.start - 1;
       const setting = isRunning ? "max.poll.interval.ms" : "session.timeout.ms";
       const limit = settings[setting] ? ` (${setting}=${settings[setting]})` : "";
       return isWaiting ? [] : `${getMemberName(member)}, which ` +
@@ -123,7 +127,7 @@ export class GroupAssignment implements Rule {
       .lastIndexOf(true);
     const generation = generations[index];
     if (!generation || generation.members.some(({ assignment }) => !assignment)) return undefined;
-    const group = quote(groupId);
+    const group = formatName(groupId);
     const { members, event } = generation;
     const idle = listIdleMembers(generation);
     const subscriptions = groupBy(
@@ -178,11 +182,11 @@ export class GroupAssignment implements Rule {
       for (const { topic, partitions } of assignment!) {
         topics.add(topic);
         if (this.#findTopics(memberId)?.includes(topic) === false) continue;
-        for (const partition of partitions) read.add(`${quote(topic)}-${partition}`);
+        for (const partition of partitions) read.add(`${formatName(topic)}-${partition}`);
       }
     }
     return [...topics].flatMap((topic) =>
-      [...this.#observations.cluster.getPartitions(quote(topic))?.values() ?? []]
+      [...this.#observations.cluster.getPartitions(formatName(topic))?.values() ?? []]
         .flatMap(({ name }) => read.has(name) ? [] : name)
     );
   }

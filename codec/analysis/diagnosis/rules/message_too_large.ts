@@ -2,10 +2,11 @@
 
 import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { formatName } from "../../text/strings.ts";
 import { Evidence, Names, Table } from "../evidence.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
 import type { Connection, ProducedBatch, Response } from "../traffic.ts";
-import { joinSentences, quote } from "../wording.ts";
+import { joinSentences } from "../wording.ts";
 
 /** Returns whether this rule reports an error code. */
 export function isSizeError(apiKey: number | undefined, code: number): boolean {
@@ -32,7 +33,7 @@ export class MessageTooLarge implements Rule {
     const { errors, request, event } = response;
     for (const { code, name, topic: rawTopic = "", partition } of errors) {
       if (!isSizeError(event.apiKey, code)) continue;
-      const topic = quote(rawTopic);
+      const topic = formatName(rawTopic);
       const state = this.#topics.getOrAdd(topic, () => new Rejections());
       if (request) state.evidence.cite(request.id);
       state.evidence.add(response);

@@ -7,6 +7,7 @@
 import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { OffsetChange, PartitionLog, Progress } from "../../offsets/types.ts";
+import { formatName } from "../../text/strings.ts";
 import { Evidence, mergeEvidence, type Moment, Names } from "../evidence.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
 import type { Connection, Server } from "../traffic.ts";
@@ -16,7 +17,6 @@ import {
   formatTimes,
   joinSentences,
   listExamples,
-  quote,
 } from "../wording.ts";
 
 /** A log that seems to be truncated this often is really two logs with the same name. */
@@ -156,7 +156,7 @@ export class OffsetJumps implements Rule {
 
   #describeLoss(jumps: readonly Jump[]): Report {
     const { cluster, formatTime } = this.#observations;
-    const topic = quote(jumps[0]!.log.topic);
+    const topic = formatName(jumps[0]!.log.topic);
     const partitions = jumps.map(({ log }) => formatPartition(log));
     const { start } = mergeEvidence(jumps);
     const deletion = cluster.deletions.get(topic);
@@ -269,8 +269,8 @@ function describeJumps(jumps: readonly Jump[]): Report {
     advice,
     ...mergeEvidence(jumps).read(),
     needsEveryMessage: !isOutOfRange(cause),
-    explains: isOutOfRange(cause) ? [`log ${quote(log.topic)}`] : restarts,
-    symptomOf: to > from ? restarts : [`log ${quote(log.topic)}`],
+    explains: isOutOfRange(cause) ? [`log ${formatName(log.topic)}`] : restarts,
+    symptomOf: to > from ? restarts : [`log ${formatName(log.topic)}`],
   };
 }
 

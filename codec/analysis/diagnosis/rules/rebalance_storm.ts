@@ -8,10 +8,11 @@
 import { formatCount } from "../../../capture/format.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { GroupSummary, MembershipChange } from "../../groups/types.ts";
+import { formatName } from "../../text/strings.ts";
 import { Evidence, type Moment, Names } from "../evidence.ts";
 import { type Activity, getMemberName } from "../groups.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
-import { formatDuration, formatTimes, joinSentences, quote } from "../wording.ts";
+import { formatDuration, formatTimes, joinSentences } from "../wording.ts";
 
 const MIN_REPEATS = 3;
 /** A member that stays longer is stable. This is three times the default `max.poll.interval.ms`. */
@@ -69,7 +70,7 @@ export class RebalanceStorm implements Rule {
   read(now: number): Report[] {
     const { groups, toSeconds } = this.#observations;
     return groups.read().flatMap((group) => {
-      const name = quote(group.groupId);
+      const name = formatName(group.groupId);
       const generations = group.generations
         .map(({ event, time }) => ({ id: event, time: toSeconds(time) }));
       const changes = group.changes.map((change) => ({

@@ -7,6 +7,7 @@
 import { formatNumber } from "../../../capture/format.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { OffsetChange, Progress } from "../../offsets/types.ts";
+import { formatName } from "../../text/strings.ts";
 import { Evidence, mergeEvidence, type Moment, Names } from "../evidence.ts";
 import { Owners } from "../owners.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
@@ -18,7 +19,6 @@ import {
   formatTimes,
   joinSentences,
   listExamples,
-  quote,
 } from "../wording.ts";
 
 /** Three times the default of `auto.commit.interval.ms`. */
@@ -269,7 +269,7 @@ function findStall(
   const { waiting, sameCommits, interval, intervals, advancedAt, lastSeen } = history;
   const { log, group, clientId, committed, firstOffset, recordsEnd } = progress;
   if (waiting === undefined || group === undefined || clientId === undefined) return undefined;
-  const client = quote(clientId);
+  const client = formatName(clientId);
   const member = owners.find(group, clientId);
   const until = Math.max(lastSeen, member.hasPartition(log) ? member.lastSeen : 0);
   const waited = until - waiting.time;
@@ -318,7 +318,7 @@ function describe(problems: Problem[]): Report {
   const { symptom, progress } = problems[0]!;
   const { problem, advice } = SYMPTOMS[symptom];
   const partitions = new Names(problems.map(({ progress }) => formatPartition(progress.log)));
-  const group = quote(progress.group ?? "");
+  const group = formatName(progress.group ?? "");
   const { compression, committed } = progress;
   const isNewCodec = compression?.since !== undefined && compression.since === committed;
   const isLoop = symptom === "repeats" || symptom === "starts-over";
@@ -337,13 +337,13 @@ function describe(problems: Problem[]): Report {
     ...mergeEvidence(problems).read(),
     needsEveryMessage: true,
     explains: isLoop
-      ? [`restarts ${group}`, `client ${quote(progress.clientId!)}`]
+      ? [`restarts ${group}`, `client ${formatName(progress.clientId!)}`]
       : symptom === "uncommitted"
       ? []
       : [`stall ${group}`],
     symptomOf: [
       `group ${group}`,
-      ...isLoop ? [] : ["brokers", `client ${quote(progress.clientId!)}`] as const,
+      ...isLoop ? [] : ["brokers", `client ${formatName(progress.clientId!)}`] as const,
     ],
   };
 }

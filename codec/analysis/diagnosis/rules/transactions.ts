@@ -8,6 +8,7 @@ import { groupBy } from "../../../protocol/group_by.ts";
 import type { ProduceResponse } from "../../../protocol/messages/produce.ts";
 import { type FrameEvent, getFrameBody, getTopic } from "../../event_fields.ts";
 import type { OffsetChange, PartitionLog } from "../../offsets/types.ts";
+import { formatName } from "../../text/strings.ts";
 import { Evidence, mergeEvidence, type Moment, Names, Table } from "../evidence.ts";
 import type { Observations, Report, Rule } from "../rule.ts";
 import type { Connection, Request, Response } from "../traffic.ts";
@@ -18,7 +19,6 @@ import {
   formatTimes,
   joinSentences,
   listExamples,
-  quote,
 } from "../wording.ts";
 
 /** A transaction that is still open after this long, and has not been used, is reported. */
@@ -93,7 +93,7 @@ export class Transactions implements Rule {
   onRequest(connection: Connection, request: Request, event: FrameEvent): void {
     const { transactionalId, producerId, transactionTimeoutMs } = getFrameBody(event) ?? {};
     if (typeof transactionalId !== "string" || transactionalId === "") return;
-    const id = quote(transactionalId);
+    const id = formatName(transactionalId);
     const producer = this.#producers.getOrAdd(id, () => new Producer(id));
     producer.clients.add(connection.client);
     if (connection.host) producer.hosts.add(connection.host);
@@ -114,7 +114,7 @@ export class Transactions implements Rule {
   onResponse({ isMidstream }: Connection, response: Response): void {
     const { event, errors, time, body } = response;
     const id = event.request?.transactionalId;
-    const producer = id === undefined ? undefined : this.#producers.get(quote(id));
+    const producer = id === undefined ? undefined : this.#producers.get(formatName(id));
     if (producer === undefined || body === undefined) return;
     const error = errors.find(({ code }) => FENCING_ERRORS.has(code));
     if (error) {
@@ -174,7 +174,7 @@ export class Transactions implements Rule {
   #addAppends(producer: Producer, { event, body, request, time }: Response): void {
     producer.producerId = request?.batches[0]?.producerId;
     for (const entry of (body as unknown as ProduceResponse).responses) {
-      const topic = quote(getTopic(event, { ...entry }, "responses") ?? "");
+      const topic = formatName(getTopic(event, { ...entry }, "responses") ?? "");
       for (const { index, errorCode, baseOffset } of entry.partitionResponses) {
         const partition = `${topic}-${index}`;
         if (errorCode !== ErrorCode.NONE || producer.firstOffsets.has(partition)) continue;
@@ -231,7 +231,7 @@ function describeHolds(holds: readonly Hold[], isOpen: boolean): Report {
   const readers = holds.flatMap(({ log }) => [...log.consumers.values()])
     .filter(({ readsCommitted }) => readsCommitted);
   const consumers = new Names(readers.map(formatConsumer));
-  const clients = new Names(readers.map(({ clientId }) => quote(clientId!)));
+  const clients = new Names(readers.map(({ clientId }) => formatName(clientId!)));
   const partitions = new Names(holds.map(({ log }) => formatPartition(log)));
   const idle = findIdleSeconds(holds[0]!);
   // A producer that is not captured may be working, as Flink is between two checkpoints.

@@ -9,12 +9,13 @@ import type { TcpEndpoint } from "../../../capture/packet.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import { type FrameEvent, getFrameBody } from "../../event_fields.ts";
+import { formatName } from "../../text/strings.ts";
 import { isAt, type Listener } from "../cluster.ts";
 import { Evidence, type Moment, Names, Table } from "../evidence.ts";
 import { describeFailures, type Failures, mergeFailures } from "../failed_attempts.ts";
 import type { Closure, Observations, Report, Rule } from "../rule.ts";
 import type { Connection, Request, Response, Server } from "../traffic.ts";
-import { formatTimes, joinSentences, quote } from "../wording.ts";
+import { formatTimes, joinSentences } from "../wording.ts";
 
 /** A client that is stuck repeats its lookup at least this often, and for this long. */
 const MIN_LOOKUPS = 3;
@@ -90,7 +91,7 @@ export class UnreachableAdvertisedListener implements Rule {
     }
     const clusterId = event.apiKey === ApiKey.Metadata && body?.["clusterId"];
     if (typeof clusterId === "string" && client.clusters.size < 2) {
-      client.clusters.set(quote(clusterId), { id, time, server: connection.server });
+      client.clusters.set(formatName(clusterId), { id, time, server: connection.server });
     }
     if (referrals.length === 0) return;
     // A request for all topics does not show which brokers the client needs.

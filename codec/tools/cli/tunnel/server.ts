@@ -17,6 +17,7 @@ import { MAX_MESSAGE_BYTES } from "../../../client/dialers/web_socket_dialer.ts"
 import { formatAddress } from "../../../client/machine/address.ts";
 import type { Endpoint } from "../../../client/redirect/decision.ts";
 import { parseHost, splitHostPort } from "../../../client/redirect/host.ts";
+import { quote } from "../../../protocol/wire/escape.ts";
 import { BrokerLink } from "../../../testing/proxy/broker_link.ts";
 import type { LinkSettings } from "../../../testing/proxy/options.ts";
 import { LINGER_MS, Relay, type RelayOptions } from "../../../testing/proxy/relay.ts";
@@ -46,7 +47,6 @@ const HttpStatus = { FORBIDDEN: 403, UPGRADE_REQUIRED: 426, BAD_GATEWAY: 502, UN
 /** Together with `MAX_MESSAGE_BYTES`, this bounds the memory use. */
 const MAX_CONNECTIONS = 1_000;
 const SHUTDOWN_TIMEOUT_MS = 1_000;
-const MAX_LOGGED_LENGTH = 200;
 
 /** Starts a tunnel. It rejects if it cannot listen on the address. */
 export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
@@ -219,8 +219,4 @@ function parsePath(path: string): string {
 function toBrokerKey(host: string, port: string): string {
   const parsed = parseHost(host);
   return typeof parsed === "string" ? "" : `${parsed.canonical} ${port}`;
-}
-
-function quote(text: string): string {
-  return JSON.stringify(text.slice(0, MAX_LOGGED_LENGTH));
 }
