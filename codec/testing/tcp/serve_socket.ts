@@ -2,6 +2,7 @@ import type { AcceptedSocket } from "../../platform/tcp_server.ts";
 import { toDataView } from "../../protocol/records/layout.ts";
 import type { FakeSession } from "../fake_session.ts";
 import { serve } from "../serve.ts";
+import type { ReadScheduler } from "./read_scheduler.ts";
 
 const SIZE_PREFIX_BYTES = 4;
 const MAX_BUFFERED_MIB = 256;
@@ -36,7 +37,7 @@ export class ConnectionMemory {
 export function serveSocket(
   session: FakeSession,
   socket: AcceptedSocket,
-  memory: ConnectionMemory,
+  { memory, scheduler }: { readonly memory: ConnectionMemory; readonly scheduler: ReadScheduler },
   onError: (error: unknown) => void,
   observe: TrafficObserver | undefined,
 ): void {
@@ -81,7 +82,7 @@ export function serveSocket(
     session.end(reason);
     socket.destroy();
   }
-  socket.on("readable", read).on("drain", read);
+  socket.on("readable", () => scheduler.add(read)).on("drain", read);
   socket.on("error", ({ code }: { readonly code?: string }) => {
     if (code?.startsWith("ERR_SSL_")) close(`TLS failed: ${code}`);
   });

@@ -1,4 +1,5 @@
 import type { AsyncDisposal } from "../../client/promises/client.ts";
+import { systemClock } from "../../client/promises/clock.ts";
 import { type AcceptedSocket, createTlsAcceptor } from "../../platform/tcp_server.ts";
 import {
   aFunction,
@@ -21,6 +22,7 @@ import {
 import type { FakeSession } from "../fake_session.ts";
 import { type FakeNodeOptions, NODE_CHECKS } from "../node_options.ts";
 import { makeDisposable } from "./disposable.ts";
+import { ReadScheduler } from "./read_scheduler.ts";
 import { ConnectionMemory, serveSocket, type TrafficObserver } from "./serve_socket.ts";
 import { type Address, TcpListeners } from "./tcp_listeners.ts";
 
@@ -108,7 +110,7 @@ export async function startObservedCluster(
   validateOptions(options, START_CHECKS);
   const { host = "127.0.0.1", port = 0, advertisedHost, tls, onError, ...rest } = options;
   const startTls = tls && loadCertificate(tls);
-  const memory = new ConnectionMemory();
+  const shared = { memory: new ConnectionMemory(), scheduler: new ReadScheduler(systemClock) };
   const listeners = new TcpListeners();
   const listen = async (nodes: FakeClusterOptions["brokers"] = 1, firstPort = 0) => {
     const listening: FakeNodeOptions[] = [];
@@ -138,7 +140,7 @@ export async function startObservedCluster(
       // A frozen node does not complete the TLS handshake either.
       if (startTls && session.opening === "open") socket = startTls(socket);
       const observer = observe(socket, session, server.node.nodeId);
-      serveSocket(session, socket, memory, (error) => cluster.report(error), observer);
+      serveSocket(session, socket, shared, (error) => cluster.report(error), observer);
     };
     return makeDisposable(cluster);
   } catch (error) {
