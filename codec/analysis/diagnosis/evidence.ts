@@ -112,7 +112,7 @@ export class Names {
   }
 }
 
-/** A map with a maximum size. Its keys must be short, which `quote` ensures for strings. */
+/** A map with a maximum size. Its keys must be short, which `formatName` ensures for strings. */
 export class Table<Key, Value> extends Map<Key, Value> {
   readonly #budget: MemoryBudget;
   readonly #maxSize: number;

@@ -132,7 +132,8 @@ export class GroupAssignment implements Rule {
     const idle = listIdleMembers(generation);
     const subscriptions = groupBy(
       members,
-      ({ memberId }) => `${new Names([...this.#findTopics(memberId) ?? []].sort().map(quote))}`,
+      ({ memberId }) =>
+        `${new Names([...this.#findTopics(memberId) ?? []].sort().map(formatName))}`,
     );
     subscriptions.delete("");
     // A topic may have been created or extended since an earlier generation.

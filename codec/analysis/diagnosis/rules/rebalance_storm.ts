@@ -215,7 +215,7 @@ function isEvicted({ departure }: Stay): boolean {
 function listReasons(stays: readonly Stay[]): Names {
   return new Names(
     stays.flatMap(({ departure }) => departure?.reason ?? [])
-      .filter((reason) => !reason.startsWith("missing from generation")).map(quote),
+      .filter((reason) => !reason.startsWith("missing from generation")).map(formatName),
   );
 }
 
@@ -263,7 +263,7 @@ function findRejoiningMember(
   const evidence = new Evidence(own.map(({ at }) => at));
   if (!isFrequent(evidence, MIN_REPEATS)) return undefined;
   const culprit = `client ${own[0]!.client}`;
-  const reasons = new Names(own.flatMap(({ reason }) => reason ?? []).map(quote));
+  const reasons = new Names(own.flatMap(({ reason }) => reason ?? []).map(formatName));
   return {
     severity: "warning",
     culprit,
