@@ -18,6 +18,7 @@ import { createFenceRecords } from "./controller/partition_changes.ts";
 import { Quorum } from "./controller/quorum.ts";
 import { TopicPlacer } from "./controller/topic_placer.ts";
 import { FakeBroker } from "./fake_broker.ts";
+import { BROKER_HANDLERS } from "./handlers/mod.ts";
 import { type FakeNodeOptions, NODE_CHECKS, pickOptions, validateNodeId } from "./node_options.ts";
 import type { PartitionLog } from "./partition_log.ts";
 import { CONTROLLER_GUARDS } from "./security/guards.ts";
@@ -81,52 +82,21 @@ export const CONTROLLER_CHECKS: Checks<FakeControllerOptions> = {
 
 const NODE_OPTION_NAMES = Object.keys(NODE_CHECKS) as (keyof FakeNodeOptions)[];
 
-/** Disables the APIs that a controller listener does not serve. */
-const BROKER_ONLY_APIS = {
-  AddOffsetsToTxn: null,
-  AddPartitionsToTxn: null,
-  AlterClientQuotas: null,
-  AlterConfigs: null,
-  AlterPartitionReassignments: null,
-  AlterReplicaLogDirs: null,
-  AlterUserScramCredentials: null,
-  ConsumerGroupDescribe: null,
-  ConsumerGroupHeartbeat: null,
-  CreateAcls: null,
-  CreatePartitions: null,
-  DeleteAcls: null,
-  DeleteGroups: null,
-  DeleteRecords: null,
-  DescribeAcls: null,
-  DescribeClientQuotas: null,
-  DescribeGroups: null,
-  DescribeLogDirs: null,
-  DescribeProducers: null,
-  DescribeTopicPartitions: null,
-  DescribeTransactions: null,
-  DescribeUserScramCredentials: null,
-  ElectLeaders: null,
-  EndTxn: null,
-  FindCoordinator: null,
-  Heartbeat: null,
-  IncrementalAlterConfigs: null,
-  InitProducerId: null,
-  JoinGroup: null,
-  LeaveGroup: null,
-  ListConfigResources: null,
-  ListGroups: null,
-  ListOffsets: null,
-  ListPartitionReassignments: null,
-  ListTransactions: null,
-  Metadata: null,
-  OffsetCommit: null,
-  OffsetDelete: null,
-  OffsetFetch: null,
-  OffsetForLeaderEpoch: null,
-  Produce: null,
-  SyncGroup: null,
-  TxnOffsetCommit: null,
-};
+/** The APIs of a broker that a controller serves too. It has its own handlers for some of them. */
+const SHARED_APIS = [
+  "ApiVersions",
+  "CreateTopics",
+  "DeleteTopics",
+  "DescribeCluster",
+  "DescribeConfigs",
+  "Fetch",
+  "SaslAuthenticate",
+  "SaslHandshake",
+];
+/** Disables the others. */
+const BROKER_ONLY_APIS = Object.fromEntries(
+  BROKER_HANDLERS.flatMap(({ api: { name } }) => SHARED_APIS.includes(name) ? [] : [[name, null]]),
+);
 
 /**
  * An in-memory KRaft controller. It writes the same metadata log as Kafka 4.4, plus the pods of

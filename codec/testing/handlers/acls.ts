@@ -27,10 +27,12 @@ const NO_AUTHORIZER = {
   errorCode: ErrorCode.SECURITY_DISABLED,
   errorMessage: "No Authorizer is configured.",
 };
-const ENUM_FIELDS = [["resourceType", AclResourceType], ["patternType", AclPatternType], [
-  "operation",
-  AclOperation,
-], ["permissionType", AclPermissionType]] as const;
+const ENUM_FIELDS = [
+  ["resourceType", AclResourceType],
+  ["patternType", AclPatternType],
+  ["operation", AclOperation],
+  ["permissionType", AclPermissionType],
+] as const;
 /** The code of ANY in each of the four enums. */
 const ANY = 1;
 

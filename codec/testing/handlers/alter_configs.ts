@@ -17,13 +17,17 @@ import {
   isResourceType,
   splitList,
 } from "../configs/definitions.ts";
-import { truncate } from "../groups/group.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
-import { validateTopicName } from "./shared.ts";
+import {
+  createError,
+  invalidConfig,
+  invalidRequest,
+  SUCCESS,
+  validateTopicName,
+} from "./shared.ts";
 
 const { BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP, TOPIC } = ConfigResourceType;
 const { APPEND, DELETE, SET, SUBTRACT } = ConfigOperation;
-const { INVALID_CONFIG, INVALID_REQUEST, POLICY_VIOLATION } = ErrorCode;
 
 /** The number of metadata records that Kafka's controller writes for one request. */
 const MAX_CHANGES = 10_000;
@@ -71,7 +75,7 @@ function alterResources(
     const { resourceType, resourceName } = resource;
     if (sizeError) return sizeError;
     if (byKey.get(getKey(resource))!.length > 1) {
-      return fail(INVALID_REQUEST, "Each resource must appear at most once.");
+      return invalidRequest("Each resource must appear at most once.");
     }
     const configs = new Map(isIncremental ? store.getDynamic(resourceType, resourceName) : []);
     const error = validateResource(context, resource, isIncremental) ??
@@ -80,7 +84,7 @@ function alterResources(
     if (error) return error;
     if (resourceType === TOPIC && !context.cluster.topic(resourceName)) {
       const errorMessage = `The topic '${resourceName}' does not exist.`;
-      return fail(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, errorMessage);
+      return createError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, errorMessage);
     }
     if (validateOnly) return undefined;
     store.delete(resourceType, resourceName);
@@ -89,7 +93,7 @@ function alterResources(
   }
 
   const responses = resources.map((resource) => ({
-    ...alter(resource) ?? { errorCode: ErrorCode.NONE, errorMessage: null },
+    ...alter(resource) ?? SUCCESS,
     resourceType: resource.resourceType,
     resourceName: resource.resourceName,
   }));
@@ -107,7 +111,10 @@ export function validateRequestSize(
     for (const { name, value } of configs) characters += name.length + (value?.length ?? 0);
   }
   if (changes <= MAX_CHANGES && characters <= MAX_REQUEST_CHARACTERS) return undefined;
-  return fail(POLICY_VIOLATION, "Unable to perform excessively large batch operation.");
+  return createError(
+    ErrorCode.POLICY_VIOLATION,
+    "Unable to perform excessively large batch operation.",
+  );
 }
 
 function validateResource(
@@ -116,23 +123,22 @@ function validateResource(
   isIncremental: boolean,
 ): ApiError | undefined {
   if (new Set(configs.map(({ name }) => name)).size < configs.length) {
-    return fail(INVALID_REQUEST, "Error due to duplicate config keys");
+    return invalidRequest("Error due to duplicate config keys");
   }
   const nulls = configs.filter((it) => it.value === null && it.configOperation !== DELETE);
   if (nulls.length > 0) {
     const names = nulls.map(({ name }) => name).join(", ");
-    return fail(INVALID_REQUEST, `Null value not supported for : ${names}`);
+    return invalidRequest(`Null value not supported for : ${names}`);
   }
   if (!isResourceType(resourceType) || resourceType === BROKER_LOGGER && !isIncremental) {
-    return fail(INVALID_REQUEST, `Unknown resource type ${resourceType}`);
+    return invalidRequest(`Unknown resource type ${resourceType}`);
   }
   const emptyNameMessage = resourceName === "" && EMPTY_NAME_MESSAGES.get(resourceType);
-  if (emptyNameMessage) return fail(INVALID_REQUEST, emptyNameMessage);
+  if (emptyNameMessage) return invalidRequest(emptyNameMessage);
   if (resourceType === TOPIC) return validateTopicName(resourceName);
   const isNode = resourceType === BROKER_LOGGER || resourceType === BROKER && resourceName !== "";
   if (!isNode || resourceName === `${node.nodeId}`) return undefined;
-  return fail(
-    INVALID_REQUEST,
+  return invalidRequest(
     /^[+-]?\d+$/.test(resourceName)
       ? `Unexpected broker id, expected ${node.nodeId}, but received ${resourceName}`
       : `Node id must be an integer, but it is: ${resourceName}`,
@@ -153,8 +159,7 @@ function applyOperations(
       const definition = getDefinitions(resourceType).get(name);
       const verb = configOperation === APPEND ? "APPEND" : "SUBTRACT";
       if (definition?.type !== "LIST") {
-        return fail(
-          INVALID_CONFIG,
+        return invalidConfig(
           resourceType === BROKER
             ? `Config value ${verb.toLowerCase()} is not allowed for config key: ${name}`
             : `Can't ${verb} to key ${name} because its type is not LIST.`,
@@ -167,7 +172,7 @@ function applyOperations(
       }
       configs.set(name, [...items].join());
     } else {
-      return fail(INVALID_REQUEST, `Unknown operation type ${configOperation}`);
+      return invalidRequest(`Unknown operation type ${configOperation}`);
     }
   }
   return undefined;
@@ -187,7 +192,7 @@ export function validateDynamicConfigs(
   }
   for (const [name, value] of configs) {
     if (new TextEncoder().encode(value).length > MAX_VALUE_BYTES) {
-      return fail(INVALID_CONFIG, "The config value is too long.");
+      return invalidConfig("The config value is too long.");
     }
     const error = resourceType === BROKER
       ? validateBrokerConfig(resourceName, name, value)
@@ -196,13 +201,13 @@ export function validateDynamicConfigs(
     length += resourceName.length + name.length + value.length;
   }
   if (resourceType === BROKER && resourceName === "" && !configs.has(MIN_ISR)) {
-    return fail(INVALID_CONFIG, `Cluster-level ${MIN_ISR} cannot be removed while ELR is enabled.`);
+    return invalidConfig(`Cluster-level ${MIN_ISR} cannot be removed while ELR is enabled.`);
   }
   const conflict = resourceType === TOPIC && findTopicConflict(configs);
-  if (conflict) return fail(INVALID_CONFIG, conflict);
+  if (conflict) return invalidConfig(conflict);
   const isFull = length > Math.max(store.length, MAX_STORED_CHARACTERS);
   if (!isFull && configs.size <= MAX_CONFIGS_PER_RESOURCE) return undefined;
-  return fail(POLICY_VIOLATION, "The fake cluster cannot store any more configs.");
+  return createError(ErrorCode.POLICY_VIOLATION, "The fake cluster cannot store any more configs.");
 }
 
 /** Kafka accepts an unknown broker config, because it could belong to a plugin. */
@@ -210,20 +215,19 @@ function validateBrokerConfig(broker: string, name: string, value: string): ApiE
   const definition = findBrokerDefinition(name);
   if (!definition || definition.kind === "plugin") return undefined;
   if (definition.kind === "readOnly") {
-    return fail(INVALID_REQUEST, `Cannot update these configs dynamically: [${name}]`);
+    return invalidRequest(`Cannot update these configs dynamically: [${name}]`);
   }
   if (name.startsWith("ssl.")) {
-    return fail(
-      INVALID_REQUEST,
+    return invalidRequest(
       "These security configs can be dynamically updated only per-listener using the listener " +
         `prefix: [${name}]`,
     );
   }
   if (name === MIN_ISR && broker !== "") {
-    return fail(INVALID_CONFIG, `Broker-level ${MIN_ISR} cannot be altered while ELR is enabled.`);
+    return invalidConfig(`Broker-level ${MIN_ISR} cannot be altered while ELR is enabled.`);
   }
   const problem = findValueProblem(definition, value) ?? findUnsupported(definition, value);
-  return problem === undefined ? undefined : fail(INVALID_REQUEST, problem);
+  return problem === undefined ? undefined : invalidRequest(problem);
 }
 
 function validateConfig(
@@ -233,8 +237,7 @@ function validateConfig(
   value: string,
 ): ApiError | undefined {
   if (resourceType === BROKER_LOGGER) {
-    return LOG_LEVELS.includes(value) ? undefined : fail(
-      INVALID_CONFIG,
+    return LOG_LEVELS.includes(value) ? undefined : invalidConfig(
       `Cannot set the log level of ${name} to ${value} as it is not a supported log level. ` +
         `Valid log levels are ${LOG_LEVELS.join(", ")}`,
     );
@@ -242,18 +245,15 @@ function validateConfig(
   const definition = getDefinitions(resourceType).get(name);
   if (!definition) {
     return resourceType === CLIENT_METRICS
-      ? fail(INVALID_REQUEST, `Unknown client metrics configuration: ${name}`)
-      : fail(
-        INVALID_CONFIG,
-        `Unknown ${resourceType === TOPIC ? "topic" : "group"} config name: ${name}`,
-      );
+      ? invalidRequest(`Unknown client metrics configuration: ${name}`)
+      : invalidConfig(`Unknown ${resourceType === TOPIC ? "topic" : "group"} config name: ${name}`);
   }
   const problem = findValueProblem(definition, value);
-  if (problem) return fail(INVALID_CONFIG, problem);
+  if (problem) return invalidConfig(problem);
   const isInRange = (min: number, max: number) => Number(value) >= min && Number(value) <= max;
   if (resourceType === CLIENT_METRICS && name === "interval.ms" && !isInRange(100, 3_600_000)) {
     const reason = "interval must be between 100 and 3600000 (1 hour)";
-    return fail(INVALID_REQUEST, `Invalid value ${value} for ${name}, ${reason}`);
+    return invalidRequest(`Invalid value ${value} for ${name}, ${reason}`);
   }
   if (resourceType !== GROUP) return undefined;
   // The broker limits a config such as consumer.session.timeout.ms from both sides.
@@ -262,9 +262,5 @@ function validateConfig(
     .filter((limit) => getDefinitions(BROKER).has(limit))
     .map((limit) => cluster.configs.broker(node.nodeId).getNumber(limit));
   if (max === undefined || isInRange(min!, max)) return undefined;
-  return fail(INVALID_CONFIG, `${name} must be in the range ${min} to ${max} inclusive.`);
-}
-
-function fail(errorCode: number, message: string): ApiError {
-  return { errorCode, errorMessage: truncate(message) };
+  return invalidConfig(`${name} must be in the range ${min} to ${max} inclusive.`);
 }

@@ -14,7 +14,7 @@ import type { ApiError } from "../cluster_state.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { parseIpv4Range } from "../security/access.ts";
 import { type Quotas, validateCapacity } from "../security/security_store.ts";
-import { invalidRequest, SUCCESS } from "./shared.ts";
+import { createError, invalidRequest, SUCCESS } from "./shared.ts";
 
 /** In the order in which Kafka lists them. */
 const ENTITY_TYPES = ["client-id", "user", "ip"];
@@ -154,10 +154,7 @@ function validateFilter(
       );
     }
     if (!ENTITY_TYPES.includes(entityType)) {
-      return {
-        ...invalidRequest(`Unsupported entity type ${entityType}`),
-        errorCode: ErrorCode.UNSUPPORTED_VERSION,
-      };
+      return createError(ErrorCode.UNSUPPORTED_VERSION, `Unsupported entity type ${entityType}`);
     }
     if (!MATCH_TYPES[matchType]) return invalidRequest(`Unknown match type ${matchType}`);
     if ((matchType === EXACT) === (match === null)) {

@@ -8,11 +8,11 @@ import {
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { ApiError, ClusterState, FakeTopicInit } from "../cluster_state.ts";
 import { describeConfigs } from "../configs/describe.ts";
-import { truncate } from "../groups/group.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
 import { validateDynamicConfigs, validateRequestSize } from "./alter_configs.ts";
 import {
   DUPLICATE_TOPIC,
+  invalidConfig,
   MAX_PARTITIONS_PER_REQUEST,
   TOO_MANY_PARTITIONS,
   validateTopicName,
@@ -113,8 +113,7 @@ function validateNewConfigs(
 ): ApiError | undefined {
   const nulls = configs.filter(({ value }) => value === null).map(({ name }) => name);
   if (nulls.length > 0) {
-    const errorMessage = truncate(`Null value not supported for topic configs: ${nulls.join()}`);
-    return { errorCode: ErrorCode.INVALID_CONFIG, errorMessage };
+    return invalidConfig(`Null value not supported for topic configs: ${nulls.join()}`);
   }
   const values = new Map(configs.map(({ name, value }) => [name, value!]));
   return validateDynamicConfigs(context, ConfigResourceType.TOPIC, name, values);

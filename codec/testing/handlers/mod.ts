@@ -54,8 +54,7 @@ import { txnOffsetCommitHandler } from "./txn_offset_commit.ts";
 
 /**
  * The built-in handlers of a fake broker. To add an API, write a handler, list it here, and add
- * a guard to `security/guards.ts`.
- * Controllers inherit these handlers, except for those in `BROKER_ONLY_APIS`.
+ * a guard to `security/guards.ts`. Controllers inherit those in `SHARED_APIS`.
  */
 export const BROKER_HANDLERS: readonly ApiHandler[] = [
   addOffsetsToTxnHandler,

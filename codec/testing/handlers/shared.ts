@@ -137,12 +137,14 @@ export function invalidRequest(message: string): ApiError {
   return createError(ErrorCode.INVALID_REQUEST, message);
 }
 
+export function invalidConfig(message: string): ApiError {
+  return createError(ErrorCode.INVALID_CONFIG, message);
+}
+
 /** Returns the error for a name that no topic can have. */
 export function validateTopicName(name: string): ApiError | undefined {
-  const fail = (problem: string) => ({
-    errorCode: ErrorCode.INVALID_TOPIC_EXCEPTION,
-    errorMessage: truncate(`Topic name is invalid: ${problem}`),
-  });
+  const fail = (problem: string) =>
+    createError(ErrorCode.INVALID_TOPIC_EXCEPTION, `Topic name is invalid: ${problem}`);
   if (name === "") return fail("the empty string is not allowed");
   if (name === "." || name === "..") return fail(`'${name}' is not allowed`);
   if (name.length > MAX_TOPIC_NAME_LENGTH) {

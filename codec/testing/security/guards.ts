@@ -12,7 +12,11 @@ import {
 import { AddOffsetsToTxnServer } from "../../protocol/messages/add-offsets-to-txn.ts";
 import { AddPartitionsToTxnServer } from "../../protocol/messages/add-partitions-to-txn.ts";
 import { AlterClientQuotasServer } from "../../protocol/messages/alter-client-quotas.ts";
-import { AlterConfigsServer } from "../../protocol/messages/alter-configs.ts";
+import {
+  type AlterConfigsRequest,
+  type AlterConfigsResponseInit,
+  AlterConfigsServer,
+} from "../../protocol/messages/alter-configs.ts";
 import { AlterPartitionReassignmentsServer } from "../../protocol/messages/alter-partition-reassignments.ts";
 import { AlterReplicaLogDirsServer } from "../../protocol/messages/alter-replica-log-dirs.ts";
 import { AlterUserScramCredentialsServer } from "../../protocol/messages/alter-user-scram-credentials.ts";
@@ -262,22 +266,8 @@ const configGuards = [
     ));
     return { ...response, results: [...response.results, ...errors] };
   }),
-  guard(AlterConfigsServer, (request, access, context) => {
-    const [resources, denied] = split(
-      request.resources,
-      (it) => checkConfigs(access, ALTER_CONFIGS, it),
-    );
-    const response = context.next({ ...request, resources })!;
-    return { ...response, responses: [...response.responses, ...denied.map(failResource)] };
-  }),
-  guard(IncrementalAlterConfigsServer, (request, access, context) => {
-    const [resources, denied] = split(
-      request.resources,
-      (it) => checkConfigs(access, ALTER_CONFIGS, it),
-    );
-    const response = context.next({ ...request, resources })!;
-    return { ...response, responses: [...response.responses, ...denied.map(failResource)] };
-  }),
+  guardAlterConfigs(AlterConfigsServer),
+  guardAlterConfigs(IncrementalAlterConfigsServer),
 ];
 
 const groupGuards = [
@@ -306,19 +296,14 @@ const groupGuards = [
   guardMember(HeartbeatServer, {}),
   guardMember(LeaveGroupServer, {}),
   guard(ConsumerGroupHeartbeatServer, (request, access, context) => {
-    const [, [topic]] = split(
-      (request.subscribedTopicNames ?? []).map((name) => ({ name })),
-      ({ name }) => access.checkTopic(DESCRIBE, name),
-    );
-    const errorCode = access.checkGroup(READ, request.groupId) || topic?.errorCode;
+    const errorCode = access.checkGroup(READ, request.groupId) ||
+      request.subscribedTopicNames?.map((name) => access.checkTopic(DESCRIBE, name)).find(Boolean);
     return errorCode ? createHeartbeatError(errorCode, null) : context.next(request);
   }),
   guard(ListGroupsServer, (request, access, context) => {
     const response = context.next(request)!;
-    const [groups] = split(
-      response.groups,
-      ({ groupId }) => access.checkCluster(DESCRIBE) && access.checkGroup(DESCRIBE, groupId),
-    );
+    if (!access.checkCluster(DESCRIBE)) return response;
+    const groups = response.groups.filter(({ groupId }) => !access.checkGroup(DESCRIBE, groupId));
     return { ...response, groups };
   }),
   guard(DescribeGroupsServer, (request, access, context) => {
@@ -463,17 +448,15 @@ const transactionGuards = [
   }),
   guard(ListTransactionsServer, (request, access, context) => {
     const response = context.next(request)!;
-    const [transactionStates] = split(
-      response.transactionStates,
-      (it) => access.checkTransaction(DESCRIBE, it.transactionalId),
-    );
+    const transactionStates = response.transactionStates
+      .filter((it) => !access.checkTransaction(DESCRIBE, it.transactionalId));
     return { ...response, transactionStates };
   }),
   guard(DescribeTransactionsServer, (request, access, context) => {
     const response = context.next(request)!;
     const transactionStates = response.transactionStates.map((state) => {
       const errorCode = access.checkTransaction(DESCRIBE, state.transactionalId);
-      const [topics] = split(state.topics, ({ topic }) => access.checkTopic(DESCRIBE, topic));
+      const topics = state.topics.filter(({ topic }) => !access.checkTopic(DESCRIBE, topic));
       return errorCode ? { ...state, ...NO_TRANSACTION, errorCode } : { ...state, topics };
     });
     return { ...response, transactionStates };
@@ -624,6 +607,22 @@ function guardMember<Req extends { groupId: string }, Res>(
   });
 }
 
+function guardAlterConfigs<Req extends AlterConfigsRequest>(
+  api: ServerApi<Req, AlterConfigsResponseInit>,
+): ApiHandler {
+  return guard(api, (request, access, context) => {
+    const [resources, denied] = split(
+      request.resources,
+      (it) => checkConfigs(access, ALTER_CONFIGS, it),
+    );
+    const response = context.next({ ...request, resources })!;
+    const errors = denied.map(({ resourceType, resourceName, errorCode }) => (
+      { resourceType, resourceName, ...toError(errorCode) }
+    ));
+    return { ...response, responses: [...response.responses, ...errors] };
+  });
+}
+
 /** Separates the items for which `check` returns an error code, and adds that code to them. */
 function split<T>(
   items: readonly T[],
@@ -665,16 +664,6 @@ function checkConfigs(
 
 function toError(errorCode: number): ApiError {
   return { errorCode, errorMessage: MESSAGES[errorCode]! };
-}
-
-function failResource(
-  { resourceType, resourceName, errorCode }: {
-    resourceType: number;
-    resourceName: string;
-    errorCode: number;
-  },
-) {
-  return { resourceType, resourceName, ...toError(errorCode) };
 }
 
 /** Copies the error code of each topic to its partitions, with the other `fields` of a result. */
