@@ -116,6 +116,8 @@ export class Exchange implements RequestContext<unknown, unknown> {
       throw error instanceof FakeBrokerError ? error : this.#error(`threw ${error}`, error);
     }
     if (typeof response === "object" && !(response instanceof Promise)) return response;
+    // An async handler that throws would otherwise end the process with an unhandled rejection.
+    if (response instanceof Promise) response.catch(() => {});
     const found = response instanceof Promise ? "a promise" : typeof response;
     throw this.#error(`returned ${found}. Return a response object, or null to send no response.`);
   }

@@ -96,6 +96,7 @@ describe("The configs of a fake broker", () => {
       [{ "create.topic.policy.class.name": "a.B" }, "does not implement"],
       [{ "auto.leader.rebalance.enable": "true" }, "Use setLeader() or ElectLeaders"],
       [{ "ssl.enabled.protocols": "TLSv1.3" }, "does not implement"],
+      [{ "sasl.oauthbearer.expected.audience": "a" }, "Use its `sasl` option"],
       [{ "broker.rack": "a" }, "Use its `rack` option"],
     ] as const
   ) {

@@ -99,6 +99,11 @@ describe("FakeBrokerError", () => {
       "returned a promise. Return a response object, or null to send no response.",
     ],
     [
+      "that is asynchronous and throws",
+      () => Promise.reject(new Error("This must not be an unhandled rejection.")),
+      "returned a promise. Return a response object, or null to send no response.",
+    ],
+    [
       "whose response cannot be encoded",
       () => ({ errorCode: 0, errorMessage: null, throttleTimeMs: 0, results: "none" }),
       "returned an invalid response. Cannot encode UpdateFeaturesResponse.results: expected array, found string",

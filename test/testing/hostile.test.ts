@@ -148,7 +148,7 @@ describe("A small request that asks for a lot", () => {
   it("cannot repeat a resource without limit in DescribeConfigs", () => {
     const resource = { resourceType: 4, resourceName: "1", configurationKeys: null };
     const request = { resources: Array(1000).fill(resource) };
-    expect(send(new FakeBroker(), DescribeConfigs, request)).toMatchObject([{ type: "close" }]);
+    expect(() => send(new FakeBroker(), DescribeConfigs, request)).toThrow("50000 configs");
   });
   it("gets INVALID_REQUEST for a repeated partition from ListOffsets", () => {
     const broker = new FakeBroker({ topics: [{ name: "a", partitions: 2 }] });

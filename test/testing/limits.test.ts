@@ -82,6 +82,19 @@ describe("A fake cluster", () => {
     expect(validate(50_000)).toBeUndefined();
   });
 
+  it("elects at most 10,000 leaders for one request", () => {
+    const broker = new FakeBroker({ topics: [{ name: "a", partitions: 10_001 }] });
+    const { partitions } = broker.cluster.topic("a")!;
+    const electAll = () => call(broker, ElectLeaders, { electionType: 0, topicPartitions: null });
+    for (const partition of partitions) partition.leaderId = -1;
+    expect([electAll().errorCode, partitions[1]!.leaderId]).toEqual([
+      ErrorCode.POLICY_VIOLATION,
+      -1,
+    ]);
+    partitions[0]!.leaderId = 1;
+    expect([electAll().errorCode, partitions[1]!.leaderId]).toEqual([ErrorCode.NONE, 1]);
+  });
+
   it("keeps only the newer part of a large metadata log", () => {
     const controller = new FakeController();
     const unknownTaggedFields = [{ tag: 9, data: new Uint8Array(100_000) }];

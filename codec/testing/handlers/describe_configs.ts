@@ -7,9 +7,8 @@ import {
 import type { ApiError } from "../cluster_state.ts";
 import { isResourceType } from "../configs/definitions.ts";
 import { describeConfigs } from "../configs/describe.ts";
-import { truncate } from "../groups/group.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
-import { INVALID_REQUEST_ERROR, validateTopicName } from "./shared.ts";
+import { INVALID_REQUEST_ERROR, invalidRequest, validateTopicName } from "./shared.ts";
 
 const { BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP, TOPIC } = ConfigResourceType;
 
@@ -39,10 +38,7 @@ export const describeConfigsHandler: ApiHandler = defineHandler(
       count += all.length;
       for (const { name, value } of all) characters += name.length + (value?.length ?? 0);
       if (count > MAX_CONFIGS || characters > MAX_VALUE_CHARACTERS) {
-        context.close(
-          `The resources of DescribeConfigs have over ${MAX_CONFIGS} configs or 16 MiB`,
-        );
-        return null;
+        throw new RangeError(`The fake cluster describes up to ${MAX_CONFIGS} configs or 16 MiB.`);
       }
       const keys = new Set(resource.configurationKeys);
       const configs = all
@@ -71,10 +67,9 @@ function validateResource(
     return validateTopicName(resourceName) ??
       { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, errorMessage: "" };
   }
-  const errorCode = ErrorCode.INVALID_REQUEST;
   if (resourceName === "") {
     const errorMessage = EMPTY_NAME_MESSAGES.get(resourceType);
-    return errorMessage === undefined ? undefined : { errorCode, errorMessage };
+    return errorMessage === undefined ? undefined : invalidRequest(errorMessage);
   }
   const isBroker = resourceType === BROKER || resourceType === BROKER_LOGGER;
   if (!isBroker || resourceName === `${node.nodeId}`) return undefined;
@@ -82,5 +77,5 @@ function validateResource(
   const errorMessage = /^[+-]?\d+$/.test(resourceName)
     ? `Unexpected broker id, expected ${expected} but received ${resourceName}`
     : `Broker id must be an integer, but it is: ${resourceName}`;
-  return { errorCode, errorMessage: truncate(errorMessage) };
+  return invalidRequest(errorMessage);
 }

@@ -4,9 +4,15 @@ import {
   type ElectLeadersResponseInit,
   ElectLeadersServer,
 } from "../../protocol/messages/elect-leaders.ts";
-import type { ApiError, ClusterState } from "../cluster_state.ts";
+import type { ApiError, ClusterState, FakePartition } from "../cluster_state.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
-import { createError, invalidRequest, SUCCESS } from "./shared.ts";
+import {
+  createError,
+  invalidRequest,
+  MAX_PARTITIONS_PER_REQUEST,
+  SUCCESS,
+  TOO_MANY_PARTITIONS,
+} from "./shared.ts";
 
 const [PREFERRED, UNCLEAN] = [0, 1];
 /** The first version that has an error code for the whole request. */
@@ -28,6 +34,16 @@ export const electLeadersHandler: ApiHandler = defineHandler(
         topic: name,
         partitions: partitions.map(({ index }) => index),
       }));
+    const needed = requested.flatMap(({ topic, partitions }) =>
+      partitions.flatMap((index) => cluster.topic(topic)?.partitions[index] ?? [])
+    ).filter((partition) => needsElection(partition, electionType));
+    if (needed.length > MAX_PARTITIONS_PER_REQUEST) {
+      return failElections(
+        { ...request, topicPartitions: requested },
+        TOO_MANY_PARTITIONS,
+        apiVersion,
+      );
+    }
     const replicaElectionResults = requested.map(({ topic, partitions }) => ({
       topic,
       partitionResult: partitions
@@ -55,6 +71,10 @@ export function failElections(
   return { throttleTimeMs: 0, errorCode, replicaElectionResults };
 }
 
+function needsElection({ leaderId, replicas }: FakePartition, type: number): boolean {
+  return type === PREFERRED ? leaderId !== replicas[0] : leaderId < 0;
+}
+
 function elect(
   cluster: ClusterState,
   name: string,
@@ -67,8 +87,8 @@ function elect(
     const subject = topic ? `partition as ${name}-${index}` : `topic as ${name}`;
     return createError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, `No such ${subject}`);
   }
-  const { leaderId, replicas, isr } = partition;
-  if (type === PREFERRED ? leaderId === replicas[0] : leaderId >= 0) {
+  const { replicas, isr } = partition;
+  if (!needsElection(partition, type)) {
     return createError(
       ErrorCode.ELECTION_NOT_NEEDED,
       "Leader election not needed for topic partition.",

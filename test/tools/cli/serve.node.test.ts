@@ -122,7 +122,7 @@ describe("kafka-wire serve", () => {
       ["--port 65535 --brokers 2", "Invalid --port: expected an integer from 0 to 65534"],
       ["--pod blue=2", "expected broker IDs from 1 to 1"],
       ["--pod blue=1 --pod green=1", "broker 1 is listed twice"],
-      ["--config num.partitions", "expected NAME=VALUE"],
+      ["--config ssl.key.password:secret", "Invalid --config: expected NAME=VALUE."],
       ["--config num.partitions=1.5", "num.partitions: Not a number of type INT."],
       ["--config num.partition=2", 'Did you mean "num.partitions"?'],
       ["--config auto.create.topics.enable=1", "either true or false"],

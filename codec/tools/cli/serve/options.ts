@@ -50,7 +50,8 @@ function parseBrokers(args: Arguments): FakeNodeOptions[] {
 
 function parseConfig(args: Arguments, text: string): [name: string, value: string] {
   const [, name, value = ""] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
-  if (name === undefined) throw args.invalidValue("config", text, "NAME=VALUE");
+  // The value may be a password, so the error does not repeat it.
+  if (name === undefined) throw args.usageError("Invalid --config: expected NAME=VALUE.");
   return [name, value];
 }
 
