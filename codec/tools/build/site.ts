@@ -2,22 +2,27 @@
 // reports a warning. The pages are the repository's Markdown files, which need no front matter.
 
 import * as esbuild from "esbuild";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { copyFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import process from "node:process";
 import {
   Application,
+  CommentTag,
   Converter,
   DocumentReflection,
+  IndexEvent,
   JSX,
   MinimalSourceFile,
   normalizePath,
   type ProjectReflection,
+  ReflectionKind,
 } from "typedoc";
 import { buildInspector } from "./inspector.ts";
 
 const INDEX = "docs/README.md";
 const INSPECTOR = "inspector/index.html";
+const MERMAID = "assets/mermaid.js";
+const MDN_GLOBALS = "https://developer.mozilla.org/docs/Web/JavaScript/Reference/Global_Objects";
 const LINK = /(?<!!)\[([^\]]+)\]\(([^)#:]+)(?:#[^)]*)?\)/g;
 /** The groups of pages in the sidebar. A link to a group's directory leads to its list of pages. */
 const SECTIONS = [
@@ -43,9 +48,34 @@ const PAGES = new Set([
   ...SECTIONS.flatMap(({ directory, files }) => [directory, ...files]),
 ]);
 
-const app = await Application.bootstrap({ options: "docs/typedoc.json" });
+const app = await Application.bootstrap({
+  options: "docs/typedoc.json",
+  // Mermaid draws the elements of this class when the page has loaded.
+  markdownItLoader({ renderer: { rules }, utils }) {
+    const renderCode = rules.fence!;
+    rules.fence = (
+      tokens: { info: string; content: string }[],
+      index: number,
+      ...rest: unknown[]
+    ) =>
+      tokens[index]!.info === "mermaid"
+        ? `<div class="mermaid">${utils.escapeHtml(tokens[index]!.content)}</div>`
+        : renderCode(tokens, index, ...rest);
+  },
+});
 app.converter.on(Converter.EVENT_BEGIN, ({ project }) => addPages(project));
 app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => nameModules(project));
+app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => keepFieldOrder(project));
+app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }) => linkThrownTypes(project));
+app.renderer.on(IndexEvent.PREPARE_INDEX, indexKeywords);
+// Mermaid has 2 MB, so only the pages with a diagram load it.
+app.renderer.hooks.on("body.end", ({ page: { model }, relativeURL }) => {
+  const hasDiagram = model instanceof DocumentReflection &&
+    model.content.some(({ text }) => text.startsWith("```mermaid"));
+  return hasDiagram
+    ? JSX.createElement("script", { defer: true, src: relativeURL(MERMAID) })
+    : JSX.createElement(JSX.Fragment, null);
+});
 // TypeDoc's `sidebarLinks` option would use the same relative URL in every directory.
 app.renderer.hooks.on("sidebar.begin", (context) => {
   const href = context.relativeURL(INSPECTOR);
@@ -57,7 +87,9 @@ const project = await app.convert();
 if (!project) process.exit(1);
 app.validate(project);
 await app.generateOutputs(project);
-await buildInspector(join(app.options.getValue("out"), INSPECTOR));
+const out = app.options.getValue("out");
+copyFileSync("node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js", join(out, MERMAID));
+await buildInspector(join(out, INSPECTOR));
 await esbuild.stop();
 if (app.logger.hasErrors() || app.logger.hasWarnings()) process.exitCode = 1;
 
@@ -69,6 +101,53 @@ function nameModules(project: ProjectReflection): void {
     const subpath = subpaths.get(resolve(project.files.getReflectionPath(module)!))!;
     module.name = `kafka-wire${subpath.slice(1)}`;
   }
+}
+
+/** Lists members in source order, which is a message's on the wire. `sort` would affect modules too. */
+function keepFieldOrder(project: ProjectReflection): void {
+  for (const reflection of project.getReflectionsByKind(ReflectionKind.Interface)) {
+    const tag = new CommentTag("@sortStrategy", [{ kind: "text", text: "source-order" }]);
+    tag.skipRendering = true;
+    reflection.comment?.blockTags.push(tag);
+  }
+}
+
+/** Replaces the `{X}` of each `@throws` tag, which TypeDoc prints as it is, with a link. */
+function linkThrownTypes(project: ProjectReflection): void {
+  const classes = project.getReflectionsByKind(ReflectionKind.Class);
+  for (const reflection of Object.values(project.reflections)) {
+    for (const tag of reflection.comment?.getTags("@throws") ?? []) {
+      const name = tag.typeAnnotation?.slice(1, -1);
+      if (!name) continue;
+      const target = name in globalThis
+        ? `${MDN_GLOBALS}/${name}`
+        : classes.find((candidate) => candidate.name === name);
+      if (!target) {
+        app.logger.error(`${reflection.getFullName()} throws ${name}, which is not public.`);
+        continue;
+      }
+      delete tag.typeAnnotation;
+      tag.content.unshift(
+        { kind: "inline-tag", tag: "@linkcode", text: name, target },
+        { kind: "text", text: ": " },
+      );
+    }
+  }
+}
+
+/**
+ * Makes a guide the first result for its words in docs/keywords.json. Otherwise the many symbols with
+ * "commit" or "timeout" in their names would come first.
+ */
+function indexKeywords({ searchResults, searchFields, searchFieldWeights }: IndexEvent): void {
+  // The index divides by a field's length relative to its average, which is nearly 0 for this one.
+  Object.assign(searchFieldWeights, { keywords: 1_000_000 });
+  const keywords = JSON.parse(readFileSync("docs/keywords.json", "utf8"));
+  searchResults.forEach((result, index) => {
+    const path = result.project.files.getReflectionPath(result);
+    const guide = path?.match(/\/docs\/guide\/(.+)\.md$/)?.[1];
+    if (guide) Object.assign(searchFields[index]!, { keywords: keywords[guide] });
+  });
 }
 
 function addPages(project: ProjectReflection): void {
