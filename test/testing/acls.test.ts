@@ -94,6 +94,15 @@ describe("The fake cluster's authorizer", () => {
     expect(listTopics(alice)).toEqual(["orders"]);
   });
 
+  it("lets DENY override ALLOW, but only for the client's host", () => {
+    const { alice, grant } = createCluster();
+    const deny = { operation: AclOperation.ALL, permissionType: AclPermissionType.DENY };
+    grant({ resourceName: "*" });
+    grant({ ...deny, resourceName: "orders", host: "10.0.0.0/8" });
+    grant({ ...deny, resourceName: "payments", host: "127.0.0.1" });
+    expect(listTopics(alice)).toEqual(["orders"]);
+  });
+
   it("applies allow.everyone.if.no.acl.found", () => {
     const { alice, grant } = createCluster({ "allow.everyone.if.no.acl.found": "true" });
     grant({ principal: "User:bob" });
