@@ -61,31 +61,33 @@ describe("parseJson()", () => {
 
   it("rejects all other invalid JSON", () => {
     const prefix = "a.json:1: Invalid JSON: expected";
-    expect(errorFor("")).toBe(`${prefix} an object, found end of file`);
+    expect(errorFor("")).toBe(`${prefix} an object, found end of text`);
     expect(errorFor("[]")).toBe(`${prefix} an object, found "["`);
-    expect(errorFor("\ufeff{}")).toBe(`${prefix} an object, found "\ufeff"`);
+    expect(errorFor("\ufeff{}")).toBe(`${prefix} an object, found "\\ufeff"`);
     expect(errorFor("# x\n{}")).toBe(`${prefix} an object, found "#"`);
-    expect(errorFor("{} {}")).toBe(`${prefix} end of file, found "{"`);
-    expect(errorFor("{'a':1}")).toBe(`${prefix} a string in double quotes, found "'"`);
-    expect(errorFor("{a:1}")).toBe(`${prefix} a string in double quotes, found "a"`);
-    expect(errorFor('{"a":1,}')).toBe(`${prefix} a string in double quotes, found "}"`);
-    expect(errorFor('{"a":[1,]}')).toBe(`${prefix} a value, found "]"`);
+    expect(errorFor("{} {}")).toBe(`${prefix} end of text, found "{"`);
+    expect(errorFor("{'a':1}")).toBe(`${prefix} key, found "'"`);
+    expect(errorFor("{a:1}")).toBe(`${prefix} key, found "a"`);
+    expect(errorFor('{"a":1,}')).toBe(`${prefix} key, found "}"`);
+    expect(errorFor('{"a":[1,]}')).toBe(`${prefix} value, found "]"`);
     expect(errorFor('{"a":[1 2]}')).toBe(`${prefix} "," or "]", found "2"`);
-    expect(errorFor('{"a":1')).toBe(`${prefix} "," or "}", found end of file`);
+    expect(errorFor('{"a":1')).toBe(`${prefix} "," or "}", found end of text`);
     expect(errorFor('{"a" 1}')).toBe(`${prefix} ":", found "1"`);
-    expect(errorFor('{"a":}')).toBe(`${prefix} a value, found "}"`);
-    expect(errorFor('{"a":+1}')).toBe(`${prefix} a value, found "+"`);
+    expect(errorFor('{"a":}')).toBe(`${prefix} value, found "}"`);
+    expect(errorFor('{"a":+1}')).toBe(`${prefix} value, found "+"`);
     expect(errorFor('{"a":01}')).toBe(`${prefix} "," or "}", found "1"`);
-    expect(errorFor('{"a":1.}')).toBe(`${prefix} "," or "}", found "."`);
-    expect(errorFor('{"a":NaN}')).toBe(`${prefix} a value, found "N"`);
+    expect(errorFor('{"a":1.}')).toBe(`${prefix} digit, found "}"`);
+    expect(errorFor('{"a":NaN}')).toBe(`${prefix} value, found "NaN"`);
     expect(errorFor('{"a":nullx}')).toBe(`${prefix} "," or "}", found "x"`);
-    expect(errorFor('{"a":"x')).toBe(`${prefix} a closing quote, found end of line`);
-    expect(errorFor('{"a":"x\ty"}')).toBe(`${prefix} a closing quote, found end of line`);
+    expect(errorFor('{"a":"x')).toBe(`${prefix} end of string, found end of text`);
+    expect(errorFor('{"a":"x\ty"}')).toBe(`${prefix} end of string, found "\\t"`);
     expect(errorFor(String.raw`{"a":"\x41"}`)).toBe(
-      String.raw`${prefix} a string with valid escapes, found "\\x41"`,
+      `${prefix} escape, found "x41"`,
     );
-    expect(errorFor("{} /* x")).toBe(`${prefix} "*/", found end of file`);
-    expect(errorFor("{} /")).toBe(`${prefix} end of file, found "/"`);
+    expect(errorFor("{} /* x")).toBe(`${prefix} end of text, found "/*"`);
+    expect(errorFor("{} /*/")).toBe(`${prefix} end of text, found "/*"`);
+    expect(errorFor('{"a":tru}')).toBe(`${prefix} true, found "tru"`);
+    expect(errorFor("{} /")).toBe(`${prefix} end of text, found "/"`);
   });
 
   it("reports the line of an error", () => {
@@ -97,7 +99,7 @@ describe("parseJson()", () => {
   it("rejects nesting that would overflow the stack", () => {
     const text = `{"a":${"[".repeat(100_000)}`;
     expect(errorFor(text)).toBe(
-      "a.json:1: Invalid JSON: it is nested more than 100 levels deep",
+      "a.json:1: Invalid JSON: the JSON is nested more than 64 levels deep",
     );
   });
 

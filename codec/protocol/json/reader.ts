@@ -43,15 +43,16 @@ export class JsonReader {
     return classifyToken(this.#text, this.position);
   }
 
-  /** Reads an object. `member` is called for each key and must read its value. */
-  readObject(member: (key: string) => void): void {
+  /** Reads an object. `member` receives each key with its position, and must read the value. */
+  readObject(member: (key: string, position: number) => void): void {
     this.#enter();
     if (!this.#acceptToken("}")) {
       do {
         if (this.peek() !== "string") throw this.unexpected("key");
+        const { position } = this;
         const key = this.readString();
         this.#expectToken(":");
-        member(key);
+        member(key, position);
       } while (this.#hasNextItem("}"));
     }
     this.#depth--;
