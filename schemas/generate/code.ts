@@ -1,6 +1,6 @@
 // Fragments of TypeScript that several emitters share.
 
-import { ZERO_UUID } from "./defaults.ts";
+import { ZERO_UUID } from "../../codec/protocol/wire/uuid.ts";
 import type { Lines } from "./lines.ts";
 import { fieldName } from "./names.ts";
 import {

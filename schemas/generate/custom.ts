@@ -4,17 +4,17 @@ import { quote } from "../../codec/protocol/wire/escape.ts";
 import { checkMessages } from "./check.ts";
 import { emitMessageFile, groupIntoFiles } from "./emit_message.ts";
 import { createMessageError, SchemaError } from "./errors.ts";
-import { type Files, parseMessages, selectFolder } from "./generate.ts";
+import { type Files, parseMessages, readOverlays } from "./generate.ts";
 import { parseJson } from "./json.ts";
-import { isFlexible, listFields, versionsIn } from "./model.ts";
+import { findUsualHeader, listFields, versionsIn } from "./model.ts";
 import { isApiMessage, moduleName } from "./names.ts";
 import {
   checkUnique,
   type Mark,
   markFields,
+  NO_OVERLAY,
   type Overlay,
   parseOverlay,
-  parseOverlays,
   type SecretPath,
   secretPaths,
 } from "./overlay.ts";
@@ -86,7 +86,7 @@ class Catalog {
   readonly #customOverlays: readonly Overlay[];
 
   constructor(sources: Files, customOverlays: readonly Overlay[]) {
-    this.overlays = parseOverlays(selectFolder(sources, "schemas/overlays/"));
+    this.overlays = readOverlays(sources);
     this.#sources = sources;
     this.#specs = new Map(parseMessages(sources, this.overlays).map((spec) => [spec.name, spec]));
     this.#customOverlays = customOverlays;
@@ -162,8 +162,6 @@ class Catalog {
   }
 }
 
-const NO_OVERLAY: Overlay = { file: "", additions: [], secrets: [], repeating: [], optional: [] };
-
 function canMark(spec: MessageSpec, overlay: Overlay): boolean {
   try {
     markFields(spec, [overlay]);
@@ -208,12 +206,6 @@ function checkApi(spec: MessageSpec, specs: readonly MessageSpec[]): void {
     const problem = `header version ${listed.header} is not supported in version ${version}`;
     throw createMessageError(spec, problem);
   }
-}
-
-function findUsualHeader(spec: MessageSpec, version: number): number {
-  if (spec.name === "ApiVersionsResponse") return 0;
-  if (spec.name === "ControlledShutdownRequest" && version === 0) return 0;
-  return (spec.type === "request" ? 1 : 0) + (isFlexible(spec, version) ? 1 : 0);
 }
 
 /** Records hold application data, so captures mask them like secrets. */

@@ -1,4 +1,6 @@
+import { parseUuid } from "../../codec/protocol/json/scalars.ts";
 import { quote } from "../../codec/protocol/wire/escape.ts";
+import { ZERO_UUID } from "../../codec/protocol/wire/uuid.ts";
 import type { RawField } from "./raw.ts";
 import type { Default } from "./spec.ts";
 import { canBeNull } from "./types.ts";
@@ -105,18 +107,11 @@ function scale(mantissa: bigint, exponent: number): number {
   return value * 2 ** rest;
 }
 
-/** The default of a uuid field. */
-export const ZERO_UUID = "AAAAAAAAAAAAAAAAAAAAAA";
-const BASE64URL = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-
 /** Stricter than Kafka, which accepts longer text and ignores everything after 16 bytes. */
 function readUuid(field: Field, text: string): string {
-  if (!/^[A-Za-z0-9_-]{22}(?:==)?$/.test(text)) {
-    throw createDefaultError(field, "16 bytes in base64url", text);
-  }
-  // Only the two high bits of the last character are part of the value.
-  const last = BASE64URL[BASE64URL.indexOf(text[21]!) & 0b110000]!;
-  return text.slice(0, 21) + last;
+  const uuid = parseUuid(text);
+  if (uuid === undefined) throw createDefaultError(field, "16 bytes in base64url", text);
+  return uuid;
 }
 
 function createDefaultError(field: Field, expected: string, text: string): Error {

@@ -1,5 +1,6 @@
 // Emits the files in codec/protocol/messages.
 
+import { groupBy } from "../../codec/protocol/group_by.ts";
 import { compare, formatSecret, Imports } from "./code.ts";
 import { emitReaders } from "./emit_read.ts";
 import { emitShapes } from "./emit_shape.ts";
@@ -58,11 +59,10 @@ export function groupIntoFiles(
   specs: readonly MessageSpec[],
   apiKeys: readonly ApiKeyRow[] = [],
 ): readonly MessageFile[] {
-  const groups = new Map<string, MessageSpec[]>();
-  for (const spec of specs.filter(({ validVersions }) => !isEmpty(validVersions))) {
-    const name = isApiMessage(spec) ? apiName(spec.name) : spec.name;
-    groups.set(name, [...groups.get(name) ?? [], spec]);
-  }
+  const groups = groupBy(
+    specs.filter(({ validVersions }) => !isEmpty(validVersions)),
+    (spec) => isApiMessage(spec) ? apiName(spec.name) : spec.name,
+  );
   return [...groups].map(([name, messages]) => {
     const first = messages.sort((a, b) => compare(a.type, b.type))[0]!;
     const row = isApiMessage(first) ? apiKeys.find(({ id }) => id === first.apiKey) : undefined;

@@ -1,7 +1,7 @@
 // Emits the run-time descriptions of messages that the JSON functions use.
 
+import { ZERO_UUID } from "../../codec/protocol/wire/uuid.ts";
 import { type Imports, literal } from "./code.ts";
-import { ZERO_UUID } from "./defaults.ts";
 import { isRequired } from "./emit_types.ts";
 import type { Lines } from "./lines.ts";
 import { buildStructModels, type StructModel } from "./model.ts";

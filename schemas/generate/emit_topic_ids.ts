@@ -3,9 +3,9 @@
 
 import { createMessageError } from "./errors.ts";
 import type { Lines } from "./lines.ts";
+import { findFieldStruct } from "./model.ts";
 import { fieldName } from "./names.ts";
 import type { MessageSpec, StructSpec } from "./spec.ts";
-import { structName } from "./types.ts";
 
 interface TopicList {
   /** The property names of the nested arrays that lead to the topics. */
@@ -43,8 +43,8 @@ function findTopicLists(message: MessageSpec, struct: StructSpec, path: string[]
     entityType === "topicName" && versions.highest + 1 === from
   );
   if (name) return [{ path, nameField: fieldName(name.name), from: from! }];
-  return struct.fields.flatMap(({ name, type }) => {
-    const element = type.kind === "array" && message.structs.get(structName(type) ?? "");
-    return element ? findTopicLists(message, element, [...path, fieldName(name)]) : [];
+  return struct.fields.flatMap((field) => {
+    const element = field.type.kind === "array" && findFieldStruct(message, field);
+    return element ? findTopicLists(message, element, [...path, fieldName(field.name)]) : [];
   });
 }

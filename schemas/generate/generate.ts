@@ -26,7 +26,7 @@ export type Files = ReadonlyMap<string, string>;
  * @throws {SchemaError} For the first invalid schema, with its file and line.
  */
 export function generate(sources: Files): Files {
-  const overlays = parseOverlays(selectFolder(sources, "schemas/overlays/"));
+  const overlays = readOverlays(sources);
   const specs = parseMessages(sources, overlays);
   const codes = JSON.parse(sources.get("schemas/codes.json")!);
   const errors = JSON.parse(sources.get("schemas/error_codes.json")!);
@@ -52,7 +52,7 @@ export function generate(sources: Files): Files {
 /** Parses all message schemas and checks them against each other. */
 export function parseMessages(
   sources: Files,
-  overlays: readonly Overlay[] = parseOverlays(selectFolder(sources, "schemas/overlays/")),
+  overlays: readonly Overlay[] = readOverlays(sources),
 ): MessageSpec[] {
   const descriptions = new Map<string, string>(
     Object.entries(JSON.parse(sources.get("schemas/descriptions.json") ?? "{}")),
@@ -63,6 +63,11 @@ export function parseMessages(
   );
   checkMessages(specs, overlays);
   return specs;
+}
+
+/** Parses the files in `schemas/overlays`. */
+export function readOverlays(sources: Files): Overlay[] {
+  return parseOverlays(selectFolder(sources, "schemas/overlays/"));
 }
 
 /** Returns the files in a folder and its subfolders, sorted by path. */

@@ -4,8 +4,8 @@
 import { createMessageError } from "./errors.ts";
 import { nestedTypeName } from "./names.ts";
 import type { FieldSpec, MessageSpec, StructSpec, Versions } from "./spec.ts";
-import { structName } from "./types.ts";
-import { hasVersion, intersect, isEmpty } from "./versions.ts";
+import { getElementType, structName } from "./types.ts";
+import { hasVersion, intersect, isEmpty, NONE } from "./versions.ts";
 
 /** A struct together with the context that its generated code depends on. */
 export interface StructModel {
@@ -68,6 +68,11 @@ export function buildStructModels(message: MessageSpec): readonly StructModel[] 
   return [...ordered.values()];
 }
 
+/** Returns the struct that a field holds, by itself or in an array, if any. */
+export function findFieldStruct(message: MessageSpec, field: FieldSpec): StructSpec | undefined {
+  return message.structs.get(structName(field.type) ?? "");
+}
+
 /** Lists the fields of a message and its structs, each with its path as spelled in the schema. */
 export function listFields(
   message: MessageSpec,
@@ -76,7 +81,7 @@ export function listFields(
 ): { field: FieldSpec; path: readonly string[] }[] {
   return struct.fields.flatMap((field) => {
     const path = [...parentPath, field.name];
-    const inner = message.structs.get(structName(field.type) ?? "");
+    const inner = findFieldStruct(message, field);
     return [{ field, path }, ...inner ? listFields(message, inner, path) : []];
   });
 }
@@ -115,7 +120,7 @@ export function versionedStructs(structs: readonly StructModel[]): ReadonlySet<s
   for (const struct of structs) { // Nested structs come first.
     const { spec, context } = struct;
     const differs = spec.fields.some((field) => {
-      const held = field.type.kind === "array" ? field.type.element : field.type;
+      const held = getElementType(field.type);
       if (held.kind === "struct" && versioned.has(held.name)) return true;
       return formatVersionTest(
         context,
@@ -182,6 +187,13 @@ export function isNullable(field: FieldSpec, version: number): boolean {
 /** Returns whether a version of the message is flexible. */
 export function isFlexible(message: MessageSpec, version: number): boolean {
   return hasVersion(message.flexibleVersions, version);
+}
+
+/** Returns the header version that clients use for a version of a request or response. */
+export function findUsualHeader(message: MessageSpec, version: number): number {
+  if (message.name === "ApiVersionsResponse") return 0;
+  if (message.name === "ControlledShutdownRequest" && version === 0) return 0;
+  return (message.type === "request" ? 1 : 0) + (isFlexible(message, version) ? 1 : 0);
 }
 
 /** Returns whether a field's TypeScript type includes `null`. */
@@ -333,14 +345,8 @@ function minFieldSize(message: MessageSpec, field: FieldSpec, version: number): 
 
 /** Returns the minimum encoded size of an array's element, which is at least 1. */
 export function minElementSize(message: MessageSpec, field: FieldSpec, version: number): number {
-  const { type } = field;
-  if (type.kind !== "array") return 1;
-  const { element } = type;
-  if (element.kind === "struct") {
-    return Math.max(1, minSize(message, message.structs.get(element.name)!, version));
-  }
-  return FIXED_SIZES[element.kind] ??
-    (isCompact(field, version) ? 1 : element.kind === "string" ? 2 : 4);
+  const element = { ...field, type: getElementType(field.type), nullableVersions: NONE };
+  return Math.max(1, minFieldSize(message, element, version));
 }
 
 const OBJECT_COST = 24;

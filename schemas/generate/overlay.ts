@@ -2,11 +2,11 @@ import { quote } from "../../codec/protocol/wire/escape.ts";
 import { readDefault } from "./defaults.ts";
 import { type Location, SchemaError } from "./errors.ts";
 import { type JsonObject, type JsonValue, parseJson } from "./json.ts";
-import { buildStructModels } from "./model.ts";
+import { buildStructModels, listFields } from "./model.ts";
 import { describe, SchemaObject } from "./schema_object.ts";
 import { type RawField, type RawMessage, readFields } from "./raw.ts";
 import type { Default, FieldSpec, MessageSpec, StructSpec } from "./spec.ts";
-import { formatType, getElementType, structName } from "./types.ts";
+import { formatType, getElementType, isFieldName, structName } from "./types.ts";
 import { contains, isEmpty } from "./versions.ts";
 
 /** A file in `schemas/overlays`, which extends Kafka's schemas without modifying them. */
@@ -17,6 +17,15 @@ export interface Overlay {
   readonly repeating: readonly Mark[];
   readonly optional: readonly OptionalMark[];
 }
+
+/** An overlay that changes nothing. */
+export const NO_OVERLAY: Overlay = {
+  file: "",
+  additions: [],
+  secrets: [],
+  repeating: [],
+  optional: [],
+};
 
 /** Fields to append to a struct. */
 export interface Addition {
@@ -75,7 +84,7 @@ export interface OverlaySource {
 
 /** Reads one overlay file. */
 export function parseOverlay(file: string, object: JsonObject): Overlay {
-  const nothing = { file, additions: [], secrets: [], repeating: [], optional: [] };
+  const nothing = { ...NO_OVERLAY, file };
   if (object.members.has("secrets")) return { ...nothing, secrets: readSecrets(file, object) };
   if (object.members.has("optional")) return { ...nothing, optional: readOptional(file, object) };
   if (object.members.has("repeating")) {
@@ -221,7 +230,7 @@ function resolveMarks<M extends Mark>(
   const marked = new Set<FieldSpec>();
   for (const mark of marks.filter((mark) => mark.message === spec.name)) {
     const field = findField(spec, mark.path);
-    if (field === null) throw createMarkError(mark, `${spec.name} has no such field`);
+    if (!field) throw createMarkError(mark, `${spec.name} has no such field`);
     check(mark, field, spec);
     marked.add(field);
   }
@@ -253,25 +262,12 @@ function checkAllPathsMarked(spec: MessageSpec, overlays: readonly Overlay[]): v
   const paths = new Set(marks.map(formatPath));
   for (const mark of marks) {
     const field = findField(spec, mark.path)!;
-    const other = findPaths(spec, spec, field, [spec.name]).find((path) => !paths.has(path));
+    const other = listFields(spec).filter((it) => it.field === field)
+      .map(({ path }) => formatPath({ ...mark, path })).find((path) => !paths.has(path));
     if (other !== undefined) {
       throw createMarkError(mark, `${quote(other)} is the same field and must be marked too`);
     }
   }
-}
-
-function findPaths(
-  spec: MessageSpec,
-  struct: StructSpec,
-  target: FieldSpec,
-  path: readonly string[],
-): string[] {
-  return struct.fields.flatMap((field) => {
-    const inner = [...path, field.name];
-    if (field === target) return [inner.join(".")];
-    const next = getFieldStruct(spec, field);
-    return next ? findPaths(spec, next, target, inner) : [];
-  });
 }
 
 /** The location of a secret. Paths are field names as spelled in the schema. */
@@ -312,25 +308,12 @@ export function checkOverlays(specs: readonly MessageSpec[], overlays: readonly 
   }
 }
 
-function findField(spec: MessageSpec, path: readonly string[]): FieldSpec | null {
-  const struct = findStruct(spec, path.slice(0, -1));
-  return struct?.fields.find((field) => field.name === path.at(-1)) ?? null;
-}
-
-/** Returns the struct of the field at `path`, or the message itself for an empty path. */
-function findStruct(spec: MessageSpec, path: readonly string[]): StructSpec | null {
-  if (path.length === 0) return spec;
-  const field = findField(spec, path);
-  return field && getFieldStruct(spec, field);
-}
-
-function getFieldStruct(spec: MessageSpec, field: FieldSpec): StructSpec | null {
-  const name = structName(field.type);
-  return name === null ? null : spec.structs.get(name) ?? null;
+function findField(spec: MessageSpec, path: readonly string[]): FieldSpec | undefined {
+  return listFields(spec).find((it) => it.path.join(".") === path.join("."))?.field;
 }
 
 function findCondition(spec: MessageSpec, { path, when }: SecretMark): readonly string[] | null {
-  if (when === null) return null;
+  if (when === null || !isFieldName(when)) return null;
   for (let depth = path.length - 1; depth >= 0; depth--) {
     const condition = [...path.slice(0, depth), when];
     const field = findField(spec, condition);

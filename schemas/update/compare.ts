@@ -1,6 +1,14 @@
-import { isCompact, isFlexible, isNullable, isTagged, versionsIn } from "../generate/model.ts";
+import {
+  findFieldStruct,
+  findUsualHeader,
+  isCompact,
+  isFlexible,
+  isNullable,
+  isTagged,
+  versionsIn,
+} from "../generate/model.ts";
 import type { FieldSpec, MessageSpec, Versions } from "../generate/spec.ts";
-import { formatType, getElementType, structName } from "../generate/types.ts";
+import { formatType, getElementType } from "../generate/types.ts";
 import { formatVersions, hasVersion, intersect } from "../generate/versions.ts";
 import { findPosition, matchFields } from "./match.ts";
 import { formatVersionList, type Report } from "./report.ts";
@@ -92,7 +100,7 @@ export function reportSecrets(
 }
 
 function getFields(message: MessageSpec, field: FieldSpec): readonly FieldSpec[] {
-  return omitProposed(message.structs.get(structName(field.type) ?? "")?.fields ?? []);
+  return omitProposed(findFieldStruct(message, field)?.fields ?? []);
 }
 
 /** Omits the fields that overlays add, since only Kafka's own fields are compared. */
@@ -163,14 +171,11 @@ const ABSENT = "absent";
 function describeFraming(message: MessageSpec, version: number): string {
   if (!hasVersion(message.validVersions, version)) return ABSENT;
   const flexible = isFlexible(message, version);
-  const usualHeader = message.type === "request"
-    ? (flexible ? 2 : 1)
-    : (flexible && message.name !== "ApiVersionsResponse" ? 1 : 0);
   const header = message.headerVersions?.find((h) => hasVersion(h.versions, version))?.header;
   return [
     `${flexible ? "flexible" : "non-flexible"} ${message.type}`,
     message.apiKey !== null && `apiKey ${message.apiKey}`,
-    header !== undefined && header !== usualHeader && `header v${header}`,
+    header !== undefined && header !== findUsualHeader(message, version) && `header v${header}`,
   ].filter(Boolean).join(", ");
 }
 

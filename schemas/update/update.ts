@@ -1,10 +1,10 @@
 import { checkMessages } from "../generate/check.ts";
 import { SchemaError } from "../generate/errors.ts";
-import { type Files, selectFolder } from "../generate/generate.ts";
+import { type Files, readOverlays, selectFolder } from "../generate/generate.ts";
 import { parseJson } from "../generate/json.ts";
 import { versionsIn } from "../generate/model.ts";
 import { apiName, kebabCase } from "../generate/names.ts";
-import { type Overlay, parseOverlays } from "../generate/overlay.ts";
+import type { Overlay } from "../generate/overlay.ts";
 import { parseMessage, type SchemaSource } from "../generate/parse.ts";
 import { type RawMessage, readMessage } from "../generate/raw.ts";
 import { type MessageSpec, type Module, MODULES } from "../generate/spec.ts";
@@ -51,7 +51,7 @@ export function planUpdate(
 ): Update {
   const report = new Report();
   const changes = new Map<string, string | null>();
-  const overlays = parseOverlays(selectFolder(sources, "schemas/overlays/"));
+  const overlays = readOverlays(sources);
   const current = MODULES.flatMap((module) =>
     selectFolder(sources, `schemas/${module}/`).map(({ file, text }): Schema => (
       { file, module, text, message: readMessage(file, parseJson(file, text)) }
