@@ -2,10 +2,11 @@
 
 import { ErrorCode } from "../protocol/catalog/constants.ts";
 import type { Batch, Codec, LogRecord } from "../protocol/records/batch.ts";
-import { LOG_APPEND_TIME, toDataView } from "../protocol/records/layout.ts";
+import { LOG_APPEND_TIME } from "../protocol/records/layout.ts";
 import { parseBatch } from "../protocol/records/read_batches.ts";
 import { readVarint } from "../protocol/records/varint.ts";
 import { finishBatch } from "../protocol/records/write_batch.ts";
+import { toDataView } from "../protocol/wire/bytes.ts";
 import { DecodeError, type Reader, runDecode } from "../protocol/wire/mod.ts";
 import {
   BATCH_LIMITS_MESSAGE,

@@ -10,7 +10,8 @@ import type { FailureDetail, RequestFailureReason, ResponseEvent } from "../conn
 import { isRetriable } from "../connection/failure.ts";
 import { addTopicIds, listRequiredLookups } from "../connection/topic_ids.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
-import type { FatalReason } from "../machine/failure.ts";
+import { type FatalReason, getMessage } from "../machine/failure.ts";
+import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import type { ConnectionPool } from "./connection_pool.ts";
 import type { EffectQueue } from "./effect_queue.ts";
 import type { CallFailedEvent } from "./effects.ts";
@@ -55,7 +56,6 @@ export interface ClusterParts {
 
 /** How often metadata is refreshed while calls wait for a connection. */
 const BACKLOG_CHECK_INTERVAL_MS = 1_000;
-const MAX_REQUEST_TIMEOUT_MS = 2_147_483_647;
 /** The first version of FindCoordinator that takes a list of keys (KIP-699). */
 const BATCHED_LOOKUP_VERSION = 4;
 
@@ -268,7 +268,7 @@ export class Dispatcher {
     if (call.extendsRequestTimeout) {
       // One extra millisecond lets the call fail as CALL_TIMEOUT before the connection is closed.
       const remainingMs = Math.ceil(call.deadlineMs - this.#engine.nowMs) + 1;
-      timeoutMs = Math.min(Math.max(timeoutMs, remainingMs), MAX_REQUEST_TIMEOUT_MS);
+      timeoutMs = Math.min(Math.max(timeoutMs, remainingMs), MAX_TIMEOUT_MS);
     }
     let command;
     try {
@@ -276,7 +276,7 @@ export class Dispatcher {
       const message = lookup ? createLookupRequest(lookup, version) : call.sentMessage;
       command = this.#pool.send(connection, api, message, timeoutMs);
     } catch (error) {
-      return this.fail(call, "ENCODE", describeError(error), { error });
+      return this.fail(call, "ENCODE", getMessage(error), { error });
     }
     if (!command) {
       return this.fail(call, "FRAME_TOO_LARGE", "the request is larger than receiveMaxFrameBytes");
@@ -394,7 +394,7 @@ export class Dispatcher {
   handleDecodeError(call: Call, error: unknown): void {
     if (!this.#queue.isPending(call)) return;
     if (call.lookup) this.#retryAfterError(call, ErrorCode.UNKNOWN_SERVER_ERROR);
-    else this.fail(call, "DECODE", describeError(error), { error });
+    else this.fail(call, "DECODE", getMessage(error), { error });
   }
 
   /** Completes or retries a pending call. */
@@ -624,8 +624,4 @@ export class Dispatcher {
 function createLookupRequest({ coordinator, key }: CoordinatorRoute, version: number): unknown {
   const keyType = CoordinatorType[coordinator.toUpperCase() as Uppercase<typeof coordinator>];
   return version >= BATCHED_LOOKUP_VERSION ? { keyType, coordinatorKeys: [key] } : { keyType, key };
-}
-
-function describeError(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

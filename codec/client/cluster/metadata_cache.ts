@@ -1,6 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { groupBy } from "../../protocol/group_by.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import { parseHost } from "../redirect/host.ts";
+import { describeHost } from "../redirect/host.ts";
 import type { EffectQueue } from "./effect_queue.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { Route } from "./inputs.ts";
@@ -432,21 +433,13 @@ function findPartition(
 
 /** Ignores differences in spelling, such as case or a trailing dot. */
 function isSameHost(first: string, second: string): boolean {
-  const normalize = (host: string) => {
-    const parsed = parseHost(host);
-    return typeof parsed === "string" ? host : parsed.canonical;
-  };
-  return first === second || normalize(first) === normalize(second);
+  return first === second ||
+    describeHost(first).canonicalHost === describeHost(second).canonicalHost;
 }
 
 function groupByPod(
   entries: readonly (readonly [pod: string | null, member: number])[],
 ): Map<string | null, number[]> {
-  const groups = new Map<string | null, number[]>();
-  for (const [pod, member] of entries) {
-    const members = groups.get(pod);
-    if (members) members.push(member);
-    else groups.set(pod, [member]);
-  }
-  return groups;
+  const groups = [...groupBy(entries, ([pod]) => pod)];
+  return new Map(groups.map(([pod, group]) => [pod, group.map(([, member]) => member)]));
 }

@@ -9,18 +9,18 @@ import { type ConfigFollower, followConfig } from "../dynamic_config/follow_conf
 import type { FollowConfigOptions } from "../dynamic_config/options.ts";
 import type { FailureDetail } from "../connection/effects.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
+import type { Unnumbered } from "../machine/engine.ts";
 import type { FailureReason } from "../machine/failure.ts";
-import { timerDelayMs } from "../machine/machine.ts";
+import { MAX_TIMEOUT_MS, timerDelayMs } from "../machine/machine.ts";
 import { Random } from "../machine/random.ts";
+import { type AsyncDisposal, makeDisposable } from "../promises/client.ts";
 import { type Clock, systemClock } from "../promises/clock.ts";
 import { type ClusterClient, connectCluster } from "../promises/cluster_client.ts";
 import { EventHub } from "../promises/event_hub.ts";
-import { MAX_TIMEOUT_MS, randomSeed } from "../promises/options.ts";
+import { randomSeed } from "../promises/options.ts";
 import { isTransient, toClientError } from "./errors.ts";
 import type { CommonEvent } from "./events.ts";
 import type { CommonSettings } from "./options.ts";
-
-type Unnumbered<Event> = Event extends unknown ? Omit<Event, "seq"> : never;
 
 /** A coordinator needs only a few milliseconds to finish the previous transaction (KAFKA-5477). */
 const CONCURRENT_TRANSACTIONS_BACKOFF_MS = 20;
@@ -64,7 +64,7 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
   >(
     settings: Settings,
     start: (context: Context<Settings, Event>) => Promise<Client>,
-  ): Promise<Client> {
+  ): Promise<Client & AsyncDisposal> {
     const { signal } = settings.cluster;
     const context = new Context<Settings, Event>(settings, await connectCluster(settings.cluster));
     let client: Client | undefined;
@@ -81,9 +81,7 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
       const details = { reason: "ABORTED", cause: signal.reason } as const;
       throw new ClientError("Cannot connect (ABORTED): the signal was aborted.", details);
     }
-    const { asyncDispose } = Symbol as { readonly asyncDispose?: symbol };
-    if (asyncDispose) Object.assign(client, { [asyncDispose]: () => client.close() });
-    return client;
+    return makeDisposable(client);
   }
 
   private constructor(settings: Settings, client: ClusterClient) {
@@ -113,7 +111,7 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
   }
 
   emit(event: Unnumbered<Event | CommonEvent>): void {
-    this.#events.emit(event as unknown as Event);
+    this.#events.emit(event);
   }
 
   events(): AsyncIterableIterator<Event | CommonEvent> {

@@ -88,3 +88,11 @@ export function addContext(
 export function formatPartition({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
+
+/** Returns `topic "orders", partition 3` for a message, or only the topic. */
+export function describePartition(
+  { topic, partition }: { readonly topic: string; readonly partition?: number | undefined },
+): string {
+  const suffix = partition === undefined ? "" : `, partition ${partition}`;
+  return `topic ${JSON.stringify(topic)}${suffix}`;
+}

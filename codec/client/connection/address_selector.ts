@@ -1,5 +1,6 @@
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import { formatAddress } from "../machine/address.ts";
+import { getMessage } from "../machine/failure.ts";
 import { type Candidate, type ResolvedDecision, resolveDecision } from "../redirect/candidates.ts";
 import type {
   Endpoint,
@@ -110,8 +111,7 @@ export class AddressSelector {
       decision.then(undefined, () => {});
       return decision;
     } catch (error) {
-      const detail = error instanceof Error ? error.message : String(error);
-      return { type: "invalid", code: "THREW", detail };
+      return { type: "invalid", code: "THREW", detail: getMessage(error) };
     }
   }
 

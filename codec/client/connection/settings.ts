@@ -22,7 +22,7 @@ import {
   type SettingsTable,
   withDefault,
 } from "../machine/settings.ts";
-import type { RedirectInput, Redirector } from "../redirect/decision.ts";
+import { PURPOSES, type RedirectInput, type Redirector } from "../redirect/decision.ts";
 import { findSaslIssues, isAuthenticator, type PasswordOptions } from "../sasl/options.ts";
 import type { ConnectionOptions, ConnectionSettings } from "./options.ts";
 
@@ -129,7 +129,7 @@ export const CONNECTION_OPTIONS: SettingsTable<ConnectionOptions> = /* @__PURE__
   port: required(aPort),
   nodeId: withDefault(nullable(anInteger(-2_147_483_648)), null),
   clusterId: withDefault(nullable(aProtocolString), null),
-  purpose: withDefault(oneOf("bootstrap", "broker", "coordinator", "controller"), "broker"),
+  purpose: withDefault(oneOf(...PURPOSES), "broker"),
   rack: withDefault(nullable(aString), null),
   pod: withDefault(nullable(aString), null),
   ...SHARED_OPTIONS,

@@ -102,7 +102,7 @@ export async function connectConsumer(options: ConsumerOptions): Promise<Consume
       await findEnds(context, needsEnds ? first : []),
     );
     return new ConsumerImpl(context, subscription, positions, first);
-  }) as Omit<Consumer, symbol> as Consumer;
+  });
 }
 
 class ConsumerImpl {

@@ -9,7 +9,12 @@ import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError } from "../client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
-import { addContext, createResponseError, formatPartition } from "../common/errors.ts";
+import {
+  addContext,
+  createResponseError,
+  describePartition,
+  formatPartition,
+} from "../common/errors.ts";
 import { nestByTopic } from "../common/topics.ts";
 import { groupByLeader, type TopicPartition } from "../toolkit/group_by_leader.ts";
 import type { ConsumerContext } from "./context.ts";
@@ -170,7 +175,7 @@ export function describeReadError(
   error: ClientError,
   offset?: bigint,
 ): ClientError {
-  const action = `read topic ${JSON.stringify(topic)}, partition ${partition}` +
+  const action = `read ${describePartition({ topic, partition })}` +
     (offset === undefined ? "" : ` at offset ${offset}`);
   return addContext(action, error, { topic, partition, offset });
 }

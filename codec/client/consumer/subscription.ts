@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError } from "../client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
-import { addContext, createResponseError } from "../common/errors.ts";
+import { addContext, createResponseError, describePartition } from "../common/errors.ts";
 import type { TopicPartition } from "../toolkit/group_by_leader.ts";
 import type { ConsumerContext } from "./context.ts";
 
@@ -116,8 +116,7 @@ export class Subscription {
 
   #createError(topic: string, partition?: number): ClientError {
     const errorCode = this.#context.view.errorCodeOf(topic) ?? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-    const suffix = partition === undefined ? "" : `, partition ${partition}`;
-    const action = `read topic ${JSON.stringify(topic)}${suffix}`;
+    const action = `read ${describePartition({ topic, partition })}`;
     return addContext(action, createResponseError(errorCode), { topic, partition, sent: "no" });
   }
 }

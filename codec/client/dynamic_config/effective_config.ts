@@ -1,6 +1,7 @@
 import type { DescribeConfigsResponseResourceResult } from "../../protocol/messages/describe-configs.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
-import type { EventOf, UnnumberedEvent } from "./events.ts";
+import type { Unnumbered } from "../machine/engine.ts";
+import type { DynamicConfigEvent, EventOf } from "./events.ts";
 import {
   type ConfigKey,
   HEARTBEAT_INTERVAL,
@@ -41,7 +42,7 @@ const MAX_TEXT_LENGTH = 99;
  * flip `acks`. The session timeout and the heartbeat interval change together.
  */
 export class EffectiveConfig {
-  private readonly emit: (event: UnnumberedEvent) => void;
+  private readonly emit: (event: Unnumbered<DynamicConfigEvent>) => void;
   private readonly config: Required<StaticConfig>;
   /** The keys of this role. For a consumer, the session timeout comes first. */
   private readonly keys: readonly ConfigKey[];
@@ -55,7 +56,11 @@ export class EffectiveConfig {
   private lastIgnored: ReadonlyMap<string, IgnoreReason> = new Map();
 
   /** Throws a `RangeError` if the static config breaks a rule that dynamic values must follow. */
-  constructor(role: Role, staticConfig: StaticConfig, emit: (event: UnnumberedEvent) => void) {
+  constructor(
+    role: Role,
+    staticConfig: StaticConfig,
+    emit: (event: Unnumbered<DynamicConfigEvent>) => void,
+  ) {
     const config = completeStaticConfig(staticConfig);
     validateStaticConfig(role, config);
     const source = "static";

@@ -62,9 +62,5 @@ export type DynamicConfigEvent =
     }
   );
 
-/** An event before its `seq` is assigned. */
-export type UnnumberedEvent<Event = DynamicConfigEvent> = Event extends unknown ? Omit<Event, "seq">
-  : never;
-
 /** The event of one type. */
 export type EventOf<Type> = Extract<DynamicConfigEvent, { readonly type: Type }>;

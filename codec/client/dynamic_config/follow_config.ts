@@ -13,10 +13,11 @@ import { exponentialBackoff } from "../machine/backoff.ts";
 import { timerDelayMs } from "../machine/machine.ts";
 import { Random } from "../machine/random.ts";
 import type { Client } from "../promises/client.ts";
+import { sleep } from "../promises/clock.ts";
 import { getGraceMs } from "../promises/driver.ts";
 import { EventHub } from "../promises/event_hub.ts";
 import { EffectiveConfig } from "./effective_config.ts";
-import type { DynamicConfigEvent, EventOf, UnnumberedEvent } from "./events.ts";
+import type { DynamicConfigEvent, EventOf } from "./events.ts";
 import { type FollowConfigOptions, resolveOptions, type StaticConfig } from "./options.ts";
 
 /** The longest time that a consumer's first JoinGroup waits for its configuration. */
@@ -92,7 +93,7 @@ class Follower implements ConfigFollower {
     const { role, config, enabled } = options;
     this.#client = client;
     this.#options = options;
-    this.#config = new EffectiveConfig(role, config, (event) => this.#emit(event));
+    this.#config = new EffectiveConfig(role, config, (event) => this.#events.emit(event));
     this.#random = new Random(options.seed);
     this.#firstSubscription = this.#events.subscribe();
     const hasGate = enabled === true && role === "consumer" && config.groupProtocol !== "consumer";
@@ -182,7 +183,7 @@ class Follower implements ConfigFollower {
         if (enabled === true) {
           this.#warn("UNSUPPORTED", "The broker does not support dynamic client configuration");
         }
-        return this.#emit({ type: "disabled", reason: outcome });
+        return this.#events.emit({ type: "disabled", reason: outcome });
       }
       const { errorCode } = outcome;
       failures = 0;
@@ -241,23 +242,11 @@ class Follower implements ConfigFollower {
 
   /** Waits at least 1 ms, so that a delay of 0 cannot cause a busy loop, or until `signal` aborts. */
   #sleep(delayMs: number, signal: AbortSignal): Promise<void> {
-    return new Promise((resolve) => {
-      const wake = () => {
-        cancel();
-        signal.removeEventListener("abort", wake);
-        resolve();
-      };
-      const cancel = this.#options.clock.schedule(timerDelayMs(Math.trunc(delayMs), 0), wake);
-      signal.addEventListener("abort", wake);
-    });
+    return sleep(this.#options.clock, timerDelayMs(Math.trunc(delayMs), 0), signal);
   }
 
   #warn(code: EventOf<"warning">["code"], detail: string): void {
-    this.#emit({ type: "warning", code, detail });
-  }
-
-  #emit(event: UnnumberedEvent): void {
-    this.#events.emit({ ...event, seq: 0 }); // The hub assigns `seq`.
+    this.#events.emit({ type: "warning", code, detail });
   }
 }
 

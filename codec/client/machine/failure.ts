@@ -59,3 +59,12 @@ export type FatalReason = Extract<
   FailureReason,
   "REDIRECT_INVALID" | "DIALER_UNSUPPORTED" | "TLS_IDENTITY" | "SASL_UNSUPPORTED" | "AUTH_FAILED"
 >;
+
+/** Returns the message of any thrown value without throwing itself. */
+export function getMessage(error: unknown): string {
+  try {
+    return error instanceof Error ? `${error.message}` : String(error);
+  } catch {
+    return "unknown error";
+  }
+}

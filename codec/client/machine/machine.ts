@@ -80,7 +80,7 @@ export type RejectionReason =
   | "WRONG_STATE";
 
 /** `setTimeout` treats a longer delay as 1 ms. */
-const MAX_TIMER_DELAY_MS = 2_147_483_647;
+export const MAX_TIMEOUT_MS = 2_147_483_647;
 
 /**
  * Returns the delay to pass to `setTimeout` for a machine's deadline: `deadlineMs - nowMs`, rounded
@@ -96,5 +96,5 @@ const MAX_TIMER_DELAY_MS = 2_147_483_647;
  * ```
  */
 export function timerDelayMs(deadlineMs: number, nowMs: number): number {
-  return Math.min(Math.max(Math.ceil(deadlineMs - nowMs), 1), MAX_TIMER_DELAY_MS);
+  return Math.min(Math.max(Math.ceil(deadlineMs - nowMs), 1), MAX_TIMEOUT_MS);
 }

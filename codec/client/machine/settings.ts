@@ -9,6 +9,7 @@ import {
   throwOnErrors,
 } from "../../protocol/options/validate.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
+import { isWellFormed } from "../../protocol/wire/writer.ts";
 
 /** Kafka properties by name, such as `{ "request.timeout.ms": "5000" }`. */
 export type Properties = { readonly [name: string]: string };
@@ -130,7 +131,7 @@ export function settingError(code: string, setting: string, message: string): Op
 export const aProtocolString: Check = {
   expected: "a well-formed string of at most 32767 bytes",
   test: (value) =>
-    typeof value === "string" && !/\p{Surrogate}/u.test(value) &&
+    typeof value === "string" && isWellFormed(value) &&
     new TextEncoder().encode(value).length <= 32_767,
 };
 

@@ -5,7 +5,13 @@ import { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
-import { addContext, createResponseError, isTransient, toClientError } from "../common/errors.ts";
+import {
+  addContext,
+  createResponseError,
+  describePartition,
+  isTransient,
+  toClientError,
+} from "../common/errors.ts";
 import { RECEIPT_BYTES } from "./batch.ts";
 import { BatchSizeLimit } from "./batch_size.ts";
 import type { ProducerContext } from "./context.ts";
@@ -15,7 +21,6 @@ import type { ProducerEpochs } from "./producer_id.ts";
 import {
   copyRecord,
   createRecordError,
-  describeDestination,
   type OutgoingRecord,
   type Receipt,
   serializeRecord,
@@ -317,7 +322,7 @@ export class Accumulator implements QueueOwner {
         sent: "no",
         lastFailure,
       } as const;
-      receipt.reject(addContext(`send to ${describeDestination(record)}`, cause, details, remark));
+      receipt.reject(addContext(`send to ${describePartition(record)}`, cause, details, remark));
     }
     this.#context.notify();
   }

@@ -19,6 +19,7 @@ import type { Route } from "../cluster/inputs.ts";
 import { createResponseError, isTransient } from "../common/errors.ts";
 import { nestByTopic, toCommitTopics } from "../common/topics.ts";
 import type { MemberIdentity, PartitionOffset } from "../common/transaction_input.ts";
+import { SOFTWARE } from "../connection/version_negotiator.ts";
 import type { TopicPartition } from "../toolkit/group_by_leader.ts";
 import { findFailures, throwOnError } from "../toolkit/response_errors.ts";
 import type { ProducerContext } from "./context.ts";
@@ -81,10 +82,7 @@ export class TransactionCoordinator {
     const context = this.#context;
     const { transactionTimeoutMs } = context.settings;
     await context.retry(async (timeoutMs) => {
-      const { apiKeys, finalizedFeatures } = await this.#call(ApiVersions, {
-        clientSoftwareName: "kafka-wire",
-        clientSoftwareVersion: "0",
-      }, timeoutMs);
+      const { apiKeys, finalizedFeatures } = await this.#call(ApiVersions, SOFTWARE, timeoutMs);
       const getMaxVersion = (key: number) =>
         apiKeys.find(({ apiKey }) => apiKey === key)?.maxVersion ?? 0;
       const feature = finalizedFeatures.find(({ name }) => name === "transaction.version");

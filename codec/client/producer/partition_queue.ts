@@ -18,12 +18,12 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { SerializedRecord } from "../../protocol/records/batch_builder.ts";
 import type { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import type { ClientError } from "../client_error.ts";
-import { addContext, hasErrorCode, isTransient } from "../common/errors.ts";
+import { addContext, describePartition, hasErrorCode, isTransient } from "../common/errors.ts";
 import { type Acknowledgement, ProducerBatch } from "./batch.ts";
 import type { BatchSizeLimit } from "./batch_size.ts";
 import { MAX_IN_FLIGHT_BATCHES } from "./options.ts";
 import type { ProducerEpochs, ProducerId } from "./producer_id.ts";
-import { describeDestination, type Receipt } from "./record.ts";
+import type { Receipt } from "./record.ts";
 
 /** What the queues of one producer share. */
 export interface QueueOwner {
@@ -210,7 +210,7 @@ export class PartitionQueue {
     const { mayBeWritten, state, producer, receipts } = this.#batches[0]!;
     const sent = mayBeWritten || state === "inFlight" ? "maybe" : "no";
     const error = addContext(
-      `send to ${describeDestination(this)}`,
+      `send to ${describePartition(this)}`,
       cause,
       { topic, partition, sent },
       sent === "no" ? "The record was not written." : "It may have been written.",

@@ -72,7 +72,7 @@ export async function connectProducer(options: ProducerOptions): Promise<Produce
     const producer = new ProducerImpl(context, compression);
     await producer.start();
     return producer;
-  }) as Omit<Producer, symbol> as Producer;
+  });
 }
 
 function selectCompression(settings: ProducerSettings): Compression | undefined {

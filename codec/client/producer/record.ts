@@ -6,6 +6,7 @@ import { quote } from "../../protocol/wire/escape.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
+import { describePartition } from "../common/errors.ts";
 import type { StringEncoder } from "./string_encoder.ts";
 import type { ProducerRecord, RecordMetadata } from "./types.ts";
 
@@ -78,14 +79,6 @@ export function copyRecord(record: OutgoingRecord): OutgoingRecord {
   return { ...record, key: copy(record.key), value: copy(record.value), headers };
 }
 
-export function describeDestination(
-  { topic, partition }: Pick<ProducerRecord, "topic" | "partition">,
-): string {
-  return `topic ${JSON.stringify(topic)}${
-    partition === undefined ? "" : `, partition ${partition}`
-  }`;
-}
-
 /** Returns the error for a record that was not sent. */
 export function createRecordError(
   destination: Pick<ProducerRecord, "topic" | "partition">,
@@ -94,7 +87,7 @@ export function createRecordError(
   cause?: unknown,
 ): ClientError {
   const { topic, partition } = destination;
-  const message = `Cannot send to ${describeDestination(destination)}: ${problem}.`;
+  const message = `Cannot send to ${describePartition(destination)}: ${problem}.`;
   return new ClientError(message, { reason, topic, partition, cause });
 }
 

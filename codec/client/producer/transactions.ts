@@ -1,13 +1,18 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { ClientError } from "../client_error.ts";
-import { addContext, formatPartition, hasErrorCode, toClientError } from "../common/errors.ts";
+import {
+  addContext,
+  describePartition,
+  formatPartition,
+  hasErrorCode,
+  toClientError,
+} from "../common/errors.ts";
 import type { TransactionInput, TransactionOutcome } from "../common/transaction_input.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { ProducerContext } from "./context.ts";
 import type { TransactionCoordinator } from "./coordinator.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
-import { describeDestination } from "./record.ts";
 import type { Sender, SendPolicy } from "./sender.ts";
 import type { ProducerRecord, RecordMetadata, Transaction } from "./types.ts";
 
@@ -347,7 +352,7 @@ class OpenTransaction implements SendPolicy {
     const cause = queue?.batches[0]?.lastError;
     const message = [
       `The transaction has not finished within transactionTimeoutMs (${settings.transactionTimeoutMs} ms).`,
-      queue && `Records for ${describeDestination(queue)} are not acknowledged.`,
+      queue && `Records for ${describePartition(queue)} are not acknowledged.`,
       cause?.message,
     ].filter(Boolean).join(" ");
     const { topic, partition } = queue ?? {};

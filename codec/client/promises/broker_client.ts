@@ -1,6 +1,6 @@
 import { Metadata, type MetadataResponse } from "../../protocol/messages/metadata.ts";
 import { ClientError } from "../client_error.ts";
-import { describeTopicError, isFatalLookupError } from "../cluster/error_codes.ts";
+import { describeTopicError, getThrottleMs, isFatalLookupError } from "../cluster/error_codes.ts";
 import { createSendCommand } from "../connection/calls.ts";
 import { Connection, PHASES } from "../connection/connection.ts";
 import type {
@@ -261,11 +261,8 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
       const response = call.api.decodeResponse(body, apiVersion);
       addTopicNames(call.api, call.message, response, (id) => this.#topicNames.get(id));
       call.resolve(response);
-      if (apiVersion < (call.api.throttlesFrom ?? Infinity)) return;
-      const throttleMs = Object(response).throttleTimeMs;
-      if (Number.isFinite(throttleMs) && throttleMs > 0) {
-        this.driver.handle({ type: "throttle", throttleMs });
-      }
+      const throttleMs = getThrottleMs(call.api, apiVersion, response);
+      if (throttleMs > 0) this.driver.handle({ type: "throttle", throttleMs });
     } catch (error) {
       call.reject(error); // The framing is intact, so the connection stays usable.
     }

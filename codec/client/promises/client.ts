@@ -4,17 +4,25 @@ import { aNumber, validateOptions } from "../../protocol/options/validate.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import type { Route } from "../cluster/inputs.ts";
 import type { ConnectionAction } from "../connection/effects.ts";
-import type { Machine, Tick } from "../machine/machine.ts";
+import { type Machine, MAX_TIMEOUT_MS, type Tick } from "../machine/machine.ts";
 import { Driver, type MachineEvent } from "./driver.ts";
 import type { Failure } from "./errors.ts";
 import { EventHub } from "./event_hub.ts";
 import { AbortListeners, Call, Deadlines, estimateSize, Operation } from "./operation.ts";
-import { CALL_OPTIONS, type CallOptions, type ClientConfig, MAX_TIMEOUT_MS } from "./options.ts";
+import { CALL_OPTIONS, type CallOptions, type ClientConfig } from "./options.ts";
 
 /** Supports `await using`, if the compiler's libraries declare `Symbol.asyncDispose`. */
 export type AsyncDisposal = SymbolConstructor extends
   { readonly asyncDispose: infer S extends symbol } ? { readonly [K in S]: () => Promise<void> }
   : object;
+
+/** Lets `await using` close a client or a server. */
+export function makeDisposable<T extends { close(): Promise<void> }>(target: T): T & AsyncDisposal {
+  // Where the runtime lacks the symbol, compiled `await using` looks for the registered one.
+  const { asyncDispose = Symbol.for("Symbol.asyncDispose") } = Symbol as { asyncDispose?: symbol };
+  const disposal: object = { [asyncDispose]: () => target.close() };
+  return Object.assign(target, disposal as AsyncDisposal);
+}
 
 /** What a broker client and a cluster client have in common. */
 export interface Client<Event = unknown> extends AsyncDisposal {
@@ -121,8 +129,6 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
       (event) => this.#emit(event),
       () => this.update(),
     );
-    const { asyncDispose } = Symbol as { readonly asyncDispose?: symbol };
-    if (asyncDispose) Object.assign(this, { [asyncDispose]: () => this.close() });
   }
 
   /** Starts connecting, and resolves `operation` once calls can be made. */
@@ -144,7 +150,7 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
   async connect(signal: AbortSignal | undefined): Promise<this & AsyncDisposal> {
     try {
       await this.run("connect", signal, (operation) => this.startConnecting(operation));
-      return this as this & AsyncDisposal;
+      return makeDisposable(this);
     } catch (error) {
       await this.close();
       throw error;

@@ -28,6 +28,19 @@ export const aClock: Check = {
   test: (value) => aFunction.test(Object(value).nowMs) && aFunction.test(Object(value).schedule),
 };
 
+/** Resolves after `delayMs`, or as soon as the signal aborts. */
+export function sleep(clock: Clock, delayMs: number, signal?: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const wake = () => {
+      cancel();
+      signal?.removeEventListener("abort", wake);
+      resolve();
+    };
+    const cancel = clock.schedule(delayMs, wake);
+    signal?.addEventListener("abort", wake);
+  });
+}
+
 /** A timer for a deadline that changes often. It may fire early, but never late. */
 export class DeadlineTimer {
   readonly #clock: Clock;

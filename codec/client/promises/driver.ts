@@ -1,6 +1,7 @@
 import { isBytes } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
 import type { ConnectionAction, ConnectionState } from "../connection/effects.ts";
+import { getMessage } from "../machine/failure.ts";
 import type { CommandResult, Machine } from "../machine/machine.ts";
 import { startExchange } from "../sasl/mechanisms.ts";
 import { DeadlineTimer } from "./clock.ts";
@@ -232,13 +233,4 @@ export class Driver<Input, Event extends MachineEvent> {
 
 export function getGraceMs(latenessMs: number): number {
   return Math.min(Math.max(latenessMs, MIN_GRACE_MS), MAX_GRACE_MS);
-}
-
-/** Returns the message of any thrown value without throwing itself. */
-function getMessage(error: unknown): string {
-  try {
-    return error instanceof Error ? `${error.message}` : String(error);
-  } catch {
-    return "unknown error";
-  }
 }

@@ -1,3 +1,5 @@
+import type { Unnumbered } from "../machine/engine.ts";
+
 // A subscriber that falls further behind than these limits loses its oldest events.
 const MAX_BUFFERED_EVENTS = 1000;
 const MAX_BUFFERED_BYTES = 64 << 20;
@@ -17,10 +19,10 @@ export class EventHub<Event extends SequencedEvent> {
   #nextSeq = 0;
   #hasEnded = false;
 
-  emit(event: Event): void {
+  emit(event: Event | Unnumbered<Event>): void {
     const seq = this.#nextSeq++;
     if (this.#subscribers.size === 0) return;
-    const renumbered = { ...event, seq };
+    const renumbered = { ...event, seq } as Event;
     for (const subscriber of this.#subscribers) subscriber.push(renumbered);
   }
 

@@ -23,6 +23,7 @@ import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { socketDialer } from "../dialers/socket_dialer.ts";
 import type { TlsOptions } from "../dialers/tls.ts";
 import { workersDialer } from "../dialers/workers_dialer.ts";
+import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { settingError } from "../machine/settings.ts";
 import { getFileNote } from "../properties/file_note.ts";
 import type { Redirector } from "../redirect/decision.ts";
@@ -96,8 +97,6 @@ export interface CallOptions {
   readonly retries?: number;
 }
 
-/** The longest delay that `setTimeout` supports. */
-export const MAX_TIMEOUT_MS = 2_147_483_647;
 export const DEFAULT_API_TIMEOUT_MS = 60_000;
 
 export const aSignal: Check = /* @__PURE__ */ nullable({

@@ -3,6 +3,9 @@
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import type { FailureReason } from "../machine/failure.ts";
 
+/** The values of `RedirectInput.purpose`. */
+export const PURPOSES: readonly string[] = ["bootstrap", "broker", "coordinator", "controller"];
+
 /** A host and a TCP port. */
 export interface Endpoint {
   /** A host name or an IP address, without brackets. */

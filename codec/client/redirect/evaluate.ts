@@ -7,12 +7,13 @@ import {
   validateOptions,
 } from "../../protocol/options/validate.ts";
 import { resolveDecision, toInvalidReason } from "./candidates.ts";
-import type {
-  Endpoint,
-  RedirectDecision,
-  RedirectInput,
-  RedirectResult,
-  RedirectRules,
+import {
+  type Endpoint,
+  PURPOSES,
+  type RedirectDecision,
+  type RedirectInput,
+  type RedirectResult,
+  type RedirectRules,
 } from "./decision.ts";
 import { describeHost, type Host, parseHost, requireHost } from "./host.ts";
 import type { CompiledRule } from "./rule.ts";
@@ -57,7 +58,7 @@ export function explainRedirect(
     rack: nullable(aString),
     pod: nullable(aString),
     clusterId: nullable(aString),
-    purpose: oneOf("bootstrap", "broker", "coordinator", "controller"),
+    purpose: oneOf(...PURPOSES),
   });
   return rules.evaluate({
     ...describeHost(host),

@@ -2,6 +2,7 @@
 
 import { describeValue } from "../../protocol/options/validate.ts";
 import { quote } from "../../protocol/wire/escape.ts";
+import { PURPOSES } from "./decision.ts";
 import { compileGlob } from "./glob.ts";
 import { type Host, parsePort, requireHost, splitHostPort } from "./host.ts";
 import { RedirectProblem, type RuleIssues } from "./problem.ts";
@@ -49,7 +50,6 @@ const KEYS = [
   "stage",
   "all",
 ] as const;
-const PURPOSES = ["bootstrap", "broker", "coordinator", "controller"];
 const STAGES = ["name", "address"];
 const MATCH_ALL: Selector = { matches: () => true, samples: [{}] };
 /** The number of one-character labels in the longest DNS name. */

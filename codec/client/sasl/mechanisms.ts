@@ -1,4 +1,5 @@
 import { ClientError } from "../client_error.ts";
+import { getMessage } from "../machine/failure.ts";
 import type { SaslExchange } from "./authenticator.ts";
 import { isAuthenticator, type OAuthBearerOptions, type SaslOptions } from "./options.ts";
 import { startScram } from "./scram.ts";
@@ -30,7 +31,7 @@ async function getToken(options: OAuthBearerOptions, signal: AbortSignal): Promi
   try {
     token = await options.token(signal);
   } catch (error) {
-    throw new Error(`sasl.token() failed: ${error instanceof Error ? error.message : error}`);
+    throw new Error(`sasl.token() failed: ${getMessage(error)}`);
   }
   // RFC 6750 allows fewer characters, but validating the token is left to the broker.
   if (typeof token === "string" && /^[!-~]+$/.test(token)) return token;

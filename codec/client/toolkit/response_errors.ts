@@ -7,7 +7,7 @@ import type { Api } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import type { Client } from "../promises/client.ts";
-import { aClock, type Clock, systemClock } from "../promises/clock.ts";
+import { aClock, type Clock, sleep, systemClock } from "../promises/clock.ts";
 import { NOT_SENT } from "../promises/errors.ts";
 import { CALL_OPTIONS, type CallOptions, DEFAULT_API_TIMEOUT_MS } from "../promises/options.ts";
 
@@ -110,7 +110,7 @@ export async function callWithRetries<Req, Res extends object>(
     const delayMs = exponentialBackoff(attempts, RETRY_BACKOFF_MS, RETRY_BACKOFF_MAX_MS, random);
     // If too little time is left for another attempt, report these errors rather than a timeout.
     const hasTime = clock.nowMs() + delayMs + RETRY_BACKOFF_MS <= deadlineMs;
-    if (hasTime) await sleep(clock, delayMs, options.signal);
+    if (hasTime) await sleep(clock, delayMs, options.signal); // The next call reports an abort.
     remainingMs = Math.round(deadlineMs - clock.nowMs()); // A pause can make the sleep last longer.
     if (!hasTime || remainingMs < 1) {
       throw createError(
@@ -119,19 +119,6 @@ export async function callWithRetries<Req, Res extends object>(
       );
     }
   }
-}
-
-/** Resolves early if the signal is aborted. The next call then reports that. */
-function sleep(clock: Clock, delayMs: number, signal: AbortSignal | undefined): Promise<void> {
-  return new Promise((resolve) => {
-    const wake = () => {
-      cancel();
-      signal?.removeEventListener("abort", wake);
-      resolve();
-    };
-    const cancel = clock.schedule(delayMs, wake);
-    signal?.addEventListener("abort", wake);
-  });
 }
 
 /** Returns the errors of a response that mean that a part of the request failed. */

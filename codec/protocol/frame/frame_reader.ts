@@ -1,5 +1,6 @@
 import { OptionsError } from "../options/options_error.ts";
 import { anInteger, invalidOption, validateOptions } from "../options/validate.ts";
+import { toPlainBytes } from "../wire/bytes.ts";
 import type { DecodeError } from "../wire/errors.ts";
 import { formatByteCount } from "../wire/reader.ts";
 import { describeKind, isBytes } from "../wire/writer.ts";
@@ -73,8 +74,8 @@ export class FrameReader {
   private queueHead: QueuedChunk | undefined;
   private queueTail: QueuedChunk | undefined;
 
-  // The current frame. `#parts` holds its bytes from earlier chunks. Small parts are first
-  // collected in `#block`.
+  // The current frame. `parts` holds its bytes from earlier chunks. Small parts are first
+  // collected in `block`.
   private prefixLength = 0;
   private size = 0;
   private partsLength = 0;
@@ -129,7 +130,7 @@ export class FrameReader {
     if (this.ended) throw new TypeError("Cannot push a chunk after end()");
     if (this.error || chunk.length === 0) return;
     this.pushed += chunk.length;
-    const queued: QueuedChunk = { chunk: toPlainArray(chunk), length: chunk.length };
+    const queued: QueuedChunk = { chunk: toPlainBytes(chunk), length: chunk.length };
     if (this.queueTail) this.queueTail.next = queued;
     else this.queueHead = queued;
     this.queueTail = queued;
@@ -317,12 +318,6 @@ export class FrameReader {
     this.advance();
     return this.error = error;
   }
-}
-
-/** Returns a plain `Uint8Array` view, because `slice` on a Node `Buffer` does not copy. */
-function toPlainArray(chunk: Uint8Array): Uint8Array {
-  if (chunk.constructor === Uint8Array) return chunk;
-  return new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
 }
 
 function createDetachedError(): TypeError {

@@ -12,6 +12,7 @@ import {
   type ResponseHeader,
 } from "../messages/response-header.ts";
 import type { Api, ServerApi } from "../wire/api.ts";
+import { toDataView } from "../wire/bytes.ts";
 import type { Bytes } from "../wire/entry.ts";
 import { DecodeError, EncodeError } from "../wire/errors.ts";
 import { type DecodeOptions, formatByteCount, Reader, type TaggedField } from "../wire/reader.ts";
@@ -357,7 +358,7 @@ function checkFrame(frame: Uint8Array): DataView {
     throw new TypeError(`Cannot decode frame: expected Uint8Array, found ${describeKind(frame)}`);
   }
   if (frame.length < PREFIX) throw createTruncatedFrameError(0, undefined, frame.length);
-  const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
+  const view = toDataView(frame);
   const size = view.getInt32(0);
   const received = frame.length - PREFIX;
   if (size === received) return view;

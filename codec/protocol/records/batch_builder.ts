@@ -1,8 +1,10 @@
 // Builds a batch of magic 2 one record at a time, as a producer needs to. Unlike `encodeBatch`, it
 // does not validate its input.
 
+import { toDataView } from "../wire/bytes.ts";
 import type { BufferPool } from "./buffer_pool.ts";
-import { LOG_OVERHEAD, MAGIC_OFFSET, toDataView, TRANSACTIONAL, V2_HEADER_SIZE } from "./layout.ts";
+import { LOG_OVERHEAD, MAGIC_OFFSET, TRANSACTIONAL, V2_HEADER_SIZE } from "./layout.ts";
+import { sizeOfVarint } from "./varint.ts";
 import { finishBatch } from "./write_batch.ts";
 
 /** A record whose strings have been encoded. */
@@ -148,10 +150,4 @@ function sizeOfContent({ key, value, headers }: SerializedRecord): number {
 
 function sizeOfBytes(bytes: Uint8Array | null): number {
   return bytes === null ? 1 : sizeOfVarint(bytes.length) + bytes.length;
-}
-
-function sizeOfVarint(n: number): number {
-  let size = 1;
-  for (let limit = 64; n >= limit || n < -limit; limit *= 128) size++;
-  return size;
 }

@@ -1,5 +1,6 @@
 // Finds the next batch after a corrupt region of a log.
 
+import { toDataView } from "../wire/bytes.ts";
 import type { Batch } from "./batch.ts";
 import {
   computeChecksum,
@@ -7,7 +8,6 @@ import {
   MAGIC_OFFSET,
   MIN_LENGTHS,
   readChecksum,
-  toDataView,
 } from "./layout.ts";
 
 const MAX_WASTED_BYTES = 2 ** 28;

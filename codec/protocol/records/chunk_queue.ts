@@ -1,5 +1,6 @@
 // Presents a sequence of chunks as one stream of bytes.
 
+import { toDataView, toPlainBytes } from "../wire/bytes.ts";
 import { describeKind, isBytes } from "../wire/mod.ts";
 
 /** A chunk that comes after the current one. */
@@ -150,14 +151,8 @@ export class ChunkQueue {
 
   #setCurrent(bytes: Uint8Array, base: number): void {
     this.bytes = bytes;
-    this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    this.view = toDataView(bytes);
     this.at = 0;
     this.#base = base;
   }
-}
-
-/** Converts a Node.js `Buffer` to a plain `Uint8Array`, whose `subarray` is faster. */
-function toPlainBytes(chunk: Uint8Array): Uint8Array {
-  if (chunk.constructor === Uint8Array) return chunk;
-  return new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
 }

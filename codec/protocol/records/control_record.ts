@@ -1,5 +1,6 @@
 // Control records: transaction markers (KIP-98) and KRaft's own records (KIP-595).
 
+import { toDataView } from "../wire/bytes.ts";
 import { DecodeError, type DecodeOptions, type Registry } from "../wire/mod.ts";
 import type { LogRecord } from "./batch.ts";
 import { decodeAfterPrefix, readInt16Prefix, unknownTypeError } from "./prefixed.ts";
@@ -89,7 +90,7 @@ export function readControlType({ key }: Pick<LogRecord, "key">): number {
   if (key === null || key.length < 4) {
     throw malformed("at least 4 bytes", key === null ? "null" : `${key.length} bytes`);
   }
-  const view = new DataView(key.buffer, key.byteOffset, key.byteLength);
+  const view = toDataView(key);
   if (view.getInt16(0) < 0) throw malformed("version 0 or above", "a negative version");
   return view.getInt16(2);
 }

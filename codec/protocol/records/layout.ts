@@ -35,7 +35,3 @@ export function readChecksum(batch: DataView): number {
 export function computeChecksum(batch: Uint8Array): number {
   return batch[MAGIC_OFFSET] === 2 ? fastCrc32c(batch.subarray(21)) : crc32(batch, 16);
 }
-
-export function toDataView(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-}

@@ -1,5 +1,6 @@
 // Helpers for Kafka's internal records, whose keys and values start with a type or a version.
 
+import { toDataView } from "../wire/bytes.ts";
 import {
   DecodeError,
   type DecodeOptions,
@@ -10,7 +11,7 @@ import {
 /** Reads the int16 at the start of a key or value. `subject` and `field` name it in errors. */
 export function readInt16Prefix(subject: string, field: string, bytes: Uint8Array | null): number {
   if (bytes !== null && bytes.length >= 2) {
-    return new DataView(bytes.buffer, bytes.byteOffset).getInt16(0);
+    return toDataView(bytes).getInt16(0);
   }
   const found = bytes === null ? "null" : formatByteCount(bytes.length);
   const reason = bytes === null ? "null-not-allowed" : "truncated";

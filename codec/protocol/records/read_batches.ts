@@ -1,5 +1,6 @@
 // Splits bytes into batches and decodes their headers.
 
+import { toDataView } from "../wire/bytes.ts";
 import type { Batch } from "./batch.ts";
 import { checksumError, headerError, rangeError } from "./batch_error.ts";
 import {
@@ -15,7 +16,6 @@ import {
   MAGIC_OFFSET,
   MIN_LENGTHS,
   readChecksum,
-  toDataView,
   TRANSACTIONAL,
   V2_HEADER_SIZE,
 } from "./layout.ts";

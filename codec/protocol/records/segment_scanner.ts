@@ -1,11 +1,12 @@
 // Splits a log of any size into batches and the invalid regions between them.
 
+import { toDataView } from "../wire/bytes.ts";
 import { DecodeError, formatByteCount } from "../wire/mod.ts";
 import type { Batch } from "./batch.ts";
 import { checksumError, headerError } from "./batch_error.ts";
 import { BatchFinder } from "./batch_finder.ts";
 import type { ByteWindow } from "./byte_source.ts";
-import { LOG_OVERHEAD, MAGIC_END, MIN_LENGTHS, toDataView, V2_HEADER_SIZE } from "./layout.ts";
+import { LOG_OVERHEAD, MAGIC_END, MIN_LENGTHS, V2_HEADER_SIZE } from "./layout.ts";
 import { parseBatch, readBatchSize } from "./read_batches.ts";
 import type { SegmentWarningEvent } from "./segment_event.ts";
 

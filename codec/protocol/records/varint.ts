@@ -75,3 +75,10 @@ export function writeVarlong(w: Writer, x: bigint): void {
   for (; rest > 0xffff_ffffn; rest >>= 7n) w.bytes[w.reserve(1)] = Number(rest & 127n) | 128;
   writeUvarint(w, Number(rest));
 }
+
+/** Returns the size of a safe integer in its shortest encoding. */
+export function sizeOfVarint(n: number): number {
+  let size = 1;
+  for (let limit = 64; n >= limit || n < -limit; limit *= 128) size++;
+  return size;
+}

@@ -1,5 +1,6 @@
 // Writes record batches of magic 2.
 
+import { toDataView } from "../wire/bytes.ts";
 import { byteCount, isWellFormed } from "../wire/writer.ts";
 import {
   EMPTY,
@@ -20,10 +21,9 @@ import {
   DELETE_HORIZON,
   LOG_APPEND_TIME,
   LOG_OVERHEAD,
-  toDataView,
   TRANSACTIONAL,
 } from "./layout.ts";
-import { writeVarint, writeVarlong } from "./varint.ts";
+import { sizeOfVarint, writeVarint, writeVarlong } from "./varint.ts";
 
 const MAX_DELTA = 2_147_483_647n;
 
@@ -170,11 +170,6 @@ function writeVarBytes(w: Writer, key: string, x: Uint8Array | null): void {
   const n = checkLength(w, key, x);
   writeVarint(w, n);
   w.bytes.set(x, w.reserve(n));
-}
-
-/** Returns the size of `n` as a varint. */
-function sizeOfVarint(n: number): number {
-  return n < 64 ? 1 : n < 8_192 ? 2 : n < 1_048_576 ? 3 : n < 134_217_728 ? 4 : 5;
 }
 
 /**

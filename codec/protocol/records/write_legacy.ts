@@ -1,9 +1,10 @@
 // Writes legacy message sets (magic 0 and 1).
 
+import { toDataView } from "../wire/bytes.ts";
 import { CLASSIC, isBytes, writeInt64, writeNullableBytes, type Writer } from "../wire/mod.ts";
 import type { BatchInit } from "./batch.ts";
 import { crc32 } from "./crc32.ts";
-import { computeChecksum, LOG_OVERHEAD, toDataView } from "./layout.ts";
+import { computeChecksum, LOG_OVERHEAD } from "./layout.ts";
 import {
   checkLength,
   encodeCodec,

@@ -1,5 +1,5 @@
 import type { AcceptedSocket } from "../../platform/tcp_server.ts";
-import { toDataView } from "../../protocol/records/layout.ts";
+import { toDataView } from "../../protocol/wire/bytes.ts";
 import type { FakeSession } from "../fake_session.ts";
 import { serve } from "../serve.ts";
 import type { ReadScheduler } from "./read_scheduler.ts";

@@ -1,4 +1,4 @@
-import type { AsyncDisposal } from "../../client/promises/client.ts";
+import { type AsyncDisposal, makeDisposable } from "../../client/promises/client.ts";
 import { systemClock } from "../../client/promises/clock.ts";
 import { type AcceptedSocket, createTlsAcceptor } from "../../platform/tcp_server.ts";
 import {
@@ -21,7 +21,6 @@ import {
 } from "../fake_cluster.ts";
 import type { FakeSession } from "../fake_session.ts";
 import { type FakeNodeOptions, NODE_CHECKS } from "../node_options.ts";
-import { makeDisposable } from "./disposable.ts";
 import { ReadScheduler } from "./read_scheduler.ts";
 import { ConnectionMemory, serveSocket, type TrafficObserver } from "./serve_socket.ts";
 import { type Address, TcpListeners } from "./tcp_listeners.ts";

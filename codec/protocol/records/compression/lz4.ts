@@ -1,5 +1,6 @@
 // The LZ4 frame format: https://github.com/lz4/lz4/blob/dev/doc/lz4_Frame_format.md
 
+import { toDataView } from "../../wire/bytes.ts";
 import { findMatches } from "./matches.ts";
 import {
   borrowScratch,
@@ -12,7 +13,6 @@ import {
   readInt32LE,
   readUintLE,
   SHORT_COPY,
-  toDataView,
   writeUint32LE,
 } from "./output.ts";
 

@@ -132,10 +132,6 @@ export class OutputBuffer {
   }
 }
 
-export function toDataView(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-}
-
 /**
  * Copies `n` bytes in steps of eight, and so up to {@linkcode COPY_SLACK} more. For the short
  * literals and matches of snappy and LZ4, this is much faster than an exact copy. Ranges that

@@ -1,5 +1,6 @@
 // Snappy, either raw or in the chunked "xerial" framing of the snappy-java library.
 
+import { toDataView } from "../../wire/bytes.ts";
 import { findMatches } from "./matches.ts";
 import {
   borrowScratch,
@@ -11,7 +12,6 @@ import {
   OutputBuffer,
   readInt32LE,
   SHORT_COPY,
-  toDataView,
 } from "./output.ts";
 
 const SUBJECT = "snappy block";
