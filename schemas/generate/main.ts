@@ -1,6 +1,7 @@
 // The script behind `npm run generate`. With --check, it writes nothing, lists the files that are out
 // of date and exits with status 1 if there are any.
 
+import { existsSync } from "node:fs";
 import { generate } from "./generate.ts";
 
 /** Files in these folders are deleted if the generator no longer produces them. */
@@ -9,7 +10,9 @@ const GENERATED_FOLDERS = ["codec/protocol/messages", "codec/protocol/catalog"];
 const inputs = [...listFiles("schemas").filter((file) => file.endsWith(".json")), "deno.json"];
 const files = generate(new Map(inputs.map((file) => [file, Deno.readTextFileSync(file)])));
 const stale = [
-  ...[...files.keys()].filter((file) => readIfExists(file) !== files.get(file)),
+  ...[...files.keys()].filter((file) =>
+    !existsSync(file) || Deno.readTextFileSync(file) !== files.get(file)
+  ),
   ...GENERATED_FOLDERS.flatMap(listFiles).filter((file) =>
     file.endsWith(".ts") && !files.has(file)
   ),
@@ -29,15 +32,8 @@ for (const file of stale) {
 }
 console.log(`Generated ${files.size} files, ${stale.length} changed.`);
 
-function readIfExists(file: string): string | undefined {
-  try {
-    return Deno.readTextFileSync(file);
-  } catch {
-    return undefined;
-  }
-}
-
 function listFiles(folder: string): string[] {
+  if (!existsSync(folder)) return [];
   return [...Deno.readDirSync(folder)].flatMap(({ name, isDirectory }) =>
     isDirectory ? listFiles(`${folder}/${name}`) : [`${folder}/${name}`]
   );
