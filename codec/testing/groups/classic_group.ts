@@ -32,6 +32,7 @@ import {
   type Migration,
   truncate,
 } from "./group.ts";
+import { WorkBudget } from "./work_budget.ts";
 
 /** The first JoinGroup version in which a new member must first request an ID (KIP-394). */
 export const FIRST_MEMBER_ID_REQUIRED_VERSION = 4;
@@ -251,10 +252,12 @@ export class ClassicGroup {
   /** Returns those of `topics` that a member subscribes to, or may do so. */
   filterSubscribed(topics: readonly string[]): string[] {
     if (this.#protocolType !== CONSUMER_PROTOCOL_TYPE) return [];
+    const subscriptions = [...this.#members.values()].map((member) => this.#getMetadata(member));
+    new WorkBudget().spendOnDecoding(subscriptions);
     try {
-      const subscribed = new Set([...this.#members.values()].flatMap((member) => {
+      const subscribed = new Set(subscriptions.flatMap((bytes) => {
         // Kafka reads every version as version 0, so it does not notice if later fields are missing.
-        return decodeSubscription(this.#getMetadata(member).slice().fill(0, 0, 2)).topics;
+        return decodeSubscription(bytes.slice().fill(0, 0, 2)).topics;
       }));
       return topics.filter((topic) => subscribed.has(topic));
     } catch {

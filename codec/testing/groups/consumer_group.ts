@@ -130,8 +130,11 @@ export class ConsumerGroup {
   /** Takes over the members of a classic group, or returns why that is impossible. */
   upgrade({ generationId, members }: Migration, { cluster, nowMs }: Caller): string | undefined {
     this.#epoch = this.#assignmentEpoch = generationId;
+    const budget = new WorkBudget();
     for (const { groupInstanceId: instanceId, protocols, assignment, ...settings } of members) {
-      const subscription = tryDecode(decodeSubscription, [...protocols.values()][0]!);
+      const [metadata] = protocols.values();
+      budget.spendOnDecoding([metadata!, assignment]);
+      const subscription = tryDecode(decodeSubscription, metadata!);
       const assigned = tryDecode(decodeAssignment, assignment);
       if (!subscription || !assigned) return "the embedded consumer protocol is malformed";
       if (assigned.userData?.length) {
@@ -286,6 +289,7 @@ export class ConsumerGroup {
     if (needsId && !request.memberId) {
       return createJoinError(ErrorCode.MEMBER_ID_REQUIRED, memberId);
     }
+    new WorkBudget().spendOnDecoding([protocols[0]!.metadata]);
     const subscription = tryDecode(decodeSubscription, protocols[0]!.metadata);
     if (!subscription) return fail(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
 

@@ -1,5 +1,6 @@
 /** Takes well under a second. */
 const MAX_STEPS = 10_000_000;
+const STEPS_PER_BYTE = 4;
 
 /** Limits the time that one request spends on matching names and assigning partitions. */
 export class WorkBudget {
@@ -16,5 +17,10 @@ export class WorkBudget {
       "The request is too large for the fake cluster. Use a simpler regular expression, or " +
         "fewer members, topics, partitions or prefixed ACLs.",
     );
+  }
+
+  /** Accounts for decoding subscriptions or assignments, which the limits on a request miss. */
+  spendOnDecoding(messages: readonly Uint8Array[]): void {
+    for (const { length } of messages) this.spend(STEPS_PER_BYTE * length);
   }
 }

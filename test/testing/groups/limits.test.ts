@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { OffsetCommit } from "../../../codec/protocol/messages/offset-commit.ts";
+import { OffsetDelete } from "../../../codec/protocol/messages/offset-delete.ts";
 import { ClassicGroup } from "../../../codec/testing/groups/classic_group.ts";
 import { FakeBroker } from "../../../codec/testing/mod.ts";
 import { GroupHarness, topicId } from "./harness.ts";
@@ -59,6 +60,17 @@ describe("The group coordinator", () => {
       harness.beat("a", 0, { groupId, subscribedTopicRegex }).assignment?.topicPartitions;
     expect(() => subscribe("large", "(.*){1000}")).toThrow("too large for the fake cluster");
     expect(subscribe("small", ".*")).toHaveLength(200);
+  });
+
+  it("fails instead of decoding megabytes of subscriptions", () => {
+    const harness = new GroupHarness();
+    const protocols = [{ name: "range", metadata: new Uint8Array(3 << 20) }];
+    const groupId = "classic";
+    harness.join({ groupId, protocols });
+    expect(() => harness.call(OffsetDelete, { groupId, topics: [] })).toThrow("too large");
+    expect(() => harness.beat("a", 0, { groupId })).toThrow("too large");
+    harness.beat("a", 0);
+    expect(() => harness.join({ protocols })).toThrow("too large");
   });
 
   it("limits a classic group to 1,000 members, including those that have only an ID", () => {
