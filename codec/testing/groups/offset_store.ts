@@ -73,11 +73,11 @@ export class OffsetStore {
     }
   }
 
-  /** Returns whether an open transaction has an offset for this group and partition (KIP-447). */
-  isPending(groupId: string, topic: string, partition: number): boolean {
-    const key = toKey(topic, partition);
+  /** Returns the offsets that open transactions have staged for a group (KIP-447). */
+  listPending(groupId: string): CommittedOffset[] {
     return [...this.#groups.get(groupId) ?? []]
-      .some(([producerId, entries]) => producerId !== COMMITTED && entries.has(key));
+      .flatMap(([producerId, entries]) => producerId === COMMITTED ? [] : [...entries.values()])
+      .map((entry) => entry.committed);
   }
 
   /** Deletes the committed and pending offsets that match, of one group or by default of all. */

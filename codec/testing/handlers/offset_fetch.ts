@@ -46,10 +46,12 @@ function fetchOffsets(
     return { groupId, errorCode, topics: [] };
   }
 
+  const pending = requireStable ? cluster.offsets.listPending(groupId) : [];
+  const unstable = new Set(pending.map(({ topic, partition }) => `${topic}:${partition}`));
   const fetchOffset = (topic: string | undefined, partition: number) => {
     if (errorCode) return toResult(partition, errorCode);
     if (topic === undefined) return toResult(partition, ErrorCode.UNKNOWN_TOPIC_ID);
-    return requireStable && cluster.offsets.isPending(groupId, topic, partition)
+    return unstable.has(`${topic}:${partition}`)
       ? toResult(partition, ErrorCode.UNSTABLE_OFFSET_COMMIT)
       : toResult(partition, ErrorCode.NONE, cluster.offsets.get(groupId, topic, partition));
   };
