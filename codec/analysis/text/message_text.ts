@@ -17,6 +17,7 @@ import {
   isStruct,
   type Struct,
 } from "../event_fields.ts";
+import type { FieldName } from "./field_name.ts";
 import type { MessageContext } from "./field_tree.ts";
 import type { TextSettings } from "./layout.ts";
 import { formatOutline, formatPartitions, isEmptyArray } from "./outline.ts";
@@ -28,9 +29,13 @@ const MAX_NAMES = 3;
 const MAX_ERROR_MESSAGE_LENGTH = 1_000;
 
 /** The fields that `describeSubject` and `describeProblems` print. */
-const SUBJECT_FIELDS: ReadonlySet<string> = new Set([
-  ...["groupId", "generationId", "generationIdOrMemberEpoch", "throttleTimeMs"],
-  ...["transactionalId", "v3AndBelowTransactionalId"],
+const SUBJECT_FIELDS = new Set<FieldName>([
+  "groupId",
+  "generationId",
+  "generationIdOrMemberEpoch",
+  "throttleTimeMs",
+  "transactionalId",
+  "v3AndBelowTransactionalId",
 ]);
 
 const messageNames = /* @__PURE__ */ new Map<string, Readonly<Record<Direction, string>>>();

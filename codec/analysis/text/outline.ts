@@ -7,7 +7,8 @@ import type { RecordSet } from "../../capture/event.ts";
 import { formatCount, formatNumber } from "../../capture/format.ts";
 import { getTopicId, getTopicName, limitName, toName } from "../../capture/kafka/resources.ts";
 import type { FieldShape, StructShape } from "../../protocol/json/shape.ts";
-import { countRecords, getPartition, isStruct, MAX_DEPTH, type Struct } from "../event_fields.ts";
+import { countRecords, getPartition, isStruct, MAX_DEPTH } from "../event_fields.ts";
+import type { AnyStruct, FieldName } from "./field_name.ts";
 import {
   formatList,
   formatPrimitive,
@@ -23,12 +24,12 @@ interface OutlineContext extends MessageContext {
   /** The contents of its `records` fields. */
   readonly records?: readonly RecordSet[] | undefined;
   /** The fields that the caller prints itself. */
-  readonly omit?: ReadonlySet<string>;
+  readonly omit?: ReadonlySet<FieldName>;
 }
 
 /** An element of an array. The partitions of a topic are items of the array of topics. */
 interface Item {
-  readonly struct: Struct;
+  readonly struct: AnyStruct;
   readonly shape: StructShape | undefined;
   readonly topic: string | undefined;
   readonly partition: number | undefined;
@@ -36,7 +37,7 @@ interface Item {
 
 /** A field of a struct, and what its name implies for the outline. */
 interface Field {
-  readonly name: string;
+  readonly name: FieldName;
   readonly shape: FieldShape | undefined;
   readonly isKey: boolean;
   readonly isMinor: boolean;
@@ -59,32 +60,49 @@ const MAX_LISTED_VALUES = 8;
 const Rank = { KEY: 0, STRUCT: 1, OTHER: 2, MINOR: 3 } as const;
 
 /** The fields that are printed even if the line is full, like the arrays of structs. */
-const KEY_FIELDS = splitWords(`
-  acks brokerId clientSoftwareName clientSoftwareVersion committed generation groupState leaderId
-  mechanism mechanisms memberEpoch protocolName reason subscribedTopicNames subscribedTopicRegex
-  topicId topicNames topics transactionalIds`);
+// deno-fmt-ignore
+const KEY_FIELDS = new Set<FieldName>([
+  "acks", "brokerId", "clientSoftwareName", "clientSoftwareVersion", "committed", "generation",
+  "groupState", "leaderId", "mechanism", "mechanisms", "memberEpoch", "protocolName", "reason",
+  "subscribedTopicNames", "subscribedTopicRegex", "topicId", "topicNames", "topics",
+  "transactionalIds",
+]);
 
 /** The fields that come last at the top level, and are left out of the elements of an array. */
-const MINOR_FIELDS = splitWords(`
-  abortedTransactions clusterId commitTimestamp committedLeaderEpoch committedMetadata configSource
-  configType currentLeaderEpoch documentation features generationId incarnationId isDefault
-  isolationLevel keyType lastFetchedEpoch lastStableOffset leader logDirs logStartOffset maxBytes
-  maxNumOffsets memberId minBytes minVersionLevel partitionMaxBytes protocolType rack readOnly
-  rebalanceTimeoutMs replicaDirectoryId resourceType securityProtocol sessionId supportedFeatures
-  synonyms timeoutMs userData version`);
+// deno-fmt-ignore
+const MINOR_FIELDS = new Set<FieldName>([
+  "abortedTransactions", "clusterId", "commitTimestamp", "committedLeaderEpoch",
+  "committedMetadata", "configSource", "configType", "currentLeaderEpoch", "documentation",
+  "features", "generationId", "incarnationId", "isDefault", "isolationLevel", "keyType",
+  "lastFetchedEpoch", "lastStableOffset", "leader", "logDirs", "logStartOffset", "maxBytes",
+  "maxNumOffsets", "memberId", "minBytes", "minVersionLevel", "partitionMaxBytes", "protocolType",
+  "rack", "readOnly", "rebalanceTimeoutMs", "replicaDirectoryId", "resourceType",
+  "securityProtocol", "sessionId", "supportedFeatures", "synonyms", "timeoutMs", "userData",
+  "version",
+]);
 
 /** The fields that can be the label of an element, in order of preference. */
-const LABEL_FIELDS = [...splitWords(`
-  groupId transactionalId resourceName name key memberId user feature logDir entityName
-  subtopologyId`)];
-const NODE_ID_FIELDS = ["nodeId", "brokerId", "leaderId"];
+// deno-fmt-ignore
+const LABEL_FIELDS: readonly FieldName[] = [
+  "groupId", "transactionalId", "resourceName", "name", "key", "memberId", "user", "feature",
+  "logDir", "entityName", "subtopologyId",
+];
+const NODE_ID_FIELDS: readonly FieldName[] = ["nodeId", "brokerId", "leaderId"];
 
 /** The fields that a label or the list of errors already shows. */
-const TOPIC_LABEL_FIELD = /^(?:name|topic|topicName|topicId|partition|partitionI\w+|index)$/;
+// deno-fmt-ignore
+const TOPIC_LABEL_FIELDS = new Set<FieldName>([
+  "name", "topic", "topicName", "topicId", "partition", "index", "partitionId", "partitionIds",
+  "partitionIndex", "partitionIndexes",
+]);
 const ERROR_FIELD = /(?:^e|(?<!batchIndex)E)rror(?:Code|Message)$/;
 
 /** The arrays of topics that are printed without their field name, which adds no information. */
-const UNNAMED_LIST = /^(?:topics|topicData|responses|results\w*|topicResults|v3AndBelowTopics)$/;
+// deno-fmt-ignore
+const UNNAMED_LISTS = new Set<FieldName>([
+  "topics", "topicData", "responses", "results", "resultsByPartition", "resultsByTopicV3AndBelow",
+  "resultsByTransaction", "topicResults", "v3AndBelowTopics",
+]);
 
 /** A member ID ends with a UUID, whose first eight digits are enough to identify it. */
 const UUID_TAIL = /(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
@@ -98,7 +116,7 @@ const fieldsByShape = /* @__PURE__ */ new WeakMap<StructShape, (readonly Field[]
  * Returns the fields of a message in about `width` characters. Topics, addresses and the other key
  * fields may exceed it by a bounded amount. `…` marks omitted fields, other than minor ones.
  */
-export function formatOutline(message: Struct, context: OutlineContext, width: number): string {
+export function formatOutline(message: AnyStruct, context: OutlineContext, width: number): string {
   return new Outline(context).formatMessage(message, width);
 }
 
@@ -116,10 +134,10 @@ class Outline {
     }
   }
 
-  formatMessage(message: Struct, width: number): string {
+  formatMessage(message: AnyStruct, width: number): string {
     const { shape, version, omit } = this.#context;
     const address = formatAddress(message);
-    const hasFailed = Boolean(message["errorCode"]);
+    const hasFailed = Boolean(message.errorCode);
     const ranks: Field[][] = [[], [], [], []];
     for (const field of getFields(message, shape, version)) {
       const { name } = field;
@@ -161,7 +179,7 @@ class Outline {
   }
 
   /** Returns `name=value`, or `""` if the value has nothing to show. */
-  #formatField({ name, shape, isConsumerData }: Field, struct: Struct, width: number): string {
+  #formatField({ name, shape, isConsumerData }: Field, struct: AnyStruct, width: number): string {
     const value = struct[name];
     const special = formatSpecialField(name, value, struct);
     if (special !== undefined) return special;
@@ -184,7 +202,7 @@ class Outline {
       items,
       Math.max(width - name.length, name === "brokers" ? MIN_BROKER_LIST_WIDTH : 0),
     );
-    const isUnnamed = items[0]!.topic !== undefined && UNNAMED_LIST.test(name);
+    const isUnnamed = items[0]!.topic !== undefined && UNNAMED_LISTS.has(name);
     return isUnnamed || text === "" ? text : `${name}=[${text}]`;
   }
 
@@ -201,7 +219,7 @@ class Outline {
         continue;
       }
       const childShape = shape?.fields.find((field) => field.name === child)?.struct;
-      for (const element of struct[child] as readonly (Struct | number)[]) {
+      for (const element of struct[child] as readonly (AnyStruct | number)[]) {
         const isIndex = typeof element === "number";
         items.push({
           struct: isIndex ? {} : element,
@@ -225,7 +243,7 @@ class Outline {
       const label = findLabel(item);
       const details = this.#formatDetails(item, label?.fields, width - text.length);
       // The list of errors already names it.
-      if (details === "" && (item.struct["errorCode"] || label === undefined)) continue;
+      if (details === "" && (item.struct.errorCode || label === undefined)) continue;
 
       let entry = label?.text ?? "";
       if (details === "" && item.topic !== undefined && item.partition !== undefined) {
@@ -245,16 +263,16 @@ class Outline {
   }
 
   #isBarePartition(item: Item, topic: string): boolean {
-    return item.topic === topic && item.partition !== undefined && !item.struct["errorCode"] &&
+    return item.topic === topic && item.partition !== undefined && !item.struct.errorCode &&
       this.#formatDetails(item, undefined, 0) === "";
   }
 
   /** Returns the records of an item and its first fields, apart from those in its label. */
-  #formatDetails(item: Item, labelFields: readonly string[] | undefined, width: number): string {
+  #formatDetails(item: Item, labelFields: readonly FieldName[] | undefined, width: number): string {
     if (this.#depth === MAX_DEPTH) return "…";
     const { struct, shape, topic } = item;
     const records = this.#findRecords(item);
-    const hasFailed = Boolean(struct["errorCode"]);
+    const hasFailed = Boolean(struct.errorCode);
     let text = records ? formatRecords(records) : "";
     this.#depth++;
     for (const field of getFields(struct, shape, this.#context.version)) {
@@ -275,8 +293,12 @@ class Outline {
 }
 
 /** Returns the fields of a struct, apart from its records and errors. */
-function getFields(struct: Struct, shape: StructShape | undefined, version = 0): readonly Field[] {
-  if (shape === undefined || "consumerSubscription" in struct || "consumerAssignment" in struct) {
+function getFields(
+  struct: AnyStruct,
+  shape: StructShape | undefined,
+  version = 0,
+): readonly Field[] {
+  if (shape === undefined || struct.consumerSubscription || struct.consumerAssignment) {
     return classifyFields(struct, shape, version);
   }
   let byVersion = fieldsByShape.get(shape);
@@ -284,15 +306,20 @@ function getFields(struct: Struct, shape: StructShape | undefined, version = 0):
   return byVersion[version] ??= classifyFields(struct, shape, version);
 }
 
-function classifyFields(struct: Struct, shape: StructShape | undefined, version: number): Field[] {
-  return listFields(struct, shape, version)
-    .filter(([name, field]) => field?.type !== "records" && !ERROR_FIELD.test(name))
+function classifyFields(
+  struct: AnyStruct,
+  shape: StructShape | undefined,
+  version: number,
+): Field[] {
+  // The other names of an application's own schemas match no rule here, which is harmless.
+  const fields = listFields(struct, shape, version) as [FieldName, FieldShape?][];
+  return fields.filter(([name, field]) => field?.type !== "records" && !ERROR_FIELD.test(name))
     .map(([name, field]) => ({
       name,
       shape: field,
       isKey: KEY_FIELDS.has(name),
       isMinor: MINOR_FIELDS.has(name),
-      isInTopicLabel: TOPIC_LABEL_FIELD.test(name),
+      isInTopicLabel: TOPIC_LABEL_FIELDS.has(name),
       isConsumerData: name.startsWith("consumer"),
     }));
 }
@@ -305,9 +332,13 @@ function rankField({ isKey, isMinor }: Field, value: unknown): number {
 }
 
 /** Formats the few common fields for which the general rules give a poor result. */
-function formatSpecialField(name: string, value: unknown, struct: Struct): string | undefined {
+function formatSpecialField(
+  name: FieldName,
+  value: unknown,
+  struct: AnyStruct,
+): string | undefined {
   if (value === null) return name === "topics" ? "all topics" : undefined;
-  if (name === "timestamp" && !("offset" in struct)) {
+  if (name === "timestamp" && struct.offset === undefined) {
     return LIST_OFFSETS_TIMESTAMPS.get(value as bigint);
   }
   if (!Array.isArray(value) || !isStruct(value[0])) return undefined;
@@ -315,16 +346,16 @@ function formatSpecialField(name: string, value: unknown, struct: Struct): strin
   return name === "partitions" && isPartitionMetadata(value[0]) ? formatLeaders(value) : undefined;
 }
 
-function isPartitionMetadata(struct: Struct): boolean {
-  return "isrNodes" in struct;
+function isPartitionMetadata(struct: AnyStruct): boolean {
+  return struct.isrNodes !== undefined;
 }
 
 /** Returns the leader of each partition of a topic, such as `leaders=[1,2,1]`. */
-function formatLeaders(partitions: readonly Struct[]): string {
+function formatLeaders(partitions: readonly AnyStruct[]): string {
   const count = (list: unknown) => Array.isArray(list) ? list.length : 0;
-  const compare = (a: Struct, b: Struct) =>
-    Number(a["partitionIndex"]) - Number(b["partitionIndex"]);
-  const underReplicated = partitions.filter((p) => count(p["isrNodes"]) < count(p["replicaNodes"]));
+  const compare = (a: AnyStruct, b: AnyStruct) =>
+    Number(a.partitionIndex) - Number(b.partitionIndex);
+  const underReplicated = partitions.filter((p) => count(p.isrNodes) < count(p.replicaNodes));
   const isSorted = partitions.every((p, i) => i === 0 || compare(partitions[i - 1]!, p) <= 0);
   const leaders = (isSorted ? partitions : [...partitions].sort(compare))
     .slice(0, MAX_LISTED_VALUES).map(({ leaderId }) => leaderId === -1 ? "none" : `${leaderId}`);
@@ -335,8 +366,9 @@ function formatLeaders(partitions: readonly Struct[]): string {
 }
 
 /** Returns the field that lists a topic's partitions, unless they are summarised as in Metadata. */
-function findPartitionsField(topic: Struct): string | undefined {
-  for (const name in topic) {
+function findPartitionsField(topic: AnyStruct): FieldName | undefined {
+  let name: FieldName;
+  for (name in topic) {
     const value = topic[name];
     if (!Array.isArray(value) || !/partition/i.test(name)) continue;
     const [first] = value;
@@ -348,7 +380,7 @@ function findPartitionsField(topic: Struct): string | undefined {
 interface Label {
   readonly text: string;
   /** The fields that the text shows. */
-  readonly fields?: readonly string[];
+  readonly fields?: readonly FieldName[];
 }
 
 function findLabel({ struct, topic, partition }: Item): Label | undefined {
@@ -363,16 +395,16 @@ function findLabel({ struct, topic, partition }: Item): Label | undefined {
   const name = field === "memberId" ? fullName.replace(UUID_TAIL, "…") : fullName;
   if (address) return { text: `${name} at ${address.text}`, fields: [field, ...address.fields] };
   // A configuration entry, quota or feature level.
-  const valueField = "maxVersionLevel" in struct ? "maxVersionLevel" : "value";
+  const valueField = struct.maxVersionLevel === undefined ? "value" : "maxVersionLevel";
   if (struct[valueField] === undefined) return { text: name, fields: [field] };
   const value = formatPrimitive(valueField, struct[valueField], {});
   return { text: `${name}=${value}`, fields: [field, valueField] };
 }
 
 /** Returns the address in a struct, with the ID of its node if it has one: `1@kafka-1:9092`. */
-function formatAddress(struct: Struct): Required<Label> | undefined {
-  const host = toName(struct["host"]);
-  const port = struct["port"];
+function formatAddress(struct: AnyStruct): Required<Label> | undefined {
+  const host = toName(struct.host);
+  const port = struct.port;
   if (host === undefined || typeof port !== "number") return undefined;
   const address = `${host.includes(":") ? `[${formatName(host)}]` : formatName(host)}:${port}`;
   const idField = NODE_ID_FIELDS.find((name) => typeof struct[name] === "number");
@@ -404,14 +436,11 @@ function formatRecords(set: RecordSet): string {
   const { batches, path, partialBytes } = set;
   let text = formatRecordCount(countRecords([set]));
   // The batches of a Produce request do not have their offsets yet.
-  if (batches.length > 0 && path[0] !== "topicData") text += ` at ${formatBatchOffsets(batches)}`;
+  const isProduced = path[0] === ("topicData" satisfies FieldName);
+  if (batches.length > 0 && !isProduced) text += ` at ${formatBatchOffsets(batches)}`;
   if (partialBytes === undefined) return text;
   const partial = `a partial batch of ${formatCount(partialBytes, "byte")}`;
   return batches.length === 0 ? `only ${partial}` : `${text} and ${partial}`;
-}
-
-function splitWords(text: string): ReadonlySet<string> {
-  return new Set(text.trim().split(/\s+/));
 }
 
 /** Returns whether a value is an array without elements. */
