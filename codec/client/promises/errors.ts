@@ -18,7 +18,7 @@ const CHECK_LISTENER =
 const CHECK_REDIRECTOR = "Check the redirector option.";
 
 /** What the user can do about a failure. */
-const ADVICE: { readonly [Reason in ClientErrorReason]?: string } = {
+export const ADVICE: { readonly [Reason in ClientErrorReason]?: string } = {
   REDIRECT_REJECTED: CHECK_REDIRECTOR,
   REDIRECT_INVALID: CHECK_REDIRECTOR,
   REDIRECT_FAILED: "Check what the redirector function depends on.",

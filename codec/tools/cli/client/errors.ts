@@ -1,68 +1,77 @@
 // Rewords the library's errors for a shell user, who has flags and properties instead of options.
 
-import { ClientError } from "../../../client/client_error.ts";
+import { ClientError, type ClientErrorReason } from "../../../client/client_error.ts";
 import { CLUSTER_SETTINGS } from "../../../client/cluster/settings.ts";
 import { CONSUMER_SETTINGS } from "../../../client/consumer/options.ts";
 import type { Setting } from "../../../client/machine/settings.ts";
 import { PRODUCER_SETTINGS } from "../../../client/producer/options.ts";
+import { ADVICE } from "../../../client/promises/errors.ts";
 import { OptionsError } from "../../../protocol/options/options_error.ts";
 import { DecodeError, EncodeError } from "../../../protocol/wire/mod.ts";
 import { CliError, describeBug, ExitStatus } from "../errors.ts";
 
-const PHRASES: readonly (readonly [RegExp, string])[] = [
-  [
-    /\bthe (?:tls and sasl options|tls option|sasl option)\b/g,
-    "security.protocol in --command-config",
-  ],
-  [/\btls\.ca\b/g, "ssl.truststore.location"],
-  [/\btls\.cert\b/g, "ssl.keystore.certificate.chain"],
-  [/\btls\.key\b/g, "ssl.keystore.key"],
-  [/\btls\.passphrase\b/g, "ssl.key.password"],
-  [/, or (?:pass a token provider |set the partitioner option|set compressors\.).*/g, ""],
-  [/\badd a redirect rule\b/g, "add a --redirect rule"],
-  [/\bthe redirector option\b/g, "--redirect"],
-  [/\bincrease (?:the timeout|requestTimeoutMs)\b/g, "increase --timeout"],
-  [/Check the route against client\.view\(\)\./, "Check --node."],
-  [/ If it is safe to repeat, pass idempotent.*/, ""],
-  [/: the partitions are 0 to \d+\./, "$& Use --ignore-partition to choose one by key."],
-  [/\bcall seek\(\)/g, "use --partition and --offset"],
-  [/\bCall seek\(\)/g, "Use --partition and --offset"],
-  [
-    /The (?:producer|consumer|client) is closed\./,
-    "The command was stopped before that succeeded.",
-  ],
-  [/the application has not requested a record/, "standard output has not accepted a record"],
-];
-
-/** What to write for an option, if that is not simply its Kafka property. */
-const OPTION_NAMES: { readonly [option: string]: string } = {
-  bootstrapServers: "--bootstrap-server",
-  bootstrapControllers: "--bootstrap-controller",
-  connectTimeoutMs: "--connect-timeout",
-  socketConnectionSetupTimeoutMs: "--connect-timeout",
-  receiveMaxFrameBytes: "receive.max.frame.bytes in --command-config",
-  deliveryTimeoutMs: "--timeout",
-  groupId: "--group",
-  partitionAssignmentStrategy: "partition.assignment.strategy",
+/** Replaces the library's advice for a reason, where only a program could follow that. */
+const SHELL_ADVICE: typeof ADVICE = {
+  REDIRECT_REJECTED: "Check --redirect.",
+  DNS_FAILED: "Check the host name, or add a --redirect rule.",
+  UNREACHABLE: "Check the address and the network, or add a --redirect rule.",
+  REQUEST_TIMEOUT: "Check the broker, or increase --timeout.",
+  CALL_TIMEOUT: "Check the broker, or increase --timeout.",
+  NODE_GONE: "Check --node.",
+  OUTCOME_UNKNOWN: "",
 };
 
-const SETTINGS: { readonly [option: string]: Setting } = {
-  ...CLUSTER_SETTINGS,
-  ...PRODUCER_SETTINGS,
-  ...CONSUMER_SETTINGS,
+const SECURITY_PROTOCOL = "security.protocol in --command-config";
+const STOPPED = "The command was stopped before that succeeded.";
+
+/** Phrases that no property of an error identifies. A test checks that the library has each. */
+export const PHRASES: { readonly [phrase: string]: string } = {
+  "the tls and sasl options": SECURITY_PROTOCOL,
+  "the tls option": SECURITY_PROTOCOL,
+  "the sasl option": SECURITY_PROTOCOL,
+  "call seek()": "use --partition and --offset",
+  "Call seek()": "Use --partition and --offset",
+  "The client is closed.": STOPPED,
+  "The producer is closed.": STOPPED,
+  "The consumer is closed.": STOPPED,
+  "the application has not requested a record": "standard output has not accepted a record",
+  ", or pass a token provider or a mechanism of your own to readClientProperties(path, { sasl })":
+    "",
+  ", or set the partitioner option": "",
+  ", or set compressors.zstd": "",
 };
 
-/** A word in camel case, unless it is quoted like the name of a topic. */
-const OPTION_NAME = /(?<!")\b[a-z]+[A-Z]\w*\b(?!")/g;
+/** The flag for each option that has one, and otherwise its Kafka property. */
+const OPTION_NAMES = new Map([
+  ...Object.entries<Setting>({ ...CLUSTER_SETTINGS, ...PRODUCER_SETTINGS, ...CONSUMER_SETTINGS })
+    .map(([option, { property }]) => [option, property] as const),
+  ["bootstrapServers", "--bootstrap-server"],
+  ["bootstrapControllers", "--bootstrap-controller"],
+  ["connectTimeoutMs", "--connect-timeout"],
+  ["socketConnectionSetupTimeoutMs", "--connect-timeout"],
+  ["receiveMaxFrameBytes", "receive.max.frame.bytes in --command-config"],
+  ["deliveryTimeoutMs", "--timeout"],
+  ["groupId", "--group"],
+  ["partitionAssignmentStrategy", "partition.assignment.strategy"],
+  ["tls.ca", "ssl.truststore.location"],
+  ["tls.cert", "ssl.keystore.certificate.chain"],
+  ["tls.key", "ssl.keystore.key"],
+  ["tls.passphrase", "ssl.key.password"],
+]);
+
+/** A TLS option or a word in camel case, unless it is quoted like the name of a topic. */
+const OPTION_NAME = /(?<!")\b(?:tls\.\w+|[a-z]+[A-Z]\w*)\b(?!")/g;
 
 /** Returns the message of an error, with flags and properties in place of option names. */
 export function describeError({ message }: Error): string {
-  for (const [pattern, text] of PHRASES) message = message.replace(pattern, text);
-  return message.replace(
-    OPTION_NAME,
-    (name) =>
-      Object.hasOwn(SETTINGS, name) && (OPTION_NAMES[name] ?? SETTINGS[name]!.property) || name,
-  );
+  for (const [reason, advice] of Object.entries(SHELL_ADVICE)) {
+    message = message.replace(` ${ADVICE[reason as ClientErrorReason]}`, advice && ` ${advice}`);
+  }
+  for (const [phrase, text] of Object.entries(PHRASES)) message = message.replaceAll(phrase, text);
+  if (message.includes(": the partitions are 0 to ")) {
+    message += " Use --ignore-partition to choose one by key.";
+  }
+  return message.replace(OPTION_NAME, (name) => OPTION_NAMES.get(name) ?? name);
 }
 
 /** Throws an error of the library as one that the CLI prints. */
