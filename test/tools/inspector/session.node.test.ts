@@ -126,6 +126,24 @@ describe("A query", () => {
     expect(listRows(session, { filter: '"acks=-1 orders-2"' })).not.toEqual([]);
   });
 
+  it("evaluates a filter again after it was cancelled", async () => {
+    const filter = "topic==orders";
+    const phases: string[] = [];
+    let onDone = () => {};
+    const session = new Session(OPTIONS, ({ phase }) => {
+      if (phase !== phases.at(-1)) phases.push(phase);
+      if (phase === "done") onDone();
+    });
+    await session.read(new Blob([new Uint8Array(bytes)]));
+    listRows(session, { filter });
+    session.cancel();
+    listRows(session, { filter });
+    await new Promise<void>((resolve) => onDone = resolve);
+    expect(phases).toEqual(["reading", "done", "filtering", "done", "filtering", "done"]);
+    const expected = await listCliEvents(bytes, filter);
+    expect(listRows(session, { filter }).map(({ id }) => id)).toEqual(expected.map(({ id }) => id));
+  });
+
   it("changes its period without reading the file again", async () => {
     const filter = "topic==orders";
     let onDone = () => {};

@@ -1,7 +1,7 @@
 import { Diagnosis } from "../../../analysis/diagnosis/diagnosis.ts";
 import { formatVerdict } from "../../../analysis/diagnosis/format_diagnosis.ts";
 import { parseFilter } from "../../../analysis/filter/filter.ts";
-import { explainEmptyCapture, explainEmptyFilter } from "../../../analysis/summary/skipped.ts";
+import { explainEmptyCapture } from "../../../analysis/summary/skipped.ts";
 import { Summary } from "../../../analysis/summary/summary.ts";
 import type { CaptureSummary } from "../../../analysis/summary/types.ts";
 import type { CaptureStatistics } from "../../../capture/event.ts";
@@ -9,7 +9,7 @@ import { formatCount } from "../../../capture/format.ts";
 import { KeyLog } from "../../../capture/tls/key_log.ts";
 import { elapsedMs } from "../../../capture/time.ts";
 import { describesCluster } from "../../cli/pods/cluster_collector.ts";
-import { ALL_EVENTS, MIN_PERIOD_SECONDS, TABS } from "../protocol.ts";
+import { MIN_PERIOD_SECONDS, TABS } from "../protocol.ts";
 import type {
   AnnotatedByte,
   CanarySettings,
@@ -45,11 +45,12 @@ import { filterIndex, parseSearch, suggestEventFilters, suggestFieldFilters } fr
 import { describeError } from "./format.ts";
 import { buildGroupsReport } from "./groups.ts";
 import { LagHistory } from "./lag_history.ts";
+import { ListedRows } from "./listed_rows.ts";
 import { buildPodsReport, type ClusterScan, scanClusters } from "./pods.ts";
 import { describeRecord } from "./records.ts";
-import { RowList } from "./row_list.ts";
-import { getListedTime, isError } from "./rows.ts";
-import { SortedRows } from "./sorted_rows.ts";
+import type { RowList } from "./row_list.ts";
+import { getListedTime } from "./rows.ts";
+import type { SortedRows } from "./sorted_rows.ts";
 import {
   decodeSource,
   getSourceSize,
@@ -59,7 +60,7 @@ import {
   type Source,
 } from "./source.ts";
 import { buildSummaryReport } from "./summary.ts";
-import { buildTimeline, isInPeriod } from "./timeline.ts";
+import { buildTimeline } from "./timeline.ts";
 import { ExtendedFile } from "./tls.ts";
 
 const PROGRESS_INTERVAL_MS = 120;
@@ -70,8 +71,18 @@ const HEADERS_ONLY_NOTICE =
   "Only headers were decoded, so error codes, groups, topics and most findings are missing. " +
   'To see them, click Open…, set Decode to "Full messages" and apply the options.';
 
-/** Shared by all sessions, so that reopening a source also invalidates the page's cached rows. */
-let lastGeneration = 0;
+/**
+ * How far a source has been read. After `cancel`, it is `stopping` until the current chunk has been
+ * decoded. `closed` can follow any other state.
+ */
+type State = "reading" | "stopping" | "done" | "stopped" | "failed" | "closed";
+
+/** The evaluation of a filter. It is `running` while it reads the source again. */
+interface FilterRun {
+  state: "running" | "done" | "cancelled";
+  bytesRead: number;
+  readonly matches: number[];
+}
 
 /** An open source. It is read once into an index, which then serves the page's calls. */
 export class Session implements SessionApi {
@@ -87,30 +98,18 @@ export class Session implements SessionApi {
   readonly #tabs = new Set<Tab>(["events", "summary"]);
   #diagnosis = new Diagnosis();
   #lags = new LagHistory();
-  #allRows = new RowList(this.#index);
-  #query = ALL_EVENTS;
-  /** The rows that match the query's filter. They are kept while only the rest of it changes. */
-  #matches: number[] | undefined;
-  /** The rows that match the whole query, unless it matches all. */
-  #filteredRows: RowList | undefined;
-  /** Incremented to abort the filter that is being evaluated. */
-  #filterRun = 0;
-  #sort: Sort<EventColumn> | null = null;
-  /** Created on demand, and discarded when the rows change. */
-  #sortedRows: SortedRows | undefined;
+  readonly #list = new ListedRows(this.#index);
+  /** Absent without a filter. It is kept while only the rest of the query changes. */
+  #filter: FilterRun | undefined;
   #selected: DecodedEvent | undefined;
   #clusters: Promise<ClusterScan> | undefined;
-  #phase: Progress["phase"] = "reading";
+  #state: State = "reading";
   #bytesRead = 0;
   #totalBytes = 0;
-  #generation = ++lastGeneration;
   #lastReportTime = 0;
   #error: string | undefined;
   /** Why the source has no Kafka messages, if it has none. */
   #emptyReasons: readonly string[] = [];
-  #isStopped = false;
-  #isFilterCancelled = false;
-  #isClosed = false;
 
   constructor(options: ReadOptions, onProgress: (progress: Progress) => void) {
     this.#options = options;
@@ -124,19 +123,19 @@ export class Session implements SessionApi {
       if (this.#totalBytes === 0) throw new Error("The file is empty.");
       this.#source = await loadSource(data, this.#onRead, (problem) => this.#error = problem);
       for (const keyLog of keyLogs) await this.#addKeyLog(keyLog);
-      if (!this.#isStopped) await this.#buildIndex();
-      if (!this.#isStopped && this.#hasLateKeys()) {
+      if (this.#state === "reading") await this.#buildIndex();
+      if (this.#state === "reading" && this.#hasLateKeys()) {
         await this.#addKeyLog(new Blob([this.#source]));
         await this.#buildIndex();
       }
     } catch (error) {
-      this.#phase = "failed";
+      this.#state = "failed";
       this.#error = describeError(error);
-      this.#allRows.update(true);
       return this.#report();
     }
-    this.#phase = this.#isStopped ? "stopped" : "done";
-    if (!this.#isStopped) this.#bytesRead = this.#totalBytes;
+    if (this.#state === "closed") return;
+    this.#state = this.#state === "stopping" ? "stopped" : "done";
+    if (this.#state === "done") this.#bytesRead = this.#totalBytes;
     const settings = {
       ports: "the option Broker ports",
       keyLog: "a key log file dropped on this page",
@@ -147,33 +146,34 @@ export class Session implements SessionApi {
     for (const { address, nodeId } of summary?.brokers ?? []) {
       if (nodeId !== undefined) this.#index.nodeIds.set(address, nodeId);
     }
-    this.#startFiltering();
-    this.#listMatches();
+    this.#startFiltering(this.#list.query.filter);
+    this.setQuery(this.#list.query);
   }
 
   /** Stops all work on the source. */
   close(): void {
-    this.#isClosed = true;
-    this.cancel();
+    this.#state = "closed";
+    this.#cancelFilter();
   }
 
   cancel(): void {
-    if (this.#phase === "reading") this.#isStopped = true;
-    if (this.#phase === "filtering") this.#isFilterCancelled = true;
-    this.#stopFiltering();
+    if (this.#state === "reading") this.#state = "stopping";
+    this.#cancelFilter();
+    this.#report();
   }
 
   setQuery(query: Query): void {
     parseSearch(query.filter); // Throws before any state changes.
-    const hasNewFilter = query.filter !== this.#query.filter || this.#isFilterCancelled;
-    this.#query = query;
-    if (hasNewFilter) this.#startFiltering();
-    this.#listMatches();
+    if (query.filter !== this.#list.query.filter || this.#filter?.state === "cancelled") {
+      this.#startFiltering(query.filter);
+    }
+    this.#list.setQuery(query, this.#filter?.matches);
+    this.#report();
   }
 
   setSort(sort: Sort<EventColumn> | null): void {
-    this.#sort = sort;
-    this.#invalidateRows();
+    this.#list.setSort(sort);
+    this.#report();
   }
 
   getRows(position: number, count: number): EventRow[] {
@@ -186,9 +186,8 @@ export class Session implements SessionApi {
   }
 
   expandRun(position: number): void {
-    if (this.#filteredRows) return; // A filtered list has no collapsed runs.
-    this.#allRows = this.#allRows.withExpandedRun(this.#rows.getRow(position));
-    this.#invalidateRows();
+    this.#list.expandRun(this.#rows.getRow(position));
+    this.#report();
   }
 
   async selectEvent(id: number, version?: number): Promise<EventDetails> {
@@ -281,7 +280,7 @@ export class Session implements SessionApi {
     // The diagnosis would blame the capture for the bodies that the user chose to skip.
     const findings = this.#diagnosis.read()
       .filter(({ kind }) => !hasSkippedBodies || kind !== "incomplete-capture");
-    const isPartial = this.#isStopped || this.#error !== undefined;
+    const isPartial = this.#state === "stopped" || this.#error !== undefined;
     const verdict = [
       ...isPartial ? ["Only a part of the file was read."] : [],
       ...hasSkippedBodies
@@ -301,18 +300,20 @@ export class Session implements SessionApi {
 
   async getPods(canary: CanarySettings | null): Promise<PodsReport> {
     if (this.#phase === "reading") throw new Error("The file is still being read.");
-    const end = this.#isStopped ? this.#bytesRead : this.#totalBytes;
-    const onRead = (bytesRead: number) => !this.#isClosed && bytesRead < end;
+    const end = this.#state === "stopped" ? this.#bytesRead : this.#totalBytes;
+    const onRead = (bytesRead: number) => this.#state !== "closed" && bytesRead < end;
     this.#clusters ??= scanClusters(this.#source, this.#options, onRead);
     return buildPodsReport(await this.#clusters, canary);
   }
 
+  get #phase(): Progress["phase"] {
+    if (this.#filter?.state === "running") return "filtering";
+    if (this.#state === "stopping") return "reading";
+    return this.#state === "closed" ? "stopped" : this.#state;
+  }
+
   get #rows(): RowList | SortedRows {
-    const rows = this.#filteredRows ?? this.#allRows;
-    if (!this.#sort) return rows;
-    const isGrowing = this.#phase === "reading" || this.#phase === "filtering";
-    if (isGrowing) return new RowList(this.#index);
-    return this.#sortedRows ??= new SortedRows(this.#index, rows, this.#sort);
+    return this.#list.get(this.#phase === "reading" || this.#phase === "filtering");
   }
 
   get #timing(): Timing | undefined {
@@ -350,7 +351,7 @@ export class Session implements SessionApi {
 
   async #addKeyLog(file: Blob): Promise<void> {
     const keyLog = this.#options.keyLog ?? new KeyLog();
-    for await (const chunk of readChunks(file, () => !this.#isStopped)) keyLog.push(chunk);
+    for await (const chunk of readChunks(file, () => this.#state === "reading")) keyLog.push(chunk);
     keyLog.push("\n");
     this.#options = { ...this.#options, keyLog };
   }
@@ -366,9 +367,8 @@ export class Session implements SessionApi {
     const file = typeof this.#source === "string" ? undefined : new ExtendedFile(this.#source);
     this.#file = file;
     this.#connections = new ConnectionTracker();
-    this.#generation = ++lastGeneration;
     this.#index = new EventIndex(isText);
-    this.#allRows = new RowList(this.#index);
+    this.#list.setIndex(this.#index);
     this.#totalBytes = getSourceSize(this.#source);
     const keepRaw = isText ? "always" : "on-error";
     const store = file && { storePlaintext: (bytes: Uint8Array) => file.append(bytes) };
@@ -403,113 +403,75 @@ export class Session implements SessionApi {
   readonly #onRead: ReadListener = (bytesRead) => {
     this.#bytesRead = bytesRead;
     this.#reportIfDue();
-    return !this.#isStopped;
+    return this.#state === "reading";
   };
 
-  #startFiltering(): void {
-    this.#stopFiltering();
-    this.#isFilterCancelled = false;
-    const { filter } = this.#query;
-    this.#matches = filter.trim() === "" ? undefined : [];
+  #startFiltering(expression: string): void {
+    this.#cancelFilter();
+    this.#filter = undefined;
+    if (expression.trim() === "") return;
     // While the source is being read, nothing matches. `read` applies the filter at the end.
-    if (!this.#matches || this.#phase === "reading") return;
-    const matches = filterIndex(this.#index, filter);
-    if (matches) this.#matches = matches;
-    else void this.#filterSource(filter, this.#matches);
-  }
-
-  /** Lists the matches of the filter that also meet the other conditions of the query. */
-  #listMatches(): void {
-    const { period, isErrorsOnly } = this.#query;
-    const matches = this.#matches;
-    this.#filteredRows = matches || period || isErrorsOnly ? new RowList(this.#index) : undefined;
-    const count = this.#filteredRows ? (matches ?? this.#index).length : 0;
-    for (let i = 0; i < count; i++) this.#listMatch(matches?.[i] ?? i);
-    this.#invalidateRows();
-  }
-
-  #listMatch(row: number): void {
-    const { period, isErrorsOnly } = this.#query;
-    if (period && !isInPeriod(this.#index, row, period)) return;
-    if (!isErrorsOnly || isError(this.#index, row)) this.#filteredRows!.add(row);
+    const matches = this.#phase === "reading" ? [] : filterIndex(this.#index, expression);
+    this.#filter = { state: matches ? "done" : "running", bytesRead: 0, matches: matches ?? [] };
+    if (!matches) void this.#filterSource(expression, this.#filter);
   }
 
   /** Evaluates a filter by decoding the source again, which yields the same events in order. */
-  async #filterSource(expression: string, matches: number[]): Promise<void> {
-    this.#phase = "filtering";
-    const run = this.#filterRun;
-    const isCurrent = () => run === this.#filterRun;
+  async #filterSource(expression: string, run: FilterRun): Promise<void> {
     const onRead = (bytesRead: number) => {
-      if (isCurrent()) this.#onRead(bytesRead);
-      return isCurrent();
+      run.bytesRead = bytesRead;
+      if (run.state === "running") this.#reportIfDue();
+      return run.state === "running";
     };
     try {
       const filter = parseFilter(expression, { statistics: { start: this.#index.startTime } });
       const options = { ...this.#options, keepRaw: "on-error", records: "internal" } as const;
       let row = 0;
       for await (const event of decodeSource(this.#source, options, onRead)) {
-        if (!isCurrent() || row >= this.#index.length) break;
+        if (run.state !== "running" || row >= this.#index.length) break;
         if (event.id !== this.#index.columns.id.get(row)) continue; // A record that is not listed.
         if (filter(event)) {
-          matches.push(row);
-          this.#listMatch(row);
+          run.matches.push(row);
+          this.#list.addMatch(row);
         }
         row++;
       }
     } catch (error) {
       this.#error = describeError(error);
     }
-    if (isCurrent()) this.#stopFiltering();
-  }
-
-  #stopFiltering(): void {
-    this.#filterRun++;
-    if (this.#phase !== "filtering") return;
-    this.#phase = this.#isStopped ? "stopped" : "done";
-    this.#bytesRead = this.#totalBytes;
+    if (run.state !== "running") return;
+    run.state = "done";
     this.#report();
   }
 
-  #invalidateRows(): void {
-    this.#sortedRows = undefined;
-    this.#generation = ++lastGeneration;
-    this.#report();
+  #cancelFilter(): void {
+    if (this.#filter?.state === "running") this.#filter.state = "cancelled";
   }
 
   /** Limits the rate of progress messages, but reports the first rows without delay. */
   #reportIfDue(): void {
-    const hasFirstRows = this.#allRows.length === 0 && this.#index.stableLength > 0;
     const isDue = performance.now() - this.#lastReportTime >= PROGRESS_INTERVAL_MS;
-    if (hasFirstRows || isDue) this.#report();
-  }
-
-  #explainEmptyList(): readonly string[] {
-    const events = this.#index.length;
-    const isFilteredOut = this.#filteredRows?.length === 0 && events > 0 && this.#phase === "done";
-    if (!isFilteredOut) return this.#emptyReasons;
-    const { period, isErrorsOnly } = this.#query;
-    const reason = this.#matches?.length === 0
-      ? explainEmptyFilter(events)
-      : `There are no ${this.#matches ? "matching " : ""}${isErrorsOnly ? "errors" : "events"}${
-        period ? " in this period" : ""
-      }.`;
-    return [...this.#emptyReasons, reason];
+    if (this.#list.hasFirstRows || isDue) this.#report();
   }
 
   #report(): void {
+    const phase = this.#phase;
     this.#lastReportTime = performance.now();
-    this.#allRows.update(this.#phase === "done" || this.#phase === "stopped");
+    this.#list.update(phase !== "reading");
     this.#onProgress({
-      phase: this.#phase,
-      bytesRead: this.#bytesRead,
+      phase,
+      bytesRead: phase === "filtering" ? this.#filter!.bytesRead : this.#bytesRead,
       totalBytes: this.#totalBytes,
       eventCount: this.#index.length,
       timing: this.#timing,
       tabs: TABS.filter((tab) => this.#tabs.has(tab)),
       rowCount: this.#rows.length,
-      generation: this.#generation,
+      generation: this.#list.generation,
       error: this.#error,
-      emptyNotice: this.#explainEmptyList(),
+      emptyNotice: [
+        ...this.#emptyReasons,
+        ...phase === "done" ? this.#list.explainEmpty(this.#filter?.matches) : [],
+      ],
     });
   }
 }
