@@ -249,16 +249,20 @@ export class Accumulator implements QueueOwner {
     const { clock, settings } = context;
     const getDeadlineMs = () => topic.waiting[0]?.deadlineMs ?? clock.nowMs() + settings.maxBlockMs;
     let error = createMetadataTimeout();
+    let failedAtMs = clock.nowMs();
     for (let failures = 0; needsMetadata(topic); failures++) {
       try {
         // A request outlasts the records that expire, or a steady stream of them would end each one.
         const loading = this.#loadMetadata(topic);
         while (!await context.waitFor(loading, getDeadlineMs())) {
+          // The previous error may be out of date, such as that of a topic that was being created.
+          if (context.findConnectionFailure(failedAtMs)) error = createMetadataTimeout();
           this.#failWaiting(topic, error, clock.nowMs());
         }
         this.#enqueueWaiting(topic);
       } catch (thrown) {
         error = toClientError(thrown);
+        failedAtMs = clock.nowMs();
         const delayMs = context.getBackoffMs(failures);
         this.#failWaiting(topic, error, isTransient(error) ? clock.nowMs() + delayMs : Infinity);
         if (!needsMetadata(topic)) break;

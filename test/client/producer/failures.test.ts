@@ -533,4 +533,22 @@ describe("a record for a broker that cannot be reached", () => {
       }),
     );
   }
+
+  it(
+    "does not blame a new topic if the brokers have become unreachable since it was created",
+    withProducer({
+      deliveryTimeoutMs: 3_000,
+      connectTimeoutMs: 300,
+      cluster: { defaultConfigs: { "auto.create.topics.enable": "true" } },
+    }, async (t) => {
+      const events = t.producer.events();
+      const failure = catchError(t.producer.send({ topic: "new", value: "a" }));
+      for await (const event of events) if (event.type === "retrying") break;
+      for (const id of [1, 2, 3]) t.network.listener(`broker-${id}:9092`).mode = "blackHole";
+      for (const socket of t.network.listOpenSockets()) socket.cut();
+      const error = await failure;
+      expect(error).toMatchObject({ sent: "no", lastFailure: "CONNECT_TIMEOUT" });
+      expect(error.message).not.toContain("UNKNOWN_TOPIC_OR_PARTITION");
+    }),
+  );
 });
