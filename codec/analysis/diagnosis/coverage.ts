@@ -32,7 +32,7 @@ export function listCoverage(
 
   const isEmpty = responses.count === 0 && "no responses";
   const isShort = responses.duration < MIN_STALL_SECONDS &&
-    `the traffic lasts under ${MIN_STALL_SECONDS} s`;
+    `the responses span under ${MIN_STALL_SECONDS} s`;
   const lacksOffsets = cluster.isAmbiguous
     ? "the capture has several clusters"
     : consumers === 0 && "no consumer's offsets were seen";

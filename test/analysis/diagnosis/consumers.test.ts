@@ -265,6 +265,16 @@ describeCases("a consumer that stops committing", {
     "warning stuck-consumer: Group g has no consumer left for orders-0…sent nothing for 15.5 s",
   ],
   "is not gone before that": [(s) => idle(2, { end: 116 })(s.lastUntil(17.5))],
+  "has left records that it had fetched, as after a crash": [
+    (s) => start(s.lastUntil(30)).fetch(1, 100, 105).commit(1.1, 102).leave(1.2),
+    "info stuck-consumer: Group g has stopped before the end of orders-0…stayed at offset 102",
+  ],
+  "may leave records for a moment, as in a restart": [
+    (s) => start(s.lastUntil(10)).fetch(1, 100, 105).commit(1.1, 102).leave(1.2),
+  ],
+  "may leave when it has committed everything": [
+    (s) => start(s.lastUntil(30)).fetch(1, 100, 105).commit(1.1, 105).leave(1.2),
+  ],
   "may leave when it has read everything": [(s) => idle(2, { end: 115 })(s.lastUntil(30))],
   "is not gone if its coordinator is not captured": [
     (s) => new Consumer(s.lastUntil(30)).fetchOffset(0.2, 100).fetch(1, 100, 105, { end: 200 }),

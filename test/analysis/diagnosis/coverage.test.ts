@@ -56,7 +56,7 @@ describe("Diagnosis.examined", () => {
   const cases: Record<string, [Stage, ...string[]]> = {
     "a short capture": [
       all(consume(14.9), (s) => s.lastUntil(60)),
-      "stalls, growing lag, open transactions, latency and waste (the traffic lasts under 15 s)",
+      "stalls, growing lag, open transactions, latency and waste (the responses span under 15 s)",
       KEYS,
     ],
     "a consumer without a group": [
@@ -67,7 +67,7 @@ describe("Diagnosis.examined", () => {
     ],
     "a short capture of it": [
       (s) => new Consumer(s.bootstrap()).fetch(1, 0, 0),
-      "stalls, growing lag, open transactions, latency and waste (the traffic lasts under 15 s)",
+      "stalls, growing lag, open transactions, latency and waste (the responses span under 15 s)",
       "the rebalances of groups (no member was seen)",
       KEYS,
     ],

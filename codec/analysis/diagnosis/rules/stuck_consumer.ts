@@ -87,6 +87,12 @@ const SYMPTOMS = {
     advice: "Check whether the consumer's process or thread has died. It keeps its partitions " +
       "for session.timeout.ms. If the group has members on other hosts, capture on its coordinator.",
   },
+  "left": {
+    problem: "has stopped before the end of",
+    advice:
+      "Unless the consumer was stopped on purpose, look in the application's log for an error " +
+      "on the record at that offset.",
+  },
 } as const;
 
 interface Problem extends Pick<Report, "severity" | "detail"> {
@@ -284,6 +290,8 @@ function findStall(
       `The log ends at ${formatNumber(log.endOffset ?? offset)}. Client ${client} ` +
       (symptom === "gone"
         ? `has sent nothing for ${formatDuration(now - until)}.`
+        : symptom === "left"
+        ? "has left the group."
         : symptom === "same-commit" || symptom === "last-record"
         ? `committed the same offset again ${formatTimes(sameCommits.count)}.`
         : `was running, and had fetched up to ${formatNumber(progress.position ?? offset)}.`),
@@ -309,7 +317,9 @@ function findStall(
   const aliveUntil = member.rebalancedAt > history.lastId ? member.groupLastSeen : until;
   const isGone = member.groupLastSeen > 0 &&
     now - Math.max(aliveUntil, lastSeen) >= MIN_STALL_SECONDS;
-  return isGone && isBehind ? create("gone", "warning", now) : undefined;
+  if (!isGone) return undefined;
+  if (isBehind) return create("gone", "warning", now);
+  return member.hasLeft && committed !== undefined ? create("left", "info", now) : undefined;
 }
 
 function describe(problems: Problem[]): Report {
@@ -338,7 +348,7 @@ function describe(problems: Problem[]): Report {
     needsEveryMessage: true,
     explains: isLoop
       ? [`restarts ${group}`, `client ${formatName(progress.clientId!)}`]
-      : symptom === "uncommitted"
+      : symptom === "uncommitted" || symptom === "left"
       ? []
       : [`stall ${group}`],
     symptomOf: [
