@@ -190,7 +190,8 @@ function formatFieldDetails(field: FieldSpec): string {
   return details.join(", ");
 }
 
-function describeDefault(given: Default): string {
+/** Returns a default value as people read it, such as `-1`, `"text"`, `null` or `empty`. */
+export function describeDefault(given: Default): string {
   if (given.kind !== "value") return given.kind;
   const { value } = given;
   if (typeof value === "string") return JSON.stringify(value);

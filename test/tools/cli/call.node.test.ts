@@ -250,8 +250,8 @@ describe("kafka-wire call", () => {
     expect(out).toContain("Metadata has API key 3 and versions 0-13.");
     expect(splitLines(out).filter((line) => /^ {2,4}\w+ \(/.test(line)).slice(0, 3)).toEqual([
       "  topics (object[] or null, required)",
-      "    topicId (uuid, versions 10-13)",
-      "    name (string or null)",
+      '    topicId (uuid, versions 10-13, default "AAAAAAAAAAAAAAAAAAAAAA")',
+      "    name (string or null, default null)",
     ]);
     expect((await runCli(["call", "Produce", "-h"])).out)
       .toMatch(/acks \(int16, required\)\n +When the leader responds/);

@@ -291,11 +291,13 @@ describe("kafka-wire consume", () => {
     const { printed, stop } = follow("--topic orders --from-beginning");
     await eventually(() => expect(printed.out).toBe("a\n"));
     cluster.stop(1);
-    await eventually(() => expect(printed.err).toContain("No broker is reachable."));
+    await eventually(() =>
+      expect(printed.err).toMatch(/No broker is reachable.* Last failure: .*127\.0\.0\.1/)
+    );
     cluster.start(1);
     cluster.appendRecords("orders", ["b"]);
     await eventually(() => expect(printed.out).toBe("a\nb\n"));
-    expect(printed.err).toContain("Connected again.");
+    expect(printed.err).toContain("Connected to 127.0.0.1");
     await stop();
   });
 

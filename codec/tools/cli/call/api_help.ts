@@ -1,3 +1,4 @@
+import { describeDefault } from "../../../../schemas/generate/emit_types.ts";
 import { parseMessages } from "../../../../schemas/generate/generate.ts";
 import type { MessageSpec, StructSpec } from "../../../../schemas/generate/spec.ts";
 import { structName } from "../../../../schemas/generate/types.ts";
@@ -32,11 +33,14 @@ function formatFields(
   shape: StructShape,
   indent: string,
 ): string[] {
-  return struct.fields.flatMap(({ type, about }, i) => {
+  return struct.fields.flatMap(({ type, about, whenOmitted, default: fallback }, i) => {
     const field = shape.fields[i]!;
     const nested = message.structs.get(structName(type) ?? "");
+    const ifOmitted = field.required
+      ? "required"
+      : `default ${describeDefault(whenOmitted ?? fallback)}`;
     return [
-      `${indent}${field.name} (${formatDetails(field, message)})`,
+      `${indent}${field.name} (${formatDetails(field, message)}, ${ifOmitted})`,
       wrapText(`${indent}    `, about),
       ...nested ? formatFields(message, nested, field.struct!, `${indent}  `) : [],
     ];
@@ -49,7 +53,6 @@ function formatDetails(field: FieldShape, { validVersions }: MessageSpec): strin
   return [
     `${type === "struct" ? "object" : type}${array ? "[]" : ""}${nullable ? " or null" : ""}`,
     !isInAllVersions && formatVersions(lowest, Math.min(highest, validVersions.highest)),
-    field.required ? "required" : field.default !== undefined && `default ${field.default}`,
   ].filter(Boolean).join(", ");
 }
 

@@ -41,6 +41,7 @@ export async function reportEvents(
   let nextReportMs = 0;
   let lastRetryMs = -Infinity;
   let isDown = false;
+  let lastFailure = "none";
   for await (const event of events) {
     const nowMs = io.nowMs();
     if (event.type === "retrying") {
@@ -51,9 +52,15 @@ export async function reportEvents(
       if (nowMs < nextReportMs) continue;
       nextReportMs = nowMs + REMINDER_MS;
       output.printError(`Still retrying: ${describeError(event.error)}`);
-    } else if (event.type === (isDown ? "ready" : "allNodesDown")) {
-      isDown = !isDown;
-      output.printError(isDown ? "No broker is reachable. Retrying." : "Connected again.");
+    } else if (event.type === "disconnected") {
+      lastFailure = event.detail.message;
+    } else if (event.type === "allNodesDown" && !isDown) {
+      isDown = true;
+      output.printError(`No broker is reachable. Retrying. Last failure: ${lastFailure}.`);
+    } else if (event.type === "ready" && isDown) {
+      isDown = false;
+      // This may be only the bootstrap server, while the advertised addresses stay unreachable.
+      output.printError(`Connected to ${event.remote}.`);
     } else for (const line of describeEvent(event)) output.printError(line);
   }
 }

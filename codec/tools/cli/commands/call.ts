@@ -15,8 +15,8 @@ Sends one request and prints the response as JSON. API is a name such as Describ
 JSON is the request, or - to read it from standard input. It defaults to {}. Bytes are base64, and
 an int64 is a number or a string.
 
-The request goes to the leader, coordinator or controller that it implies. Any other request goes
-to a bootstrap server.`,
+The request goes to the leader, coordinator or controller that it implies, so its partitions must
+have the same leader. Any other request goes to a bootstrap server.`,
   options: [
     ...CONNECTION_OPTIONS,
     {
