@@ -44,7 +44,8 @@ describe("parseMessage() with hostile schemas", () => {
       for (const value of hostile.filter((value) => value !== "0+")) {
         const schema = { name: "M", type: "request", validVersions: "0", flexibleVersions: "0+" };
         const invalidSchema = JSON.stringify({ ...schema, [key]: value });
-        expect(parseError(invalidSchema)).toContain(`${JSON.stringify(value)}`);
+        const quoted = JSON.stringify(value).replace("\u2028", "\\u2028");
+        expect(parseError(invalidSchema)).toContain(quoted);
       }
     }
   });
