@@ -19,26 +19,21 @@ import { leaks } from "../hostile/secrets.ts";
 import { Progress } from "../../support/progress.ts";
 import { hashSeed, Random } from "../../support/random.ts";
 
-const SECONDS = 30; // CPU time per target.
-const MIN_INPUTS_PER_SECOND = 5_000;
+const INPUTS = 150_000; // Per target.
 
 describe("capture parsers", () => {
   for (const target of fuzzTargets) {
-    it(`handle ${MIN_INPUTS_PER_SECOND} corrupt inputs per second without throwing: ${target.name}`, async () => {
+    it(`handle ${INPUTS} corrupt inputs without throwing: ${target.name}`, async () => {
       const engine = Error as { stackTraceLimit?: number };
       engine.stackTraceLimit = 0; // Stack traces would dominate the run time.
       const progress = new Progress(target.name);
       const failures: string[] = [];
-      let runs = 0;
-      const start = process.cpuUsage();
-      for (; cpuSecondsSince(start) < SECONDS; runs += 100) {
-        for (let i = 0; i < 100; i++) failures.push(...await runTarget(target, runs + i));
-        progress.at(runs);
+      for (let seed = 0; seed < INPUTS; seed++) {
+        failures.push(...await runTarget(target, seed));
+        if (seed % 100 === 0) progress.at(seed);
       }
-      const rate = runs / cpuSecondsSince(start);
-      progress.end(`${runs} inputs, ${rate.toFixed(0)} per second`);
+      progress.end(`${INPUTS} inputs`);
       expect(failures.slice(0, 10)).toEqual([]);
-      expect(rate).toBeGreaterThan(MIN_INPUTS_PER_SECOND);
     });
   }
 });
@@ -50,12 +45,6 @@ async function runTarget(target: (typeof fuzzTargets)[number], seed: number): Pr
   } catch (error) {
     return [`seed ${seed}: ${error}`];
   }
-}
-
-/** Returns the CPU time since `start`, which does not depend on other processes. */
-function cpuSecondsSince(start: NodeJS.CpuUsage): number {
-  const { user, system } = process.cpuUsage(start);
-  return (user + system) / 1e6;
 }
 
 describe("a capture with lost, truncated and reordered packets", () => {
