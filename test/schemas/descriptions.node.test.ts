@@ -21,7 +21,7 @@ function splitWords(text: string): string[] {
 }
 
 describe("every message and field", () => {
-  it("has a description that says more than its name", () => {
+  it("has a description that does not just repeat its name", () => {
     const undescribed = descriptions.filter(({ name, about }) => {
       const known = splitWords(name);
       return splitWords(about).filter((it) => !FILLER.has(it) && !known.includes(it)).length < 3;

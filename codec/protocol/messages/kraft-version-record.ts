@@ -79,8 +79,8 @@ export const KRaftVersionRecordCodec: MessageCodec<KRaftVersionRecord, KRaftVers
  */
 export interface KRaftVersionRecord {
   /**
-   * The version of this record's schema. It comes first, so that a reader can tell how to decode
-   * the remaining fields.
+   * The version of this record's schema. It comes first, so that a reader can determine how to
+   * decode the remaining fields.
    *
    * Type int16, versions 0+.
    *
@@ -111,8 +111,8 @@ export interface KRaftVersionRecord {
  */
 export interface KRaftVersionRecordInit {
   /**
-   * The version of this record's schema. It comes first, so that a reader can tell how to decode
-   * the remaining fields.
+   * The version of this record's schema. It comes first, so that a reader can determine how to
+   * decode the remaining fields.
    *
    * See {@linkcode KRaftVersionRecord.version}.
    */

@@ -141,8 +141,8 @@ export interface LeaderChangeMessageVoterInit {
  */
 export interface LeaderChangeMessage {
   /**
-   * The version of this record's schema. It comes first, so that a reader can tell how to decode
-   * the remaining fields. Kafka 4.3 writes 0.
+   * The version of this record's schema. It comes first, so that a reader can determine how to
+   * decode the remaining fields. Kafka 4.3 writes 0.
    *
    * Type int16, versions 0+.
    *
@@ -190,8 +190,8 @@ export interface LeaderChangeMessage {
  */
 export interface LeaderChangeMessageInit {
   /**
-   * The version of this record's schema. It comes first, so that a reader can tell how to decode
-   * the remaining fields. Kafka 4.3 writes 0.
+   * The version of this record's schema. It comes first, so that a reader can determine how to
+   * decode the remaining fields. Kafka 4.3 writes 0.
    *
    * See {@linkcode LeaderChangeMessage.version}.
    */

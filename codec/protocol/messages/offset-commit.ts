@@ -4,9 +4,9 @@
  * The OffsetCommit API (key 8), versions 0-10.
  *
  * A consumer or admin client sends this to the group coordinator to store the group's position in
- * each partition, in `__consumer_offsets`. Whoever is assigned the partition next resumes from
- * there. Members that use the consumer protocol (KIP-848) need version 9 or later. Kafka 4
- * removed versions 0 and 1.
+ * each partition, in `__consumer_offsets`. The next owner of the partition resumes from there.
+ * Members that use the consumer protocol (KIP-848) need version 9 or later. Kafka 4 removed
+ * versions 0 and 1.
  *
  * @module
  */
@@ -258,9 +258,9 @@ export interface OffsetCommitRequestTopicInit {
 
 /**
  * A consumer or admin client sends this to the group coordinator to store the group's position in
- * each partition, in `__consumer_offsets`. Whoever is assigned the partition next resumes from
- * there. Members that use the consumer protocol (KIP-848) need version 9 or later. Kafka 4
- * removed versions 0 and 1.
+ * each partition, in `__consumer_offsets`. The next owner of the partition resumes from there.
+ * Members that use the consumer protocol (KIP-848) need version 9 or later. Kafka 4 removed
+ * versions 0 and 1.
  *
  * A request with API key 8. Versions: 0-10. Flexible versions: 8+.
  */
@@ -327,9 +327,9 @@ export interface OffsetCommitRequest {
 
 /**
  * A consumer or admin client sends this to the group coordinator to store the group's position in
- * each partition, in `__consumer_offsets`. Whoever is assigned the partition next resumes from
- * there. Members that use the consumer protocol (KIP-848) need version 9 or later. Kafka 4
- * removed versions 0 and 1.
+ * each partition, in `__consumer_offsets`. The next owner of the partition resumes from there.
+ * Members that use the consumer protocol (KIP-848) need version 9 or later. Kafka 4 removed
+ * versions 0 and 1.
  *
  * The input for encoding OffsetCommitRequest. Omitted fields get their default value.
  */
@@ -864,9 +864,9 @@ function writeOffsetCommitResponse(w: Writer, m: OffsetCommitResponseInit, versi
  * The OffsetCommit API for clients: encodes requests and decodes responses.
  *
  * A consumer or admin client sends this to the group coordinator to store the group's position in
- * each partition, in `__consumer_offsets`. Whoever is assigned the partition next resumes from
- * there. Members that use the consumer protocol (KIP-848) need version 9 or later. Kafka 4
- * removed versions 0 and 1.
+ * each partition, in `__consumer_offsets`. The next owner of the partition resumes from there.
+ * Members that use the consumer protocol (KIP-848) need version 9 or later. Kafka 4 removed
+ * versions 0 and 1.
  *
  * Returns the outcome for each partition; an error for the whole group is repeated in each of
  * them. After NOT_COORDINATOR (16), the client finds the coordinator again. After

@@ -87,8 +87,8 @@ export const SnapshotHeaderRecordCodec: MessageCodec<
  */
 export interface SnapshotHeaderRecord {
   /**
-   * The version of this record's schema. It comes first, so that a reader can tell how to decode
-   * the remaining fields.
+   * The version of this record's schema. It comes first, so that a reader can determine how to
+   * decode the remaining fields.
    *
    * Type int16, versions 0+.
    *
@@ -119,8 +119,8 @@ export interface SnapshotHeaderRecord {
  */
 export interface SnapshotHeaderRecordInit {
   /**
-   * The version of this record's schema. It comes first, so that a reader can tell how to decode
-   * the remaining fields.
+   * The version of this record's schema. It comes first, so that a reader can determine how to
+   * decode the remaining fields.
    *
    * See {@linkcode SnapshotHeaderRecord.version}.
    */

@@ -273,8 +273,8 @@ export interface VotersRecordVoterInit {
  */
 export interface VotersRecord {
   /**
-   * The version of this record's schema. It comes first, so that a reader can tell how to decode
-   * the remaining fields.
+   * The version of this record's schema. It comes first, so that a reader can determine how to
+   * decode the remaining fields.
    *
    * Type int16, versions 0+.
    *
@@ -306,8 +306,8 @@ export interface VotersRecord {
  */
 export interface VotersRecordInit {
   /**
-   * The version of this record's schema. It comes first, so that a reader can tell how to decode
-   * the remaining fields.
+   * The version of this record's schema. It comes first, so that a reader can determine how to
+   * decode the remaining fields.
    *
    * See {@linkcode VotersRecord.version}.
    */

@@ -98,7 +98,7 @@ export class GroupCoordinator {
   }
 
   /**
-   * Makes room before a request that can create a group or add data to it.
+   * Deletes empty groups, if necessary, before a request that can create a group or add data to it.
    *
    * @throws {RangeError} If the groups that are in use are too many or too large.
    */
@@ -106,16 +106,16 @@ export class GroupCoordinator {
     this.#measure(this.#growingId);
     this.#growingId = groupId;
     const isTooLarge = () => this.#sizeBytes > MAX_SIZE_MIB << 20;
-    const hasRoom = () =>
+    const isWithinLimits = () =>
       !isTooLarge() && (this.#entries.size < MAX_GROUPS || this.#entries.has(groupId));
     for (const id of this.#usage) {
-      if (hasRoom()) return;
+      if (isWithinLimits()) return;
       const { group } = this.#entries.get(id)!;
       group.advance(nowMs);
       if (group.state === "Empty" && id !== groupId) this.delete(id);
       else if (isTooLarge()) this.#measure(id);
     }
-    if (hasRoom()) return;
+    if (isWithinLimits()) return;
     throw new RangeError(
       `The fake cluster is limited to ${MAX_GROUPS} groups, and ${MAX_SIZE_MIB} MiB for them and their offsets.`,
     );
