@@ -13,7 +13,6 @@ import {
   type Reader,
   readNullableBytes,
   runDecode,
-  VIEW_COST,
 } from "../wire/mod.ts";
 import type { Batch, LogRecord, RecordHeader } from "./batch.ts";
 import { batchError, missingDecompressorError } from "./batch_error.ts";
@@ -28,6 +27,8 @@ const CREATE_TIMESTAMP_COST = 40;
 const HEADER_COST = 56;
 const STRING_COST = 24;
 const REPLACED_KEY_COST = 256;
+// Twice what V8 uses. Any more, and the default budget would reject valid batches of tiny records.
+const VIEW_COST = 208;
 
 const MIN_RECORD_SIZE = 7;
 const MIN_HEADER_SIZE = 2;

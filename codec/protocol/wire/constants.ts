@@ -12,8 +12,8 @@ export const MINUS_ONE = -1n;
 // The heap bytes charged to `limits.budget` for each decoded value. They approximate what V8
 // allocates without pointer compression. The generator computes the cost of each struct.
 //
-// Views and unknown tagged fields are charged at twice their size. The default budget is 64 times
-// the input, so input that consists of many tiny ones is rejected at about 32 times its size.
+// Views and unknown tagged fields are charged at least twice their size. The default budget is 64
+// times the input, so input that consists of many tiny ones is rejected below 32 times its size.
 
 /** The cost of a string, excluding its characters. */
 export const STRING_COST = 24;
@@ -23,8 +23,8 @@ export const INVALID_TEXT_COST = 256;
 export const UUID_COST = 48;
 /** The cost of an int64. */
 export const BIGINT_COST = 24;
-/** The cost of a `Uint8Array` view of the input. */
-export const VIEW_COST = 208;
+/** The cost of a `Uint8Array` view of the input, with a margin for a small struct around it. */
+export const VIEW_COST = 256;
 /** The cost of an unknown tagged field, excluding the `Uint8Array` that holds its data. */
 export const TAG_COST = 84;
 /** The cost of an array, excluding its elements. */

@@ -19,7 +19,7 @@ export {
   formatPath,
   type Path,
 } from "./errors.ts";
-export { CLASSIC, COMPACT, MINUS_ONE, VIEW_COST } from "./constants.ts";
+export { CLASSIC, COMPACT, MINUS_ONE } from "./constants.ts";
 export { type DecodeLimits, defaultBudget } from "./limits.ts";
 export * from "./read.ts";
 export * from "./read_list.ts";

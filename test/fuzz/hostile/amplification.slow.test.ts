@@ -50,6 +50,13 @@ describe("a decoded message", () => {
     expect(costs.filter(({ excess }) => excess > 0)).toEqual([]);
   });
 
+  it("is rejected if it consists of tiny JoinGroup members, which exceed that on Node 24", () => {
+    const target = getMessageVersion(getCodec("JoinGroupResponse"), 9);
+    const [field] = findArrayFields([target]);
+    const body = encodeFilling({ field: field!, outer: 1, inner: 50_000, bytes: 1 });
+    expect(isWithinLimits(target, body)).toBe(false);
+  });
+
   it("is charged 0.8 to 2 times the heap that it retains, for typical responses", async () => {
     const costs = await measureBodies(
       createTypicalMessages().map(([name, version, message]) => {

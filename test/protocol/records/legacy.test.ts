@@ -339,8 +339,8 @@ describe("openBatch() with a compressed message set", () => {
     };
     expect(await reasonAt({ elements: 3 })).toBe(3);
     expect(await reasonAt({ elements: 2 })).toBe("limit");
-    expect(await reasonAt({ budget: 3 * (152 + 208) })).toBe(3);
-    expect(await reasonAt({ budget: 3 * (152 + 208) - 1 })).toBe("limit-memory");
+    expect(await reasonAt({ budget: 3 * (152 + 256) })).toBe(3);
+    expect(await reasonAt({ budget: 3 * (152 + 256) - 1 })).toBe("limit-memory");
   });
 });
 

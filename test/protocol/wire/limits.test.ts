@@ -112,7 +112,7 @@ describe("DecodeLimits.budget", () => {
     // A longer cluster ID raises the default budget. Find the length at which it becomes sufficient.
     const body = (length: number) =>
       withTags(METADATA_V13, brokers([0, 0, 0, 0], 0, "x".repeat(length)), 4, 2);
-    let [tooShort, enough] = [1000, 1500];
+    let [tooShort, enough] = [1000, 5000];
     while (enough - tooShort > 1) {
       const length = (tooShort + enough) >> 1;
       if (metadata(body(length)) === "ok") enough = length;
