@@ -20,6 +20,16 @@ function startCommand(command: string): Program {
   return program;
 }
 
+/** Starts `serve` on free ports, and returns them. */
+async function startServer(command: string): Promise<number[]> {
+  const { lines } = startCommand(`${command} --port 0`);
+  const ports = await eventually(() => lines[0]!.match(/(?<=:)\d+/g)!.map(Number));
+  if (command.includes(BLACK_HOLE_HOST)) {
+    onTestFinished((await openBlackHole(BLACK_HOLE_HOST, ports[0])).close);
+  }
+  return ports;
+}
+
 /** Matches the end of the output. An ellipsis stands for any text. */
 function toPattern(text: string): RegExp {
   const parts = text.split(/ *…/).map((part) => part.replace(/[^\w\s]/g, "\\$&"));
@@ -31,17 +41,16 @@ describe("the proposals guide", () => {
 
   for (const walk of walks) {
     it(`shows the output of "${walk.split("\n")[0]}"`, async () => {
-      const [serve, ...blocks] = walk.replaceAll("192.0.2.1", BLACK_HOLE_HOST)
+      const blocks = walk.replaceAll("192.0.2.1", BLACK_HOLE_HOST)
         .matchAll(/```(sh|text)\n(.*?)\n```/gs);
-      const { lines } = startCommand(`${serve![2]} --port 0`);
-      const ports = await eventually(() => lines[0]!.match(/(?<=:)\d+/g)!.map(Number));
-      if (serve![2]!.includes(BLACK_HOLE_HOST)) {
-        onTestFinished((await openBlackHole(BLACK_HOLE_HOST, ports[0])).close);
-      }
-
+      let ports: number[] = [];
       // Output belongs to the last command, or to the one before it, which is still running.
       const programs: Program[] = [];
       for (const [, language, block] of blocks) {
+        if (block!.startsWith("kafka-wire serve")) {
+          ports = await startServer(block!);
+          continue;
+        }
         const text = block!.replace(/\b909[2-4]\b/g, (port) => `${ports[Number(port) - 9092]}`);
         if (language === "sh") {
           programs.push(startCommand(text));

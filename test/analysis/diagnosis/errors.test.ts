@@ -512,21 +512,28 @@ describeCases("a topic that does not exist", {
   }],
 });
 
+/** Sends batches with these numbers of records, and has each one rejected. */
+function exceedSegment(counts: readonly number[]) {
+  const errorCode = ErrorCode.RECORD_LIST_TOO_LARGE;
+  return (s: Scenario) =>
+    counts.reduce((link, records, i) => link.produce(i + 1, { records, errorCode }), s.bootstrap());
+}
+
 describeCases("message-too-large", {
   "advises max.message.bytes for one large record": [
     fail(ErrorCode.MESSAGE_TOO_LARGE, [1]),
     "error message-too-large: Topic orders rejected 1 record batch of 78 bytes as too large…| " +
     "Raise the topic's max.message.bytes, or compress or split the records.",
   ],
-  "advises segment.bytes and batch.size for the largest batch": [
-    (s) =>
-      [1, 2, 1].reduce(
-        (link, records, i) =>
-          link.produce(i + 1, { records, errorCode: ErrorCode.RECORD_LIST_TOO_LARGE }),
-        s.bootstrap(),
-      ),
+  "advises segment.bytes and batch.size for batches of several records": [
+    exceedSegment([2, 2, 2]),
     "error message-too-large…3 record batches of up to 95 bytes…had 2 records…| Raise the topic's " +
     "segment.bytes, or lower the producer's batch.size.",
+  ],
+  "does not advise batch.size if single records are rejected too": [
+    exceedSegment([1, 2, 1]),
+    "error message-too-large…3 record batches of up to 95 bytes…had 2 records…| Raise the topic's " +
+    "segment.bytes, or compress or split the records.",
   ],
   "leaves a commit that is too large to error-responses": [
     (s) => new Consumer(s).commit(1, 1, { errorCode: ErrorCode.MESSAGE_TOO_LARGE }),

@@ -163,6 +163,13 @@ describe("kafka-wire produce", () => {
       .toMatchObject({ status: 130, err: "" });
     expect(await readValues()).toEqual(["a"]);
   });
+
+  it("reports no recovery while only the bootstrap server responds", async () => {
+    const { produce } = await setUp({ advertisedHost: "127.0.0.2" });
+    const { err } = await produce("--topic orders --timeout 2000", "a\n");
+    expect(err).toContain("127.0.0.2");
+    expect(err).not.toContain("Connected");
+  });
 });
 
 describe("kafka-wire consume", () => {

@@ -20,6 +20,8 @@ class Rejections {
   readonly errors = new Names();
   largest: ProducedBatch | undefined;
   exceedsSegment = false;
+  /** Whether a batch may have had only one record, which a lower batch.size does not help. */
+  hasLargeRecord = false;
 }
 
 export class MessageTooLarge implements Rule {
@@ -42,12 +44,13 @@ export class MessageTooLarge implements Rule {
       state.exceedsSegment ||= code === ErrorCode.RECORD_LIST_TOO_LARGE;
       const batch = request?.batches.find((b) => b.partition === partition && b.topic === topic);
       if (batch && batch.bytes > (state.largest?.bytes ?? 0)) state.largest = batch;
+      state.hasLargeRecord ||= (batch?.records ?? 1) === 1;
     }
   }
 
   read(): Report[] {
     return [...this.#topics].map(([topic, state]) => {
-      const { evidence, clients, errors, largest, exceedsSegment } = state;
+      const { evidence, clients, errors, largest, exceedsSegment, hasLargeRecord } = state;
       const size = largest
         ? ` of ${evidence.count > 1 ? "up to " : ""}${formatNumber(largest.bytes)} bytes`
         : "";
@@ -64,9 +67,7 @@ export class MessageTooLarge implements Rule {
           "Rejected records are not written, unless the producer splits the batch and retries.",
         ),
         advice: `Raise the topic's ${exceedsSegment ? "segment.bytes" : "max.message.bytes"}, or ` +
-          ((largest?.records ?? 1) > 1
-            ? "lower the producer's batch.size."
-            : "compress or split the records."),
+          (hasLargeRecord ? "compress or split the records." : "lower the producer's batch.size."),
         ...evidence.read(),
       };
     });

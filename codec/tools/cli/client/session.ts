@@ -57,9 +57,9 @@ export async function reportEvents(
     } else if (event.type === "allNodesDown" && !isDown) {
       isDown = true;
       output.printError(`No broker is reachable. Retrying. Last failure: ${lastFailure}.`);
-    } else if (event.type === "ready" && isDown) {
+    } else if (event.type === "ready" && isDown && event.identity.nodeId !== null) {
+      // A bootstrap server has no ID. It may respond while the advertised addresses do not.
       isDown = false;
-      // This may be only the bootstrap server, while the advertised addresses stay unreachable.
       output.printError(`Connected to ${event.remote}.`);
     } else for (const line of describeEvent(event)) output.printError(line);
   }
