@@ -299,6 +299,14 @@ describe("parseFilter with hostile input", () => {
     }
   });
 
+  it("finds the topics in an array whose elements are of different types", () => {
+    for (const topics of [[{}, null, { name: "a" }], [null, "a"], ["b", undefined, "a"]]) {
+      // JoinGroup is also searched for subscriptions.
+      const event = response({ topics }, { apiName: "JoinGroup" });
+      expect(parseFilter("topic==a && !(topic~z)")(event)).toBe(true);
+    }
+  });
+
   it("searches a long client ID for a long substring in under a second", () => {
     const clientId = "a".repeat(32_000);
     const event = request({}, { header: { ...query.header, clientId } });

@@ -55,8 +55,8 @@ function expandStruct(
   if (protocolType !== "consumer") return struct;
   const expanded: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(struct)) {
-    expanded[name] = Array.isArray(value) && isStruct(value[0])
-      ? value.map((element) => expandStruct(element, protocolType, remaining))
+    expanded[name] = Array.isArray(value)
+      ? value.map((item) => isStruct(item) ? expandStruct(item, protocolType, remaining) : item)
       : value;
     const target = CONSUMER_PROTOCOL_FIELDS.get(name);
     if (!target || !(value instanceof Uint8Array) || value.length === 0) continue;

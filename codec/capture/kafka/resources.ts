@@ -81,11 +81,12 @@ export function visitTopics(
     const value = struct[field];
     if (typeof value !== "object") continue;
     if (isStruct(value)) visitTopics(value, visit, field, depth + 1);
-    if (!Array.isArray(value) || value.length === 0) continue;
-    if (typeof value[0] === "string" && TOPIC_LIST_FIELD.test(field)) {
-      for (const topic of value) visit(topic, undefined);
-    } else if (isStruct(value[0])) {
-      for (const element of value) visitTopics(element, visit, field, depth + 1);
+    if (!Array.isArray(value) || typeof value[0] === "number") continue;
+    for (const element of value) {
+      if (isStruct(element)) visitTopics(element, visit, field, depth + 1);
+      else if (typeof element === "string" && TOPIC_LIST_FIELD.test(field)) {
+        visit(element, undefined);
+      }
     }
   }
 }
