@@ -18,8 +18,13 @@ import {
 import { type Cost, withDecodeWorker } from "./heap.ts";
 import { everyNth } from "./sampling.ts";
 
-/** The maximum slowdown when the input doubles: 2, plus a margin for garbage collection. */
-const MAX_TIME_RATIO = 2.5;
+/** How many small messages together have the size of the large one. */
+const SMALL_MESSAGES = 64;
+/**
+ * A quadratic decoder takes up to 64 times as long for the large message as for all the small ones.
+ * A linear one can take 4 times as long, because only a large message survives garbage collections.
+ */
+const MAX_TIME_RATIO = 8;
 
 const fields = findArrayFields(allMessageVersions());
 const ranked = rankFillings(fields.flatMap(createFillings));
@@ -79,7 +84,7 @@ describe("decoding a hostile message of 1 MiB", () => {
     });
   });
 
-  it("takes about twice as long as a message of half the size", () => {
+  it("takes time in proportion to its size", () => {
     const ratios = findLongArrays().map(measureTimeRatio);
     expect(ratios.length).toBeGreaterThan(5);
     expect(ratios.filter((ratio) => ratio > MAX_TIME_RATIO)).toEqual([]);
@@ -183,22 +188,22 @@ function findLongArrays(): Filling[] {
   return [...byType.values()];
 }
 
-/** Returns the time for 1 MiB divided by the time for half of it. Retries if it is too high. */
+/** Returns the time for 1 MiB in one message divided by that in small ones. Retries if it is high. */
 function measureTimeRatio(filling: Filling): number {
   const { codec, version } = filling.field.target;
   const encode = (bytes: number) => encodeFilling(scaleToWireSize(filling, bytes));
-  // Uses the mean, so that garbage collections are spread over all decodes.
   const measure = (body: Uint8Array, runs: number) => {
     const start = performance.now();
     for (let i = 0; i < runs; i++) codec.decode(body, version);
-    return (performance.now() - start) / runs;
+    return performance.now() - start;
   };
   // With one-byte elements, the element limit is reached before 1 MiB.
   const size = encode(MIB).length > 0.9 * MIB ? MIB : 0.8 * MIB;
-  const [half, whole] = [encode(size / 2), encode(size)];
+  const [small, large] = [encode(size / SMALL_MESSAGES), encode(size)];
+  measure(small, SMALL_MESSAGES); // Compiling the decoder would lower the ratio.
   let min = Infinity;
   for (let i = 0; i < 8 && min > MAX_TIME_RATIO; i++) {
-    min = Math.min(min, measure(whole, 5) / measure(half, 10));
+    min = Math.min(min, measure(large, 1) / measure(small, SMALL_MESSAGES));
   }
   return min;
 }
