@@ -141,6 +141,16 @@ describe("Connection request timeout", () => {
     conn.sendAndFlush(2);
     expect(waitForFailure(conn)).toEqual(["REQUEST_TIMEOUT", 90_000]);
   });
+  it("starts again when the request with the longer timeout has its response", () => {
+    const conn = inFlight(0);
+    conn.sendAndFlush(1, { timeoutMs: 900_000 });
+    for (const id of [2, 3]) conn.sendAndFlush(id, { timeoutMs: 40_000 });
+    for (const id of [1, 2]) {
+      conn.tickAt(conn.now + 35_000);
+      expect(effectTypes(conn.respond(id))).toBe("response");
+    }
+    expect(waitForFailure(conn)).toEqual(["REQUEST_TIMEOUT", 40_000]);
+  });
   it("fails a request as not sent if it is zero or less", () => {
     for (const timeoutMs of [0, -5]) {
       const conn = inFlight(0);

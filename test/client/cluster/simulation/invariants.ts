@@ -27,6 +27,7 @@ interface TrackedCall {
   readonly deadlineMs: number;
   writes: number;
   lastRequest?: "inFlight" | "responded" | "lost";
+  sentOn?: TrackedConnection;
   respondedOn?: TrackedConnection;
   wasReportedUnsent?: boolean;
 }
@@ -84,6 +85,8 @@ export class InvariantChecker {
   readonly #sockets = new Map<string, TrackedSocket>();
   readonly #epochs = new Map<string, { epoch: number; generation: number }>();
   readonly #topicUseTimes = new Map<string, number>();
+  /** The nodes where a request outlived its call, and no connection has become ready since. */
+  readonly #frozenNodeIds = new Set<number>();
   #previousView: ClusterView | undefined;
   #view: ClusterView | undefined;
   #epochView: ClusterView | undefined;
@@ -266,6 +269,7 @@ export class InvariantChecker {
         return;
       case "ready":
         this.#isOutageReported = false;
+        this.#frozenNodeIds.delete(connection.nodeId);
         return;
       case "closed":
         connection.isClosed = true;
@@ -340,7 +344,7 @@ export class InvariantChecker {
     const idleMs = socket.requests.size > 0 ? 0 : this.#nowMs - socket.lastTrafficMs;
     socket.lastTrafficMs = this.#nowMs;
     if (isRefresh) this.#checkRefresh();
-    else if (call) this.#checkAttempt(call);
+    else if (call) this.#checkAttempt(call, connection);
     socket.requests.set(correlationId, isRefresh ? "refresh" : call);
     if (!isRefresh && !call) return;
     if (this.isCaughtUp) {
@@ -392,7 +396,7 @@ export class InvariantChecker {
     this.#maySkipRefreshBackoff = false;
   }
 
-  #checkAttempt(call: TrackedCall): void {
+  #checkAttempt(call: TrackedCall, connection: TrackedConnection): void {
     const { token, lastRequest, command: { idempotent = false, retries = Infinity } } = call;
     const hadNoEffect = lastRequest === "responded" &&
       !this.#world.listReceipts(token).includes(true);
@@ -404,6 +408,7 @@ export class InvariantChecker {
       () => `call ${token}, attempt ${call.writes + 1}, previous request ${lastRequest}`,
     );
     call.writes++;
+    call.sentOn = connection;
     call.lastRequest = "inFlight";
   }
 
@@ -443,6 +448,9 @@ export class InvariantChecker {
     const { token, startMs, deadlineMs, command: { route, idempotent } } = call;
     const describe = () =>
       `call ${token} for ${JSON.stringify(route)}: ${reason}, sent ${sent}: ${detail}`;
+    if (reason === "CALL_TIMEOUT" && call.lastRequest === "inFlight") {
+      this.#frozenNodeIds.add(call.sentOn!.nodeId);
+    }
     const isExpired = this.#nowMs >= deadlineMs;
     this.#check(
       "a call ends by its deadline, and times out no earlier",
@@ -510,6 +518,8 @@ export class InvariantChecker {
     // With SASL, connections also reconnect on their own when a session expires.
     if (this.usesAnyNodeOnly && !sasl) {
       const { length } = [...this.#connections.values()]
+        // Calls do not wait for an attempt on a node that seems frozen.
+        .filter(({ nodeId }) => !this.#frozenNodeIds.has(nodeId))
         .filter(({ isConnecting, attemptStartMs }) =>
           isConnecting && this.#nowMs - attemptStartMs < requestTimeoutMs
         );
