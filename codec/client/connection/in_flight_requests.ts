@@ -332,7 +332,7 @@ export class InFlightRequests {
   private remove(request: InFlightRequest): void {
     if (this.queue[0] === request) this.queue.shift();
     else this.queue.splice(this.queue.indexOf(request), 1);
-    // The oldest request waits behind no other, so it gives up any later deadline that it inherited.
+    // `send` may have extended this deadline to wait for earlier requests, and none is left now.
     const [next] = this.queue;
     if (next) next.deadlineMs = Math.min(next.deadlineMs, this.engine.nowMs + next.timeoutMs);
     this.updateTimer();

@@ -9,7 +9,7 @@ describe("Cluster simulation", () => {
   for (
     const [seed, situation] of [
       [3525, "calls pass over a node that seems frozen"],
-      [56953, "a broker hangs after it has answered a request with a long timeout"],
+      [56953, "a broker hangs after responding to a request with a long timeout"],
     ] as const
   ) {
     it(`violates no invariant when ${situation}`, () => {
