@@ -333,8 +333,10 @@ export class InFlightRequests {
     if (this.queue[0] === request) this.queue.shift();
     else this.queue.splice(this.queue.indexOf(request), 1);
     // `send` may have extended this deadline to wait for earlier requests, and none is left now.
+    // The broker reads nothing during a throttle, so the timeout counts from the end of that.
     const [next] = this.queue;
-    if (next) next.deadlineMs = Math.min(next.deadlineMs, this.engine.nowMs + next.timeoutMs);
+    const startMs = Math.max(this.engine.nowMs, this.throttledUntilMs);
+    if (next) next.deadlineMs = Math.min(next.deadlineMs, startMs + next.timeoutMs);
     this.updateTimer();
   }
 

@@ -284,6 +284,12 @@ export const INVARIANTS: Record<string, (transition: Transition) => boolean> = {
       { after: { seen }, nowMs },
     ) => nowMs < seen.graceUntilMs || seen.requests.every(({ dueMs }) => nowMs < dueMs),
 
+  "A request does not time out before its timeout plus throttle time": (t) =>
+    ofType(t, "requestFailed").every(({ effect }) =>
+      !effect.timedOut ||
+      !t.before.seen.requests.some(({ id, dueMs }) => id === effect.id && t.nowMs < dueMs)
+    ),
+
   "A drain ends within its timeout, and a close ends immediately": (
     { after: { seen }, calls, nowMs },
   ) => {
