@@ -27,6 +27,7 @@ import { throwOnErrors } from "../../protocol/options/validate.ts";
 import { LENIENT_DECODING } from "../connection/calls.ts";
 import type { ConnectionEffect, ResponseEvent } from "../connection/effects.ts";
 import { isRetriable } from "../connection/failure.ts";
+import type { Disconnected } from "../connection/refusals.ts";
 import { findConflicts } from "../connection/settings.ts";
 import { addTopicNames } from "../connection/topic_ids.ts";
 import { OK } from "../machine/engine.ts";
@@ -53,8 +54,6 @@ import { hasRequest, type RequestCall, RequestQueue } from "./request_queue.ts";
 import { type ClusterSettings, resolveClusterOptions } from "./settings.ts";
 import { validateInput } from "./validate_input.ts";
 import type { ClusterView } from "./view.ts";
-
-type DisconnectedEvent = Extract<ConnectionEffect, { readonly type: "disconnected" }>;
 
 /** The timers that `postponeTimeouts` affects, besides those of the connections. */
 const TIMEOUTS: readonly Timer[] = ["callDeadline", "drainTimeout"];
@@ -129,7 +128,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const selector = new NodeSelector(settings, engine, pool, health);
     const parts = { settings, engine, effects, queue, cache, schedule, pool, health, selector };
     this.#dispatcher = new Dispatcher(parts);
-    this.#updater = new MetadataUpdater(parts, redirects);
+    this.#updater = new MetadataUpdater(parts, redirects, this.#dispatcher);
   }
 
   /**
@@ -310,7 +309,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       // Requests fail before `disconnected` is emitted, and their errors need its details.
       const disconnect = effects.find((effect) => effect.type === "disconnected");
       if (disconnect && !connection.isRetired && !ORDERLY_DISCONNECTS.includes(disconnect.reason)) {
-        this.#health.recordFailure(connection.nodeId, disconnect);
+        this.#health.recordFailure(connection.nodeId, disconnect, this.#engine.nowMs);
       }
       for (const effect of effects) {
         if (!isInternalEffect(effect)) this.#effects.forward(connection);
@@ -404,21 +403,23 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#updater.handleReady(connection);
   }
 
-  #handleDisconnect(connection: NodeConnection, { reason, detail }: DisconnectedEvent): void {
+  #handleDisconnect(connection: NodeConnection, event: Disconnected): void {
+    const { reason, detail } = event;
     if (reason === "PEER_IDLE_CLOSE" && detail.code === "NO_RESPONSE") {
       // The other idle connections were probably dropped too. Find out now, not one after another.
       for (const other of this.#pool.all()) other.prepareToSend();
     }
     if (ORDERLY_DISCONNECTS.includes(reason)) return;
-    this.#updater.handleDisconnect({ reason, detail });
+    this.#updater.handleDisconnect(connection.nodeId, event);
     if (detail.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED) {
       // The broker is not the expected node (KIP-1242). If a redirect rule led there, a rebootstrap
       // would only lead there again.
       if (this.#redirects.isRedirected(connection)) {
         this.#redirects.reportMisroute(connection, "identity");
       } else this.#updater.rebootstrap("error-129");
-    } else if (isRetriable(reason)) this.#dispatcher.handleRetriableFailure(connection);
-    else this.#dispatcher.handleFatalFailure(connection, reason, detail);
+    } else if (isRetriable(reason) || !this.#health.findFailure(connection.nodeId)?.isFinal) {
+      this.#dispatcher.handleRetriableFailure(connection);
+    } else this.#dispatcher.handleFatalFailure(connection, reason, detail);
     this.#checkForOutage();
   }
 

@@ -7,7 +7,6 @@ import {
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import { describeUnsupportedApi, findCommonVersion, hasResponse } from "../connection/calls.ts";
 import type { FailureDetail, RequestFailureReason, ResponseEvent } from "../connection/effects.ts";
-import { isRetriable } from "../connection/failure.ts";
 import { addTopicIds, listRequiredLookups } from "../connection/topic_ids.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import { type FatalReason, getMessage } from "../machine/failure.ts";
@@ -209,6 +208,8 @@ export class Dispatcher {
         this.#sendBacklog(connection, backlog);
       }
     }
+    // After a rebootstrap, only metadata shows whether the addresses still lead to the same cluster.
+    if (this.#cache.isBootstrapping && this.#cache.clusterId !== null) return;
     this.#queue.forEachGroup((route, calls) => {
       for (const call of calls) {
         const selected = this.#selector.select(listGroupNodes(route, this.#cache));
@@ -376,16 +377,22 @@ export class Dispatcher {
    */
   handleFatalFailure(connection: NodeConnection, reason: FatalReason, detail: FailureDetail): void {
     const backlog = this.#queue.findBacklog(connection);
-    const haveAllFailed = this.#cache.knownNodes.every(({ id }) => {
-      const failure = this.#health.findFailure(id);
-      return failure && !isRetriable(failure.reason);
-    });
+    const haveAllFailed = this.#cache.knownNodes.every(({ id }) =>
+      this.#health.findFailure(id)?.isFinal
+    );
     for (const call of this.#queue.all()) {
       if (haveAllFailed ? this.#queue.isInFlight(call) : !backlog?.calls.has(call)) continue;
       call.lastFailure = undefined;
       call.errorCode = detail.errorCode;
       call.nodeId ??= connection.nodeId;
       this.fail(call, reason, detail.message);
+    }
+  }
+
+  /** Fails the calls that are not in flight, because their cluster is gone. */
+  handleReplacedCluster(detail: string): void {
+    for (const call of this.#queue.all()) {
+      if (!this.#queue.isInFlight(call)) this.fail(call, "CLUSTER_MISMATCH", detail);
     }
   }
 

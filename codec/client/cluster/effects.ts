@@ -69,6 +69,8 @@ export interface CallFailedEvent {
     | "ERROR_RESPONSE"
     /** The connection failed in a way that is not retriable, such as `AUTH_FAILED`. */
     | FatalReason
+    /** Another cluster has taken over the addresses. See the `clusterReplaced` event. */
+    | "CLUSTER_MISMATCH"
     /** The node supports none of the API's versions. */
     | "UNSUPPORTED_VERSION"
     /** The request cannot be encoded. See `error`. */
@@ -157,6 +159,11 @@ export type ClusterEvent =
      * REBOOTSTRAP_REQUIRED (KIP-1102).
      */
     | { readonly type: "rebootstrapped"; readonly cause: "no-node" | "trigger" | "error-129" }
+    /**
+     * The addresses lead to the cluster `clusterId`, and no longer to the original one. Waiting calls
+     * fail with `CLUSTER_MISMATCH`. The event is repeated until the original cluster returns.
+     */
+    | { readonly type: "clusterReplaced"; readonly clusterId: string; readonly detail: string }
     /** All calls have ended after a `drain` command. */
     | { readonly type: "drained" }
     /** The cluster is closed. This is its last effect. */

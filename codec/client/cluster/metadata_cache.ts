@@ -56,12 +56,11 @@ export class MetadataCache {
     this.#settings = settings;
     this.#engine = engine;
     this.#effects = effects;
-    this.reset({ keepClusterId: false });
+    this.reset();
   }
 
-  /** Discards everything except the bootstrap addresses and the generation. */
-  reset({ keepClusterId }: { readonly keepClusterId: boolean }): void {
-    if (!keepClusterId) this.#clusterId = null;
+  /** Discards everything except the bootstrap addresses, the cluster ID and the generation. */
+  reset(): void {
     this.#controllerId = -1;
     this.#bootstrapNodes = this.#settings.bootstrapAddresses
       .map(({ host, port }, index) => new Node(-1 - index, host, port));

@@ -1,10 +1,12 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
 import { findCommonVersion } from "../connection/calls.ts";
 import type { ResponseEvent } from "../connection/effects.ts";
+import type { Disconnected } from "../connection/refusals.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import type { ConnectionPool } from "./connection_pool.ts";
-import type { ClusterParts } from "./dispatcher.ts";
+import type { ClusterParts, Dispatcher } from "./dispatcher.ts";
 import type { EffectQueue } from "./effect_queue.ts";
 import type { ClusterEngine } from "./engine.ts";
 import { formatErrorCode, getThrottleMs } from "./error_codes.ts";
@@ -17,7 +19,7 @@ import {
   type MetadataUpdate,
 } from "./metadata_messages.ts";
 import type { NodeConnection } from "./node_connection.ts";
-import type { NodeFailure, NodeHealth } from "./node_health.ts";
+import type { NodeHealth } from "./node_health.ts";
 import type { NodeSelector, Selection } from "./node_selector.ts";
 import { listStructs, type PartitionResult } from "./partition_results.ts";
 import type { RedirectMonitor } from "./redirect_monitor.ts";
@@ -30,6 +32,12 @@ const REBOOTSTRAP_BACKOFF_MS = 1_000;
 const REBOOTSTRAP_BACKOFF_MAX_MS = 30_000;
 /** After this many refreshes without news, a second broker is asked too. */
 const MAX_UNCHANGED_RESPONSES = 3;
+/**
+ * The cluster counts as replaced when none of its nodes has returned metadata while all addresses,
+ * or some, have led to another cluster for this long. One stray address proves little, because the
+ * others may belong to brokers that are restarting.
+ */
+const REPLACED_AFTER_MS = { all: 10_000, some: 300_000 };
 
 /** Why a refresh failed: a connection failure, or the response. */
 export interface RefreshFailure {
@@ -51,13 +59,16 @@ export class MetadataUpdater {
   readonly #selector: NodeSelector;
   readonly #queue: RequestQueue;
   readonly #redirects: RedirectMonitor;
+  readonly #dispatcher: Dispatcher;
   readonly #api: MetadataApi;
+  /** Since when each of these nodes has returned the metadata of another cluster. */
+  readonly #foreignSinceMs = new Map<number, number>();
   #rebootstrapCount = 0;
   #nextRebootstrapMs = -Infinity;
   #triggerHeldUntilMs = -Infinity;
   #failure: RefreshFailure | undefined;
 
-  constructor(parts: ClusterParts, redirects: RedirectMonitor) {
+  constructor(parts: ClusterParts, redirects: RedirectMonitor, dispatcher: Dispatcher) {
     this.#settings = parts.settings;
     this.#engine = parts.engine;
     this.#effects = parts.effects;
@@ -68,6 +79,7 @@ export class MetadataUpdater {
     this.#selector = parts.selector;
     this.#queue = parts.queue;
     this.#redirects = redirects;
+    this.#dispatcher = dispatcher;
     this.#api = parts.settings.usesControllers ? CONTROLLER_METADATA : BROKER_METADATA;
   }
 
@@ -160,7 +172,8 @@ export class MetadataUpdater {
   }
 
   /** Counts a connection failure as a failed refresh if a refresh is waiting for a connection. */
-  handleDisconnect({ reason, detail: { message, code } }: NodeFailure): void {
+  handleDisconnect(nodeId: number, { reason, detail: { message, code } }: Disconnected): void {
+    if (reason !== "CLUSTER_MISMATCH") this.#foreignSinceMs.delete(nodeId);
     if (this.#schedule.dueSinceMs === undefined) return;
     this.#failure = { message: `failed: ${message}`, lastFailure: reason, code };
     if (!this.#schedule.isDue) return;
@@ -234,6 +247,23 @@ export class MetadataUpdater {
         connection.handle({ type: "fail", id: requestId, detail, mismatch: true });
       }
     }
+    this.#checkForReplacement(source.nodeId, clusterId, detail);
+  }
+
+  #checkForReplacement(sourceId: number, clusterId: string, detail: string): void {
+    const { nowMs } = this.#engine;
+    const { knownNodes, isBootstrapping } = this.#cache;
+    const sinceMs = this.#foreignSinceMs;
+    if (!sinceMs.has(sourceId)) sinceMs.set(sourceId, nowMs);
+    const getDurationMs = (id: number) => nowMs - (sinceMs.get(id) ?? nowMs);
+    // The bootstrap addresses may still lead to the cluster, at other addresses.
+    const hasNoNode = knownNodes.every(({ id }) => sinceMs.has(id) || this.#health.findFailure(id));
+    if (!hasNoNode || !isBootstrapping && this.rebootstrap("no-node")) return;
+    const isReplaced = getDurationMs(sourceId) >= REPLACED_AFTER_MS.some ||
+      knownNodes.every(({ id }) => getDurationMs(id) >= REPLACED_AFTER_MS.all);
+    if (!isReplaced) return;
+    this.#effects.emit({ type: "clusterReplaced", clusterId, detail: escapeControls(detail) });
+    this.#dispatcher.handleReplacedCluster(detail);
   }
 
   #apply(update: MetadataUpdate, sourceId: number): void {
@@ -241,6 +271,7 @@ export class MetadataUpdater {
     const { isFull, commandId } = this.#schedule.inFlight!;
     const { isBootstrapping: wasBootstrapping, generation } = cache;
     this.#failure = undefined;
+    this.#foreignSinceMs.clear();
     this.#rebootstrapCount = 0;
     this.#nextRebootstrapMs = Math.min(
       this.#nextRebootstrapMs,
@@ -294,8 +325,7 @@ export class MetadataUpdater {
     );
     this.#pool.invalidateAll();
     this.#health.forget([...this.#cache.bootstrapNodes, ...this.#cache.nodes].map(({ id }) => id));
-    // Keep the cluster ID over an outage, so that a different cluster is still detected.
-    this.#cache.reset({ keepClusterId: cause !== "error-129" });
+    this.#cache.reset();
     this.#redirects.checkForCollapses();
     this.#schedule.reset();
     this.#queue.rerouteAfterRebootstrap();

@@ -1,10 +1,13 @@
 import type { FailureDetail } from "../connection/effects.ts";
+import { type Disconnected, Refusals } from "../connection/refusals.ts";
 import type { FailureReason } from "../machine/failure.ts";
 
 /** Why a connection to a node failed. */
 export interface NodeFailure {
   readonly reason: FailureReason;
   readonly detail: FailureDetail;
+  /** Whether another attempt is unlikely to help. */
+  readonly isFinal: boolean;
 }
 
 /** Remembers how the nodes have behaved recently, by node ID. */
@@ -15,6 +18,8 @@ export class NodeHealth {
   readonly #rejecting = new Set<number>();
   readonly #withBadMetadata = new Set<number>();
   readonly #unresponsive = new Set<number>();
+  /** `forget` leaves these, or each rebootstrap would allow more logins. */
+  readonly #refusals = new Refusals();
 
   /** Returns when the last connection attempt started. */
   getLastAttemptMs(nodeId: number): number {
@@ -26,7 +31,12 @@ export class NodeHealth {
    * millisecond, a backoff of 0 and an immediate failure would loop without time ever advancing.
    */
   getNextAttemptMs(nodeId: number): number {
-    return this.getLastAttemptMs(nodeId) + 1;
+    return Math.max(this.getLastAttemptMs(nodeId) + 1, this.#refusals.getRetryAtMs(nodeId));
+  }
+
+  /** Returns whether the node has refused a login that used to work, and will be tried again. */
+  isAwaitingRetry(nodeId: number, nowMs: number): boolean {
+    return nowMs < this.#refusals.getRetryAtMs(nodeId);
   }
 
   /** Returns the most recent connection failure, unless a connection has become ready since. */
@@ -71,6 +81,7 @@ export class NodeHealth {
 
   recordReady(nodeId: number): void {
     this.recordResponse(nodeId);
+    this.#refusals.recordReady(nodeId);
     this.#failures.delete(nodeId);
     this.#rejecting.delete(nodeId);
     for (const id of this.#down) {
@@ -80,10 +91,13 @@ export class NodeHealth {
     }
   }
 
-  recordFailure(nodeId: number, { reason, detail }: NodeFailure): void {
-    this.#failures.set(nodeId, { reason, detail });
+  recordFailure(nodeId: number, event: Disconnected, nowMs: number): void {
+    const { reason, detail } = event;
+    const isFinal = this.#refusals.recordFailure(nodeId, event, nowMs);
+    this.#failures.set(nodeId, { reason, detail, isFinal });
     this.#down.add(nodeId);
-    if (reason === "AUTH_FAILED" || reason === "SASL_UNSUPPORTED") this.#rejecting.add(nodeId);
+    const isRejection = reason === "AUTH_FAILED" || reason === "SASL_UNSUPPORTED";
+    if (isFinal && isRejection) this.#rejecting.add(nodeId);
     else this.#rejecting.delete(nodeId);
   }
 

@@ -53,7 +53,8 @@ export class NodeSelector {
     for (let i = 0; i < nodes.length && minInFlight > 0; i++) {
       const node = nodes[(start + i) % nodes.length]!;
       const connection = this.#pool.find(node.id);
-      if (!connection || connection.state === "idle") {
+      const isPaused = connection?.state === "backoff" && health.isAwaitingRetry(node.id, nowMs);
+      if (!connection || connection.state === "idle" || isPaused) {
         if (health.hasRejectedClient(node.id)) continue;
         const attemptMs = health.getNextAttemptMs(node.id);
         if (attemptMs > nowMs) nextAttemptMs = Math.min(nextAttemptMs, attemptMs);

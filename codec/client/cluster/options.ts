@@ -25,7 +25,9 @@ export interface ClusterOptions extends
   readonly metadataRecoveryRebootstrapTriggerMs?: number;
   /**
    * Whether brokers must confirm the cluster ID and node ID (KIP-1242), and metadata with another
-   * cluster ID than before is rejected. Default: `true`.
+   * cluster ID than before is rejected. Default: `true`. With `false`, a client follows its
+   * addresses to another cluster, which is unsafe for a producer or a consumer unless that cluster
+   * has the same offsets.
    */
   readonly metadataClusterCheckEnable?: boolean;
   /** The delay before the first retry of a call or a metadata refresh. Default: 100. */

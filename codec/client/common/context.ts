@@ -16,6 +16,7 @@ import { Random } from "../machine/random.ts";
 import { type AsyncDisposal, makeDisposable } from "../promises/client.ts";
 import { type Clock, systemClock } from "../promises/clock.ts";
 import { type ClusterClient, connectCluster } from "../promises/cluster_client.ts";
+import { ADVICE } from "../promises/errors.ts";
 import { EventHub } from "../promises/event_hub.ts";
 import { randomSeed } from "../promises/options.ts";
 import { isTransient, toClientError } from "./errors.ts";
@@ -41,7 +42,7 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
   readonly random: Random;
   /** Called when `view` has changed. */
   onMetadata: () => void = () => {};
-  /** Called when a background task has failed. */
+  /** Called when a background task has failed, or the cluster has been replaced. */
   onFailure: (error: unknown) => void = () => {};
   readonly #events = new EventHub<Event | CommonEvent>();
   /** Each checks the condition of one `waitUntil`. */
@@ -297,6 +298,12 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
         if (this.#failures.push(failure) > MAX_REMEMBERED_FAILURES) this.#failures.shift();
       }
       this.#events.emit(event);
+      if (event.type === "clusterReplaced" && !this.#isClosed) {
+        // Offsets and producer IDs mean nothing in another cluster.
+        const message =
+          `The cluster has been replaced: ${event.detail}. ${ADVICE.CLUSTER_MISMATCH}`;
+        this.onFailure(new ClientError(message, { reason: "CLUSTER_MISMATCH" }));
+      }
     }
   }
 

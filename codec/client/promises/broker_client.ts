@@ -9,9 +9,9 @@ import type {
   ConnectionState,
   VersionTable,
 } from "../connection/effects.ts";
-import { isRetriable } from "../connection/failure.ts";
 import type { ConnectionInput, SendCommand } from "../connection/inputs.ts";
 import type { ConnectionOptions } from "../connection/options.ts";
+import { Refusals } from "../connection/refusals.ts";
 import { CONNECTION_OPTIONS, CONNECTION_SETTINGS } from "../connection/settings.ts";
 import { addTopicIds, addTopicNames, listRequiredLookups } from "../connection/topic_ids.ts";
 import { formatAddress } from "../machine/address.ts";
@@ -74,6 +74,8 @@ export async function connectBroker(
 type EventOf<Type> = Extract<ConnectionEvent, { readonly type: Type }>;
 
 const MAX_TOPIC_NAMES = 10_000;
+/** The key of this client's only node in `Refusals`. */
+const NODE = 0;
 
 class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
   readonly #machine: Connection;
@@ -88,6 +90,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
   readonly #messagesWithIds = new WeakMap<Call, unknown>();
   /** Names by topic ID, because responses in a fetch session list topics that requests omit. */
   readonly #topicNames = new Map<string, string>();
+  readonly #refusals = new Refusals();
   #isLookingUpTopics = false;
   #connecting: Operation | undefined;
   #state: ConnectionState = "idle";
@@ -125,9 +128,11 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
     if (this.isClosing) this.#failQueued(CLOSED);
     for (let call; (call = this.#queue.first) && this.#trySend(call);) this.#queue.remove(call);
     if (!this.#needsConnection) return Infinity;
+    const nowMs = this.config.clock.nowMs();
+    const retryAtMs = this.#refusals.getRetryAtMs(NODE);
+    if (nowMs < retryAtMs) return retryAtMs;
     // At most one attempt per millisecond. With a backoff of 0 and a dialer that fails
     // immediately, the attempts would otherwise starve the event loop.
-    const nowMs = this.config.clock.nowMs();
     if (Math.abs(nowMs - this.#lastAttemptMs) >= 1) {
       this.#lastAttemptMs = nowMs;
       this.driver.handle({ type: "connect" });
@@ -230,6 +235,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
         this.#dialled = { host: remote.slice(0, colon), port: Number(remote.slice(colon + 1)) };
         this.#versions = versions;
         this.#lastDisconnect = undefined;
+        this.#refusals.recordReady(NODE);
         this.#connecting?.resolve();
         break;
       }
@@ -245,7 +251,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
       case "disconnected": {
         this.#lastDisconnect = event;
         const failure = { reason: event.reason, why: event.detail.message };
-        const isFatal = !isRetriable(event.reason);
+        const isFatal = this.#refusals.recordFailure(NODE, event, this.config.clock.nowMs());
         if (isFatal) this.#failQueued(failure);
         if (this.#connecting && (isFatal || !this.config.retryConnect)) {
           this.fail(this.#connecting, failure);

@@ -224,6 +224,11 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
           if (operation.id <= event.id) operation.resolve(this.view());
         }
         break;
+      case "clusterReplaced":
+        for (const operation of this.#refreshes) {
+          this.fail(operation, { reason: "CLUSTER_MISMATCH", why: event.detail });
+        }
+        break;
       case "callCompleted":
         this.#takeCall(event.id).resolve(event.response);
         break;

@@ -67,12 +67,16 @@ export function rejectOperation(operation: Operation, { why, ...details }: Failu
   if (operation instanceof Call) {
     sentences.push(sent === "maybe" ? "The broker may have received the request." : NOT_SENT);
   }
-  const advice = findAdvice(details);
+  const advice = findAdvice(details, why, operation.action !== "connect");
   if (advice) sentences.push(advice);
   operation.reject(new ClientError(sentences.join(" "), details));
 }
 
-function findAdvice(failure: Omit<Failure, "why">): string | undefined {
+function findAdvice(
+  failure: Omit<Failure, "why">,
+  why: string,
+  hasConnected: boolean,
+): string | undefined {
   const { reason, lastFailure, errorCode, code = "", route, nodeId } = failure;
   if (errorCode !== undefined && ERROR_ADVICE[errorCode]) return ERROR_ADVICE[errorCode];
   // These reasons are only the consequence of another failure, whose advice is more useful.
@@ -84,6 +88,13 @@ function findAdvice(failure: Omit<Failure, "why">): string | undefined {
   // A code such as TypeError is the name of an exception, and not a condition of the network.
   if (/^(Type|Reference|Range|Syntax)Error$/.test(code)) {
     return "The dialer threw this error. Check its code.";
+  }
+  // Amazon MSK reports its limit on new connections as a failed login.
+  if (root === "AUTH_FAILED" && /too many connect/i.test(why)) {
+    return "The broker limits how often clients log in. Reuse clients, and try again later.";
+  }
+  if (root === "AUTH_FAILED" && hasConnected) {
+    return "This client has logged in before. Check whether its credentials have expired or were revoked, and the broker's log.";
   }
   if (root === "SETUP_TIMEOUT") {
     if (code === "DNS") return ADVICE.DNS_FAILED;

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ClusterOptions } from "../../../codec/client/cluster/mod.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import {
+  CLUSTER_ID,
   ClusterHarness,
   COORDINATOR,
   expectAbout,
@@ -122,7 +123,12 @@ describe("Cluster rebootstrap on REBOOTSTRAP_REQUIRED (KIP-1102)", () => {
     h.servedBy(h.call(COORDINATOR));
     requireRebootstrap(h).requestRefresh().run(1);
     expect(h.events("rebootstrapped")).toEqual([{ cause: "error-129" }]);
-    expect(h.view).toMatchObject({ nodes: [], topics: [], controllerId: -1, clusterId: null });
+    expect(h.view).toMatchObject({
+      nodes: [],
+      topics: [],
+      controllerId: -1,
+      clusterId: CLUSTER_ID,
+    });
     for (const id of [h.call(LEADER), h.call(COORDINATOR)]) h.servedBy(id);
     expect(h.requests("FindCoordinator")).toHaveLength(2);
   });

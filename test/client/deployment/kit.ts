@@ -10,6 +10,10 @@ import {
   type ClusterClientOptions,
   connectBroker,
   connectCluster,
+  connectConsumer,
+  connectProducer,
+  type ConsumerOptions,
+  type ProducerOptions,
 } from "../../../mod.ts";
 
 /** A fake cluster in virtual time, used only through the public API, as an application would. */
@@ -34,6 +38,17 @@ export class Deployment {
   connectBroker(options: Partial<BrokerOptions> = {}) {
     const { host, port } = this.kafka.broker(1);
     return this.clock.run(connectBroker({ ...this.#common, host, port, ...options }));
+  }
+
+  connectProducer(options: Partial<ProducerOptions> = {}) {
+    const { bootstrapServers } = this.kafka;
+    return this.clock.run(connectProducer({ ...this.#common, bootstrapServers, ...options }));
+  }
+
+  connectConsumer(options: Partial<ConsumerOptions> = {}) {
+    const { bootstrapServers } = this.kafka;
+    const all = { ...this.#common, bootstrapServers, topics: ["t"], ...options };
+    return this.clock.run(connectConsumer(all as ConsumerOptions));
   }
 
   /** Returns how many requests of an API the brokers have received. */

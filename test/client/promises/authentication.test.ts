@@ -89,7 +89,7 @@ for (const kind of ["broker", "cluster"] as const) {
       expect(signals.map(({ aborted }) => aborted)).toEqual([true]);
     });
 
-    it("tries a revoked token once for each call, and never in the background", async () => {
+    it("tries a revoked token a few times, then once for each call and not in the background", async () => {
       const { clock, received, connect } = createWorld(kind, 10_000);
       let token = "valid";
       const client = await connect({ token: () => token });
@@ -101,10 +101,14 @@ for (const kind of ["broker", "cluster"] as const) {
       expect(countRejections()).toBe(1);
       expect(await getError(call())).toMatchObject({ reason: "AUTH_FAILED", errorCode: 58 });
       await clock.advance(120_000);
-      expect(countRejections()).toBe(2);
+      const count = countRejections();
+      expect(count).toBeLessThan(10);
+      expect((await getError(call())).reason).toBe("AUTH_FAILED");
+      await clock.advance(60_000);
+      expect(countRejections()).toBe(count + 1);
       if ("refreshMetadata" in client) {
         expect((await getError(clock.run(client.refreshMetadata()))).reason).toBe("AUTH_FAILED");
-        expect(countRejections()).toBe(3);
+        expect(countRejections()).toBe(count + 2);
       }
       token = "valid";
       expect((await call()).brokers.length).toBe(1);

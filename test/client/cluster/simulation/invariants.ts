@@ -495,7 +495,6 @@ export class InvariantChecker {
     this.#lastRebootstrapMs = this.isCaughtUp ? this.#nowMs : -Infinity;
     this.#maySkipRefreshBackoff = true;
     this.#epochs.clear();
-    if (cause === "error-129") this.#clusterId = null;
     for (const connection of this.#connections.values()) connection.isBeforeRebootstrap = true;
   }
 

@@ -1,0 +1,226 @@
+// What a running client does when its login is refused, or its cluster is replaced.
+
+import { describe, expect, it } from "vitest";
+import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
+import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
+import { FakeCluster, type FakeClusterOptions, memoryDial } from "../../../codec/testing/mod.ts";
+import { type Consumer, type Dialer, ErrorCode } from "../../../mod.ts";
+import { BOTH_CLIENTS, Deployment, getError } from "./kit.ts";
+
+const SASL = { sasl: { users: { app: "secret" } } };
+const LOGIN = {
+  tls: false,
+  sasl: { mechanism: "PLAIN", username: "app", password: "secret" },
+} as const;
+const RECORD = { topic: "t", value: "x" };
+const GROUPS = [{}, { groupId: "g" }];
+const REFUSE = { kind: "refuse", times: Infinity } as const;
+
+/** Drops all connections and refuses logins, until the returned function is called. */
+function refuseLogins({ kafka }: Deployment, times = Infinity): () => void {
+  const errorCode = ErrorCode.SASL_AUTHENTICATION_FAILED;
+  const accept = kafka.injectFault({ kind: "error", api: "SaslAuthenticate", errorCode, times });
+  for (const broker of kafka.brokers) broker.disconnect();
+  return accept;
+}
+
+/** Reads in the background. */
+function read(consumer: Consumer): { values: unknown[]; error?: unknown } {
+  const loop: ReturnType<typeof read> = { values: [] };
+  consumer.forEach((record) => loop.values.push(record.text())).catch((e) => loop.error = e);
+  return loop;
+}
+
+describe("a login that has worked before", () => {
+  for (const connect of BOTH_CLIENTS) {
+    it(`fails no call of ${connect} if it is refused for 20 seconds, each time`, async () => {
+      const site = new Deployment(SASL);
+      const client = await site[connect](LOGIN);
+      for (let i = 0; i < 2; i++) {
+        site.clock.schedule(20_000, refuseLogins(site));
+        await site.clock.advance(10);
+        expect((await site.clock.run(client.call(ListGroups, {}))).errorCode).toBe(0);
+      }
+    });
+
+    it(`fails a call of ${connect} after a few refusals, without blaming the options`, async () => {
+      const site = new Deployment(SASL);
+      const client = await site[connect](LOGIN);
+      refuseLogins(site);
+      await site.clock.advance(10);
+      const logins = site.count("SaslAuthenticate");
+      const error = await getError(site.clock.run(client.call(ListGroups, {})));
+      expect(error).toMatchObject({ reason: "AUTH_FAILED", errorCode: 58, sent: "no" });
+      expect(error.message).toContain("has logged in before");
+      await site.clock.advance(120_000);
+      expect(site.count("SaslAuthenticate") - logins).toBeLessThan(10);
+    });
+
+    it(`fails no call of ${connect} while the broker's certificate is being replaced`, async () => {
+      const site = new Deployment();
+      let isExpired = false;
+      const dialer: Dialer = {
+        open: memoryDial(site.kafka.brokers, { clock: site.clock }),
+        secure: (duplex) =>
+          isExpired
+            ? Promise.reject({ reason: "TLS_IDENTITY", code: "CERT_HAS_EXPIRED" })
+            : Promise.resolve(duplex),
+      };
+      const client = await site[connect]({ dialer, tls: true, connectionsMaxIdleMs: 100 });
+      await site.clock.run(client.call(ListGroups, {}));
+      await site.clock.advance(200);
+      isExpired = true;
+      site.clock.schedule(5_000, () => isExpired = false);
+      expect((await site.clock.run(client.call(ListGroups, {}))).errorCode).toBe(0);
+    });
+  }
+
+  it("fails no record if it is refused for 3 seconds", async () => {
+    const site = new Deployment(SASL);
+    const producer = await site.connectProducer(LOGIN);
+    await site.clock.run(producer.send(RECORD));
+    site.clock.schedule(3_000, refuseLogins(site));
+    await site.clock.advance(10);
+    await site.clock.run(Promise.all([1, 2, 3].map(() => producer.send(RECORD))));
+    expect(await site.kafka.readRecords("t")).toHaveLength(4);
+  });
+
+  it("does not fail a commit if it is refused three times", async () => {
+    const site = new Deployment(SASL);
+    const producer = await site.connectProducer({ ...LOGIN, transactionalId: "shop" });
+    await site.clock.run(producer.transaction(async (transaction) => {
+      await transaction.send(RECORD);
+      refuseLogins(site, 3);
+    }));
+    expect(await site.kafka.readRecords("t")).toHaveLength(1);
+  });
+
+  it("fails a record with the real cause if it stays refused", async () => {
+    const site = new Deployment({ ...SASL, brokers: 3 });
+    const producer = await site.connectProducer(LOGIN);
+    await site.clock.run(producer.send(RECORD));
+    refuseLogins(site);
+    expect((await getError(site.clock.run(producer.send(RECORD)))).reason).toBe("AUTH_FAILED");
+  });
+
+  for (const group of GROUPS) {
+    it(`ends a loop with ${JSON.stringify(group)} only if it stays refused`, async () => {
+      const site = new Deployment({ ...SASL, brokers: 3 });
+      const loop = read(await site.connectConsumer({ ...LOGIN, ...group }));
+      await site.clock.advance(5_000);
+      site.clock.schedule(5_000, refuseLogins(site));
+      site.kafka.appendRecords("t", ["a"]);
+      await site.clock.advance(15_000);
+      expect(loop).toEqual({ values: ["a"] });
+      refuseLogins(site);
+      await site.clock.advance(60_000);
+      expect(loop.error).toMatchObject({ reason: "AUTH_FAILED", errorCode: 58 });
+    });
+  }
+});
+
+it("a broker's limit on new connections is not blamed on the credentials", async () => {
+  const site = new Deployment(SASL);
+  site.kafka.broker(1).on(SaslAuthenticateServer, () => ({
+    errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED,
+    errorMessage: "[7d0ab893]: Too many connects",
+    authBytes: new Uint8Array(),
+  }));
+  const { message } = await getError(site.connectCluster(LOGIN));
+  expect(message).toContain("limits how often clients log in");
+  expect(message).not.toContain("credentials");
+});
+
+const BROKER_AGES: Record<string, FakeClusterOptions> = {
+  "that check their identity (KIP-1242)": {},
+  "that do not": { versions: { ApiVersions: { max: 4 } } },
+};
+
+for (const [age, options] of Object.entries(BROKER_AGES)) {
+  describe(`another cluster at the addresses of brokers ${age}`, () => {
+    /** Returns two brokers, and a function that gives their addresses to another cluster. */
+    function createSites() {
+      const site = new Deployment({ ...options, brokers: 2 });
+      const other = new FakeCluster({
+        ...options,
+        brokers: 2,
+        clusterId: "b3RoZXItY2x1c3Rlci0wMQ",
+        topics: [{ name: "t", topicId: "CCCCCCCCCCCCCCCCCCCCCQ" }],
+      });
+      other.appendRecords("t", ["foreign 0", "foreign 1"]);
+      const brokers = [...site.kafka.brokers];
+      const dialer: Dialer["open"] = (target, signal) =>
+        memoryDial(brokers, { clock: site.clock })(target, signal);
+      const takeOver = (...nodeIds: number[]) => {
+        for (const nodeId of nodeIds) {
+          brokers[nodeId - 1] = other.broker(nodeId);
+          site.kafka.broker(nodeId).disconnect();
+        }
+      };
+      return { site, other, dialer, takeOver };
+    }
+
+    for (const group of GROUPS) {
+      it(`ends a loop with ${JSON.stringify(group)}, which reads and commits nothing`, async () => {
+        const { site, other, dialer, takeOver } = createSites();
+        site.kafka.appendRecords("t", ["own"]);
+        const loop = read(await site.connectConsumer({ dialer, ...group }));
+        await site.clock.advance(4_000);
+        takeOver(1, 2);
+        await site.clock.advance(30_000);
+        expect(loop).toMatchObject({ values: ["own"], error: { reason: "CLUSTER_MISMATCH" } });
+        expect(other.offsets.get("g", "t", 0)).toBeUndefined();
+      });
+    }
+
+    it("ends a producer", async () => {
+      const { site, other, dialer, takeOver } = createSites();
+      const producer = await site.connectProducer({ dialer });
+      await site.clock.run(producer.send(RECORD));
+      takeOver(1, 2);
+      await site.clock.advance(1_000);
+      const startMs = site.clock.nowMs();
+      for (let i = 0; i < 2; i++) {
+        const error = await getError(site.clock.run(producer.send(RECORD)));
+        expect(error.reason).toBe("CLUSTER_MISMATCH");
+      }
+      expect(site.clock.nowMs() - startMs).toBeLessThan(20_000);
+      expect(await other.readRecords("t")).toHaveLength(2);
+    });
+
+    it("fails calls and refreshes before their timeout, and is sent none of the calls", async () => {
+      const { site, other, dialer, takeOver } = createSites();
+      const client = await site.connectCluster({ dialer });
+      takeOver(1, 2);
+      for (const start of [() => client.refreshMetadata(), () => client.call(ListGroups, {})]) {
+        const error = await getError(site.clock.run<unknown>(start()));
+        expect(error).toMatchObject({ reason: "CLUSTER_MISMATCH", sent: "no" });
+        expect(error.message).toContain("b3RoZXItY2x1c3Rlci0wMQ");
+      }
+      const received = other.brokers.flatMap(({ requests }) => requests.map((it) => it.apiName));
+      expect(received).not.toContain("ListGroups");
+    });
+
+    it("does not end a loop if it has one address, while the other broker restarts", async () => {
+      const { site, dialer, takeOver } = createSites();
+      const loop = read(await site.connectConsumer({ dialer }));
+      await site.clock.advance(1_000);
+      const leader = site.kafka.findLeader("t", 0)!;
+      takeOver(3 - leader);
+      site.clock.schedule(60_000, site.kafka.broker(leader).injectFault(REFUSE));
+      site.kafka.broker(leader).disconnect();
+      site.kafka.appendRecords("t", ["own"]);
+      await site.clock.advance(70_000);
+      expect(loop).toEqual({ values: ["own"] });
+    });
+
+    it("ends a loop if it has one address, and the other broker never returns", async () => {
+      const { site, dialer, takeOver } = createSites();
+      const loop = read(await site.connectConsumer({ dialer }));
+      takeOver(1);
+      site.kafka.stop(2);
+      await site.clock.advance(330_000);
+      expect(loop).toMatchObject({ values: [], error: { reason: "CLUSTER_MISMATCH" } });
+    });
+  });
+}
