@@ -1,6 +1,7 @@
 import { ErrorCode } from "../protocol/catalog/constants.ts";
 import { ConfigResourceType, ConfigSource, CoordinatorType } from "../protocol/enums.ts";
 import { readBatches } from "../protocol/records/read_batches.ts";
+import { randomUuid } from "../protocol/uuids.ts";
 import { formatUuid } from "../protocol/wire/uuid.ts";
 import { ChangeNotifier } from "./change_notifier.ts";
 import { ConfigStore, type FakeConfigs } from "./configs/config_store.ts";
@@ -231,6 +232,9 @@ export interface ApiError {
   readonly errorMessage: string;
 }
 
+/** The options that decide the IDs of a cluster and its topics. */
+export type ClusterIdentity = { readonly clusterId?: string; readonly seed?: number };
+
 /** The state of a cluster without a controller. Leaders change only when a test changes them. */
 export class StaticClusterState implements ClusterState {
   readonly clusterId: string;
@@ -252,13 +256,16 @@ export class StaticClusterState implements ClusterState {
   /** Keyed by the result of `normalizeTopicName()`. */
   readonly #topics = new Map<string, FakeTopic>();
   readonly #topicsById = new Map<string, FakeTopic>();
+  readonly #idPrefix: string;
   #controllerId: number | undefined;
   #generatedTopicIds = 0;
   /** An upper bound on the size of all logs. It is recomputed when it exceeds `maxLogBytes`. */
   #maxStoredBytes = 0;
 
-  constructor(clusterId = "ZmFrZS1jbHVzdGVyLTAwMQ") {
-    this.clusterId = clusterId;
+  constructor({ clusterId, seed }: ClusterIdentity = {}) {
+    // Clients tell a cluster or a topic from its successor only by the ID.
+    this.#idPrefix = seed?.toString(36) ?? randomUuid().slice(0, 12);
+    this.clusterId = clusterId ?? createUuid(this.#idPrefix, 0);
   }
 
   get controllerId(): number {
@@ -417,7 +424,7 @@ export class StaticClusterState implements ClusterState {
   }
 
   protected nextTopicId(): string {
-    return createUuid("fake-topic", ++this.#generatedTopicIds);
+    return createUuid(this.#idPrefix, ++this.#generatedTopicIds);
   }
 
   protected checkTopicIsNew(name: string): void {

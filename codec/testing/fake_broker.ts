@@ -37,7 +37,7 @@ export interface FakeBrokerOptions extends FakeNodeOptions {
    * broker creates its own cluster from the options below.
    */
   readonly cluster?: ClusterState;
-  /** The cluster ID. Default `ZmFrZS1jbHVzdGVyLTAwMQ`. */
+  /** The cluster ID. Default: a random one. */
   readonly clusterId?: string;
   /** The topics to create. */
   readonly topics?: readonly FakeTopicInit[];
@@ -130,7 +130,7 @@ export class FakeBroker {
     this.throttleTimeMs = options.throttleTimeMs ?? 0;
     this.versions = options.versions ?? {};
     this.#transactionVersion = options.transactionVersion;
-    this.cluster = options.cluster ?? new StaticClusterState(options.clusterId);
+    this.cluster = options.cluster ?? new StaticClusterState(options);
     if (!options.cluster) populateCluster(this.cluster, options);
     this.cluster.configs.set(ConfigResourceType.BROKER, `${nodeId}`, options.configs ?? {});
     this.node = this.cluster.addNode({ nodeId, host, port, ...options.advertised, rack, pod });

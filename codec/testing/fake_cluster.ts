@@ -141,7 +141,7 @@ export class FakeCluster implements ClusterState {
         new FakeController({ ...shared, ...node, nodeId, host, ...peer && { peer } }),
       );
     }
-    this.#state = this.#controllers[0]?.cluster ?? new StaticClusterState(options.clusterId);
+    this.#state = this.#controllers[0]?.cluster ?? new StaticClusterState(options);
     for (const node of toNodeList(brokers)) this.#addBroker(node);
     const replicationFactor = Math.min(MAX_DEFAULT_REPLICATION_FACTOR, this.#brokers.length) || 1;
     populateCluster(this, {

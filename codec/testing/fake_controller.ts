@@ -36,7 +36,7 @@ export interface FakeControllerOptions extends Omit<FakeNodeOptions, "rack" | "p
    * and the options from `clusterId` to `placer` are ignored.
    */
   readonly peer?: FakeController;
-  /** The cluster ID. Default `ZmFrZS1jbHVzdGVyLTAwMQ`. */
+  /** The cluster ID. Default: a random one, or one that follows from `seed`. */
   readonly clusterId?: string;
   /** Provides record timestamps, in milliseconds since the Unix epoch. Default: always 0. */
   readonly clock?: {
@@ -56,7 +56,10 @@ export interface FakeControllerOptions extends Omit<FakeNodeOptions, "rack" | "p
   readonly canaryPod?: string;
   /** The `carryState` option of replica placement in `kafka-wire/pods`. Default `false`. */
   readonly carryState?: boolean;
-  /** The random seed for replica placement. Default 1. */
+  /**
+   * Decides the cluster ID, the topic IDs and the placement of replicas. Without it, the IDs are
+   * random, and replicas are placed as with 1.
+   */
   readonly seed?: number;
   /** Replaces Kafka's striped replica placement. */
   readonly placer?: ReplicaPlacer;
@@ -135,7 +138,7 @@ export class FakeController extends FakeBroker {
     validateOptions(options, CONTROLLER_CHECKS);
     const { nodeId = 100, port = 9093, peer, clock, log, leaderEpoch = 1 } = options;
     const cluster = peer ? peer.#quorum.cluster : new LoggedClusterState(
-      options.clusterId,
+      options,
       new TopicPlacer(options),
       () => BigInt(Math.floor(clock?.nowMs() ?? 0)),
     );

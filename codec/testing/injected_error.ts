@@ -57,7 +57,7 @@ export function createErrorResponse<R extends { apiName: string; body: unknown }
   if (isOffsetFetchPartitionError(request.apiName, errorCode)) {
     return replaceErrorCodes(handle(request, cluster), errorCode, "partitionIndex");
   }
-  return replaceErrorCodes(handle(request, new StaticClusterState(cluster.clusterId)), errorCode);
+  return replaceErrorCodes(handle(request, new StaticClusterState(cluster)), errorCode);
 }
 
 /** Returns whether a fault is for one topic or group of a request that can have several. */

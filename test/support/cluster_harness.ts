@@ -84,7 +84,13 @@ export class ClusterHarness {
     this.network = new Network([], { latencyMs: 1, clock: new VirtualClock({ nowMs: startMs }) });
     this.network.onRequest = (request) => this.#requests.push(request);
     this.#runner = new ActionRunner(this.network);
-    this.fake = new FakeCluster({ brokers: 0, controllers: 0, topics });
+    this.fake = new FakeCluster({
+      brokers: 0,
+      controllers: 0,
+      topics,
+      clusterId: CLUSTER_ID,
+      seed: 1,
+    });
     const [first] = nodes.map((node) => this.addBroker(node));
     this.listener(BOOTSTRAP).broker = first;
     const list = options.bootstrapControllers ? {} : { bootstrapServers: BOOTSTRAP };

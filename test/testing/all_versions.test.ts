@@ -294,7 +294,7 @@ const rows: readonly Row[] = [
       topics: [
         {
           name: "new",
-          topicId: version < 7 ? ZERO_UUID : "ZmFrZS10b3BpYwAAAAAAAQ",
+          topicId: version < 7 ? ZERO_UUID : expect.not.stringContaining(ZERO_UUID),
           errorCode: 0,
           errorMessage: null,
           numPartitions: version < 5 ? -1 : 2,

@@ -40,6 +40,18 @@ describe("new FakeCluster()", () => {
     const kafka = new FakeCluster({ topics: [ORDERS] });
     expect([kafka.bootstrapServers, kafka.findLeader("orders", 0)]).toEqual(["broker-1:9092", 1]);
   });
+  for (const controllers of [0, 1]) {
+    it(`repeats the IDs of another cluster only with the same seed, with ${controllers} controllers`, () => {
+      const getIds = (options: { seed?: number } = {}) => {
+        const kafka = new FakeCluster({ controllers, topics: [ORDERS, { name: "b" }], ...options });
+        return [kafka.clusterId, ...kafka.topics.map(({ topicId }) => topicId)];
+      };
+      const seeds = [0, 1, -1, Number.MIN_SAFE_INTEGER, Number.MIN_SAFE_INTEGER + 1];
+      const ids = [getIds(), getIds(), ...seeds.map((seed) => getIds({ seed }))].flat();
+      expect([...new Set(ids)]).toEqual(ids);
+      expect(getIds({ seed: 7 })).toEqual(getIds({ seed: 7 }));
+    });
+  }
   it("creates brokers, a controller and topics with three replicas", () => {
     const kafka = new FakeCluster({ brokers: 4, topics: [ORDERS] });
     expect(addresses(kafka.brokers)).toEqual([

@@ -36,12 +36,14 @@ import { call, send } from "./requests.ts";
 import * as expected from "./expected_bytes.ts";
 import { BOOTSTRAP_END_OFFSET as START } from "./expected_bytes.ts";
 
+const CLUSTER_ID = "ZmFrZS1jbHVzdGVyLTAwMQ";
+
 /** Returns a controller and its registered brokers 0, 1, and so on. */
 function createCluster(
   count: number,
   options?: FakeControllerOptions,
 ): [FakeController, FakeBroker[]] {
-  const controller = new FakeController(options);
+  const controller = new FakeController({ clusterId: CLUSTER_ID, ...options });
   const { cluster } = controller;
   const brokers = Array.from(
     { length: count },
@@ -136,7 +138,7 @@ describe("FakeController BrokerRegistration", () => {
       listeners: plain.listeners.map((listener) => ({ ...listener, unknownTaggedFields })),
       features: plain.features.map((feature) => ({ ...feature, unknownTaggedFields })),
     };
-    const other = new FakeController();
+    const other = new FakeController({ clusterId: controller.cluster.clusterId });
     call(controller, BrokerRegistration, tagged);
     call(other, BrokerRegistration, plain);
     expect(toHex(controller.log.read(0n))).toBe(toHex(other.log.read(0n)));
@@ -524,7 +526,7 @@ describe("FakeController Fetch of the metadata log", () => {
     partitionMaxBytes: 0,
   };
   const request = (overrides: object = {}, fields: object = {}) => ({
-    clusterId: "ZmFrZS1jbHVzdGVyLTAwMQ",
+    clusterId: CLUSTER_ID,
     maxWaitMs: 500,
     minBytes: 0,
     topics: [{ topicId: METADATA, partitions: [{ ...partition, ...fields }] }],
@@ -658,7 +660,7 @@ describe("FakeController listener", () => {
       expect(describeCluster(2, version)).toMatchObject({
         errorCode: 0,
         endpointType: 2,
-        clusterId: "ZmFrZS1jbHVzdGVyLTAwMQ",
+        clusterId: CLUSTER_ID,
         controllerId: 100,
         brokers: [{ brokerId: 100, host: "c", port: 7, rack: null, pod: null, isFenced: false }],
       });

@@ -36,7 +36,7 @@ class PodCluster {
   readonly brokers: readonly FakeBroker[];
 
   constructor(brokers: readonly BrokerOptions[], options?: FakeControllerOptions) {
-    this.controller = new FakeController({ clock: { nowMs: () => NOW }, ...options });
+    this.controller = new FakeController({ seed: 1, clock: { nowMs: () => NOW }, ...options });
     const { cluster } = this.controller;
     this.brokers = brokers.map((broker, nodeId) =>
       new FakeBroker({ cluster, nodeId, host: "b", port: 9200 + nodeId, ...broker })

@@ -114,7 +114,7 @@ describe("A fault during connection setup", () => {
 
 describe("FakeBroker.injectFault()", () => {
   it("applies faults in order, each as many times as specified", () => {
-    const broker = new FakeBroker();
+    const broker = new FakeBroker({ clusterId: "ZmFrZS1jbHVzdGVyLTAwMQ" });
     broker.injectFault({ kind: "throttle", throttleTimeMs: 1, times: 2 });
     broker.injectFault({ kind: "throttle", throttleTimeMs: 2, api: "Metadata" });
     const throttles = ([Metadata, Metadata, Metadata, Metadata] as const)
@@ -122,7 +122,7 @@ describe("FakeBroker.injectFault()", () => {
     expect(throttles).toEqual([1, 1, 2, 0]);
   });
   it("returns a function that removes the fault", () => {
-    const broker = new FakeBroker();
+    const broker = new FakeBroker({ clusterId: "ZmFrZS1jbHVzdGVyLTAwMQ" });
     const remove = broker.injectFault({ kind: "close", times: Infinity });
     expect(send(broker, Metadata, { topics: [] })).toEqual([{
       type: "close",
@@ -133,7 +133,7 @@ describe("FakeBroker.injectFault()", () => {
     expect(call(broker, Metadata, { topics: [] }).brokers.length).toBe(1);
   });
   it("accepts the same fault object twice", () => {
-    const broker = new FakeBroker();
+    const broker = new FakeBroker({ clusterId: "ZmFrZS1jbHVzdGVyLTAwMQ" });
     const fault: Fault = { kind: "throttle", throttleTimeMs: 5 };
     broker.injectFault(fault);
     broker.injectFault(fault);

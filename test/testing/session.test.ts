@@ -46,7 +46,8 @@ const faults: readonly (Fault | undefined)[] = [
 
 /** Feeds the chunks to a new session and returns its actions as strings. */
 function feed(chunks: readonly Uint8Array[], fault: Fault | undefined): string[] {
-  const broker = new FakeBroker({ sasl, topics: [{ name: "orders" }] });
+  const topics = [{ name: "orders", topicId: "b3JkZXJzLXRvcGljLWlkLQ" }];
+  const broker = new FakeBroker({ sasl, clusterId: "c", topics });
   if (fault) broker.injectFault(fault);
   const session = broker.accept();
   return chunks.flatMap((chunk) => session.receive(chunk)).map(formatAction);

@@ -30,6 +30,7 @@ import type { MessageCodec } from "../../protocol/wire/api.ts";
 import {
   type ApiError,
   applyPartitionChange,
+  type ClusterIdentity,
   createNode,
   type FakeNode,
   type FakeNodeInit,
@@ -102,8 +103,8 @@ export class LoggedClusterState extends StaticClusterState {
     }),
   ]);
 
-  constructor(clusterId: string | undefined, placer: TopicPlacer, nowMs: () => bigint) {
-    super(clusterId);
+  constructor(identity: ClusterIdentity, placer: TopicPlacer, nowMs: () => bigint) {
+    super(identity);
     this.#placer = placer;
     this.nowMs = nowMs;
   }

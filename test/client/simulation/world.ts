@@ -59,6 +59,7 @@ export class World {
     const configs = { "max.message.bytes": random.chance(25) ? "300" : "100000" };
     this.#trace = trace;
     this.cluster = new FakeCluster({
+      seed: 1,
       brokers: random.one([1, 2, 3, 3]),
       topics: [INPUT, OUTPUT].map((name) => ({ name, partitions: 1 + random.below(4), configs })),
       transactionVersion: this.choose("transactionVersion", [1, 2] as const),
