@@ -210,8 +210,12 @@ export class Accumulator implements QueueOwner {
     if (partitions.length > 0) {
       // A topic never loses partitions. A broker that lags behind must not move keys back.
       const topicId = view.topicIdOf(name);
-      const minCount = topicId === topic.topicId && topicId !== ZERO_UUID ? topic.queues.length : 0;
-      const count = Math.max(partitions.length, minCount);
+      const isSameTopic = topicId === topic.topicId && topicId !== ZERO_UUID;
+      const count = Math.max(partitions.length, isSameTopic ? topic.queues.length : 0);
+      for (const queue of isSameTopic ? [] : allQueues.slice(count)) {
+        const why = "the topic has been recreated with fewer partitions";
+        queue.failAll(createResponseError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, why));
+      }
       while (allQueues.length < count) {
         allQueues.push(
           new PartitionQueue(name, allQueues.length, this, new BatchSizeLimit(settings)),
@@ -247,27 +251,30 @@ export class Accumulator implements QueueOwner {
       context.client.useTopics(Array.from(this.#topicsInUse, ({ name }) => name));
     }
     const { clock, settings } = context;
-    const getDeadlineMs = () => topic.waiting[0]?.deadlineMs ?? clock.nowMs() + settings.maxBlockMs;
+    // A record that arrives during a wait has no earlier deadline than that.
+    const maxWaitMs = Math.min(settings.maxBlockMs, settings.deliveryTimeoutMs);
+    const getDeadlineMs = () => topic.waiting[0]?.deadlineMs ?? clock.nowMs() + maxWaitMs;
     let error = createMetadataTimeout();
     let failedAtMs = clock.nowMs();
+    // A request outlasts the records that expire, or a steady stream of them would end each one.
+    const expireDuring = async (promise: Promise<void>) => {
+      while (!await context.waitFor(promise, getDeadlineMs())) {
+        // The previous error may be out of date, such as that of a topic that was being created.
+        if (context.findConnectionFailure(failedAtMs)) error = createMetadataTimeout();
+        this.#failWaiting(topic, error, clock.nowMs());
+      }
+    };
     for (let failures = 0; needsMetadata(topic); failures++) {
       try {
-        // A request outlasts the records that expire, or a steady stream of them would end each one.
-        const loading = this.#loadMetadata(topic);
-        while (!await context.waitFor(loading, getDeadlineMs())) {
-          // The previous error may be out of date, such as that of a topic that was being created.
-          if (context.findConnectionFailure(failedAtMs)) error = createMetadataTimeout();
-          this.#failWaiting(topic, error, clock.nowMs());
-        }
+        await expireDuring(this.#loadMetadata(topic));
         this.#enqueueWaiting(topic);
       } catch (thrown) {
         error = toClientError(thrown);
         failedAtMs = clock.nowMs();
-        const delayMs = context.getBackoffMs(failures);
-        this.#failWaiting(topic, error, isTransient(error) ? clock.nowMs() + delayMs : Infinity);
+        this.#failWaiting(topic, error, isTransient(error) ? failedAtMs : Infinity);
         if (!needsMetadata(topic)) break;
         context.emit({ type: "retrying", error });
-        await context.sleep(delayMs);
+        await expireDuring(context.sleep(context.getBackoffMs(failures)));
       }
     }
     this.#topicsBeingLookedUp.delete(topic);

@@ -10,7 +10,6 @@ import { appendCompressed } from "../../protocol/records/encode_batch.ts";
 import { CODECS, V2_HEADER_SIZE } from "../../protocol/records/layout.ts";
 import { readBatches } from "../../protocol/records/read_batches.ts";
 import { readRecords } from "../../protocol/records/read_records.ts";
-import type { ClientError } from "../client_error.ts";
 import type { Receipt } from "./record.ts";
 
 export interface Compression {
@@ -38,8 +37,13 @@ export class ProducerBatch {
   producer: ProducerFields | undefined;
   /** Whether an attempt that has ended may have written it. */
   mayBeWritten = false;
+  /** Whether that attempt had a larger batch, so that a broker would not recognize this one. */
+  isFragment = false;
   attempts = 0;
-  lastError: ClientError | undefined;
+  /** How many of its first records have failed at their deadline. */
+  expiredCount = 0;
+  /** How many of its records the last response has named as invalid. */
+  invalidCount = 0;
   acknowledgement: Acknowledgement | undefined;
   readonly createdMs: number;
   readonly #pool: BufferPool;
@@ -63,9 +67,9 @@ export class ProducerBatch {
     return this.size + this.receipts.length * RECEIPT_BYTES;
   }
 
-  /** The oldest record's receipt. The whole batch fails at its deadline. */
+  /** The receipt of the oldest record that has not expired. */
   get first(): Receipt {
-    return this.receipts[0]!;
+    return this.receipts[this.expiredCount]!;
   }
 
   get isSealed(): boolean {
@@ -110,17 +114,17 @@ export class ProducerBatch {
   }
 
   /**
-   * Returns two halves that take over its records, and its range of sequence numbers. If an earlier
+   * Returns two parts that take over its records, and its range of sequence numbers. If an earlier
    * attempt has written the whole batch, the broker therefore rejects them.
    */
-  split(): ProducerBatch[] {
+  split(firstCount: number = this.receipts.length / 2): ProducerBatch[] {
     const [plain] = readBatches(this.#builder.build(), { crc: "skip" });
     const halves = [0, 1].map(() => new ProducerBatch(this.createdMs, this.#pool));
     const encoder = new TextEncoder();
     const records = readRecords(plain!, { limits: { budget: Infinity, elements: Infinity } });
     for (const [i, { key, value, headers }] of records.entries()) {
       const receipt = this.receipts[i]!;
-      halves[i < records.length / 2 ? 0 : 1]!.tryAppend(
+      halves[i < firstCount ? 0 : 1]!.tryAppend(
         {
           timestamp: receipt.timestamp,
           key,
@@ -138,7 +142,7 @@ export class ProducerBatch {
       : { ...first.producer, baseSequence: first.nextSequence };
     for (const half of halves) {
       half.seal();
-      half.mayBeWritten = this.mayBeWritten;
+      half.mayBeWritten = half.isFragment = this.mayBeWritten;
     }
     return [first, second];
   }

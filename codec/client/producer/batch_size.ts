@@ -1,9 +1,9 @@
 // How large a partition's batches get
 //
 // With Java's 16 KiB, sending 1 kB records takes 1.6 times the CPU time that it does with 256 KiB,
-// and 1 MB gains nothing more. But a large batch can outlast `requestTimeoutMs` on a slow link, and
-// all its records expire with the oldest. So by default, a batch holds no more than the broker has
-// acknowledged for its partition in the last moments.
+// and 1 MB gains nothing more. But a large batch can outlast `requestTimeoutMs` on a slow link. So by
+// default, a batch holds no more than the broker has acknowledged for its partition in the last
+// moments.
 
 import type { ProducerSettings } from "./options.ts";
 
@@ -43,9 +43,7 @@ export class BatchSizeLimit {
 
   /** Lowers the limit after the topic has rejected a batch, unless one record was the cause. */
   handleTooLarge(size: number, recordCount: number): void {
-    this.#topicLimit = recordCount === 1
-      ? Infinity
-      : Math.max(Math.min(size >> 1, this.#topicLimit), SMALL_BATCH_SIZE);
+    this.#topicLimit = recordCount === 1 ? Infinity : Math.min(size >> 1, this.#topicLimit);
   }
 
   #getDefault(nowMs: number): number {

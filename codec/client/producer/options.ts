@@ -36,7 +36,10 @@ export interface ProducerOptions extends CommonOptions {
   readonly compressionType?: Codec | "none";
   /** Adds to or replaces the default compressors. zstd has one only if the runtime does. */
   readonly compressors?: { readonly [codec in Codec]?: Compress };
-  /** The time from `send` until a record fails, including retries, in milliseconds. Default 120000. */
+  /**
+   * The time from `send` until a record fails, including retries, in milliseconds. Default 120000.
+   * Unless you set a shorter `requestTimeoutMs`, a request gets at most half of this, or one second.
+   */
   readonly deliveryTimeoutMs?: number;
   /** How often a batch is sent again. By default, only `deliveryTimeoutMs` limits that. */
   readonly retries?: number;
@@ -89,6 +92,19 @@ export const PRODUCER_SETTINGS: OwnSettings<ProducerOptions> = /* @__PURE__ */ (
   transactionalId: setting("transactional.id", anId),
   transactionTimeoutMs: setting("transaction.timeout.ms", anInteger(1), 60_000),
 }))();
+
+/** Less could keep the producer from connecting to a distant cluster. */
+const MIN_REQUEST_TIMEOUT_MS = 1_000;
+
+/** Only a request's timeout reveals a frozen leader, so it must leave time for a retry. */
+export function fitRequestTimeout(settings: ProducerSettings): ProducerSettings {
+  const { cluster, deliveryTimeoutMs, transactionalId, transactionTimeoutMs } = settings;
+  const limitMs = Math.min(deliveryTimeoutMs, transactionalId ? transactionTimeoutMs : Infinity);
+  const requestTimeoutMs = Math.max(limitMs >> 1, MIN_REQUEST_TIMEOUT_MS);
+  const toleratedMs = cluster.requestTimeoutMs === undefined ? 0 : limitMs - 1;
+  if (!(settings.requestTimeoutMs > Math.max(requestTimeoutMs, toleratedMs))) return settings;
+  return { ...settings, requestTimeoutMs, cluster: { ...cluster, requestTimeoutMs } };
+}
 
 export function findProducerConflicts(settings: ProducerSettings): OptionIssue[] {
   const { acks, retries, enableIdempotence, transactionalId, lingerMs = 0 } = settings;

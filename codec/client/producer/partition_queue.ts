@@ -12,7 +12,10 @@
 //    the queue starts again at sequence number 0 in a new one, which makes the broker reject the old.
 // 4. The queue moves to a new epoch only when none of its batches may be in the log, because the
 //    broker would not recognize them there. Such batches are resent in their own epoch, where they
-//    either succeed or fail with `sent: "maybe"`.
+//    succeed, fail with `sent: "maybe"`, or prove to be behind a gap that nothing can fill.
+// 5. A batch that is rejected for its size or content is split, until the records at fault are
+//    alone. That rejection says nothing about earlier attempts: the broker checks for duplicates
+//    only afterwards, and the topic's configuration may have changed.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { SerializedRecord } from "../../protocol/records/batch_builder.ts";
@@ -44,6 +47,8 @@ const MAX_IDLE_MS = 10_000;
 export class PartitionQueue {
   readonly topic: string;
   readonly partition: number;
+  /** The error that was last retried, unless a batch has succeeded since. */
+  lastError: ClientError | undefined;
   readonly #owner: QueueOwner;
   readonly #sizeLimit: BatchSizeLimit;
   readonly #batches: ProducerBatch[] = [];
@@ -56,6 +61,8 @@ export class PartitionQueue {
   #pipelineUntilMs = -Infinity;
   /** Whether the oldest batch has been the only one in flight since it was sent. */
   #isAlone = false;
+  /** Whether the batch before the oldest has failed, and no late request can still write it. */
+  #isGapFinal = false;
   #failures = 0;
   #retryAtMs = -Infinity;
 
@@ -105,6 +112,12 @@ export class PartitionQueue {
     return true;
   }
 
+  /** Keeps expired records from being sent, unless the broker needs them to detect a duplicate. */
+  separateExpired(): void {
+    const { expiredCount, state, mayBeWritten } = this.#batches[0]!;
+    if (expiredCount > 0 && state === "queued" && !mayBeWritten) this.#split(0, expiredCount);
+  }
+
   /** Returns the batch that the rules allow to be sent next, if any. It ignores the backoff. */
   peek(nowMs: number): ProducerBatch | undefined {
     const { current } = this.#owner.epochs;
@@ -144,9 +157,17 @@ export class PartitionQueue {
   handleSuccess(batch: ProducerBatch, acknowledgement: Acknowledgement, nowMs: number): void {
     this.#inFlightCount--;
     if (batch.state === "done") return;
+    const { baseOffset, logAppendTimeMs } = acknowledgement;
+    // For a duplicate, Kafka reports the batch's highest timestamp as if it were the append time.
+    const isOwnTime = batch.mayBeWritten && Number(logAppendTimeMs) ===
+        batch.receipts.reduce((max, { timestamp }) => Math.max(max, timestamp), -1);
+    batch.acknowledgement = { baseOffset, logAppendTimeMs: isOwnTime ? -1n : logAppendTimeMs };
+    if (batch.isFragment && this.#owner.epochs.mode !== "plain") {
+      // Its sequence numbers were free, so the batch that it was part of is not in the log.
+      for (const it of this.#batches) if (it.isFragment) it.isFragment = it.mayBeWritten = false;
+    }
     batch.state = "acknowledged";
     batch.mayBeWritten = true;
-    batch.acknowledgement = acknowledgement;
     batch.release();
     this.#sizeLimit.handleAcknowledged(batch.size, nowMs);
     // Without sequence numbers, only one batch at a time keeps the order.
@@ -155,6 +176,7 @@ export class PartitionQueue {
       this.#pipelineUntilMs = nowMs + MAX_IDLE_MS;
     }
     this.#failures = 0;
+    this.lastError = undefined;
     this.#completeAcknowledged();
   }
 
@@ -165,59 +187,78 @@ export class PartitionQueue {
     if (batch.state === "done") return;
     batch.state = "queued";
     batch.mayBeWritten ||= error.sent === "maybe";
-    batch.lastError = error;
     // The error of a later batch may only be a consequence. It gets its turn as the oldest.
     if (batch !== this.#batches[0]) return void batch.attempts--;
     if (isTooLarge(error)) this.#sizeLimit.handleTooLarge(batch.size, batch.receipts.length);
     if (isSequenceError(error)) {
       if (!this.#isAlone) return void batch.attempts--;
-      this.#handleSequenceError(error);
-    } else if (isTooLarge(error) && batch.receipts.length > 1) {
-      return this.#splitLargeBatches();
+      if (!this.#tryNewEpoch(error)) return this.failOldest(error);
+    } else if (isContentError(error) && batch.receipts.length > Math.max(batch.invalidCount, 1)) {
+      return this.#splitRejected();
     } else if (!isTransient(error) || batch.attempts > this.#owner.maxRetries) {
       return this.failOldest(error);
     }
+    this.lastError = error;
     this.#retryAtMs = nowMs + this.#owner.getBackoffMs(this.#failures++, error.errorCode);
   }
 
-  /** The broker has lost the end of the log, has forgotten the producer, or has seen a gap. */
-  #handleSequenceError(error: ClientError): void {
-    if (this.#owner.epochs.mode !== "idempotent") return this.failOldest(error);
+  /**
+   * The broker has lost the end of the log, has forgotten the producer, or has seen a gap. Returns
+   * whether the batches can be resent in a new epoch.
+   */
+  #tryNewEpoch(error: ClientError): boolean {
+    if (this.#owner.epochs.mode !== "idempotent") return false;
     this.#owner.epochs.abandon(this.#producerId);
-    while (this.#batches.some(({ mayBeWritten }) => mayBeWritten)) this.failOldest(error);
+    // The broker knows the producer and not the oldest batch, so the gap has kept all of them out.
+    const isBehindGap = this.#isGapFinal &&
+      error.errorCode === ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER &&
+      !this.#batches.some(({ isFragment, state }) => isFragment || state === "acknowledged");
+    if (isBehindGap) { for (const batch of this.#batches) batch.mayBeWritten = false; }
+    return this.#batches.every(({ mayBeWritten }) => !mayBeWritten);
   }
 
   /** Splits the oldest batch, and the queued ones that the topic would reject in the same way. */
-  #splitLargeBatches(): void {
+  #splitRejected(): void {
     const { topicLimit } = this.#sizeLimit;
     for (let i = this.#batches.length - 1; i > 0; i--) {
-      const { state, size, receipts } = this.#batches[i]!;
+      const { state, size, receipts, mayBeWritten } = this.#batches[i]!;
+      if (mayBeWritten) continue; // The broker recognizes it only as a whole.
       if (state === "queued" && size > topicLimit && receipts.length > 1) this.#split(i);
     }
     this.#split(0);
   }
 
-  #split(index: number): void {
+  #split(index: number, firstCount?: number): void {
     const batch = this.#batches[index]!;
-    const halves = batch.split();
+    const halves = batch.split(firstCount);
     this.#batches.splice(index, 1, ...halves);
     this.#owner.usedMemory += halves[0]!.memory + halves[1]!.memory - batch.memory;
   }
 
-  /** Rejects the records of the oldest batch. */
-  failOldest(cause: ClientError): void {
+  /** Rejects the records of the oldest batch whose deadline is not after `expiryMs`. */
+  failOldest(cause: ClientError, expiryMs: number = Infinity): void {
     const { topic, partition } = this;
-    const { mayBeWritten, state, producer, receipts } = this.#batches[0]!;
+    const batch = this.#batches[0]!;
+    const { mayBeWritten, state, producer, receipts } = batch;
     const sent = mayBeWritten || state === "inFlight" ? "maybe" : "no";
+    const why = isSequenceError(cause) && this.#owner.epochs.mode === "idempotent"
+      ? "An earlier record has failed, or the broker has lost the producer's state. "
+      : "";
     const error = addContext(
       `send to ${describePartition(this)}`,
       cause,
       { topic, partition, sent },
-      sent === "no" ? "The record was not written." : "It may have been written.",
+      why + (sent === "no" ? "The record was not written." : "It may have been written."),
     );
+    batch.seal();
+    for (; batch.expiredCount < receipts.length; batch.expiredCount++) {
+      if (batch.first.deadlineMs > expiryMs) return;
+      batch.first.reject(error);
+    }
     if (producer) this.#owner.epochs.abandon(this.#producerId);
+    this.#isGapFinal = sent === "no" || isContentError(cause) ||
+      this.#isGapFinal && isSequenceError(cause);
     this.#removeOldest();
-    for (const receipt of receipts) receipt.reject(error);
     this.#completeAcknowledged();
   }
 
@@ -229,6 +270,7 @@ export class PartitionQueue {
     const { topic, partition } = this;
     while (this.#batches[0]?.state === "acknowledged") {
       const { receipts, acknowledgement } = this.#removeOldest();
+      this.#isGapFinal = false;
       const appendTime = Number(acknowledgement!.logAppendTimeMs);
       let offset = acknowledgement!.baseOffset;
       for (const { resolve, timestamp } of receipts) {
@@ -254,6 +296,11 @@ function isSequenceError(error: ClientError): boolean {
     ErrorCode.UNKNOWN_PRODUCER_ID,
     ErrorCode.INVALID_PRODUCER_EPOCH,
   );
+}
+
+function isContentError(error: ClientError): boolean {
+  return isTooLarge(error) ||
+    hasErrorCode(error, ErrorCode.INVALID_RECORD, ErrorCode.INVALID_TIMESTAMP);
 }
 
 function isTooLarge(error: ClientError): boolean {

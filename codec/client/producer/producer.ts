@@ -17,7 +17,7 @@ import { ZSTD_RUNTIMES } from "../../protocol/records/compression/native.ts";
 import { findCompressor } from "../../protocol/records/encode_batch.ts";
 import { ClientError } from "../client_error.ts";
 import { Context } from "../common/context.ts";
-import { addContext } from "../common/errors.ts";
+import { addContext, toClientError } from "../common/errors.ts";
 import { type CloseOptions, resolveOptions, validateCloseOptions } from "../common/options.ts";
 import { type TransactionInput, transactionInputs } from "../common/transaction_input.ts";
 import { settingError } from "../machine/settings.ts";
@@ -28,6 +28,7 @@ import type { ProducerContext } from "./context.ts";
 import { TransactionCoordinator } from "./coordinator.ts";
 import {
   findProducerConflicts,
+  fitRequestTimeout,
   PRODUCER_SETTINGS,
   type ProducerOptions,
   type ProducerSettings,
@@ -45,6 +46,8 @@ import type {
 } from "./types.ts";
 
 const TOPIC_CHECK_INTERVAL_MS = 10_000;
+/** The most that `close` reserves of its time limit to abort a transaction. */
+const MAX_ABORT_MS = 1_000;
 
 /**
  * Connects a producer to a cluster. By default it is idempotent and waits for all in-sync replicas,
@@ -66,7 +69,9 @@ const TOPIC_CHECK_INTERVAL_MS = 10_000;
  * ```
  */
 export async function connectProducer(options: ProducerOptions): Promise<Producer> {
-  const settings = resolveOptions(options, PRODUCER_SETTINGS, findProducerConflicts);
+  const settings = fitRequestTimeout(
+    resolveOptions(options, PRODUCER_SETTINGS, findProducerConflicts),
+  );
   const compression = selectCompression(settings);
   return await Context.open(settings, async (context: ProducerContext) => {
     const producer = new ProducerImpl(context, compression);
@@ -207,7 +212,14 @@ class ProducerImpl {
     const closed = new ClientError("The producer is closed.", { reason: "CLOSED" });
     this.#failure ??= closed;
     const draining = this.#transactions?.drain() ?? this.flush();
-    await context.waitFor(draining, context.clock.nowMs() + timeoutMs).catch(() => {});
+    const deadlineMs = context.clock.nowMs() + timeoutMs;
+    if (this.#transactions) {
+      // A transaction that is left open blocks the consumers of its partitions until it times out.
+      const abortAtMs = deadlineMs - Math.min(timeoutMs / 2, MAX_ABORT_MS);
+      await context.waitFor(draining, abortAtMs).catch(() => {});
+      this.#transactions.cancel(closed);
+    }
+    await context.waitFor(draining, deadlineMs).catch(() => {});
     this.#accumulator.failAll(closed);
     this.#sender.stop();
     await context.close();
@@ -222,6 +234,7 @@ class ProducerImpl {
     this.#failure = error instanceof ClientError
       ? error
       : new ClientError(`The producer has failed: ${error}`, { reason: "CLOSED", cause: error });
+    this.#transactions?.cancel(this.#failure);
     this.#accumulator.failAll(this.#failure);
   }
 
@@ -237,9 +250,13 @@ class ProducerImpl {
   }
 
   async #replaceExhaustedIds(): Promise<never> {
+    const accumulator = this.#accumulator;
     for (;;) {
-      await this.#context.waitUntil(() => this.#epochs.current === undefined);
-      await this.#requestProducerId(Infinity);
+      await this.#context.waitUntil(() =>
+        !this.#epochs.current && accumulator.activeQueues.size > 0
+      );
+      // An ACL can be restored, so the next record tries again.
+      await this.#requestProducerId(Infinity).catch((it) => accumulator.failAll(toClientError(it)));
     }
   }
 

@@ -64,6 +64,8 @@ const REJECTIONS: readonly number[] = /* @__PURE__ */ (() => [
   ErrorCode.TRANSACTION_ABORTABLE,
 ])();
 
+/** The first version of Produce that allows zstd (KIP-110). */
+const FIRST_ZSTD_VERSION = 7;
 const NO_OFFSET: Acknowledgement = { baseOffset: -1n, logAppendTimeMs: -1n };
 /**
  * Without `lingerMs`, a batch waits only for a response from its broker, as in Nagle's algorithm. So
@@ -167,7 +169,7 @@ export class Sender {
     const { view, settings } = this.#context;
     for (let batch; (batch = queue.batches[0]) && batch.first.deadlineMs <= nowMs;) {
       const topicError = view.errorCodeOf(queue.topic);
-      const cause = topicError !== undefined ? createResponseError(topicError) : batch.lastError;
+      const cause = topicError !== undefined ? createResponseError(topicError) : queue.lastError;
       const failure = this.#context.findConnectionFailure(batch.createdMs, queue.leaderId);
       const why = failure?.remark ?? cause?.message ??
         (queue.leaderId < 0
@@ -179,6 +181,7 @@ export class Sender {
       const lastFailure = failure?.lastFailure ?? cause?.lastFailure;
       queue.failOldest(
         new ClientError(message, { reason: "DELIVERY_TIMEOUT", errorCode, lastFailure, cause }),
+        nowMs,
       );
     }
   }
@@ -188,9 +191,15 @@ export class Sender {
     const context = this.#context;
     this.#busyNodes.add(nodeId);
     try {
-      await context.client.ready({ node: nodeId }, {
+      const { versions } = await context.client.ready({ node: nodeId }, {
         timeoutMs: context.settings.requestTimeoutMs,
       });
+      const maxVersion = versions[Produce.key]?.max ?? 0;
+      if (this.#compression?.codec === "zstd" && maxVersion < FIRST_ZSTD_VERSION) {
+        const message = `zstd needs Kafka 2.1 or later, and node ${nodeId} is older. ` +
+          "Choose another compressionType.";
+        throw new ClientError(message, { reason: "UNSUPPORTED_VERSION" });
+      }
       let entries = this.#drain(nodeId);
       if (entries.length > 0) {
         this.#countInFlight(nodeId, 1);
@@ -221,6 +230,7 @@ export class Sender {
     let size = 0;
     for (const queue of activeQueues) {
       if (queue.leaderId !== nodeId || queue.retryAtMs > nowMs) continue;
+      queue.separateExpired();
       const batch = this.#findSendable(queue, nowMs);
       if (!batch) continue;
       size += batch.size;
@@ -253,7 +263,8 @@ export class Sender {
     // One call that never finishes must not block the broker's partitions for ever.
     await context.waitFor(compressing, context.clock.nowMs() + context.settings.requestTimeoutMs);
     return entries.filter(({ queue, batch }) => {
-      const result = results.get(batch) ??
+      // The batch may have failed meanwhile, and must not follow the abort of its transaction.
+      const result = (batch.state === "done" ? undefined : results.get(batch)) ??
         new ClientError(`${subject} has not finished within requestTimeoutMs.`, {
           reason: "CALL_TIMEOUT",
         });
@@ -332,7 +343,10 @@ function indexResults(response: ProduceResponse): (entry: Entry) => Acknowledgem
     const { errorCode, errorMessage, recordErrors } = result;
     if (errorCode === ErrorCode.NONE) return result;
     if (errorCode === ErrorCode.DUPLICATE_SEQUENCE_NUMBER) return NO_OFFSET;
-    const explanation = recordErrors[0]?.batchIndexErrorMessage ?? errorMessage;
+    entry.batch.invalidCount = recordErrors.length;
+    const explanation = recordErrors.length > 1
+      ? errorMessage
+      : recordErrors[0]?.batchIndexErrorMessage ?? errorMessage;
     return createResponseError(
       errorCode,
       explanation,

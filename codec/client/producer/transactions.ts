@@ -31,11 +31,15 @@ const FENCING_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
   ErrorCode.INVALID_PRODUCER_ID_MAPPING,
 ])();
 
+/** How long an abort waits for the requests in flight when its time has run out. */
+const MIN_DRAIN_MS = 200;
+
 /**
  * Runs a producer's transactions one after another.
  *
  * Ending a transaction continues in the background if its caller has stopped waiting, because the
- * consumers of its partitions are blocked until then. The next transaction waits for that.
+ * consumers of its partitions are blocked until then. The next transaction waits for that. If the
+ * producer is denied access meanwhile, the next transaction repeats the step that has failed.
  */
 export class TransactionManager {
   readonly #parts: TransactionParts;
@@ -45,6 +49,9 @@ export class TransactionManager {
   #cleanup: Promise<unknown> = Promise.resolve();
   /** The transaction that has started, and has not returned to its caller. */
   #current: OpenTransaction | undefined;
+  #failedStep: (() => Promise<void>) | undefined;
+  /** Why no more transactions start. */
+  #failure: ClientError | undefined;
 
   constructor(parts: TransactionParts) {
     this.#parts = parts;
@@ -54,7 +61,8 @@ export class TransactionManager {
     callback: (transaction: Transaction) => Result | Promise<Result>,
     inputs: readonly TransactionInput[],
   ): Promise<Result> {
-    const outer = this.#current?.isInCallback ? this.#current : undefined;
+    // After the callback's first `await`, a nested call looks like that of any other caller.
+    const outer = this.#current?.callbackState === "onStack" ? this.#current : undefined;
     const result = this.#queue.then(() => this.#run(callback, inputs, outer));
     for (const input of inputs) input.begin(result);
     this.#queue = result.catch(() => {});
@@ -67,7 +75,13 @@ export class TransactionManager {
     await this.#cleanup.catch(() => {});
   }
 
-  /** @param outer The transaction whose callback was running when this one was requested. */
+  /** Aborts the running transaction unless its commit has begun, and fails those that wait. */
+  cancel(error: ClientError): void {
+    this.#failure ??= error;
+    this.#current?.cancel(error);
+  }
+
+  /** @param outer The transaction whose callback has requested this one. */
   async #run<Result>(
     callback: (transaction: Transaction) => Result | Promise<Result>,
     inputs: readonly TransactionInput[],
@@ -76,12 +90,15 @@ export class TransactionManager {
     const { context } = this.#parts;
     let outcome: TransactionOutcome = "aborted";
     try {
-      if (outer?.isInCallback) {
+      if (outer?.callbackState === "waiting") {
         const message = "Cannot start a transaction: the callback of the previous one has timed " +
           "out. If it waits for this one, note that transactions cannot be nested.";
         throw new ClientError(message, { reason: "TRANSACTION_ABORTED" });
       }
-      if (!await this.#waitFor(this.#cleanup)) {
+      if (this.#failedStep) this.#setCleanup(this.#failedStep());
+      const isReady = !this.#failure && await this.#waitFor(this.#cleanup);
+      if (this.#failure) throw addContext("start a transaction", this.#failure, { sent: "no" });
+      if (!isReady) {
         const message =
           "Cannot start a transaction: the previous one has not ended within maxBlockMs.";
         throw new ClientError(message, { reason: "CALL_TIMEOUT" });
@@ -93,9 +110,9 @@ export class TransactionManager {
         result = await transaction.prepare(callback, inputs);
       } catch (error) {
         this.#setCleanup(this.#abort(transaction));
-        // If that fails, the producer is fenced. The caller's own error still comes first.
+        // The caller's own error comes first, even if the producer is fenced.
         await this.#waitFor(this.#cleanup).catch((fatal) => {
-          if (error instanceof ClientError && !context.isClosed) throw fatal;
+          if (error instanceof ClientError && isFatal(fatal) && !context.isClosed) throw fatal;
         });
         throw error;
       }
@@ -149,13 +166,15 @@ export class TransactionManager {
       await coordinator.end(false);
     } catch (error) {
       // A request for a new epoch would make Kafka abort the open transaction of the successor.
-      if (hasErrorCode(error, ...FENCING_ERRORS)) throw this.#createFatalError(error);
+      const isDenied = (error as ClientError).reason !== "ERROR_RESPONSE" ||
+        hasErrorCode(error, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, ...FENCING_ERRORS);
+      if (isDenied) this.#failStep(error, () => this.#abort(transaction));
       // The coordinator may never have seen the transaction start.
       needsEpoch = true;
     }
     if (epochs.current === undefined && !coordinator.canRenewEpoch) {
       const why = "Brokers before Kafka 2.5 cannot continue after a failed write (KIP-360).";
-      throw this.#createFatalError(cause, why);
+      throw this.#createFatalError(cause, "UNSUPPORTED_VERSION", why);
     }
     await this.#renewEpoch(needsEpoch);
   }
@@ -164,30 +183,37 @@ export class TransactionManager {
   async #renewEpoch(isNeeded: boolean): Promise<void> {
     const { coordinator, accumulator: { epochs } } = this.#parts;
     if (isNeeded && coordinator.canRenewEpoch) {
-      await coordinator.init(Infinity).catch((error) => {
-        throw this.#createFatalError(error);
-      });
+      await coordinator.init(Infinity).catch((error) =>
+        this.#failStep(error, () => this.#renewEpoch(true))
+      );
     }
     epochs.current = coordinator.id;
   }
 
-  #createFatalError(
-    cause: ClientError,
-    why = "Another producer may have that ID, or a transaction has timed out.",
-  ): ClientError {
+  #failStep(error: unknown, step: () => Promise<void>): never {
+    if (hasErrorCode(error, ...FENCING_ERRORS)) {
+      const why = "Another producer may have that ID, or a transaction has timed out.";
+      throw this.#createFatalError(error, "PRODUCER_FENCED", why);
+    }
+    this.#failedStep = step;
+    throw addContext("end a transaction", toClientError(error), { sent: "no" });
+  }
+
+  #createFatalError(cause: ClientError, reason: ClientError["reason"], why: string): ClientError {
     const { settings, isClosed } = this.#parts.context;
     if (isClosed) return cause;
     return addContext(
       `use the transactional ID ${JSON.stringify(settings.transactionalId)} any longer`,
       cause,
-      { reason: "PRODUCER_FENCED", sent: "no" },
+      { reason, sent: "no" },
       `${why} Close this producer.`,
     );
   }
 
   #setCleanup(cleanup: Promise<void>): void {
     this.#cleanup = cleanup;
-    this.#parts.context.spawn(() => cleanup);
+    this.#failedStep = undefined;
+    this.#parts.context.spawn(() => cleanup.catch((it) => isFatal(it) && Promise.reject(it)));
   }
 
   #waitFor(promise: Promise<unknown>): Promise<boolean> {
@@ -196,17 +222,23 @@ export class TransactionManager {
   }
 }
 
+function isFatal(error: unknown): boolean {
+  return !(error instanceof ClientError) || error.reason === "PRODUCER_FENCED" ||
+    error.reason === "UNSUPPORTED_VERSION";
+}
+
 /** One transaction, from its callback until it is ready to commit or to abort. */
 class OpenTransaction implements SendPolicy {
   readonly produceApi: SendPolicy["produceApi"];
   readonly #parts: TransactionParts;
-  /** The coordinator's timeout starts later, so the producer normally aborts before it is fenced. */
+  /** It leaves time to abort before the coordinator's timeout fences the producer. */
   readonly #deadlineMs: number;
   /** For version 1: the partitions that have records, and whether the coordinator knows them. */
   readonly #partitions = new Map<PartitionQueue, "new" | "added">();
   #state: "open" | "flushing" | "ended" = "open";
   #hasStarted = false;
-  #isInCallback = true;
+  #callbackState: "onStack" | "waiting" | "finished" = "onStack";
+  #isCancelled = false;
   #isAddingPartitions = false;
   #pendingCount = 0;
   /** Why it aborts, usually the first failure of a send. */
@@ -215,7 +247,8 @@ class OpenTransaction implements SendPolicy {
   constructor(parts: TransactionParts) {
     const { clock, settings } = parts.context;
     this.#parts = parts;
-    this.#deadlineMs = clock.nowMs() + settings.transactionTimeoutMs;
+    const marginMs = Math.min(2 * MIN_DRAIN_MS, settings.transactionTimeoutMs / 10);
+    this.#deadlineMs = clock.nowMs() + settings.transactionTimeoutMs - marginMs;
     this.produceApi = parts.coordinator.produceApi;
     parts.sender.policy = this;
   }
@@ -225,8 +258,14 @@ class OpenTransaction implements SendPolicy {
     return this.#hasStarted;
   }
 
-  get isInCallback(): boolean {
-    return this.#isInCallback;
+  get callbackState(): "onStack" | "waiting" | "finished" {
+    return this.#callbackState;
+  }
+
+  cancel(error: ClientError): void {
+    if (this.#state !== "ended") this.#fail(error);
+    this.#isCancelled = true;
+    this.#parts.context.notify();
   }
 
   /** Runs the callback, and writes the records and the offsets. Throws if it has to abort. */
@@ -236,12 +275,20 @@ class OpenTransaction implements SendPolicy {
   ): Promise<Result> {
     const { context, accumulator } = this.#parts;
     const running = (async () => await callback({ send: (record) => this.#send(record) }))()
-      .finally(() => this.#isInCallback = false);
-    if (!await context.waitFor(running, this.#deadlineMs)) throw this.#createTimeoutError();
+      .finally(() => {
+        this.#callbackState = "finished";
+        context.notify();
+      });
+    running.catch(() => {});
+    this.#callbackState = "waiting";
+    if (!await this.#waitUntil(() => this.#callbackState === "finished")) {
+      throw this.#createTimeoutError();
+    }
+    const result = await running;
     this.#state = "flushing";
     accumulator.flush().catch(() => {});
     const isDone = () => this.#pendingCount === 0 || this.#failure !== undefined;
-    if (!await context.waitUntil(isDone, this.#deadlineMs)) throw this.#createTimeoutError();
+    if (!await this.#waitUntil(isDone)) throw this.#createTimeoutError();
     try {
       if (this.#failure) throw this.#failure;
       await this.#commitOffsets(inputs);
@@ -251,7 +298,7 @@ class OpenTransaction implements SendPolicy {
       throw addContext("commit the transaction, so it is aborted", error, { sent: "no" });
     }
     this.#state = "ended";
-    return await running;
+    return result;
   }
 
   /** Stops sending, waits for the requests in flight, fails the other records and returns the cause. */
@@ -260,7 +307,9 @@ class OpenTransaction implements SendPolicy {
     this.#state = "ended";
     const message = "Its callback or its commit has failed.";
     this.#failure ??= new ClientError(message, { reason: "TRANSACTION_ABORTED" });
-    await context.waitUntil(() => sender.isIdle && !this.#isAddingPartitions)
+    const isIdle = () => sender.isIdle && !this.#isAddingPartitions;
+    await this.#waitUntil(isIdle)
+      .then(() => context.waitUntil(isIdle, context.clock.nowMs() + MIN_DRAIN_MS))
       .finally(() => accumulator.failAll(this.#createAbortError()));
     return this.#failure;
   }
@@ -274,6 +323,11 @@ class OpenTransaction implements SendPolicy {
     if (this.#partitions.get(queue) === "added") return true;
     if (!this.#isAddingPartitions) context.spawn(() => this.#addPartitions());
     return false;
+  }
+
+  async #waitUntil(condition: () => boolean): Promise<boolean> {
+    await this.#parts.context.waitUntil(() => condition() || this.#isCancelled, this.#deadlineMs);
+    return condition();
   }
 
   #send(record: ProducerRecord): Promise<RecordMetadata> {
@@ -349,11 +403,12 @@ class OpenTransaction implements SendPolicy {
 
   #createTimeoutError(): ClientError {
     const { context: { settings }, accumulator: { activeQueues: [queue] } } = this.#parts;
-    const cause = queue?.batches[0]?.lastError;
+    const cause = queue?.lastError;
     const message = [
       `The transaction has not finished within transactionTimeoutMs (${settings.transactionTimeoutMs} ms).`,
       queue && `Records for ${describePartition(queue)} are not acknowledged.`,
       cause?.message,
+      !queue && "Its callback must not wait for another transaction of this producer.",
     ].filter(Boolean).join(" ");
     const { topic, partition } = queue ?? {};
     const details = { reason: "TRANSACTION_ABORTED", topic, partition, cause } as const;

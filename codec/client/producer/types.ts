@@ -104,7 +104,8 @@ export interface Producer extends AsyncDisposal {
   /**
    * Rejects new records, waits for the buffered ones and for running transactions, and closes the
    * connections. What is unfinished after `timeoutMs` fails with `CLOSED`. That limit defaults to
-   * `deliveryTimeoutMs`. It can be called again with a shorter one.
+   * `deliveryTimeoutMs`. Up to a second of it is reserved to abort a running transaction. It can be
+   * called again with a shorter one.
    */
   close(options?: CloseOptions): Promise<void>;
 }

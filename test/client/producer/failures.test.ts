@@ -80,6 +80,41 @@ describe("an idempotent producer", () => {
     }),
   );
 
+  it(
+    "keeps no more batches in flight than a broker recognizes, whatever the connection allows",
+    withProducer({ batchSize: 0, maxInFlightRequestsPerConnection: 10 }, async (t) => {
+      await t.send("a");
+      t.network.held.add("Produce");
+      const sending = t.send("bcdefghi");
+      await t.sleep(100);
+      t.network.held.clear();
+      for (const socket of t.network.listOpenSockets()) socket.cut();
+      expect([await sending, await t.readLog()]).toEqual([range(8, 1), "abcdefghi"]);
+    }),
+  );
+
+  it(
+    "does not write a batch behind a later one that a broker has accepted after forgetting it",
+    withProducer({ batchSize: 0 }, async (t) => {
+      await t.send("a");
+      t.cluster.expireProducers("orders", 0);
+      t.fail("Produce", "NOT_ENOUGH_REPLICAS");
+      expect(await t.send("bc")).toEqual(["OUT_OF_ORDER_SEQUENCE_NUMBER no", 1]);
+      expect([await t.send("d"), await t.readLog()]).toEqual([[2], "acd"]);
+    }),
+  );
+
+  it(
+    "reports each record's own timestamp when the broker has recognized a duplicate",
+    withProducer({}, async (t) => {
+      t.cluster.injectFault({ kind: "close", api: "Produce" });
+      const send = (timestamp: number) =>
+        t.producer.send({ topic: "orders", value: "", timestamp });
+      const results = await Promise.all([1, 3, 2].map(send));
+      expect(results.map(({ timestamp }) => timestamp)).toEqual([1, 3, 2]);
+    }),
+  );
+
   // https://github.com/apache/kafka/pull/13796
   it(
     "keeps the epoch of an uncertain batch when a later one is rejected",
@@ -138,7 +173,7 @@ describe("an idempotent producer", () => {
 
   // https://github.com/confluentinc/librdkafka/issues/3720
   it(
-    "requests a new producer ID after the last epoch",
+    "requests a new producer ID after the last epoch, and again if that is denied",
     withProducer({}, async (t) => {
       let producerId = 100n;
       for (const broker of t.cluster.brokers) {
@@ -151,8 +186,10 @@ describe("an idempotent producer", () => {
       }
       t.producer = await t.connectProducer();
       t.fail("Produce", "INVALID_RECORD");
-      expect([await t.send("a"), await t.send("b")]).toEqual([["INVALID_RECORD no"], [0]]);
-      expect(t.listBatches().map(({ producerId }) => producerId)).toEqual([100n, 101n]);
+      t.fail("InitProducerId", "CLUSTER_AUTHORIZATION_FAILED");
+      expect([await t.send("a"), await t.send("b"), await t.send("c")])
+        .toEqual([["INVALID_RECORD no"], ["CLUSTER_AUTHORIZATION_FAILED no"], [0]]);
+      expect(t.listBatches().map(({ producerId }) => producerId)).toEqual([100n, 102n]);
     }),
   );
 
@@ -304,7 +341,7 @@ describe("a producer's delivery timeout", () => {
 
   for (
     const [situation, disturb, sent, explanation] of [
-      ["a frozen leader", (t) => t.cluster.freeze(1), "maybe", /node 1, is unreachable/],
+      ["a frozen leader", (t) => t.cluster.freeze(1), "maybe", /node 1.*request timed out/],
       ["no leader", (t) => t.cluster.stop(1), "no", /no leader/],
       [
         "too few replicas",
@@ -333,6 +370,26 @@ describe("a producer's delivery timeout", () => {
   }
 
   it(
+    "does not resend in a new epoch what can still arrive behind an expired batch",
+    withProducer({ ...options, requestTimeoutMs: 4_000 }, async (t) => {
+      await t.send("a");
+      t.listRequests("Produce")[0]!.socket.delay(20_000);
+      t.network.listener("broker-1:9092").mode = "down";
+      const first = t.send("b");
+      await t.sleep(3_000);
+      const second = catchError(t.producer.send({ topic: "orders", value: "c" }));
+      await first;
+      t.network.heal();
+      expect(await second).toMatchObject({
+        sent: "maybe",
+        message: expect.stringContaining("An earlier record"),
+      });
+      await t.sleep(20_000);
+      expect(await t.readLog()).toBe("abc");
+    }),
+  );
+
+  it(
     "does not let a batch that arrives late change or follow later ones",
     withProducer({ ...options, requestTimeoutMs: 1_000, bufferMemory: 1_000 }, async (t) => {
       await t.send("a");
@@ -353,6 +410,7 @@ describe("a producer's delivery timeout", () => {
       ...options,
       cluster: { topics: ["orders", "other"].map((name, i) => ({ name, assignments: [[i + 1]] })) },
       bufferMemory: 1_000,
+      deliveryTimeoutMs: 500,
     }, async (t) => {
       await t.send("a");
       const { socket } = t.listRequests("Produce")[0]!;
@@ -365,7 +423,7 @@ describe("a producer's delivery timeout", () => {
       };
       const value = new Uint8Array(800).fill(98);
       const expiring = t.send("b", { value });
-      expect(await t.measure(t.producer.ready())).toBe(5_000);
+      expect(await t.measure(t.producer.ready())).toBe(500);
       expect(await expiring).toEqual(["DELIVERY_TIMEOUT maybe"]);
       expect(await t.send("x", { topic: "other", value: value.fill(120) })).toEqual([0]);
       writeRest();
@@ -377,7 +435,7 @@ describe("a producer's delivery timeout", () => {
 
   it(
     "does not duplicate an uncertain batch behind one that has expired",
-    withProducer({ ...options, requestTimeoutMs: 6_000 }, async (t) => {
+    withProducer({ ...options, requestTimeoutMs: 4_999 }, async (t) => {
       await t.send("a");
       t.network.held.add("Produce");
       const expired = t.send("b");
@@ -389,6 +447,59 @@ describe("a producer's delivery timeout", () => {
       expect(await t.readLog()).toBe("abcd");
     }),
   );
+
+  for (const sent of ["no", "maybe"]) {
+    it(
+      `gives each record of a batch its own time, and fails the first with sent "${sent}"`,
+      withProducer({ ...options, lingerMs: 4_000 }, async (t) => {
+        await t.send("a");
+        const name = sent === "no" ? "NOT_ENOUGH_REPLICAS" : "REQUEST_TIMED_OUT";
+        const recover = t.fail("Produce", name, { times: Infinity, applied: sent === "maybe" });
+        const first = t.send("b");
+        await t.sleep(3_000);
+        const second = t.send("c");
+        expect(await t.measure(first)).toBe(2_000);
+        recover();
+        expect([await first, await second, await t.readLog()])
+          .toEqual([[`DELIVERY_TIMEOUT ${sent}`], ...sent === "no" ? [[1], "ac"] : [[2], "abc"]]);
+      }),
+    );
+  }
+
+  it(
+    "gives the partition's error to the records that wait behind a failing batch",
+    withProducer({ ...options, batchSize: 0 }, async (t) => {
+      t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity });
+      const errors = range(2).map(() =>
+        catchError(t.producer.send({ topic: "orders", value: "" }))
+      );
+      for (const error of errors) expect((await error).message).toContain("NOT_ENOUGH_REPLICAS");
+    }),
+  );
+
+  it(
+    "applies to a record that waits for a lookup that an earlier one has started",
+    withProducer({ ...options, deliveryTimeoutMs: 200 }, async (t) => {
+      for (const id of [1, 2, 3]) t.cluster.freeze(id);
+      for (const _ of range(2)) {
+        expect(await t.measure(t.send("a"))).toBe(200);
+        await t.sleep(100);
+      }
+    }),
+  );
+
+  for (const timeouts of [{}, { requestTimeoutMs: 30_000 }]) {
+    it(
+      `leaves time to replace a frozen leader, with the options ${JSON.stringify(timeouts)}`,
+      withProducer({ deliveryTimeoutMs: 20_000, ...timeouts }, async (t) => {
+        await t.send("a");
+        const { nodeId } = t.leader.node;
+        t.cluster.freeze(nodeId);
+        t.clock.schedule(3_000, () => t.cluster.controller.fence(nodeId));
+        expect(await t.send("b")).toEqual([1]);
+      }),
+    );
+  }
 
   it(
     "does not fail recent records together with an old one",
@@ -404,7 +515,7 @@ describe("a producer's delivery timeout", () => {
       recover();
       const outcomes = (await Promise.all(sends)).flat();
       expect(outcomes[0]).toBe("DELIVERY_TIMEOUT no");
-      expect(outcomes.slice(25).filter((it) => typeof it !== "number")).toEqual([]);
+      expect(outcomes.slice(7).filter((it) => typeof it !== "number")).toEqual([]);
     }),
   );
 
@@ -457,7 +568,7 @@ describe("a batch that is too large for its topic", () => {
       expect(await t.send(kilobytes)).toEqual(range(200, 200));
       const sizes = t.listBatches().slice(countBefore).map(({ bytes }) => bytes.length);
       expect(Math.max(...sizes)).toBeLessThanOrEqual(20_000);
-      expect(sizes[0]).toBeGreaterThan(15_000);
+      expect(sizes[0]).toBeGreaterThan(10_000);
     }),
   );
 
@@ -510,11 +621,101 @@ describe("a batch that is too large for its topic", () => {
   );
 
   it(
+    "does not duplicate the batches behind it if the limit was lowered after all were written",
+    withProducer({ batchSize: 90 }, async (t) => {
+      for (const values of [["x".repeat(90), ..."abcde"], [..."abcdefg"]]) {
+        await t.send("-");
+        const before = await t.readLog();
+        t.network.held.add("Produce");
+        const sending = t.send(values);
+        await t.sleep(100);
+        t.network.held.clear();
+        t.fail("Produce", "MESSAGE_TOO_LARGE");
+        for (const socket of t.network.listOpenSockets()) socket.cut();
+        const outcomes = await sending;
+        expect(outcomes[0]).toMatch(/ maybe$/);
+        expect(outcomes.filter((it) => `${it}`.endsWith(" no"))).toEqual([]);
+        expect(outcomes.at(-1)).toEqual(expect.any(Number));
+        expect(await t.readLog()).toBe(before + values.join(""));
+      }
+    }),
+  );
+
+  for (const fault of ["a leader move", "a lost connection"]) {
+    it(
+      `does not fail the batches in flight behind it after ${fault}`,
+      withProducer({ cluster, batchSize: 0 }, async (t) => {
+        await t.send("a");
+        if (fault === "a leader move") {
+          t.cluster.setLeader("orders", 0, t.leader.node.nodeId % 3 + 1);
+        } else t.cluster.injectFault({ kind: "close", api: "Produce" });
+        expect(await t.send(["x".repeat(600), ..."bcdefg"]))
+          .toEqual(["MESSAGE_TOO_LARGE maybe", ...range(6, 1)]);
+        expect(await t.readLog()).toBe("abcdefg");
+      }),
+    );
+  }
+
+  it(
+    "lowers the batch size to a limit that is below the default",
+    withProducer({ cluster }, async (t) => {
+      expect(await t.send(range(600).map(() => "x".repeat(50)))).toEqual(range(600));
+      expect(t.listBatches().filter(({ bytes }) => bytes.length > 500).length).toBeLessThan(20);
+    }),
+  );
+
+  it(
     "does not arise from the default batchSize with acks 0, where it would go unnoticed",
     withProducer({ cluster: limited, acks: 0 }, async (t) => {
       for (const _ of range(3)) await t.send(kilobytes);
       await t.sleep(100);
       expect(await t.readLog()).toBe(kilobytes.join("").repeat(3));
+    }),
+  );
+});
+
+describe("a record that its topic rejects", () => {
+  const cluster = { topics: [{ name: "orders", configs: { "cleanup.policy": "compact" } }] };
+  /** Sends each letter with a key, except for `x`, which has none, and `y`, which is too new. */
+  const send = async (t: Setup, values: string) =>
+    (await Promise.all(
+      Array.from(values, (it) =>
+        t.send(it, { key: it === "x" ? null : it, timestamp: it === "y" ? 2 ** 50 : 0 })),
+    )).flat();
+
+  // https://github.com/apache/kafka/pull/10445
+  for (const enableIdempotence of [true, false]) {
+    it(
+      `fails alone and with its own error, with enableIdempotence ${enableIdempotence}`,
+      withProducer({ cluster, enableIdempotence }, async (t) => {
+        expect(await send(t, "xabycd"))
+          .toEqual(["INVALID_RECORD no", 0, 1, "INVALID_TIMESTAMP no", 2, 3]);
+        expect(await t.readLog()).toBe("abcd");
+      }),
+    );
+  }
+
+  it(
+    "fails alone after a lost response, once an earlier record proves that nothing was written",
+    withProducer({ cluster }, async (t) => {
+      t.cluster.injectFault({ kind: "close", api: "Produce" });
+      expect(await send(t, "axbc")).toEqual([0, "INVALID_RECORD no", 1, 2]);
+    }),
+  );
+
+  it(
+    "may have been written before, if no sequence number proves the opposite",
+    withProducer({ cluster, enableIdempotence: false }, async (t) => {
+      t.fail("Produce", "REQUEST_TIMED_OUT");
+      expect(await send(t, "ax")).toEqual([0, "INVALID_RECORD maybe"]);
+    }),
+  );
+
+  it(
+    "takes no further request if its whole batch is invalid",
+    withProducer({ cluster }, async (t) => {
+      expect(await send(t, "xxxx")).toEqual(range(4).map(() => "INVALID_RECORD no"));
+      expect(t.listBatches()).toHaveLength(1);
     }),
   );
 });

@@ -179,6 +179,20 @@ describe("a producer's batches", () => {
     }),
   );
 
+  it(
+    "fail at once with zstd if the broker is too old for it",
+    withProducer({
+      cluster: { versions: { Produce: { min: 3, max: 6 } } },
+      compressionType: "zstd",
+      compressors: { zstd: storedZstd },
+    }, async (t) => {
+      const error = await catchError(t.producer.send(ORDER));
+      expect(summarize(error)).toBe("UNSUPPORTED_VERSION no");
+      expect(error.message).toContain("Kafka 2.1");
+      expect(t.listBatches()).toEqual([]);
+    }),
+  );
+
   for (const release of RELEASES) {
     for (const acks of [0, "all"] as const) {
       it(
@@ -480,6 +494,30 @@ describe("a producer's topics", () => {
       );
     }
   }
+
+  it(
+    "fail the records of a partition that is gone after they are recreated, and no others",
+    withProducer({ cluster: placeOn(1, 1) }, async (t) => {
+      await t.send("a", { partition: 1 });
+      t.cluster.deleteTopic("orders");
+      t.cluster.createTopic({ name: "orders", assignments: [[1]] });
+      const sending = Promise.all(range(2).map((partition) => t.send("b", { partition })));
+      expect(await t.measure(sending)).toBeLessThan(2_000);
+      expect(await sending).toEqual([[0], ["UNKNOWN_TOPIC_OR_PARTITION no"]]);
+    }),
+  );
+
+  it(
+    "are not delayed by a deleted one in the same request",
+    withProducer({ cluster: { ...NO_TOPICS, brokers: 1 } }, async (t) => {
+      const sendBoth = () => ["other", "orders"].map((topic) => t.send("a", { topic }));
+      for (const name of ["other", "orders"]) t.cluster.createTopic({ name });
+      await Promise.all(sendBoth());
+      t.cluster.deleteTopic("other");
+      for (const _ of range(2)) expect(await t.measure(sendBoth()[1]!)).toBeLessThan(50);
+      expect(await t.readLog()).toBe("aaa");
+    }),
+  );
 
   it(
     "are reported as missing after they have been deleted",

@@ -293,7 +293,7 @@ for (const transactionVersion of [1, 2] as const) {
       const [api, sent] of [["Produce", "no"], ["EndTxn", "maybe"], ["nothing", "no"]] as const
     ) {
       it(
-        `ends when the time limit of close() expires while it waits for ${api}`,
+        `ends within the time limit of close() while it waits for ${api}`,
         withTransactions({}, async (t) => {
           t.network.held.add(api);
           const outcome = transact(t.producer, async (transaction) => {
@@ -301,11 +301,80 @@ for (const transactionVersion of [1, 2] as const) {
             if (api === "nothing") await new Promise(() => {});
           });
           const queued = transact(t.producer, "x");
-          expect(await t.measure(t.producer.close({ timeoutMs: 1_000 }))).toBe(1_000);
+          expect(await t.measure(t.producer.close({ timeoutMs: 4_000 })))
+            .toSatisfy((ms: number) => ms >= 3_000 && ms <= 4_000);
           expect([await outcome, await queued]).toEqual([`CLOSED ${sent}`, "CLOSED no"]);
+          // An open transaction would hide this record.
+          t.cluster.appendRecords("orders", [{ partition: 0, value: "b" }]);
+          expect(await t.readLog()).toBe(api === "EndTxn" ? "ab" : "b");
         }),
       );
     }
+
+    it(
+      "does not fail those that wait for it when it times out",
+      withTransactions({ transactionTimeoutMs: 5_000 }, async (t) => {
+        const slow = transact(t.producer, () => new Promise(() => {}));
+        await t.sleep(10);
+        expect(await Promise.all([slow, transact(t.producer, "a"), transact(t.producer, "b")]))
+          .toEqual(["TRANSACTION_ABORTED no", "committed", "committed"]);
+      }),
+    );
+
+    it(
+      "aborts at transactionTimeoutMs although a frozen leader has its records",
+      withTransactions({ transactionTimeoutMs: 10_000, requestTimeoutMs: 9_000 }, async (t) => {
+        await transact(t.producer, "a");
+        const outcome = transact(t.producer, async (transaction) => {
+          await transaction.send({ topic: "orders", partition: 0, value: "x" });
+          await t.sleep(9_000);
+          t.cluster.freeze(1);
+          write(transaction, "y");
+        });
+        expect(await t.measure(outcome)).toBeLessThan(11_000);
+        expect(await outcome).toBe("TRANSACTION_ABORTED no");
+        t.cluster.start(1);
+        expect([await transact(t.producer, "b"), await t.readLog()]).toEqual(["committed", "ab"]);
+      }),
+    );
+
+    for (const api of transactionVersion === 1 ? ["EndTxn", "InitProducerId"] : ["EndTxn"]) {
+      it(
+        `reports that ${api} is denied, and the next one works when the ACL is back`,
+        withTransactions({}, async (t) => {
+          const allow = t.fail(api, "TRANSACTIONAL_ID_AUTHORIZATION_FAILED", { times: Infinity });
+          expect(await transact(t.producer, writeAndThrow)).toBe("Error: mistake");
+          expect(await transact(t.producer, "z")).toBe("TRANSACTIONAL_ID_AUTHORIZATION_FAILED no");
+          allow();
+          expect([await transact(t.producer, "a"), await t.readLog()]).toEqual(["committed", "a"]);
+        }),
+      );
+    }
+
+    it(
+      "may have committed if any attempt was uncertain, and not only the last",
+      withTransactions({}, async (t) => {
+        t.fail("EndTxn", "REQUEST_TIMED_OUT", { applied: true });
+        t.fail("EndTxn", "CONCURRENT_TRANSACTIONS");
+        t.fail("EndTxn", "PRODUCER_FENCED");
+        expect([await transact(t.producer, "a"), await t.readLog()])
+          .toEqual([expect.stringMatching(/ maybe$/), "a"]);
+      }),
+    );
+
+    it(
+      "commits the highest offset of a partition's batches, in whichever order they are passed",
+      withTransactions({}, async (t) => {
+        const read = await readInput(t);
+        const input = [await read()];
+        for (const _ of range(2)) {
+          t.cluster.appendRecords("input", ["next"]);
+          input.splice(1, 0, await read());
+        }
+        expect(await transact(t.producer, "a", { input })).toBe("committed");
+        expect(listCommitted(t)).toEqual(["0@3"]);
+      }),
+    );
 
     it(
       "fails together with one that is nested in it",
@@ -556,7 +625,9 @@ describe("a transactional producer", () => {
         t.fail("Produce", "INVALID_RECORD");
         const error = await catchError(t.producer.transaction((it) => write(it, "x")));
         expect(error.message).toContain("INVALID_RECORD");
-        expect(await transact(t.producer, "c")).toBe(isOld ? "PRODUCER_FENCED no" : "committed");
+        expect(await transact(t.producer, "c")).toBe(
+          isOld ? "UNSUPPORTED_VERSION no" : "committed",
+        );
         expect(await t.readLog()).toBe(isOld ? "ab" : "abc");
       }),
     );
@@ -571,6 +642,41 @@ describe("a transactional producer", () => {
       }),
     );
   }
+
+  it(
+    "is not fenced by logins that are refused while it commits",
+    withProducer({
+      cluster: { sasl: { users: { app: "secret" } }, brokers: 1 },
+      tls: false,
+      sasl: { mechanism: "PLAIN", username: "app", password: "secret" },
+      transactionalId: "t",
+    }, async (t) => {
+      const outcome = await transact(t.producer, async (transaction) => {
+        await transaction.send({ topic: "orders", value: "a" });
+        t.fail("SaslAuthenticate", "SASL_AUTHENTICATION_FAILED", { times: 3 });
+        t.cluster.broker(1).disconnect();
+        await t.sleep(10);
+      });
+      expect(outcome).not.toContain("PRODUCER_FENCED");
+      await t.sleep(10_000);
+    }),
+  );
+
+  it(
+    "does not send a batch whose compression finishes after its transaction has aborted",
+    withProducer({ cluster: { topics: TOPICS } }, async (t) => {
+      const producer = t.producer = await t.connectProducer({
+        transactionalId: "t",
+        transactionTimeoutMs: 5_000,
+        compressionType: "lz4",
+        compressors: { lz4: (bytes) => t.sleep(2_000).then(() => bytes) },
+      });
+      const late = (it: Transaction) => t.sleep(4_000).then(() => write(it, "x"));
+      expect(await transact(producer, late)).toBe("TRANSACTION_ABORTED no");
+      await t.sleep(2_000);
+      expect(t.listRequests("Produce")).toEqual([]);
+    }),
+  );
 
   it(
     "explains how it is misused",

@@ -43,8 +43,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "swaps the halves of a batch that is too large",
     file: "producer/partition_queue.ts",
-    correct: "batch.split()",
-    wrong: "batch.split().reverse()",
+    correct: "batch.split(firstCount)",
+    wrong: "batch.split(firstCount).reverse()",
     kinds: ["reordered"],
     isRelevant: isIdempotent,
   },
