@@ -644,7 +644,7 @@ describe("a transactional producer", () => {
   }
 
   it(
-    "is not fenced by logins that are refused while it commits",
+    "commits although some logins are refused meanwhile",
     withProducer({
       cluster: { sasl: { users: { app: "secret" } }, brokers: 1 },
       tls: false,
@@ -657,8 +657,7 @@ describe("a transactional producer", () => {
         t.cluster.broker(1).disconnect();
         await t.sleep(10);
       });
-      expect(outcome).not.toContain("PRODUCER_FENCED");
-      await t.sleep(10_000);
+      expect([outcome, await t.readLog()]).toEqual(["committed", "a"]);
     }),
   );
 
