@@ -44,6 +44,8 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
   onMetadata: () => void = () => {};
   /** Called when a background task has failed, or the cluster has been replaced. */
   onFailure: (error: unknown) => void = () => {};
+  /** Called when a call has ended. It can throw another error in place of the call's. */
+  onResult: (api: { readonly name: string }, route: Route, error?: ClientError) => void = () => {};
   readonly #events = new EventHub<Event | CommonEvent>();
   /** Each checks the condition of one `waitUntil`. */
   readonly #waiters = new Set<() => void>();
@@ -193,14 +195,18 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
     timeoutMs: number = this.settings.requestTimeoutMs,
   ): Promise<Res> {
     try {
-      return await this.client.call(api, request, {
+      const response = await this.client.call(api, request, {
         route,
         retries: 0,
         idempotent: true,
         timeoutMs: Math.min(timeoutMs, MAX_TIMEOUT_MS),
       });
-    } catch (error) {
-      throw toClientError(error);
+      this.onResult(api, route);
+      return response;
+    } catch (thrown) {
+      const error = toClientError(thrown);
+      this.onResult(api, route, error);
+      throw error;
     }
   }
 

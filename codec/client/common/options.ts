@@ -40,6 +40,7 @@ export interface CommonSettings extends
     ClusterSettings,
     | "clientId"
     | "requestTimeoutMs"
+    | "receiveMaxFrameBytes"
     | "defaultApiTimeoutMs"
     | "retryBackoffMs"
     | "retryBackoffMaxMs"

@@ -36,8 +36,8 @@ export type TransactionOutcome = "committed" | "aborted" | "unknown";
 export interface TransactionInput {
   readonly group: CommitAuthority;
   readonly offset: PartitionOffset;
-  /** Until `end`, only `transaction` can commit later batches of the partition. */
-  begin(transaction: object): void;
+  /** Until `end`, only the transaction that has these inputs can commit later batches. */
+  begin(inputs: readonly TransactionInput[]): void;
   /**
    * @throws {ClientError} If the partition is no longer assigned, the batch will be delivered again,
    *   or an earlier one is in another transaction.
@@ -50,5 +50,5 @@ export interface TransactionInput {
   end(outcome: TransactionOutcome): void;
 }
 
-/** The inputs by their `ConsumerBatch`. Only a group without automatic commits adds its batches. */
+/** The inputs by their `ConsumerBatch`. Only a consumer with a group adds its batches. */
 export const transactionInputs: WeakMap<object, TransactionInput> = /* @__PURE__ */ new WeakMap();

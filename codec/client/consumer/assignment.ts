@@ -9,6 +9,8 @@ export class Assignment implements Iterable<AssignedPartition> {
   readonly readable: Set<AssignedPartition> = new Set();
   /** Called after a change that may call for a request. */
   onChange: () => void = () => {};
+  /** Called just before a partition is removed. */
+  onRemove: (partition: AssignedPartition, reason: ClientError) => void = () => {};
   /** The fetcher increases it, because it runs after every change and every response. */
   revision = 0;
   readonly #partitions = new Map<string, AssignedPartition>();
@@ -49,6 +51,7 @@ export class Assignment implements Iterable<AssignedPartition> {
   }
 
   remove(partition: AssignedPartition, reason: ClientError): void {
+    this.onRemove(partition, reason);
     this.#partitions.delete(partition.key);
     this.readable.delete(partition);
     partition.remove(reason);

@@ -1,21 +1,25 @@
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
-import { decodeAssignment } from "../../protocol/consumer/consumer_protocol.ts";
 import { DescribeGroups } from "../../protocol/messages/describe-groups.ts";
 import { Heartbeat } from "../../protocol/messages/heartbeat.ts";
 import { JoinGroup, type JoinGroupResponse } from "../../protocol/messages/join-group.ts";
 import { LeaveGroup } from "../../protocol/messages/leave-group.ts";
 import { SyncGroup } from "../../protocol/messages/sync-group.ts";
+import { quote } from "../../protocol/wire/escape.ts";
 import { ClientError } from "../client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
-import { createResponseError, formatPartition, hasErrorCode } from "../common/errors.ts";
+import {
+  createResponseError,
+  formatPartition,
+  hasErrorCode,
+  isTransient,
+} from "../common/errors.ts";
 import type { ConfigFollower } from "../dynamic_config/follow_config.ts";
 import { throwOnError } from "../toolkit/response_errors.ts";
 import {
   assignPartitions,
   decodeMembers,
   encodeMetadata,
-  flattenPartitions,
   listAssigned,
   type Protocol,
   toProtocol,
@@ -265,11 +269,15 @@ export class ClassicMembership extends Membership {
       timeoutMs,
     );
     if (term !== this.term) return;
-    const { assignedPartitions } = decodeAssignment(throwOnError(synced).assignment);
+    const assigned = listAssigned(throwOnError(synced).assignment);
+    if (!assigned) {
+      const message = `The assignment from its leader, ${quote(joined.leader)}, is malformed.`;
+      throw new ClientError(message, { reason: "NOT_ASSIGNED" });
+    }
     const isOutdated = this.#hasOldAssignment === true;
     // kafkajs assigns the leader's topics to every member.
     const subscribed = new Set(isOutdated ? [] : topics);
-    const target = flattenPartitions(assignedPartitions.filter((it) => subscribed.has(it.topic)));
+    const target = assigned.filter(({ topic }) => subscribed.has(topic));
     this.#hasOldAssignment = false;
 
     // The leader withholds a claimed partition from its next owner until the next rebalance, even if
@@ -292,12 +300,13 @@ export class ClassicMembership extends Membership {
   async #isOldAssignmentOutdated(): Promise<boolean> {
     const { context, subscription } = this.parts;
     const request = { groups: [this.groupId], includeAuthorizedOperations: false };
-    const response = await context.call(DescribeGroups, request, this.coordinator);
-    const [group] = response.groups;
-    if (group?.errorCode === ErrorCode.GROUP_ID_NOT_FOUND) return false;
-    throwOnError(response);
+    const response = await context.call(DescribeGroups, request, this.coordinator)
+      .then(throwOnError).catch((error) => {
+        // The group may be new, or the broker may lack this API. Other clients never check.
+        if (isTransient(error)) throw error;
+      });
     // A group that is rebalancing does not report subscriptions, and will use the new one.
-    const members = group?.members ?? [];
+    const members = response?.groups[0]?.members ?? [];
     const [previous] = decodeMembers(
       members
         .filter((it) => it.groupInstanceId === this.groupInstanceId && it.memberMetadata.length > 0)
@@ -305,7 +314,7 @@ export class ClassicMembership extends Membership {
     );
     if (!previous) return false;
     const owned = new Set(
-      members.flatMap((it) => listAssigned(it.memberAssignment)).map(formatPartition),
+      members.flatMap((it) => listAssigned(it.memberAssignment) ?? []).map(formatPartition),
     );
     return [...previous.topics].sort().join() !== subscription.topics.join() ||
       subscription.listPartitions().some((it) => !owned.has(formatPartition(it)));
@@ -314,8 +323,15 @@ export class ClassicMembership extends Membership {
   /** Returns the assignments of all members if this one is the leader, and otherwise none. */
   async #lead(joined: JoinGroupResponse): Promise<ReturnType<typeof assignPartitions>> {
     const { context, subscription } = this.parts;
+    const reportInvalid = (memberId: string, cause: Error) => {
+      const message =
+        `Member ${quote(memberId)} of group ${JSON.stringify(this.groupId)} gets no ` +
+        `partitions, because its subscription is malformed. ${cause.message}`;
+      const error = new ClientError(message, { reason: "PROTOCOL_ERROR", cause });
+      context.emit({ type: "memberIgnored", error });
+    };
     const isLeader = joined.leader === joined.memberId;
-    const members = isLeader ? decodeMembers(joined.members) : [];
+    const members = isLeader ? decodeMembers(joined.members, reportInvalid) : [];
     const topics = [...new Set(members.flatMap(({ topics }) => topics))].filter(aTopicName.test);
     subscription.watch(topics);
     // A refresh can wait behind a long Fetch. If it changes a known count, another rebalance follows.

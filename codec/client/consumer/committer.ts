@@ -1,22 +1,30 @@
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { OffsetCommit } from "../../protocol/messages/offset-commit.ts";
 import { OffsetFetch } from "../../protocol/messages/offset-fetch.ts";
+import { OptionsError } from "../../protocol/options/options_error.ts";
 import { ClientError } from "../client_error.ts";
+import type { Route } from "../cluster/inputs.ts";
 import {
   addContext,
   createResponseError,
   formatPartition,
-  hasErrorCode,
   isTransient,
+  toClientError,
 } from "../common/errors.ts";
 import { nestByTopic, toCommitTopics } from "../common/topics.ts";
-import type { PartitionOffset, TransactionInput } from "../common/transaction_input.ts";
-import { throwOnError } from "../toolkit/response_errors.ts";
+import type {
+  MemberIdentity,
+  PartitionOffset,
+  TransactionInput,
+} from "../common/transaction_input.ts";
+import { settingError } from "../machine/settings.ts";
+import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import { findFailures } from "../toolkit/response_errors.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
 import type { Turn } from "./delivery.ts";
 import { describeReadError, getResult } from "./leader_requests.ts";
-import type { Membership } from "./membership.ts";
+import { isIdentityError, type Membership } from "./membership.ts";
 import type { AssignedPartition } from "./partition.ts";
 import type { Positions } from "./positions.ts";
 import { FetchedRecord } from "./record.ts";
@@ -24,17 +32,33 @@ import { FetchedRecord } from "./record.ts";
 /** The first version of OffsetFetch that can wait for open transactions (KIP-447). */
 const FIRST_STABLE_VERSION = 7;
 
-/** Reads and writes the committed offsets of a group. */
+/** A commit that has not settled. */
+interface Commit {
+  /** It is called for each attempt, so that a retry has the latest offsets. */
+  select(): readonly PartitionOffset[];
+  readonly deadlineMs: number;
+  resolve(): void;
+  reject(error: unknown): void;
+}
+
+/**
+ * Reads and writes the committed offsets of a group.
+ *
+ * One OffsetCommit request is in flight at a time, so that the retry of one commit cannot undo the
+ * next. It has the offsets of all pending commits, and each gets the result of its own partitions.
+ */
 export class Committer {
+  /** Why the last attempt to commit has failed. */
+  lastError: ClientError | undefined;
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
   readonly #membership: Membership;
   readonly #positions: Positions;
   readonly #groupId: string;
-  /** Commits are sent one at a time, so that the retry of one cannot undo the next. */
-  #lastCommit: Promise<unknown> = Promise.resolve();
-  /** The transactions that have not ended, by the first record of each of their inputs. */
-  readonly #transactions = new Map<FetchedRecord, object>();
+  /** Oldest first. */
+  readonly #pending = new Set<Commit>();
+  /** The inputs of the transactions that have not ended, by the first record of each input. */
+  readonly #transactions = new Map<FetchedRecord, readonly TransactionInput[]>();
 
   constructor(
     context: ConsumerContext,
@@ -52,6 +76,7 @@ export class Committer {
   /** Starts the background tasks. */
   start(): void {
     this.#context.spawn(() => this.#fetchWhenNeeded());
+    this.#context.spawn(() => this.#commitWhenNeeded());
     if (this.#context.settings.enableAutoCommit) {
       this.#context.spawn(() => this.#commitPeriodically());
     }
@@ -70,17 +95,21 @@ export class Committer {
 
   /**
    * As in Java's consumer, unchanged offsets are included. A request that has timed out can still
-   * arrive, and undo a later commit.
+   * arrive, and undo a later commit. The offsets of a deleted topic are gone with it.
    */
   #listFinished(): PartitionOffset[] {
     return [...this.#assignment].flatMap((partition) => {
       const offset = partition.finishedOffset;
       if (offset === undefined || partition.status === "starting") return [];
-      return partition.describeOffset(offset);
+      return this.#exists(partition) ? partition.describeOffset(offset) : [];
     });
   }
 
-  /** Marks a record as finished, and commits it. Concurrent calls for a partition share a request. */
+  #exists({ topic, partition }: TopicPartition): boolean {
+    return partition < this.#context.view.partitionsOf(topic).length;
+  }
+
+  /** Marks a record as finished, and commits it. */
   async commitRecord(record: FetchedRecord): Promise<void> {
     this.#getOwner(record).markFinished(record.offset + 1n);
     this.#assignment.onChange();
@@ -94,22 +123,26 @@ export class Committer {
     });
   }
 
-  /** Commits the finished records if that is enabled. Only a denied group or topic is fatal. */
-  async commitAutomatically(): Promise<void> {
+  /** Commits the finished records if that is enabled, and waits for the application's commits. */
+  async flush(): Promise<void> {
+    const pending = [...this.#pending];
+    if (this.#context.settings.enableAutoCommit) await this.#commitAutomatically();
+    await this.#context.waitUntil(() => !pending.some((commit) => this.#pending.has(commit)));
+  }
+
+  async #commitAutomatically(): Promise<void> {
     const context = this.#context;
-    if (!context.settings.enableAutoCommit) return;
     try {
-      // The broker would reject a deleted topic until the time limit, which holds up a rebalance.
-      await this.#commit(() =>
-        this.#listFinished().filter(({ topic }) => context.view.partitionsOf(topic).length > 0)
-      );
+      await this.#commit(() => this.#listFinished());
     } catch (error) {
       if (!(error instanceof ClientError) || context.isClosed) throw error;
       context.emit({ type: "commitFailed", error });
-      const { GROUP_AUTHORIZATION_FAILED, TOPIC_AUTHORIZATION_FAILED } = ErrorCode;
-      if (hasErrorCode(error, GROUP_AUTHORIZATION_FAILED, TOPIC_AUTHORIZATION_FAILED)) {
-        context.onFailure(error);
-      }
+      if (error.errorCode === ErrorCode.GROUP_AUTHORIZATION_FAILED) context.onFailure(error);
+      if (error.errorCode !== ErrorCode.TOPIC_AUTHORIZATION_FAILED) return;
+      // The application can pause this partition, and continue with the others.
+      const denied = this.#assignment.find(error as TopicPartition);
+      if (denied) denied.error ??= error;
+      this.#assignment.onChange();
     }
   }
 
@@ -118,11 +151,18 @@ export class Committer {
     const [first, last] = [records[0]!, records.at(-1)!];
     const start = partition.describeOffset(first.offset);
     const offset = partition.describeOffset(nextOffset);
-    return {
+    const input: TransactionInput = {
       group: this.#membership,
       offset,
-      begin: (transaction) => void this.#transactions.set(first, transaction),
+      begin: (inputs) => {
+        this.#transactions.set(first, inputs);
+        if (!this.#context.settings.enableAutoCommit) return;
+        // A loop that continues after failed transactions would commit all input, and write nothing.
+        input.end("aborted");
+        this.#context.onFailure(createAutoCommitError());
+      },
       checkCurrent: () => {
+        if (this.#context.settings.enableAutoCommit) throw createAutoCommitError();
         if (first.offset < this.#getOwner(last).commitFloor) {
           throw createStaleError(first, "it has been committed already");
         }
@@ -139,13 +179,17 @@ export class Committer {
         }
       },
       end: (outcome) => {
+        const inputs = this.#transactions.get(first) ?? [];
         this.#transactions.delete(first);
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
         if (outcome === "committed") {
           if (FetchedRecord.findOwner(last)) partition.markFinished(offset.offset);
           partition.recordCommit(offset.offset, partition.pass);
         } else if (outcome === "unknown") {
-          partition.restart({ type: "committed", fallback: start }, start.offset);
+          const end = inputs.filter(({ group }) => group === input.group).map((it) => it.offset)
+            .filter((it) => formatPartition(it) === partition.key)
+            .reduce((max, { offset }) => offset > max ? offset : max, -1n);
+          partition.restart({ type: "committed", input: { start, end } }, start.offset);
         } else if (last.offset >= partition.commitFloor) {
           partition.rewind(
             start.offset > partition.commitFloor ? start.offset : partition.commitFloor,
@@ -154,6 +198,7 @@ export class Committer {
         this.#assignment.onChange();
       },
     };
+    return input;
   }
 
   #getOwner(record: FetchedRecord): AssignedPartition {
@@ -165,31 +210,108 @@ export class Committer {
     throw createStaleError(record, "the consumer has moved back, and will deliver it again");
   }
 
-  /** `select` is called for each attempt, so that a retry has the latest offsets. */
-  #commit(select: () => readonly PartitionOffset[]): Promise<void> {
+  #commit(select: Commit["select"]): Promise<void> {
     const context = this.#context;
     const deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
-    const commit = async () => {
-      if (select().length === 0) return;
+    return new Promise((resolve, reject) => {
+      if (context.isClosed) throw new ClientError("The consumer is closed.", { reason: "CLOSED" });
+      this.#pending.add({ select, deadlineMs, resolve, reject });
+      context.notify();
+    });
+  }
+
+  async #commitWhenNeeded(): Promise<void> {
+    const context = this.#context;
+    while (!context.isClosed || this.#pending.size > 0) {
+      // After `close`, the attempt fails at once, which rejects the commits.
+      await context.waitUntil(() => this.#pending.size > 0).catch(() => {});
+      let attempted = this.#selectOffsets();
+      const [oldest] = attempted.keys();
+      if (!oldest) continue;
       try {
         await this.#membership.commitAsMember(async (member, timeoutMs) => {
-          const route = await this.#membership.findRoute(timeoutMs);
-          const offsets = select();
-          if (offsets.length === 0) return;
-          const partitions = offsets.map((offset) => this.#assignment.find(offset)!);
-          const passes = partitions.map(({ pass }) => pass);
-          const request = { ...member, topics: toCommitTopics(offsets) };
-          throwOnError(await context.call(OffsetCommit, request, route, timeoutMs));
-          partitions.forEach((partition, i) =>
-            partition.recordCommit(offsets[i]!.offset, passes[i]!)
-          );
-        }, deadlineMs);
+          try {
+            const route = await this.#membership.findRoute(timeoutMs);
+            await this.#send(attempted = this.#selectOffsets(), member, route, timeoutMs);
+          } catch (error) {
+            throw this.lastError = toClientError(error);
+          }
+        }, oldest.deadlineMs);
       } catch (error) {
-        if (!(error instanceof ClientError)) throw error;
-        throw addContext(`commit offsets for group ${JSON.stringify(this.#groupId)}`, error);
+        // Only the time of the oldest commits has run out.
+        const expiryMs = oldest.deadlineMs + context.settings.retryBackoffMaxMs;
+        for (const commit of attempted.keys()) {
+          if (!isTransient(error) || commit.deadlineMs <= expiryMs) {
+            this.#settle(commit, toClientError(error));
+          }
+        }
       }
-    };
-    return this.#lastCommit = this.#lastCommit.then(commit, commit);
+    }
+  }
+
+  /** Returns the offsets of each pending commit, and settles those that need no request. */
+  #selectOffsets(): Map<Commit, readonly PartitionOffset[]> {
+    const selected = new Map<Commit, readonly PartitionOffset[]>();
+    for (const commit of this.#pending) {
+      try {
+        const offsets = commit.select();
+        if (offsets.length > 0) selected.set(commit, offsets);
+        else this.#settle(commit);
+      } catch (error) {
+        this.#settle(commit, toClientError(error));
+      }
+    }
+    return selected;
+  }
+
+  /** Makes one attempt. It throws if some commits have to try again. */
+  async #send(
+    commits: ReadonlyMap<Commit, readonly PartitionOffset[]>,
+    member: MemberIdentity,
+    route: Route,
+    timeoutMs: number,
+  ): Promise<void> {
+    const highest = new Map<string, PartitionOffset>();
+    for (const it of [...commits.values()].flat()) {
+      const key = formatPartition(it);
+      if (it.offset > (highest.get(key)?.offset ?? -1n)) highest.set(key, it);
+    }
+    if (highest.size === 0) return;
+    const sent = Array.from(highest.values(), (it) => {
+      const partition = this.#assignment.find(it)!;
+      return { offset: it.offset, partition, pass: partition.pass };
+    });
+    const request = { ...member, topics: toCommitTopics(highest.values()) };
+    const response = await this.#context.call(OffsetCommit, request, route, timeoutMs);
+    const errors = new Map<string, ClientError>();
+    for (const { code, topic = "", partition = 0 } of findFailures(response)) {
+      const key = formatPartition({ topic, partition });
+      errors.set(key, Object.assign(createResponseError(code, `for ${key}`), { topic, partition }));
+    }
+    for (const { offset, partition, pass } of sent) {
+      if (!errors.has(partition.key)) partition.recordCommit(offset, pass);
+    }
+    [this.lastError] = errors.values();
+    const isRetriable = (error: ClientError) =>
+      isIdentityError(error) || isTransient(error) && this.#exists(error as TopicPartition);
+    let retriedError: ClientError | undefined;
+    for (const [commit, offsets] of commits) {
+      const own = offsets.flatMap((it) => errors.get(formatPartition(it)) ?? []);
+      const retriable = own.find(isRetriable);
+      if (retriable) retriedError = retriable;
+      else this.#settle(commit, own[0]);
+    }
+    if (retriedError) throw retriedError;
+  }
+
+  #settle(commit: Commit, error?: ClientError): void {
+    this.#pending.delete(commit);
+    if (!error) commit.resolve();
+    else if (error.offset !== undefined) commit.reject(error);
+    else {commit.reject(
+        addContext(`commit offsets for group ${JSON.stringify(this.#groupId)}`, error),
+      );}
+    this.#context.notify();
   }
 
   async #commitPeriodically(): Promise<never> {
@@ -205,7 +327,7 @@ export class Committer {
         this.#assignment.watch((it) => !hasFailed && hasFirstPosition(it)),
         dueMs,
       );
-      await this.commitAutomatically();
+      await this.#commitAutomatically();
       hasFailed = [...this.#assignment].some(hasFirstPosition);
     }
   }
@@ -263,16 +385,20 @@ export class Committer {
       if (result instanceof ClientError) {
         if (isTransient(result)) retriedError = describeReadError(partition, result);
         else partition.error = describeReadError(partition, result);
-      } else if (result.committedOffset >= 0n) {
+      } else {
         const { committedOffset: offset, committedLeaderEpoch: leaderEpoch } = result;
-        partition.continueWith({ offset, leaderEpoch });
-        partition.recordCommit(offset, partition.pass);
-      } else if (lookup.fallback) partition.continueWith(lookup.fallback);
-      else this.#positions.startWithoutOffset(partition);
+        this.#positions.handleCommitted(partition, { offset, leaderEpoch });
+      }
     }
     this.#assignment.onChange();
     if (retriedError) throw retriedError;
   }
+}
+
+function createAutoCommitError(): OptionsError {
+  const message = "set it to false in the consumer whose batches are the input of a transaction. " +
+    "Otherwise it would also commit the input of one that aborts";
+  return new OptionsError([settingError("UNSUPPORTED", "enableAutoCommit", message)]);
 }
 
 function createStaleError(

@@ -21,7 +21,7 @@ import { OptionsError } from "../../protocol/options/options_error.ts";
 import { ClientError } from "../client_error.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
 import { Context } from "../common/context.ts";
-import { formatPartition } from "../common/errors.ts";
+import { addContext, formatPartition } from "../common/errors.ts";
 import { type CloseOptions, resolveOptions, validateCloseOptions } from "../common/options.ts";
 import { transactionInputs } from "../common/transaction_input.ts";
 import { settingError } from "../machine/settings.ts";
@@ -32,8 +32,8 @@ import { Committer } from "./committer.ts";
 import { ConsumerMembership } from "./consumer_membership.ts";
 import type { ConsumerContext } from "./context.ts";
 import { Delivery, type Turn } from "./delivery.ts";
+import { limitDisconnects } from "./disconnects.ts";
 import { Fetcher } from "./fetcher.ts";
-import { findEnds } from "./leader_requests.ts";
 import { Loop, runLoops } from "./loops.ts";
 import type { Membership } from "./membership.ts";
 import {
@@ -42,6 +42,7 @@ import {
   type ConsumerOptions,
   findConsumerConflicts,
 } from "./options.ts";
+import type { AssignedPartition } from "./partition.ts";
 import { Positions } from "./positions.ts";
 import { Rebalancer } from "./rebalancer.ts";
 import { FetchedRecord } from "./record.ts";
@@ -59,6 +60,8 @@ const MEMBERSHIPS = { classic: ClassicMembership, consumer: ConsumerMembership }
 const DEFAULT_CLOSE_TIMEOUT_MS = 10_000;
 /** The time that committing and leaving get, after the wait for the records in progress. */
 const LEAVE_TIMEOUT_MS = 5_000;
+/** How often the same work may exceed `maxPollIntervalMs` before the consumer fails. */
+const MAX_POLL_TIMEOUTS = 3;
 
 /**
  * Connects a consumer to a cluster. With a `groupId` it joins that group in the background, and
@@ -89,19 +92,13 @@ const LEAVE_TIMEOUT_MS = 5_000;
 export async function connectConsumer(options: ConsumerOptions): Promise<Consumer> {
   const settings = resolveOptions(options, CONSUMER_SETTINGS, findConsumerConflicts);
   return await Context.open(settings, async (context: ConsumerContext) => {
-    const { groupId, groupProtocol, autoOffsetReset, until, from, partitions = [] } = settings;
+    const { groupId, groupProtocol } = settings;
     if (groupId !== undefined) await MEMBERSHIPS[groupProtocol].checkSupport(context);
+    limitDisconnects(context);
     const subscription = new Subscription(context);
     await subscription.load();
     const first = subscription.listPartitions();
-    const needsEnds = autoOffsetReset === "latest" || until !== undefined ||
-      [from, ...partitions.map(({ from }) => from)].includes("end");
-    const positions = new Positions(
-      context,
-      first,
-      await findEnds(context, needsEnds ? first : []),
-    );
-    return new ConsumerImpl(context, subscription, positions, first);
+    return new ConsumerImpl(context, subscription, await Positions.load(context, first), first);
   });
 }
 
@@ -126,17 +123,21 @@ class ConsumerImpl {
     const { groupId, groupProtocol, until } = context.settings;
     const assignment = this.#assignment;
     const delivery = this.#delivery = new Delivery(context, assignment);
-    const fetcher = this.#fetcher = new Fetcher(context, assignment, positions);
+    const fetcher = this.#fetcher = new Fetcher(context, assignment, positions, delivery);
     const rebalancer = this.#rebalancer = new Rebalancer(context, assignment, delivery, {
       consumer: this as unknown as Consumer,
       onAdded: (partitions) => {
         if (!this.#group) { for (const partition of partitions) positions.start(partition); }
         fetcher.updateLeaders(partitions);
       },
-      commit: async () => await this.#group?.committer.commitAutomatically(),
+      commit: async () => await this.#group?.committer.flush(),
     });
     this.#context = context;
     assignment.onChange = () => fetcher.wake();
+    assignment.onRemove = (partition, reason) => {
+      positions.handleRemoval(partition);
+      if (this.#closing) this.#checkCommitted(partition, reason);
+    };
     delivery.onBufferSpace = () => fetcher.handleBufferSpace();
     context.onFailure = (error) => {
       this.#failure ??= { error };
@@ -184,8 +185,7 @@ class ConsumerImpl {
   ): Promise<void> {
     validateOptions({ handler }, { handler: required(aFunction) });
     validateOptions(options, { concurrency: anInteger(1, 10_000) });
-    const length = options.concurrency ?? 1;
-    await runLoops(Array.from({ length }, () => Loop.ofRecords(this.#delivery)), handler);
+    await runLoops(this.#delivery, options.concurrency ?? 1, handler);
   }
 
   async commit(finished?: ConsumerRecord | ConsumerBatch): Promise<void> {
@@ -230,9 +230,8 @@ class ConsumerImpl {
   assignment(): PartitionProgress[] {
     return listPartitions(this.#assignment).map((it) => {
       const assigned = this.#assignment.find(it)!;
-      const { position, committed, endOffset } = assigned;
-      const isKnown = position !== undefined && endOffset !== undefined;
-      const lag = !isKnown ? undefined : endOffset > position ? endOffset - position : 0n;
+      const { position, committed } = assigned;
+      const lag = this.#fetcher.getLag(assigned);
       return { ...it, position, committed, lag, isPaused: this.#assignment.isPaused(assigned) };
     });
   }
@@ -241,12 +240,35 @@ class ConsumerImpl {
     return this.#context.events();
   }
 
-  async close(options: CloseOptions = {}): Promise<void> {
-    validateCloseOptions(options);
-    await this.#close(options.timeoutMs ?? DEFAULT_CLOSE_TIMEOUT_MS);
-    const failure = this.#delivery.hasReportedEnd ? undefined : this.#failure;
-    this.#delivery.hasReportedEnd = true;
-    if (failure) throw failure.error;
+  close(options: CloseOptions = {}): Promise<void> {
+    const delivery = this.#delivery;
+    const isReported = delivery.hasReportedEnd && this.#context.isClosed;
+    const hasLoop = delivery.isWaiting || !delivery.isIdle || delivery.hasReportedEnd;
+    try {
+      validateCloseOptions(options);
+    } catch (error) {
+      return Promise.reject(error);
+    }
+    const closing = this.#close(options.timeoutMs ?? DEFAULT_CLOSE_TIMEOUT_MS).then(() => {
+      delivery.hasReportedEnd ||= !hasLoop;
+      if (this.#failure && !isReported) throw this.#failure.error;
+    });
+    // The loop throws the same error, so a signal handler can ignore this promise.
+    if (hasLoop) closing.catch(() => {});
+    return closing;
+  }
+
+  #checkCommitted(partition: AssignedPartition, reason: ClientError): void {
+    const committer = this.#context.settings.enableAutoCommit && this.#group?.committer;
+    if (!committer || !partition.hasUncommittedRecords) return;
+    const { topic, partition: index, key } = partition;
+    const error = addContext(
+      `commit the finished records of ${key} before closing`,
+      committer.lastError ?? reason,
+      { topic, partition: index },
+      "They will be delivered again.",
+    );
+    this.#failure ??= { error };
   }
 
   async #close(timeoutMs: number): Promise<void> {
@@ -284,7 +306,7 @@ class ConsumerImpl {
   #toBatch(turn: Turn): ConsumerBatch {
     const { topic, partition, signal } = turn.partition;
     const batch = { topic, partition, records: turn.records, signal };
-    if (this.#group && !this.#context.settings.enableAutoCommit) {
+    if (this.#group) {
       transactionInputs.set(batch, this.#group.committer.createTransactionInput(turn));
     }
     return batch;
@@ -297,19 +319,30 @@ class ConsumerImpl {
     const getRemainingMs = () =>
       Math.min(this.#delivery.busySinceMs, this.#rebalancer.listenerSinceMs) + maxPollIntervalMs -
       clock.nowMs();
+    const timeouts = new Map<string, number>();
     for (;;) {
       await context.sleep(getRemainingMs());
       if (this.#closing) return;
       if (getRemainingMs() > 0) continue;
       const isInListener = this.#rebalancer.listenerSinceMs !== Infinity;
-      // The listener may not have stored the results of the finished records yet.
-      if (!isInListener) {
-        await context.waitFor(committer.commitAutomatically(), clock.nowMs() + LEAVE_TIMEOUT_MS);
-      }
-      const why = isInListener
+      const busy = isInListener ? undefined : this.#delivery.findBusiest();
+      const record = busy && `offset ${busy.finishedOffset} of ${busy.key}`;
+      const what = isInListener
         ? "a rebalance listener has not returned"
-        : "the application has not requested a record";
-      membership.lose(`${why} within maxPollIntervalMs (${maxPollIntervalMs} ms)`);
+        : `the application has not ${record ? `finished ${record}` : "requested a record"}`;
+      const why = `${what} within maxPollIntervalMs (${maxPollIntervalMs} ms)`;
+      // The listener may not have stored the results of the finished records yet.
+      if (!isInListener) await context.waitFor(committer.flush(), clock.nowMs() + LEAVE_TIMEOUT_MS);
+      membership.lose(why);
+      // Joining again would only repeat the same work, and hold up the group each time.
+      const work = record ?? `${this.#delivery.lastActiveMs}`;
+      timeouts.set(work, (timeouts.get(work) ?? 0) + 1);
+      if (timeouts.get(work) === MAX_POLL_TIMEOUTS) {
+        const message =
+          `Cannot continue: ${why}, ${MAX_POLL_TIMEOUTS} times. Increase that limit, ` +
+          "or do less work at a time.";
+        throw new ClientError(message, { reason: "NOT_ASSIGNED" });
+      }
       await membership.leave(clock.nowMs() + LEAVE_TIMEOUT_MS);
       await context.waitUntil(() => getRemainingMs() > 0 && !this.#closing);
       membership.resume();

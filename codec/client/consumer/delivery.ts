@@ -11,12 +11,14 @@ import type { FetchedRecord } from "./record.ts";
  * records never waits for I/O, and would hold up the heartbeats.
  */
 const TURN_MS = 100;
+/** The least that a batch may take after decompression, and again as decoded records. */
+const MIN_BATCH_LIMIT = 64 << 20;
 
 /** Hands the buffered records to the application's loops, each partition to one loop at a time. */
 export class Delivery {
   /** Until when the consumer is certainly a member of its group. Later, records are held back. */
   leaseEndMs: number = Infinity;
-  /** Called when a buffer may have more free space. */
+  /** Called when a buffer may have more free space, or a loop may be out of records. */
   onBufferSpace: () => void = () => {};
   /** Checked while a loop waits. If it returns `true`, the consumer is about to stop. */
   isComplete: () => boolean = () => false;
@@ -33,7 +35,10 @@ export class Delivery {
   readonly #decoded = new Set<AssignedPartition>();
   #waitingCount = 0;
   #lastActiveMs: number;
-  #nextYieldMs = -Infinity;
+  /** The length of all turns since the event loop has last run for certain. */
+  #busyMs = 0;
+  /** All loops share one pause. With a timer each, they would take turns at blocking the sockets. */
+  #yielding: Promise<void> | undefined;
   /** Set when the consumer stops. The loops end with it. */
   #end: Promise<void> | undefined;
 
@@ -57,6 +62,30 @@ export class Delivery {
     return this.#inProgress.size === 0;
   }
 
+  get isWaiting(): boolean {
+    return this.#waitingCount > 0;
+  }
+
+  /** When a loop last received or finished a record. */
+  get lastActiveMs(): number {
+    return this.#lastActiveMs;
+  }
+
+  /** Returns the partition of the oldest record in progress. */
+  findBusiest(): AssignedPartition | undefined {
+    const { busySinceMs } = this;
+    return [...this.#inProgress.values()].find((it) => it.deliveredMs <= busySinceMs)?.partition;
+  }
+
+  /** Loops that share the work start together. One that starts later may be inside another. */
+  checkNewLoop(): void {
+    if (this.#end || ![...this.#inProgress.values()].some((it) => it.isDelivered)) return;
+    throw new TypeError(
+      "Cannot start a loop while another loop of this consumer has a record, because each could " +
+        "wait for the other. End that loop first, or use forEach() with a concurrency.",
+    );
+  }
+
   isInProgress({ key }: AssignedPartition): boolean {
     return this.#inProgress.has(key);
   }
@@ -73,6 +102,11 @@ export class Delivery {
     this.#context.notify();
   }
 
+  /** Waits for `running`, or ends as a loop does if the consumer closes first. */
+  async waitFor(running: Promise<unknown>): Promise<void> {
+    await this.#context.waitFor(running).catch(() => this.#reportEnd());
+  }
+
   /**
    * Finishes the previous record of a turn and returns the next, if that needs no waiting. Most
    * records take this path. A turn for each would take four times the CPU time.
@@ -80,7 +114,7 @@ export class Delivery {
   continueTurn(turn: Turn): FetchedRecord | undefined {
     const { partition } = turn;
     const nowMs = this.#context.clock.nowMs();
-    if (nowMs >= turn.endMs || !partition.buffer?.canTake()) return undefined;
+    if (nowMs >= turn.startMs + TURN_MS || !partition.buffer?.canTake()) return undefined;
     if (!this.#mayDeliver(partition, nowMs)) return undefined;
     turn.deliveredMs = nowMs;
     return partition.take(true);
@@ -96,34 +130,38 @@ export class Delivery {
     const context = this.#context;
     context.checkRequest("consume");
     this.#waitingCount++;
+    this.onBufferSpace();
     context.notify();
     try {
       while (!this.#end && !isCancelled()) {
-        if (context.clock.nowMs() >= this.#nextYieldMs) await this.#yield();
+        if (this.#busyMs >= TURN_MS) await (this.#yielding ??= this.#yield());
         const partition = this.#findReadable();
         const turn = partition && await this.#tryTurn(partition, count, isCancelled);
-        if (turn) return turn;
+        if (turn) return Object.assign(turn, { isDelivered: true });
         if (partition) continue;
         const hasNews = () =>
           this.#end !== undefined || isCancelled() || !!this.#findReadable() || this.isComplete();
         await context.waitUntil(hasNews).catch(() => {});
-        this.#nextYieldMs = context.clock.nowMs() + TURN_MS;
       }
     } finally {
       this.#waitingCount--;
       this.#lastActiveMs = context.clock.nowMs();
     }
-    if (isCancelled()) return undefined;
-    this.hasReportedEnd = true;
-    await this.#end;
+    if (!isCancelled()) await this.#reportEnd();
     return undefined;
   }
 
+  async #reportEnd(): Promise<void> {
+    this.hasReportedEnd = true;
+    await this.#end;
+  }
+
   /** Ends a turn. If its last delivery is not finished, those records are delivered again. */
-  endTurn({ partition }: Turn, isFinished: boolean): void {
+  endTurn({ partition, startMs }: Turn, isFinished: boolean): void {
     partition.endDelivery(isFinished);
     this.#inProgress.delete(partition.key);
     this.#lastActiveMs = this.#context.clock.nowMs();
+    this.#busyMs += this.#lastActiveMs - startMs;
     if (isFinished) this.onBufferSpace();
     else this.#assignment.onChange();
     this.#context.notify();
@@ -131,7 +169,8 @@ export class Delivery {
 
   async #yield(): Promise<void> {
     await this.#context.sleep(1).catch(() => {});
-    this.#nextYieldMs = this.#context.clock.nowMs() + TURN_MS;
+    this.#busyMs = 0;
+    this.#yielding = undefined;
   }
 
   #mayDeliver(partition: AssignedPartition, nowMs: number): boolean {
@@ -177,25 +216,23 @@ export class Delivery {
     this.#assignment.readable.add(partition);
     if (!buffer || buffer.isEmpty || partition.error) throw this.#takeError(partition);
 
-    const turn: Turn = {
-      partition,
-      records: [],
-      nextOffset: -1n,
-      deliveredMs: clock.nowMs(),
-      endMs: 0,
-    };
+    const startMs = clock.nowMs();
+    const turn: Turn = { partition, records: [], nextOffset: -1n, startMs, deliveredMs: startMs };
     this.#inProgress.set(partition.key, turn);
     const wanted = Math.max(count, settings.maxPollRecords);
     if (buffer.hasBatches && buffer.decodedCount < count) {
       const limits = { count: wanted, maxBytes: settings.maxPartitionFetchBytes, endOffset };
-      const { decompressors } = settings;
-      await buffer.decode(pass, limits, { decompressors, replaceInvalidUtf8: true });
+      const size = Math.max(settings.fetchMaxBytes, MIN_BATCH_LIMIT);
+      await buffer.decode(pass, limits, {
+        decompressors: settings.decompressors,
+        limits: { decompressedBytes: size, budget: size, elements: Infinity },
+        replaceInvalidUtf8: true,
+      });
       this.onBufferSpace();
     }
     this.#decoded.delete(partition);
     this.#decoded.add(partition);
     turn.deliveredMs = clock.nowMs();
-    turn.endMs = turn.deliveredMs + TURN_MS;
     const isUnchanged = partition.buffer === buffer && !isCancelled();
     if (isUnchanged && this.#mayDeliver(partition, turn.deliveredMs)) {
       while (turn.records.length < count && buffer.canTake()) {
@@ -214,12 +251,13 @@ export class Delivery {
     let { error } = partition;
     if (!error) {
       const { cause } = buffer!.error!;
+      const message = (cause as Error).message.replace(/\blimits\.\w+/, "increase fetchMaxBytes");
       const unreadable = isCorruption(cause)
-        ? new ClientError(`${cause.message} To skip records, call seek().`, {
+        ? new ClientError(`${message} To skip records, call seek().`, {
           reason: "CORRUPT_BATCH",
           cause,
         })
-        : new ClientError((cause as Error).message, { reason: "UNSUPPORTED_BATCH", cause });
+        : new ClientError(message, { reason: "UNSUPPORTED_BATCH", cause });
       error = describeReadError(partition, unreadable, buffer!.position);
     }
     partition.clearError();
@@ -240,6 +278,8 @@ export interface Turn {
   readonly records: FetchedRecord[];
   /** The offset after that delivery, and after any transaction markers that follow it. */
   nextOffset: bigint;
+  /** Whether its loop has received that delivery. */
+  isDelivered?: true;
+  readonly startMs: number;
   deliveredMs: number;
-  endMs: number;
 }

@@ -7,6 +7,8 @@ import { FetchedRecord, type Pass } from "./record.ts";
 
 /** Roughly what a response takes besides its records, so that many small ones are bounded too. */
 const RESPONSE_OVERHEAD = 4096;
+/** The same for a decoded record or header. Compression can fit millions of them into one response. */
+const OBJECT_OVERHEAD = 200;
 /**
  * A view of a response keeps the bytes of all its partitions alive, so a partition that falls behind
  * copies its batches from further responses. A backlog fills the buffer with two, and needs no copy.
@@ -166,7 +168,7 @@ function isIntact({ key, value, headers }: FetchedRecord): boolean {
 }
 
 function getSize({ key, value, headers }: LogRecord): number {
-  let size = (key?.length ?? 0) + (value?.length ?? 0);
+  let size = (key?.length ?? 0) + (value?.length ?? 0) + (1 + headers.length) * OBJECT_OVERHEAD;
   for (const header of headers) size += header.key.length + (header.value?.length ?? 0);
   return size;
 }

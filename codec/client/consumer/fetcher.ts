@@ -3,11 +3,12 @@ import { OffsetSpec } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
-import { isTransient, toClientError } from "../common/errors.ts";
+import { createResponseError, isTransient, toClientError } from "../common/errors.ts";
 import { coalesce } from "../common/coalesce.ts";
 import { DeadlineTimer } from "../promises/clock.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
+import type { Delivery } from "./delivery.ts";
 import {
   describeReadError,
   fetchRecords,
@@ -27,6 +28,8 @@ const MAX_END_OFFSET_AGE_MS = 5_000;
  * offset was copied from another cluster.
  */
 const MAX_STALE_LEADER_RETRIES = 10;
+/** How often to look for a partition that is missing. One broker's metadata can lag behind. */
+const MAX_MISSING_RETRIES = 5;
 
 /**
  * Fills the buffers of the assigned partitions, with one request in flight to each leader. A
@@ -37,6 +40,7 @@ export class Fetcher {
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
   readonly #positions: Positions;
+  readonly #delivery: Delivery;
   readonly #timer: DeadlineTimer;
   readonly #busyNodes = new Set<number>();
   readonly #lastFetchMs = new Map<number, number>();
@@ -44,7 +48,13 @@ export class Fetcher {
   /** Whether a full buffer has kept a partition from being fetched. */
   #isHeldBack = false;
 
-  constructor(context: ConsumerContext, assignment: Assignment, positions: Positions) {
+  constructor(
+    context: ConsumerContext,
+    assignment: Assignment,
+    positions: Positions,
+    delivery: Delivery,
+  ) {
+    this.#delivery = delivery;
     this.#context = context;
     this.#assignment = assignment;
     this.#positions = positions;
@@ -63,6 +73,14 @@ export class Fetcher {
     this.#timer.set(Infinity);
   }
 
+  /** Returns how far a partition is behind its end, unless no recent response has shown that. */
+  getLag({ position, endOffset, endOffsetMs }: AssignedPartition): bigint | undefined {
+    const { clock, settings } = this.#context;
+    const maxAgeMs = 2 * MAX_END_OFFSET_AGE_MS + settings.fetchMaxWaitMs;
+    if (position === undefined || clock.nowMs() > endOffsetMs + maxAgeMs) return undefined;
+    return endOffset! > position ? endOffset! - position : 0n;
+  }
+
   /** Copies the leaders from the metadata to these partitions. */
   updateLeaders(partitions: Iterable<AssignedPartition>): void {
     const { view } = this.#context;
@@ -72,8 +90,7 @@ export class Fetcher {
       for (const partition of ofTopic) {
         const { leaderId = -1, leaderEpoch = -1 } = leaders.get(partition.partition) ?? {};
         if (topicId !== ZERO_UUID) {
-          const isNewTopic = topicId !== (partition.topicId ?? topicId);
-          if (isNewTopic && partition.buffer) this.#positions.handleOutOfRange(partition, true);
+          if (topicId !== (partition.topicId ?? topicId)) this.#positions.handleNewTopic(partition);
           partition.topicId = topicId;
         }
         partition.setLeader(leaderId, leaderEpoch);
@@ -86,6 +103,7 @@ export class Fetcher {
     if (this.#isStopped || this.#context.isClosed) return;
     const nowMs = this.#context.clock.nowMs();
     const hasSpace = this.#freeSpace();
+    const mayFetch = hasSpace || this.#isLoopStarved();
     this.#isHeldBack = !hasSpace;
     const { groupId } = this.#context.settings;
     let wakeMs = Infinity;
@@ -107,8 +125,8 @@ export class Fetcher {
       else if (unconfirmed.length > 0) this.#validate(nodeId, unconfirmed);
       else {
         wakeMs = Math.min(wakeMs, this.#maybeRefreshEnds(nodeId, partitions, nowMs));
-        if (!hasSpace || this.#busyNodes.has(nodeId)) continue;
-        wakeMs = Math.min(wakeMs, this.#maybeFetch(nodeId, partitions, nowMs));
+        if (!mayFetch || this.#busyNodes.has(nodeId)) continue;
+        wakeMs = Math.min(wakeMs, this.#maybeFetch(nodeId, partitions, nowMs, hasSpace));
       }
     }
     this.#timer.set(wakeMs);
@@ -132,6 +150,14 @@ export class Fetcher {
     return bytes < fetchMaxBytes;
   }
 
+  /** Returns whether a loop has nothing to do, because other loops own all the buffered records. */
+  #isLoopStarved(): boolean {
+    return this.#delivery.isWaiting &&
+      [...this.#assignment].every((it) =>
+        it.buffer?.isEmpty !== false || this.#delivery.isInProgress(it)
+      );
+  }
+
   /** Requests the ends of the partitions that are paused or full, or returns when to check again. */
   #maybeRefreshEnds(
     nodeId: number,
@@ -142,32 +168,41 @@ export class Fetcher {
     let wakeMs = Infinity;
     for (const partition of partitions) {
       if (!partition.buffer) continue;
-      const dueMs = (partition.endOffsetMs ??= nowMs) + MAX_END_OFFSET_AGE_MS;
+      const dueMs = partition.refreshEndAtMs ??= nowMs + MAX_END_OFFSET_AGE_MS;
       if (dueMs > nowMs) wakeMs = Math.min(wakeMs, dueMs);
       else outdated.push(partition);
     }
     if (outdated.length === 0) return wakeMs;
     // If this request fails, the next must be a Fetch.
-    for (const partition of outdated) partition.endOffsetMs = undefined;
+    for (const partition of outdated) partition.refreshEndAtMs = undefined;
     const queries = outdated.map(({ topic, partition, leaderEpoch }) => (
       { topic, partition, leaderEpoch, timestamp: OffsetSpec.LATEST }
     ));
     const sending = listOffsets(this.#context, { node: nodeId }, queries);
     this.#handleResponse(nodeId, outdated, sending, (partition, { offset }) => {
       partition.endOffset = offset;
+      partition.endOffsetMs = this.#context.clock.nowMs();
     });
     return wakeMs;
   }
 
-  /** Sends a Fetch, or returns when to consider one again. */
-  #maybeFetch(nodeId: number, partitions: readonly AssignedPartition[], nowMs: number): number {
-    const { maxPartitionFetchBytes, fetchMaxWaitMs } = this.#context.settings;
-    const wanted = partitions.filter((partition) => {
-      const { buffer, stopOffset } = partition;
-      return buffer && !this.#assignment.isPaused(partition) &&
-        (stopOffset === undefined || buffer.fetchOffset < stopOffset);
-    });
-    const open = wanted.filter(({ buffer }) => buffer!.bytes < maxPartitionFetchBytes);
+  /**
+   * Sends a Fetch, or returns when to consider one again. If the buffers have no space, each
+   * partition without records gets only its share of `fetchMaxBytes`.
+   */
+  #maybeFetch(
+    nodeId: number,
+    partitions: readonly AssignedPartition[],
+    nowMs: number,
+    hasSpace: boolean,
+  ): number {
+    const { maxPartitionFetchBytes, fetchMaxBytes, fetchMaxWaitMs } = this.#context.settings;
+    const wanted = partitions.filter((it) =>
+      it.buffer && !it.isFetched && !this.#assignment.isPaused(it)
+    );
+    const open = wanted.filter(({ buffer }) =>
+      hasSpace ? buffer!.bytes < maxPartitionFetchBytes : buffer!.isEmpty
+    );
     const hasFull = open.length < wanted.length;
     this.#isHeldBack ||= hasFull;
     if (open.length === 0) return Infinity;
@@ -181,14 +216,25 @@ export class Fetcher {
       if (!isBehind && pollMs > nowMs) return pollMs;
     }
     this.#lastFetchMs.set(nodeId, nowMs);
-    this.#fetch(nodeId, open, hasFull ? 0 : fetchMaxWaitMs);
+    const share = hasSpace ? Infinity : Math.ceil(fetchMaxBytes / this.#assignment.size);
+    this.#fetch(
+      nodeId,
+      open,
+      hasFull ? 0 : fetchMaxWaitMs,
+      Math.min(maxPartitionFetchBytes, share),
+    );
     return Infinity;
   }
 
-  #fetch(nodeId: number, partitions: readonly AssignedPartition[], maxWaitMs: number): void {
+  #fetch(
+    nodeId: number,
+    partitions: readonly AssignedPartition[],
+    maxWaitMs: number,
+    maxBytes: number,
+  ): void {
     const isCommittedOnly = this.#context.settings.isolationLevel === "read_committed";
     for (const partition of partitions) partition.validatedEpoch = partition.leaderEpoch;
-    const sending = fetchRecords(this.#context, { node: nodeId }, partitions, maxWaitMs);
+    const sending = fetchRecords(this.#context, { node: nodeId }, partitions, maxWaitMs, maxBytes);
     this.#handleResponse(nodeId, partitions, sending, (partition, result, results) => {
       const { highWatermark, lastStableOffset, records } = result;
       const buffer = partition.buffer!;
@@ -196,7 +242,8 @@ export class Fetcher {
       partition.endOffset = isCommittedOnly && lastStableOffset >= 0n
         ? lastStableOffset
         : highWatermark;
-      partition.endOffsetMs = undefined;
+      partition.endOffsetMs = this.#context.clock.nowMs();
+      partition.refreshEndAtMs = undefined;
       partition.isSought = false;
       if (records?.length) {
         buffer.add(result, ({ partitionLeaderEpoch, baseOffset }) => {
@@ -205,6 +252,10 @@ export class Fetcher {
         this.#assignment.readable.add(partition);
         // A broker fills its response in the order of the request.
         this.#assignment.moveToEnd(partition);
+      } else if (result.preferredReadReplica >= 0) {
+        const message = `Its leader refers to broker ${result.preferredReadReplica}, but this ` +
+          "consumer reads only from leaders. Check the broker's replica.selector.class.";
+        return new ClientError(message, { reason: "PROTOCOL_ERROR" });
       }
       // After compaction, a broker can have nothing new for an offset that is before the end. The
       // same request would follow at once, and return at once.
@@ -222,17 +273,32 @@ export class Fetcher {
     const { view, settings } = context;
     // Without a group, a deleted topic that a pattern has matched stays assigned for ever.
     const isExpected = ({ topic }: AssignedPartition) =>
-      settings.groupId !== undefined || view.errorCodeOf(topic) !== undefined ||
+      settings.groupId !== undefined || settings.until || view.errorCodeOf(topic) !== undefined ||
       view.topics.includes(topic);
     const expected = partitions.filter(isExpected);
     if (expected.length === 0) return;
     this.#busyNodes.add(nodeId);
     context.spawn(async () => {
-      await context.refreshMetadata().catch(toClientError);
-      for (const partition of expected) if (partition.leaderId < 0) this.#backOff(partition);
+      const error = await context.refreshMetadata().catch(toClientError);
+      for (const partition of expected.filter(({ leaderId }) => leaderId < 0)) {
+        this.#backOff(partition);
+        if (!error) this.#checkExists(partition);
+      }
       this.#busyNodes.delete(nodeId);
       this.wake();
     });
+  }
+
+  /** A reader cannot do without a partition that it has listed, or whose end it waits for. */
+  #checkExists(partition: AssignedPartition): void {
+    const { view, settings } = this.#context;
+    const count = view.partitionsOf(partition.topic).length;
+    const isNeeded = settings.until ? !partition.isFetched : settings.partitions && count > 0;
+    if (!isNeeded || partition.partition < count || partition.failures <= MAX_MISSING_RETRIES) {
+      return;
+    }
+    const error = createResponseError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+    partition.error = describeReadError(partition, error, partition.position);
   }
 
   #backOff(partition: AssignedPartition): void {
@@ -262,12 +328,19 @@ export class Fetcher {
     });
   }
 
-  /** Passes each partition's result to `apply`, unless it has moved or changed leaders meanwhile. */
+  /**
+   * Passes each partition's result to `apply`, unless it has moved or changed leaders meanwhile.
+   * `apply` can return an error in its place.
+   */
   #handleResponse<Result>(
     nodeId: number,
     partitions: readonly AssignedPartition[],
     sending: Promise<Results<Result> | undefined>,
-    apply: (partition: AssignedPartition, result: Result, results: Results<Result>) => void,
+    apply: (
+      partition: AssignedPartition,
+      result: Result,
+      results: Results<Result>,
+    ) => ClientError | void,
   ): void {
     const context = this.#context;
     const states = partitions.map(({ lookup, buffer, leaderEpoch }) => (
@@ -281,12 +354,13 @@ export class Fetcher {
         const { lookup, buffer, leaderEpoch } = states[i]!;
         const hasMoved = partition.lookup !== lookup || partition.buffer !== buffer;
         if (!results || hasMoved || partition.leaderEpoch !== leaderEpoch) continue;
-        const result = results instanceof ClientError ? results : getResult(results, partition);
-        if (result instanceof ClientError) {
-          if (this.#handleError(partition, result)) {
-            retriedError ??= describeReadError(partition, result);
-          }
-        } else apply(partition, result, results as Results<Result>);
+        const result = getResult(results, partition);
+        const error = result instanceof ClientError
+          ? result
+          : apply(partition, result, results as Results<Result>);
+        if (error && this.#handleError(partition, error)) {
+          retriedError ??= describeReadError(partition, error);
+        }
       }
       if (retriedError) context.emit({ type: "retrying", error: retriedError });
       this.#busyNodes.delete(nodeId);

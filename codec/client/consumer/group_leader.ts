@@ -70,23 +70,27 @@ export function encodeMetadata(
 }
 
 /** Decodes the members. One with a malformed subscription gets nothing, so that the others can work. */
-export function decodeMembers(members: JoinGroupResponse["members"]): GroupMember[] {
+export function decodeMembers(
+  members: JoinGroupResponse["members"],
+  onMalformed?: (memberId: string, error: DecodeError) => void,
+): GroupMember[] {
   return members.map(({ memberId, groupInstanceId, metadata }) => {
     try {
       return { ...decodeSubscription(metadata), memberId, groupInstanceId };
     } catch (error) {
-      if (error instanceof DecodeError) return { memberId, groupInstanceId, topics: [] };
-      throw error;
+      if (!(error instanceof DecodeError)) throw error;
+      onMalformed?.(memberId, error);
+      return { memberId, groupInstanceId, topics: [] };
     }
   });
 }
 
-/** Returns the partitions in the assignment of another member, or none if it is malformed. */
-export function listAssigned(assignment: Uint8Array): TopicPartition[] {
+/** Returns the partitions in the assignment of a member, or `undefined` if it is malformed. */
+export function listAssigned(assignment: Uint8Array): TopicPartition[] | undefined {
   try {
     return flattenPartitions(decodeAssignment(assignment).assignedPartitions);
   } catch (error) {
-    if (error instanceof DecodeError) return [];
+    if (error instanceof DecodeError) return undefined;
     throw error;
   }
 }

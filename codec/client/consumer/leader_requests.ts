@@ -14,6 +14,7 @@ import {
   createResponseError,
   describePartition,
   formatPartition,
+  toClientError,
 } from "../common/errors.ts";
 import { nestByTopic } from "../common/topics.ts";
 import { groupByLeader, type TopicPartition } from "../toolkit/group_by_leader.ts";
@@ -31,9 +32,9 @@ export async function fetchRecords(
   route: Route,
   partitions: readonly AssignedPartition[],
   maxWaitMs: number,
+  partitionMaxBytes: number,
 ): Promise<Results<FetchResult> | undefined> {
-  const { fetchMinBytes, fetchMaxBytes, maxPartitionFetchBytes, requestTimeoutMs } =
-    context.settings;
+  const { fetchMinBytes, fetchMaxBytes, receiveMaxFrameBytes, requestTimeoutMs } = context.settings;
   // The order decides which partitions get records, so as in Java, a topic can occur more than once.
   const runs: AssignedPartition[][] = [];
   for (const [i, partition] of partitions.entries()) {
@@ -47,13 +48,14 @@ export async function fetchRecords(
       partition,
       currentLeaderEpoch: leaderEpoch,
       fetchOffset: buffer!.fetchOffset,
-      partitionMaxBytes: maxPartitionFetchBytes,
+      partitionMaxBytes,
     })),
   }));
   const request = {
     maxWaitMs,
     minBytes: fetchMinBytes,
-    maxBytes: fetchMaxBytes,
+    // The limit counts only records, and a response has other fields too.
+    maxBytes: Math.min(fetchMaxBytes, receiveMaxFrameBytes >> 1),
     isolationLevel: getIsolationLevel(context),
     topics,
   };
@@ -125,12 +127,13 @@ export async function findEpochEnds(
   );
 }
 
-/** Returns the current end of each partition. It retries until `defaultApiTimeoutMs`. */
+/** Adds the current end of each partition to `ends`, and throws if one is missing at the deadline. */
 export async function findEnds(
   context: ConsumerContext,
   partitions: readonly TopicPartition[],
-): Promise<ReadonlyMap<string, EpochOffset>> {
-  const ends = new Map<string, EpochOffset>();
+  ends: Map<string, EpochOffset>,
+  deadlineMs: number,
+): Promise<void> {
   const queries = partitions.map((it) => ({
     ...it,
     leaderEpoch: -1,
@@ -138,29 +141,28 @@ export async function findEnds(
   }));
   await context.retry(async (timeoutMs) => {
     const remaining = queries.filter((query) => !ends.has(formatPartition(query)));
+    const errors: unknown[] = [];
     await Promise.all(
       groupByLeader(context.view, remaining).map(async ({ route, topics }) => {
         const ofLeader = topics.flatMap(({ partitions }) => partitions);
-        const results = await listOffsets(context, route, ofLeader, timeoutMs);
+        const results = await listOffsets(context, route, ofLeader, timeoutMs).catch(toClientError);
         for (const query of ofLeader) {
           const result = getResult(results, query);
-          if (result instanceof ClientError) throw describeReadError(query, result);
-          ends.set(formatPartition(query), {
-            offset: result.offset,
-            leaderEpoch: result.leaderEpoch,
-          });
+          if (result instanceof ClientError) errors.push(describeReadError(query, result));
+          else ends.set(formatPartition(query), result);
         }
       }),
     );
-  }, context.clock.nowMs() + context.settings.defaultApiTimeoutMs);
-  return ends;
+    if (errors.length > 0) throw errors[0];
+  }, deadlineMs);
 }
 
 /** Returns the entry of a partition, or its error. */
 export function getResult<Result>(
-  results: Results<Result>,
+  results: Results<Result> | ClientError,
   partition: TopicPartition,
 ): Result | ClientError {
+  if (results instanceof ClientError) return results;
   const result = results.get(formatPartition(partition));
   if (result) {
     return result.errorCode === ErrorCode.NONE ? result : createResponseError(result.errorCode);

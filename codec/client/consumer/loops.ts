@@ -30,6 +30,7 @@ export class Loop<Item> implements AsyncIterableIterator<Item, undefined> {
     toItem: (turn: Turn) => Item,
     continueTurn: (turn: Turn) => Item | undefined = () => undefined,
   ) {
+    delivery.checkNewLoop();
     this.#delivery = delivery;
     this.#count = count;
     this.#toItem = toItem;
@@ -84,13 +85,18 @@ export class Loop<Item> implements AsyncIterableIterator<Item, undefined> {
   }
 }
 
-/** Runs a handler in each loop. The first failure stops all loops after their current records. */
+/**
+ * Runs a handler in each loop. The first failure stops all loops after their current records. Once
+ * the consumer has closed, it no longer waits for handlers.
+ */
 export async function runLoops(
-  loops: readonly Loop<FetchedRecord>[],
+  delivery: Delivery,
+  length: number,
   handler: (record: ConsumerRecord) => unknown,
 ): Promise<void> {
+  const loops = Array.from({ length }, () => Loop.ofRecords(delivery));
   const errors: unknown[] = [];
-  await Promise.all(loops.map(async (loop) => {
+  const running = Promise.all(loops.map(async (loop) => {
     try {
       for await (const record of loop) {
         try {
@@ -108,5 +114,6 @@ export async function runLoops(
       for (const other of loops) other.stop();
     }
   }));
+  await delivery.waitFor(running).catch((error) => errors.push(error));
   if (errors.length > 0) throw errors[0];
 }

@@ -247,7 +247,7 @@ export abstract class Membership implements CommitAuthority {
   }
 }
 
-function isIdentityError(error: unknown): boolean {
+export function isIdentityError(error: unknown): boolean {
   return hasErrorCode(
     error,
     ErrorCode.ILLEGAL_GENERATION,

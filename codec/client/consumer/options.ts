@@ -80,7 +80,10 @@ export interface ConsumerOptions extends CommonOptions {
   readonly fetchMinBytes?: number;
   /** How long a broker waits for `fetchMinBytes`. Default 500 ms. */
   readonly fetchMaxWaitMs?: number;
-  /** The size of a response, and the buffered bytes at which fetching stops. Default 50 MiB. */
+  /**
+   * The size of a response, and the buffered bytes at which fetching stops. Default 50 MiB. Above
+   * 64 MiB, it also raises the limit for one batch after decompression.
+   */
   readonly fetchMaxBytes?: number;
   /** The same limit for one partition. A larger batch is still returned. Default 1 MiB. */
   readonly maxPartitionFetchBytes?: number;
@@ -192,6 +195,10 @@ export function findConsumerConflicts(
     issues.push(settingError("REQUIRED", "topics", "list at least one topic or pattern"));
   }
   if (groupId === undefined) {
+    // An environment variable that is not set would make every instance read all records.
+    if ("groupId" in options) {
+      issues.push(invalidOption("groupId", "a name, or left out to read without a group", groupId));
+    }
     if (options.enableAutoCommit) forbid("it requires groupId", "enableAutoCommit");
     forbid("it requires groupId", "groupInstanceId");
   } else {

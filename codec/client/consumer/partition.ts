@@ -18,8 +18,12 @@ export type EpochOffset = Pick<PartitionOffset, "offset" | "leaderEpoch">;
 
 /** What has to be requested before a partition has a position. */
 export type Lookup =
-  /** The group's offset. Without one, it continues at `fallback` or by `autoOffsetReset`. */
-  | { readonly type: "committed"; readonly fallback?: EpochOffset }
+  /** The group's offset. After a transaction with an unknown outcome, it shows that outcome. */
+  | {
+    readonly type: "committed";
+    /** The first offset of that transaction's input, and the offset that it would commit. */
+    readonly input?: { readonly start: EpochOffset; readonly end: bigint };
+  }
   /** An offset from the leader. A time needs `end` first, in case no record is that recent. */
   | {
     readonly type: "start" | "end" | "time";
@@ -47,6 +51,8 @@ export class AssignedPartition implements TopicPartition {
   error: ClientError | undefined;
   /** Whether the application chose the offset, and no Fetch has succeeded there yet. */
   isSought = false;
+  /** Whether the application has ever moved it, perhaps before its committed offset was fetched. */
+  wasSought = false;
 
   topicId: string | undefined;
   leaderId = -1;
@@ -58,8 +64,10 @@ export class AssignedPartition implements TopicPartition {
 
   /** The end of what can be read, as of the last response. */
   endOffset: bigint | undefined;
-  /** About when `endOffset` was last requested. The fetcher sets it if it is `undefined`. */
-  endOffsetMs: number | undefined;
+  /** When that response arrived. */
+  endOffsetMs: number = -Infinity;
+  /** When to request `endOffset` if no Fetch has returned it. The fetcher sets it if `undefined`. */
+  refreshEndAtMs: number | undefined;
   /** For `until: "end"`, the offset at which it is complete. */
   stopOffset: bigint | undefined;
   committed: bigint | undefined;
@@ -71,6 +79,8 @@ export class AssignedPartition implements TopicPartition {
   readonly #controller = new AbortController();
   #pass: Pass = { owner: this };
   #unfinishedOffset: bigint | undefined;
+  /** The offset of the first record that was delivered. */
+  #firstOffset: bigint | undefined;
   /** Where reading began. Its epoch may be only that of the leader at the time, as in ListOffsets. */
   #start: EpochOffset | undefined;
   /** The leader epochs of the records that have been fetched, and where each starts. */
@@ -98,8 +108,19 @@ export class AssignedPartition implements TopicPartition {
     return this.#unfinishedOffset ?? this.position;
   }
 
+  /** Whether the next owner would repeat records that the application has finished. */
+  get hasUncommittedRecords(): boolean {
+    const { finishedOffset = -1n, committed = -1n } = this;
+    return finishedOffset > committed && finishedOffset > (this.#firstOffset ?? finishedOffset);
+  }
+
   get isComplete(): boolean {
     return this.stopOffset !== undefined && (this.position ?? -1n) >= this.stopOffset;
+  }
+
+  /** For `until: "end"`, whether it needs nothing more from its leader. */
+  get isFetched(): boolean {
+    return this.stopOffset !== undefined && (this.buffer?.fetchOffset ?? -1n) >= this.stopOffset;
   }
 
   /** Whether a new leader has to confirm the position before the next Fetch. */
@@ -145,6 +166,7 @@ export class AssignedPartition implements TopicPartition {
     else if (typeof position === "string") this.restart({ type: position });
     else this.restart({ type: "time", timestamp: BigInt(position.getTime()) });
     this.isSought = typeof position === "bigint";
+    this.wasSought = true;
   }
 
   /** Continues elsewhere. Delivered records from `validBefore` on can no longer be committed. */
@@ -203,6 +225,7 @@ export class AssignedPartition implements TopicPartition {
   /** Takes the next decoded record. Unless it continues a batch, the earlier ones are finished. */
   take(startsDelivery: boolean): FetchedRecord {
     const record = this.buffer!.take();
+    this.#firstOffset ??= record.offset;
     if (startsDelivery) this.#unfinishedOffset = record.offset;
     return record;
   }

@@ -2,33 +2,54 @@
 
 import { OffsetSpec } from "../../protocol/enums.ts";
 import { ClientError } from "../client_error.ts";
-import type { ClusterView } from "../cluster/view.ts";
-import { formatPartition } from "../common/errors.ts";
+import { formatPartition, isTransient } from "../common/errors.ts";
 import type { TopicPartition } from "../toolkit/group_by_leader.ts";
 import type { ConsumerContext } from "./context.ts";
-import { describeReadError } from "./leader_requests.ts";
+import { describeReadError, findEnds } from "./leader_requests.ts";
 import type { AssignedPartition, EpochOffset, Lookup } from "./partition.ts";
 
 type LeaderLookup = Exclude<Lookup, { readonly type: "committed" }>;
+
+/**
+ * One partition without a leader must not keep a consumer from the others. After this long, its end
+ * becomes the first record from the time of connecting on.
+ */
+const END_WAIT_MS = 10_000;
 
 export class Positions {
   readonly #context: ConsumerContext;
   /** The keys of the partitions that existed when the consumer connected. */
   readonly #firstKeys: ReadonlySet<string>;
-  /** The metadata at that time. */
-  readonly #firstView: ClusterView;
-  /** Their ends at that time, if an option refers to them. */
-  readonly #ends: ReadonlyMap<string, EpochOffset>;
+  /** Where `"latest"` starts each partition, and the ID that its topic had then. */
+  readonly #ends = new Map<string, { topicId: string | undefined; end: EpochOffset | Lookup }>();
 
-  constructor(
+  /** Looks up the ends of the first partitions, if an option refers to them. */
+  static async load(
     context: ConsumerContext,
-    partitions: readonly TopicPartition[],
-    ends: ReadonlyMap<string, EpochOffset>,
-  ) {
-    this.#firstKeys = new Set(partitions.map(formatPartition));
+    first: readonly TopicPartition[],
+  ): Promise<Positions> {
+    const { autoOffsetReset, until, from, partitions = [], defaultApiTimeoutMs } = context.settings;
+    const positions = new Positions(context, first);
+    const hasEnd = [from, ...partitions.map(({ from }) => from)].includes("end");
+    if (autoOffsetReset !== "latest" && !until && !hasEnd) return positions;
+    const { view, clock } = context;
+    const now = { type: "time", timestamp: BigInt(Date.now()) } as const;
+    const ends = new Map<string, EpochOffset>();
+    const timeoutMs = until ? defaultApiTimeoutMs : Math.min(defaultApiTimeoutMs, END_WAIT_MS);
+    await findEnds(context, first, ends, clock.nowMs() + timeoutMs).catch((error) => {
+      if (until || !isTransient(error)) throw error;
+    });
+    for (const partition of first) {
+      const key = formatPartition(partition);
+      const end = ends.get(key) ?? now;
+      positions.#ends.set(key, { topicId: view.topicIdOf(partition.topic), end });
+    }
+    return positions;
+  }
+
+  private constructor(context: ConsumerContext, first: readonly TopicPartition[]) {
+    this.#firstKeys = new Set(first.map(formatPartition));
     this.#context = context;
-    this.#firstView = context.view;
-    this.#ends = ends;
   }
 
   /** Sets the first position of a partition without a group. */
@@ -38,7 +59,7 @@ export class Positions {
       it.topic === partition.topic && it.partition === partition.partition
     );
     const position = own?.from ?? from;
-    if (until) partition.stopOffset = this.#ends.get(partition.key)!.offset;
+    if (until) partition.stopOffset = (this.#ends.get(partition.key)!.end as EpochOffset).offset;
     if (position === undefined) this.startWithoutOffset(partition);
     else if (position === "end") this.#startAtFirstEnd(partition);
     // An offset that was meant for the existing partitions would skip the records of a new one.
@@ -59,10 +80,31 @@ export class Positions {
    * first records of a partition or topic that was created since (KAFKA-12478).
    */
   #startAtFirstEnd(partition: AssignedPartition): void {
-    const { topic, key } = partition;
-    const firstId = this.#firstView.topicIdOf(topic);
-    const isSameTopic = firstId === (this.#context.view.topicIdOf(topic) ?? firstId);
-    partition.continueWith(isSameTopic && this.#ends.get(key) || { type: "start" });
+    const { topicId, end } = this.#ends.get(partition.key) ?? {};
+    const isSameTopic = topicId === (this.#context.view.topicIdOf(partition.topic) ?? topicId);
+    partition.continueWith(isSameTopic && end || { type: "start" });
+  }
+
+  /** If the partition returns without a committed offset, `"latest"` continues where it has stopped. */
+  handleRemoval(partition: AssignedPartition): void {
+    const { key, topic, finishedOffset, topicId = this.#context.view.topicIdOf(topic) } = partition;
+    if (finishedOffset === undefined) return;
+    this.#ends.set(key, { topicId, end: partition.describeOffset(finishedOffset) });
+  }
+
+  /** Continues at the group's offset, which is negative if it has none. */
+  handleCommitted(partition: AssignedPartition, found: EpochOffset): void {
+    const { input } = partition.lookup as Exclude<Lookup, LeaderLookup>;
+    const { committed, wasSought } = partition;
+    if (input && found.offset !== input.end) return partition.continueWith(input.start);
+    if (found.offset < 0n) return this.startWithoutOffset(partition);
+    if (input && (committed === undefined ? wasSought : committed === input.end)) {
+      const message = "The outcome of its transaction is unknown, and the group may have had " +
+        `offset ${input.end} already before the consumer moved back.`;
+      return this.#fail(partition, message, input.start.offset);
+    }
+    partition.continueWith(found);
+    partition.recordCommit(found.offset, partition.pass);
   }
 
   /** Returns the `timestamp` of the next ListOffsets request for a lookup. */
@@ -88,14 +130,21 @@ export class Positions {
     }
   }
 
+  handleNewTopic(partition: AssignedPartition): void {
+    if (partition.stopOffset === undefined) {
+      if (partition.buffer) this.handleOutOfRange(partition, true);
+    } else if (!partition.isFetched) {
+      const message = "The topic was deleted and created again before its end was reached.";
+      const error = new ClientError(message, { reason: "NO_OFFSET" });
+      this.#context.onFailure(describeReadError(partition, error, partition.position));
+    }
+  }
+
   /** Handles a position that is not in the log: it was deleted, or the topic was recreated. */
   handleOutOfRange(partition: AssignedPartition, isNewTopic: boolean = false): void {
     const { autoOffsetReset } = this.#context.settings;
     const { position: invalidOffset, isSought } = partition;
-    if (isNewTopic) {
-      partition.committed = undefined;
-      partition.stopOffset &&= 0n;
-    }
+    if (isNewTopic) partition.committed = undefined;
     if (autoOffsetReset === "none") {
       if (isNewTopic) partition.restart({ type: "committed" });
       const why = isNewTopic ? "The topic was created again" : "That offset is not in the log";

@@ -11,7 +11,7 @@ import type { Consumer } from "./types.ts";
 export interface RebalanceHooks {
   readonly consumer: Consumer;
   onAdded(partitions: readonly AssignedPartition[]): void;
-  /** Commits automatically, if that is enabled. It does not throw if the commit fails. */
+  /** Completes the commits that are due. It does not throw if they fail. */
   commit(): Promise<void>;
 }
 

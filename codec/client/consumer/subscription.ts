@@ -7,7 +7,10 @@ import type { ConsumerContext } from "./context.ts";
 
 /** As in the Java consumer, patterns do not match these. */
 const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
-/** A topic that has just been created can take a moment to reach the metadata of every broker. */
+/**
+ * A topic that has just been created can take a moment to reach the metadata of every broker. With
+ * `retryConnect`, the wait is `defaultApiTimeoutMs` instead.
+ */
 const MISSING_TOPIC_WAIT_MS = 2_000;
 
 /** The topics that a consumer reads, and those whose metadata it needs. */
@@ -74,13 +77,31 @@ export class Subscription {
         const error = this.#findError();
         return !error || isFatalLookupError(error.errorCode!);
       };
-      await context.waitUntil(isFinal, clock.nowMs() + MISSING_TOPIC_WAIT_MS);
+      const { retryConnect } = settings.cluster;
+      await context.waitUntil(
+        isFinal,
+        retryConnect ? deadlineMs : clock.nowMs() + MISSING_TOPIC_WAIT_MS,
+      );
       const error = this.#findError();
       if (error) throw error;
     }
     this.watch([]);
     if (this.#patterns.length > 0) await context.refreshMetadata();
     this.update();
+    if (this.#patterns.length === 0) context.spawn(() => this.#failIfAllDeleted());
+  }
+
+  /** While one topic is left the consumer has work, and a deleted one may soon be created again. */
+  async #failIfAllDeleted(): Promise<never> {
+    const context = this.#context;
+    const hasTopic = () => this.#missing.length < this.#names.length;
+    do await context.waitUntil(() => !hasTopic()); while (
+      await context.waitUntil(
+        hasTopic,
+        context.clock.nowMs() + context.settings.defaultApiTimeoutMs,
+      )
+    );
+    throw this.#createError(this.#names[0]!);
   }
 
   /**

@@ -54,7 +54,7 @@ export interface PartitionProgress extends TopicPartition {
   readonly position: bigint | undefined;
   /** The group's committed offset. */
   readonly committed: bigint | undefined;
-  /** The number of offsets from `position` to the readable end, as of the last few seconds. */
+  /** The offsets from `position` to the readable end, if a leader has reported that in the last 10 s. */
   readonly lag: bigint | undefined;
   /** Whether `pause` applies to it. */
   readonly isPaused: boolean;
@@ -76,6 +76,8 @@ export type ConsumerEvent =
       }
       /** An automatic commit has failed. Unless a later one succeeds, records are delivered again. */
       | { readonly type: "commitFailed"; readonly error: ClientError }
+      /** As the group's leader, the consumer could not read the subscription of another member. */
+      | { readonly type: "memberIgnored"; readonly error: ClientError }
       /**
        * The position was no longer in the log, and has moved: `truncated` after a new leader dropped
        * records (KIP-320), and `offsetReset` after they were deleted.
@@ -93,7 +95,8 @@ export type ConsumerEvent =
  *
  * A record is finished when the loop requests the next one, and only finished records are committed.
  * After `break` or an exception, the current record is unfinished and will be delivered again. The
- * loop ends when the consumer is closed, and throws if it cannot continue.
+ * loop ends when the consumer is closed, and throws if it cannot continue. A loop cannot start while
+ * another has a record.
  */
 export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
@@ -105,7 +108,7 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Calls `handler` for each record, until the consumer is closed. A record is finished when its
    * handler resolves. If one throws, `forEach` waits for the others and rejects with that error,
-   * unless the partition was lost meanwhile.
+   * unless the partition was lost meanwhile. It does not wait for handlers that outlast `close`.
    *
    * @param options `concurrency` is how many partitions are processed at a time, each in order.
    *   Default 1.
@@ -116,7 +119,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   ): Promise<void>;
   /**
    * Marks a record or a batch as finished, with everything before it in its partition, and commits
-   * that. Without an argument, it commits the finished records of all partitions.
+   * that. Without an argument, it commits the finished records of all partitions. Inside the loop,
+   * that leaves out the current record or batch, so pass it. Concurrent calls share a request.
    *
    * @throws {ClientError} If the broker rejects the commit or does not respond within
    *   `defaultApiTimeoutMs`, or if the partition is no longer assigned.
@@ -143,10 +147,12 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Ends the loop, commits the finished records, leaves the group and closes the connections, all
    * within `timeoutMs` (default 10000). It first waits for the records in progress, for half of that
-   * time or until 5 seconds are left. Inside the loop, use `break` instead, and inside a listener, do
-   * not await it.
+   * time or until 5 seconds are left. So inside the loop or a listener, call it without `await`: the
+   * loop then ends as soon as its current record is finished and committed.
    *
-   * @throws The error that has stopped the consumer, such as a listener's, if no loop has thrown it.
+   * @throws {ClientError} If the last automatic commit fails, and finished records will be repeated.
+   * @throws The error that has stopped the consumer, unless a loop has thrown it before this call. A
+   *   loop that is still running throws these errors too, so that the promise can then be ignored.
    */
   close(options?: CloseOptions): Promise<void>;
 }

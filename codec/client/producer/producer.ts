@@ -185,14 +185,14 @@ class ProducerImpl {
     callback: (transaction: Transaction) => Result | Promise<Result>,
     options: TransactionOptions = {},
   ): Promise<Result> {
-    validateOptions({ callback }, { callback: required(aFunction) });
     validateOptions(options, { input: anyValue });
-    if (!this.#transactions) {
-      const message = "set it in connectProducer() to use transactions";
-      throw new OptionsError([settingError("REQUIRED", "transactionalId", message)]);
-    }
     const inputs = [options.input ?? []].flat().map(toTransactionInput);
     try {
+      validateOptions({ callback }, { callback: required(aFunction) });
+      if (!this.#transactions) {
+        const message = "set it in connectProducer() to use transactions";
+        throw new OptionsError([settingError("REQUIRED", "transactionalId", message)]);
+      }
       this.#checkUsable("start a transaction");
     } catch (error) {
       for (const input of inputs) input.end("aborted");
@@ -271,7 +271,6 @@ class ProducerImpl {
 function toTransactionInput(batch: object): TransactionInput {
   const input = transactionInputs.get(batch);
   if (input) return input;
-  const message = "expected batches from consumer.batches(). The consumer needs a groupId and " +
-    "enableAutoCommit: false, or it would also commit the input of a transaction that aborts";
+  const message = "expected batches from consumer.batches(), of a consumer with a groupId";
   throw new OptionsError([settingError("UNSUPPORTED", "input", message)]);
 }

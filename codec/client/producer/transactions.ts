@@ -64,7 +64,7 @@ export class TransactionManager {
     // After the callback's first `await`, a nested call looks like that of any other caller.
     const outer = this.#current?.callbackState === "onStack" ? this.#current : undefined;
     const result = this.#queue.then(() => this.#run(callback, inputs, outer));
-    for (const input of inputs) input.begin(result);
+    for (const input of inputs) input.begin(inputs);
     this.#queue = result.catch(() => {});
     return result;
   }

@@ -6,7 +6,8 @@ import { ListOffsetsServer } from "../../../codec/protocol/messages/list-offsets
 import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { OffsetForLeaderEpochServer } from "../../../codec/protocol/messages/offset-for-leader-epoch.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
-import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
+import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
+import { encodeBatch, encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import { ApiKey, type ConsumerOptions, ErrorCode } from "../../../mod.ts";
 import { EAGER, encodeOffsets, hang, P0, P1, range, type Scenario, scenario } from "./harness.ts";
 
@@ -28,8 +29,8 @@ function editFetches(t: Scenario, edit: (partition: number, offset: number) => o
 }
 
 /** Appends `r` as a record of one transactional producer, and `C` and `A` as its markers. */
-function appendTransactions(t: Scenario, script: string): void {
-  const producer = { producerId: 7n, producerEpoch: 0, isTransactional: true };
+function appendTransactions(t: Scenario, script: string, producerId = 7n): void {
+  const producer = { producerId, producerEpoch: 0, isTransactional: true };
   let baseSequence = 0;
   for (const step of script) {
     const key = Uint8Array.of(0, 0, 0, step === "C" ? 1 : 0);
@@ -118,6 +119,21 @@ describe("gaps in a log", () => {
       expect(await t.readAll({ ...options, ...ONE_BATCH_PER_FETCH })).toEqual(expected);
     }
     expect(await t.readAll({ isolationLevel: "read_uncommitted" })).toEqual([1, 2, 4, 5, 7, 9]);
+  });
+
+  scenario("hide the aborted records of every response that a slow reader buffers", async (t) => {
+    const reader = await t.start(
+      { partitions: [P0] },
+      ({ offset }) => offset === 0n && t.sleep(9_000),
+    );
+    t.append(1);
+    for (const i of range(0, 5)) {
+      await t.sleep(1_000);
+      appendTransactions(t, "rA", BigInt(i));
+    }
+    t.append(1);
+    await t.sleep(5_000);
+    expect(reader.offsets()).toEqual([0, 11]);
   });
 
   // https://github.com/tulios/kafkajs/pull/1256
@@ -305,11 +321,40 @@ describe("fetching", () => {
 
   scenario("passes a batch above fetchMaxBytes to one handler at a time", async (t) => {
     t.log().append(encodeOffsets(range(0, 20)));
-    const reader = await t.start({ fetchMaxBytes: 100 }, hang);
-    await t.sleep(1_000);
-    reader.read(hang);
+    const reader = await t.start({ fetchMaxBytes: 100 }, hang, 2);
     await t.sleep(1_000);
     expect(reader.offsets()).toEqual([0]);
+  });
+
+  scenario("does not let a slow partition's backlog keep records from an idle loop", async (t) => {
+    t.append(40, 0, { bytes: 1_000 });
+    const handle = ({ partition }: { partition: number }) => partition === 0 && t.sleep(10_000);
+    const reader = await t.start({ fetchMaxBytes: 10_000 }, handle, 2);
+    await t.sleep(3_000);
+    t.append(3, 1, { bytes: 8_000 });
+    await t.until(() => reader.offsets(1).length === 3, 3_000);
+  }, ONE_BROKER);
+
+  scenario("requests no more than fits into receiveMaxFrameBytes", async (t) => {
+    for (const partition of [0, 1]) t.append(2, partition, { bytes: 4_000 });
+    expect(await t.readAll({ receiveMaxFrameBytes: 10_000 })).toEqual([0, 1]);
+  }, ONE_BROKER);
+
+  scenario("throws at a batch that can never fit into receiveMaxFrameBytes", async (t) => {
+    t.append(1, 0, { bytes: 20_000 });
+    await expect(t.readAll({ receiveMaxFrameBytes: 10_000 })).rejects.toThrow(
+      /receiveMaxFrameBytes/,
+    );
+  }, ONE_BROKER);
+
+  scenario("backs off and reports it while the leader refers to another replica", async (t) => {
+    t.append(1);
+    let count = 0;
+    editFetches(t, () => ++count < 200 ? { records: null, preferredReadReplica: 2 } : {});
+    const reader = await t.start({ partitions: [P0] });
+    await t.sleep(5_000);
+    expect(count).toBeLessThan(20);
+    expect(Object(reader.events("retrying")[0]).error.message).toMatch(/refers to broker 2/);
   });
 
   // https://github.com/confluentinc/confluent-kafka-javascript/issues/528
@@ -398,6 +443,17 @@ describe("a position that is no longer in the log", () => {
     t.append(5);
     await expect(reading).rejects.toThrow(/"orders".*created again/);
     await expect(reader.read()).rejects.toMatchObject({ reason: "NO_OFFSET" });
+  });
+
+  scenario("cannot be committed for a topic that was created again", async (t) => {
+    t.append(3);
+    const reader = await t.start({ ...EAGER, enableAutoCommit: false });
+    await t.until(() => reader.records.length === 3);
+    t.cluster.deleteTopic("orders");
+    t.cluster.createTopic({ name: "orders", partitions: 2 });
+    await t.until(() => reader.events("offsetReset").some((it) => Object(it).partition === 0));
+    await expect(reader.consumer.commit(reader.records[1])).rejects.toThrow(/moved back/);
+    expect(t.committed()).toBeUndefined();
   });
 
   for (const end of [90, 120]) {
@@ -564,9 +620,63 @@ describe('a reader with until: "end"', () => {
     await reader.read(({ offset }) => offset === 50n && t.cluster.truncate("orders", 0, 40n));
     expect(reader.events("truncated")).toMatchObject([{ to: 40n }]);
   });
+
+  for (const topic of ["orders", /^orders$/]) {
+    for (const isCreatedAgain of [false, true]) {
+      scenario(
+        `throws if ${topic} is ${isCreatedAgain ? "replaced" : "deleted"} before its end`,
+        async (t) => {
+          t.append(10);
+          const reader = await t.connect({ topics: [topic], until: "end", ...ONE_BATCH_PER_FETCH });
+          const reading = reader.read(({ offset }) => {
+            if (offset === 0n) t.cluster.deleteTopic("orders");
+            if (offset === 0n && isCreatedAgain) {
+              t.cluster.createTopic({ name: "orders", partitions: 2 });
+            }
+          });
+          await expect(reading).rejects.toThrow(
+            /"orders", partition 0.*(UNKNOWN_TOPIC|created again)/,
+          );
+          expect(t.clock.nowMs()).toBeLessThan(10_000);
+        },
+      );
+    }
+  }
+});
+
+describe("a listed partition", () => {
+  scenario("makes the loop throw if its topic is created again without it", async (t) => {
+    const reading = (await t.connect({ partitions: [P1] })).read();
+    await t.sleep(1_000);
+    t.cluster.deleteTopic("orders");
+    t.cluster.createTopic({ name: "orders" });
+    await expect(reading).rejects.toThrow(/partition 1.*UNKNOWN_TOPIC_OR_PARTITION/);
+  });
 });
 
 describe("compressed batches", () => {
+  scenario("with very many empty headers are decoded one at a time", async (t) => {
+    const producer = await t.connectProducer({ compressionType: "lz4" });
+    const headers = Array(10_000).fill({ key: "", value: null });
+    for (const _ of range(0, 3)) await producer.send({ ...P0, value: null, headers });
+    let decompressed = 0;
+    const lz4 = (block: Uint8Array) => (decompressed++, decompressLz4(block));
+    await t.start({ decompressors: { lz4 } }, hang);
+    await t.sleep(1_000);
+    expect(decompressed).toBe(1);
+  });
+
+  scenario("above 64 MiB are readable with the option that the error names", async (t) => {
+    const bytes = encodePlainBatch({
+      records: [{ timestamp: 0n, value: new Uint8Array(65 << 20) }],
+    });
+    const producer = await t.connectProducer({ compressionType: "lz4" });
+    await producer.send({ ...P0, value: "stands for the large record" });
+    const decompressors = { lz4: () => bytes.subarray(V2_HEADER_SIZE) };
+    await expect(t.readAll({ decompressors })).rejects.toThrow(/increase fetchMaxBytes/);
+    expect(await t.readAll({ decompressors, fetchMaxBytes: 70 << 20 })).toEqual([0]);
+  });
+
   scenario("are not decompressed much beyond fetchMaxBytes", async (t) => {
     const producer = await t.connectProducer({
       compressionType: "lz4", // Each batch of 200 kB shrinks to about 1 kB.
@@ -597,6 +707,18 @@ describe("the lag", () => {
     t.append(7, 1);
     await t.sleep(6_000);
     expect(reader.consumer.assignment().map(({ lag }) => lag)).toEqual([99n, 7n]);
+  });
+
+  scenario("is unknown while the leader does not report the end", async (t) => {
+    const { consumer } = await t.start({ partitions: [P0] });
+    await t.sleep(1_000);
+    const repairs = ["Fetch", "ListOffsets"].map((api) =>
+      t.fail(api, ErrorCode.KAFKA_STORAGE_ERROR, Infinity)
+    );
+    await t.sleep(15_000);
+    expect(consumer.assignment()[0]!.lag).toBeUndefined();
+    for (const repair of repairs) repair();
+    await t.until(() => consumer.assignment()[0]!.lag === 0n);
   });
 
   scenario("of a group is 0 once a transaction has committed the last input", async (t) => {

@@ -5,6 +5,7 @@ import {
   encodeSubscription,
 } from "../../../codec/protocol/consumer/consumer_protocol.ts";
 import { JoinGroupServer } from "../../../codec/protocol/messages/join-group.ts";
+import { SyncGroupServer } from "../../../codec/protocol/messages/sync-group.ts";
 import type { Assignor } from "../../../codec/client/toolkit/assignors.ts";
 import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
 import {
@@ -168,6 +169,24 @@ describeGroups("a member", (group) => {
     await t.sleep(70_000);
     await untilShared(t, a, b);
     expect([a.offsets(), b.offsets()]).toEqual([range(0, 11), range(0, 100)]);
+  });
+
+  scenario("stops within a partition's turn when its session may have expired", async (t) => {
+    t.cluster.appendRecords("orders", range(0, 500).map(() => ({ partition: 0 })));
+    const reader = await t.connect({ ...group, maxPollIntervalMs: 100_000 });
+    await t.sleep(2_000);
+    const api = group === KIP_848 ? "ConsumerGroupHeartbeat" : "Heartbeat";
+    const count = reader.requests(api).length;
+    while (reader.requests(api).length === count) await t.sleep(10);
+    const expiryMs = t.clock.nowMs() + 45_000;
+    await t.sleep(10);
+    reader.isolate();
+    await t.sleep(expiryMs - 50 - t.clock.nowMs());
+    let lastMs = 0;
+    reader.read(() => (lastMs = t.clock.nowMs(), t.sleep(1)));
+    await t.sleep(1_000);
+    expect(reader.records.length).toBeGreaterThan(0);
+    expect(lastMs).toBeLessThan(expiryMs);
   });
 
   scenario("leaves while a record takes longer than maxPollIntervalMs", async (t) => {
@@ -459,6 +478,31 @@ describe("a classic group", () => {
     await t.sleep(10_000);
     expect([a.events("assigned").length, a.owned]).toEqual([2, [0, 1]]);
   });
+
+  scenario("has a leader that reports a member whose subscription is malformed", async (t) => {
+    t.on(JoinGroupServer, (request, next) => {
+      const protocols = [{ name: "range", metadata: Uint8Array.of(0, 0, 9) }];
+      return next(request.sessionTimeoutMs === 7_000 ? { ...request, protocols } : request);
+    });
+    const a = await t.start(EAGER);
+    await t.until(() => a.owned.length === 2);
+    await t.start({ ...EAGER, sessionTimeoutMs: 7_000 });
+    await t.until(() => a.events("assigned").length === 2 && a.owned.length === 2);
+    expect(Object(a.events("memberIgnored")[0]).error.message).toMatch(/gets no partitions/);
+  });
+
+  scenario("fails the loop if the leader's assignment is malformed", async (t) => {
+    t.on(SyncGroupServer, (request, next) => {
+      const assignment = Uint8Array.of(0, 0, 9);
+      return next({ ...request, assignments: [{ memberId: request.memberId, assignment }] });
+    });
+    await expect((await t.connect(EAGER)).read()).rejects.toThrow(/group "g".*is malformed/);
+  });
+
+  scenario("accepts a static member although the brokers lack DescribeGroups", async (t) => {
+    const reader = await t.start({ ...EAGER, groupInstanceId: "a" });
+    await t.until(() => reader.owned.length === 2);
+  }, { versions: { DescribeGroups: null } });
 
   scenario("fails the loop if the assignor throws, or the members share none", async (t) => {
     const broken = () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
+import { OffsetCommitServer } from "../../../codec/protocol/messages/offset-commit.ts";
 import { ApiKey, connectConsumer, type ConsumerOptions, ErrorCode } from "../../../mod.ts";
 import { MAX_VERSIONS, RELEASES } from "../../fixtures/old_brokers.ts";
 import {
@@ -38,6 +39,7 @@ describe("connectConsumer", () => {
     [{ topics: "orders" }, /topics/],
     [{ groupID: "g" }, /groupID.*groupId/],
     [{ groupId: "" }, /groupId/],
+    [{ groupId: undefined }, /groupId.*left out/],
     [{ from: 5 }, /from.*bigint/],
     [{ partitions: [P0] }, /partitions.*combined with topics/],
     [{ enableAutoCommit: true }, /enableAutoCommit.*requires groupId/],
@@ -63,6 +65,13 @@ describe("connectConsumer", () => {
       .toThrow(/"orders", partition 2/);
     expect(t.cluster.topic("order")).toBeUndefined();
   }, { defaultConfigs: { "auto.create.topics.enable": "true" } });
+
+  scenario("waits for a topic that is late with retryConnect", async (t) => {
+    t.sleep(20_000).then(() => t.cluster.createTopic({ name: "refunds" }));
+    const reader = await t.start({ topics: ["refunds"], retryConnect: true });
+    await t.until(() => reader.owned.length === 1);
+    await expect(t.connect({ topics: ["order"], retryConnect: true })).rejects.toThrow(/UNKNOWN/);
+  });
 
   scenario("rejects a denied topic", async (t) => {
     denyTopics(t);
@@ -145,6 +154,12 @@ for (const [mode, group] of Object.entries(MODES)) {
       expect(await t.measure(reader.consumer.close())).toBeLessThan(1_000);
     });
 
+    scenario("throws from the loop when its only topic stays deleted", async (t) => {
+      const reading = (await t.connect({ ...options, defaultApiTimeoutMs: 10_000 })).read();
+      t.cluster.deleteTopic("orders");
+      await expect(reading).rejects.toThrow(/"orders".*UNKNOWN_TOPIC/);
+    });
+
     scenario("throws from the loop when its topic is denied later", async (t) => {
       const reading = (await t.connect(options)).read();
       denyTopics(t);
@@ -206,6 +221,114 @@ describe("a request that keeps failing", () => {
       await expect(reading).rejects.toThrow(/(group "g"|topic "orders").*AUTHORIZATION_FAILED/);
     });
   }
+});
+
+describe("a topic that matches a pattern and is denied", () => {
+  scenario("does not keep the others from being committed once it is paused", async (t) => {
+    t.on(OffsetCommitServer, (request, next) => {
+      const response = next(request)!;
+      for (const it of response.topics!.find(({ name }) => name === "refunds")?.partitions ?? []) {
+        Object.assign(it, { errorCode: ErrorCode.TOPIC_AUTHORIZATION_FAILED });
+      }
+      return response;
+    });
+    const reader = await t.connect({ ...EAGER, topics: [/s$/] });
+    await expect(reader.read()).rejects.toMatchObject({ topic: "refunds", partition: 0 });
+    reader.consumer.pause({ topic: "refunds", partition: 0 });
+    reader.read();
+    await t.sleep(10_000);
+    t.append(1);
+    await t.until(() => t.committed() === 1);
+    await reader.consumer.close();
+  }, { topics: [{ name: "orders" }, { name: "refunds" }] });
+});
+
+describe("a request that always ends its connection", () => {
+  const options = { ...EAGER, defaultApiTimeoutMs: 20_000 };
+
+  for (const api of ["JoinGroup", "OffsetFetch", "Fetch"]) {
+    scenario(`makes the loop throw: ${api}`, async (t) => {
+      t.cluster.injectFault({ kind: "close", api, times: Infinity });
+      const reading = (await t.connect(options)).read();
+      await expect(reading).rejects.toThrow(new RegExp(`${api}.*closed.*Every attempt`));
+    });
+  }
+
+  scenario("is repeated for as long as Metadata fails too, as behind a proxy", async (t) => {
+    const reader = await t.start(options);
+    await t.sleep(1_000);
+    const repairs = ["Metadata", "Fetch"].map((api) =>
+      t.cluster.injectFault({ kind: "close", api, times: Infinity })
+    );
+    await t.sleep(60_000);
+    for (const repair of repairs) repair();
+    t.append(1);
+    await t.until(() => reader.records.length === 1, 60_000);
+  });
+});
+
+describe("close", () => {
+  const RARE_COMMITS = { ...EAGER, autoCommitIntervalMs: 60_000 };
+  const error = /finished records of orders-0.*COORDINATOR_NOT_AVAILABLE.*delivered again/;
+
+  scenario("rejects once if the last commit fails", async (t) => {
+    t.append(5);
+    t.fail("OffsetCommit", ErrorCode.COORDINATOR_NOT_AVAILABLE, Infinity);
+    const consumer = await t.connectConsumer(RARE_COMMITS);
+    for await (const { offset } of consumer) if (offset === 4n) break;
+    await expect(consumer.close()).rejects.toThrow(error);
+    await consumer.close();
+  });
+
+  scenario("can be ignored by a signal handler, because the loop throws its error", async (t) => {
+    t.append(5);
+    t.fail("OffsetCommit", ErrorCode.COORDINATOR_NOT_AVAILABLE, Infinity);
+    const reader = await t.connect(RARE_COMMITS);
+    const reading = reader.read();
+    await t.sleep(1_000);
+    void reader.consumer.close();
+    await expect(reader.consumer.close()).rejects.toThrow(error);
+    await expect(reading).rejects.toThrow(error);
+    await reader.consumer.close();
+  });
+
+  scenario("resolves if the commit that fails has no finished record", async (t) => {
+    t.append(5, 0);
+    t.append(5, 1);
+    t.log(1).deleteBefore(2n);
+    t.setCommitted(5);
+    t.fail("OffsetCommit", ErrorCode.COORDINATOR_NOT_AVAILABLE, Infinity);
+    const consumer = await t.connectConsumer(RARE_COMMITS);
+    for await (const _ of consumer) break;
+    await expect(consumer.close()).resolves.toBeUndefined();
+  });
+
+  scenario("waits for the commits that the application has not awaited", async (t) => {
+    t.append(20);
+    t.cluster.injectFault({ kind: "slow", api: "OffsetCommit", delayMs: 20, times: Infinity });
+    const consumer = await t.connectConsumer({ ...EAGER, enableAutoCommit: false });
+    const commits = [];
+    for await (const record of consumer) if (commits.push(consumer.commit(record)) === 20) break;
+    await Promise.all([consumer.close(), ...commits]);
+    expect(t.committed()).toBe(20);
+  });
+
+  scenario("without await ends its loop at once, and commits the current record", async (t) => {
+    t.append(5);
+    const consumer = await t.connectConsumer(EAGER);
+    for await (const { offset } of consumer) if (offset === 2n) void consumer.close();
+    expect(t.clock.nowMs()).toBeLessThan(1_000);
+    expect(t.committed()).toBe(3);
+  });
+
+  scenario("ends forEach although a handler never returns", async (t) => {
+    t.append(2);
+    const reader = await t.connect(EAGER);
+    const reading = reader.read(({ offset }) => offset === 1n && hang());
+    await t.sleep(1_000);
+    await Promise.all([reader.consumer.close(), reading]);
+    expect(t.committed()).toBe(1);
+  });
 });
 
 describeGroups("close", (group) => {
@@ -275,7 +398,8 @@ describeGroups("close", (group) => {
       await t.sleep(2_000);
       for (const id of BROKER_IDS) t.cluster.freeze(id);
       for (const client of t.networks.keys()) {
-        expect(await t.measure(client.close({ timeoutMs: 2_000 }))).toBeLessThanOrEqual(2_000);
+        const closing = Promise.allSettled([client.close({ timeoutMs: 2_000 })]);
+        expect(await t.measure(closing)).toBeLessThanOrEqual(2_000);
       }
     });
   }

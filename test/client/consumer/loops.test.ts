@@ -1,4 +1,5 @@
 import { describe, expect } from "vitest";
+import { OffsetCommitServer } from "../../../codec/protocol/messages/offset-commit.ts";
 import { type ConsumerRecord, ErrorCode } from "../../../mod.ts";
 import { describeGroups, EAGER, hang, P0, P1, range, scenario } from "./harness.ts";
 
@@ -73,21 +74,66 @@ describe("a loop", () => {
     expect([reader.offsets(), reader.events("lost")]).toEqual([range(0, 60), []]);
   });
 
-  scenario("lets heartbeats through while it works synchronously", async (t) => {
-    t.cluster.appendRecords("orders", range(0, 600).map(String));
-    // Work moves this clock, but its timers fire only when the loop lets virtual time pass.
-    let workMs = 0;
-    const nowMs = () => t.clock.nowMs() + workMs;
-    const schedule = (delayMs: number, callback: () => void) => {
-      const dueMs = nowMs() + delayMs;
-      const poll = () => nowMs() >= dueMs ? callback() : void (cancel = t.clock.schedule(1, poll));
-      let cancel = t.clock.schedule(1, poll);
-      return () => cancel();
+  for (const concurrency of [1, 8]) {
+    scenario(`lets heartbeats through while ${concurrency} of them never wait`, async (t) => {
+      for (const partition of [0, 1]) {
+        t.cluster.appendRecords("orders", range(0, 300).map(() => ({ partition })));
+      }
+      // Work moves this clock, but its timers fire only when the loop lets virtual time pass.
+      let workMs = 0;
+      const nowMs = () => t.clock.nowMs() + workMs;
+      const schedule = (delayMs: number, callback: () => void) => {
+        const dueMs = nowMs() + delayMs;
+        const poll = () =>
+          nowMs() >= dueMs ? callback() : void (cancel = t.clock.schedule(1, poll));
+        let cancel = t.clock.schedule(1, poll);
+        return () => cancel();
+      };
+      const options = { ...EAGER, clock: { nowMs, schedule } };
+      const reader = await t.start(options, () => workMs += 100, concurrency);
+      await t.until(() => reader.records.length === 600, 1_000);
+      expect(reader.requests("Heartbeat").length).toBeGreaterThan(workMs / 5_000);
+      expect(reader.events("lost")).toEqual([]);
+    });
+  }
+
+  scenario("throws inside another loop, which it could wait for", async (t) => {
+    t.append(2);
+    const consumer = await t.connectConsumer();
+    for await (const _ of consumer) {
+      expect(() => consumer[Symbol.asyncIterator]()).toThrow(/another loop/);
+      await expect(consumer.forEach(hang)).rejects.toThrow(/another loop/);
+      break;
+    }
+  });
+
+  scenario("shares the partitions with another that starts at the same time", async (t) => {
+    t.append(1, 0);
+    t.append(1, 1);
+    const consumer = await t.connectConsumer({ until: "end" });
+    await t.sleep(1_000);
+    const read = async () => {
+      for await (const _ of consumer.batches()) await t.sleep(1_000);
     };
-    const reader = await t.start({ ...EAGER, clock: { nowMs, schedule } }, () => workMs += 100);
-    await t.until(() => reader.records.length === 600, 1_000);
-    expect(reader.requests("Heartbeat").length).toBeGreaterThan(workMs / 4_000);
-    expect(reader.events("lost")).toEqual([]);
+    expect(await t.measure(Promise.all([read(), read()]))).toBeLessThan(1_500);
+  });
+
+  scenario("throws if the same record exceeds maxPollIntervalMs three times", async (t) => {
+    t.append(2);
+    const reader = await t.connect({ ...EAGER, maxPollIntervalMs: 5_000 });
+    const reading = reader.read(async ({ offset, signal }) => {
+      // The first record succeeds at its third attempt.
+      if (offset === 1n || reader.records.length < 3) await t.sleep(6_000);
+      signal.throwIfAborted();
+    });
+    await expect(reading).rejects.toThrow(/offset 1 of orders-0 within maxPollIntervalMs/);
+    expect([reader.offsets(), t.committed()]).toEqual([[0, 0, 0, 1, 1, 1], 1]);
+  });
+
+  scenario("throws if a listener always exceeds maxPollIntervalMs", async (t) => {
+    const onPartitionsAssigned = () => t.sleep(6_000);
+    const reader = await t.connect({ ...EAGER, maxPollIntervalMs: 5_000, onPartitionsAssigned });
+    await expect(reader.read()).rejects.toThrow(/listener has not returned.*3 times/);
   });
 });
 
@@ -193,6 +239,45 @@ describe("commit", () => {
     }
   });
 
+  scenario("shares a request with those of other partitions", async (t) => {
+    for (const partition of range(0, 20)) t.append(2, partition);
+    const reader = await t.start(MANUAL, (record) => reader.consumer.commit(record), 20);
+    await t.until(() => range(0, 20).every((partition) => t.committed(partition) === 2));
+    expect(reader.requests("OffsetCommit").length).toBeLessThanOrEqual(6);
+  }, { brokers: 1, topics: [{ name: "orders", partitions: 20 }] });
+
+  for (const name of ["TOPIC_AUTHORIZATION_FAILED", "UNKNOWN_TOPIC_OR_PARTITION"] as const) {
+    scenario(`is not held up by ${name} for another partition`, async (t) => {
+      t.append(1, 0);
+      t.append(1, 1);
+      t.on(OffsetCommitServer, (request, next) => {
+        const response = next(request)!;
+        const denied = response.topics![0]!.partitions!.find((it) => it.partitionIndex === 1);
+        Object.assign(denied ?? {}, { errorCode: ErrorCode[name] });
+        return response;
+      });
+      const { consumer, records } = await t.start({ ...MANUAL, defaultApiTimeoutMs: 10_000 });
+      await t.until(() => records.length === 2);
+      const commit = (partition: number) =>
+        consumer.commit(records.find((it) => it.partition === partition));
+      const failing = commit(1).catch((error) => error);
+      expect(await t.measure(commit(0))).toBeLessThan(100);
+      expect(await failing).toMatchObject({ ...P1, errorCode: ErrorCode[name] });
+      expect(consumer.assignment().map(({ committed }) => committed)).toEqual([1n, undefined]);
+    });
+  }
+
+  scenario("has its own time limit while an earlier one keeps failing", async (t) => {
+    t.append(1);
+    const { consumer, records } = await t.start({ ...MANUAL, defaultApiTimeoutMs: 10_000 });
+    await t.until(() => records.length === 1);
+    t.sleep(12_000).then(t.fail("OffsetCommit", ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, Infinity));
+    const first = consumer.commit().catch((error) => error);
+    await t.sleep(5_000);
+    await consumer.commit();
+    expect(await first).toMatchObject({ errorCode: ErrorCode.COORDINATOR_LOAD_IN_PROGRESS });
+  });
+
   // https://github.com/twmb/franz-go/issues/689
   scenario("is not overtaken by the retry of an automatic commit", async (t) => {
     t.append(10);
@@ -257,6 +342,34 @@ describe("a group without an offset for one of its partitions", () => {
     expect(reader.requests("OffsetCommit")).toHaveLength(1);
     await t.until(() => t.committed() === 3, 60_000);
   });
+
+  scenario("continues where it was after a rebalance, if it never commits", async (t) => {
+    const options = { ...latest, enableAutoCommit: false };
+    const a = await t.start(options);
+    t.append(3, 0);
+    t.append(3, 1);
+    await t.until(() => a.records.length === 6);
+    const b = await t.start(options);
+    await t.until(() => b.owned.length === 1);
+    await b.consumer.close();
+    t.append(1);
+    await t.sleep(10_000);
+    expect([a.offsets(0), a.offsets(1), b.records]).toEqual([range(0, 4), range(0, 3), []]);
+  });
+
+  scenario("starts although that partition has no leader, and skips no new record", async (t) => {
+    t.append(1, 0);
+    t.cluster.appendRecords("orders", [{ partition: 1, timestamp: 1_000 }]);
+    t.setCommitted(0, 0);
+    t.cluster.setCoordinator("g", 1);
+    t.cluster.stop(2);
+    const reader = await t.start(latest);
+    await t.until(() => reader.records.length === 1);
+    t.cluster.start(2);
+    t.cluster.appendRecords("orders", [{ partition: 1, timestamp: Date.now() }]);
+    await t.sleep(5_000);
+    expect(reader.offsets(1)).toEqual([1]);
+  }, { topics: [{ name: "orders", assignments: [[1], [2]] }] });
 
   scenario('requests it again with "none" only after a loop has thrown', async (t) => {
     t.setCommitted(0, 1);

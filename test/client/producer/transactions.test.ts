@@ -687,7 +687,7 @@ describe("a transactional producer", () => {
           [() => producer.transaction(undefined as never), /callback/],
           [() => producer.transaction(() => {}, { inputs: [] } as never), /inputs/],
           [() => producer.transaction(() => {}, null as never), /options/],
-          [() => producer.transaction(() => {}, { input: {} as never }), /enableAutoCommit/],
+          [() => producer.transaction(() => {}, { input: {} as never }), /consumer.batches/],
           [() => producer.close({ timeoutMs: -1 }), /timeoutMs/],
         ] as const
       ) {

@@ -67,15 +67,11 @@ export function runConsume(args: Arguments, io: CliIo, output: Output): Promise<
     const [printed] = await Promise.allSettled([
       Promise.race([printAll(), waitForAbort(stop.signal)]),
     ]);
-    // `close` commits too, but does not fail if it cannot.
-    const [committed] = await Promise.allSettled([
-      commits && consumer.assignment().length > 0 && consumer.commit(),
-      consumer.close({ timeoutMs: CLOSE_TIMEOUT_MS }),
-    ]);
+    const [closed] = await Promise.allSettled([consumer.close({ timeoutMs: CLOSE_TIMEOUT_MS })]);
     if (printed.status === "rejected" && !(printed.reason instanceof BrokenPipeError)) {
       rethrowAsCliError(printed.reason);
     }
-    if (committed.status === "rejected") rethrowAsCliError(committed.reason);
+    if (closed.status === "rejected") rethrowAsCliError(closed.reason);
     return ExitStatus.SUCCESS;
   });
 }

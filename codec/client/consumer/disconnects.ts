@@ -1,0 +1,34 @@
+import type { ClientErrorReason } from "../client_error.ts";
+import { addContext } from "../common/errors.ts";
+import type { ConsumerContext } from "./context.ts";
+
+const CAUSES: readonly (ClientErrorReason | undefined)[] = [
+  "PEER_CLOSED",
+  "PEER_RESET",
+  "PROTOCOL_ERROR",
+  "CONNECTION_LOST",
+];
+const MIN_ATTEMPTS = 10;
+
+/**
+ * Ends the retries of a request that is itself what breaks its connection: the broker cannot parse
+ * it, or the consumer cannot read the response. Unlike in an outage, metadata keeps arriving then.
+ */
+export function limitDisconnects(context: ConsumerContext): void {
+  const series = new Map<string, { sinceMs: number; generation: number; count: number }>();
+  context.onResult = (api, route, error) => {
+    if (!error && series.size === 0) return;
+    const key = `${api.name} ${Object(route).node}`;
+    if (error?.sent !== "maybe" || !CAUSES.includes(error.lastFailure ?? error.reason)) {
+      return void series.delete(key);
+    }
+    const nowMs = context.clock.nowMs();
+    const { generation } = context.client.view();
+    const { sinceMs = nowMs, count = 0, generation: previous } = series.get(key) ?? {};
+    series.set(key, { sinceMs, generation, count: generation === previous ? count : count + 1 });
+    if (count < MIN_ATTEMPTS || nowMs < sinceMs + context.settings.defaultApiTimeoutMs) return;
+    const advice = error.code === "TOO_LARGE" ? " Increase receiveMaxFrameBytes." : "";
+    const remark = `Every attempt within defaultApiTimeoutMs has ended in this way.${advice}`;
+    throw addContext("continue", error, { reason: "CONNECTION_LOST" }, remark);
+  };
+}

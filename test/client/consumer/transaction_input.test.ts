@@ -1,0 +1,92 @@
+import { describe, expect } from "vitest";
+import {
+  type ConsumerBatch,
+  type ConsumerOptions,
+  ErrorCode,
+  type Producer,
+} from "../../../mod.ts";
+import { EAGER, P0, range, type Scenario, scenario } from "./harness.ts";
+
+const TOPICS = { topics: [{ name: "orders" }, { name: "invoices" }] };
+const MANUAL = { ...EAGER, enableAutoCommit: false };
+const REPLAYING: ConsumerOptions = {
+  ...MANUAL,
+  onPartitionsAssigned: (_, consumer) => consumer.seek(P0, 0n),
+};
+
+function copy(producer: Producer, input: readonly ConsumerBatch[]): Promise<void> {
+  return producer.transaction((transaction) => {
+    for (const { offset } of input.flatMap(({ records }) => records)) {
+      transaction.send({ topic: "invoices", value: `${offset}` });
+    }
+  }, { input });
+}
+
+/** Copies two records at a time, and continues after failures, until the topic has been idle. */
+async function copyAll(t: Scenario, options: ConsumerOptions, batchCount = 1): Promise<number[]> {
+  const producer = await t.connectProducer({ transactionalId: "copy" });
+  const consumer = await t.connectConsumer(options);
+  t.sleep(20_000).then(() => consumer.close());
+  const input: ConsumerBatch[] = [];
+  for await (const batch of consumer.batches({ maxRecords: 2 })) {
+    if (input.push(batch) === batchCount) await copy(producer, input.splice(0)).catch(() => {});
+  }
+  return (await t.cluster.readRecords("invoices")).map(({ value }) => Number(value));
+}
+
+/** Makes the outcome of the next transaction unknown to its producer. */
+function obscureOutcome(t: Scenario, applied: boolean): void {
+  t.cluster.injectFault({
+    kind: "error",
+    api: "EndTxn",
+    errorCode: ErrorCode.REQUEST_TIMED_OUT,
+    applied,
+  });
+  t.fail("EndTxn", ErrorCode.TRANSACTION_ABORTABLE);
+}
+
+describe("a batch that a transaction refuses", () => {
+  scenario("because of automatic commits ends the loop, and is not committed", async (t) => {
+    t.append(6);
+    await expect(copyAll(t, EAGER)).rejects.toThrow(/enableAutoCommit.*set it to false/);
+    expect(t.committed()).toBe(0);
+  }, TOPICS);
+
+  scenario("because the producer has no transactionalId is delivered again", async (t) => {
+    t.append(6);
+    const producer = await t.connectProducer();
+    const consumer = await t.connectConsumer(EAGER);
+    const offsets = [];
+    for await (const batch of consumer.batches({ maxRecords: 2 })) {
+      await expect(copy(producer, [batch])).rejects.toThrow(/transactionalId/);
+      if (offsets.push(batch.records[0]!.offset) === 2) break;
+    }
+    expect(offsets).toEqual([0n, 0n]);
+  }, TOPICS);
+});
+
+describe("after a transaction with an unknown outcome, the consumer", () => {
+  for (const [outcome, applied] of [["committed", true], ["aborted", false]] as const) {
+    for (const batchCount of [1, 2]) {
+      scenario(`repeats or skips nothing if it has ${outcome} ${batchCount} batches`, async (t) => {
+        t.append(8);
+        obscureOutcome(t, applied);
+        expect(await copyAll(t, MANUAL, batchCount)).toEqual(range(0, 8));
+      }, TOPICS);
+    }
+  }
+
+  scenario("does not skip a replay to the group's earlier offset", async (t) => {
+    t.append(6);
+    t.setCommitted(6);
+    obscureOutcome(t, false);
+    expect(await copyAll(t, REPLAYING)).toEqual(range(0, 6));
+  }, TOPICS);
+
+  scenario("throws if the group's earlier offset is the one that it would commit", async (t) => {
+    t.append(2);
+    t.setCommitted(2);
+    obscureOutcome(t, false);
+    await expect(copyAll(t, REPLAYING)).rejects.toMatchObject({ reason: "NO_OFFSET", offset: 0n });
+  }, TOPICS);
+});
