@@ -227,7 +227,8 @@ describe("a topic that matches a pattern and is denied", () => {
   scenario("does not keep the others from being committed once it is paused", async (t) => {
     t.on(OffsetCommitServer, (request, next) => {
       const response = next(request)!;
-      for (const it of response.topics!.find(({ name }) => name === "refunds")?.partitions ?? []) {
+      const { topicId } = t.cluster.topic("refunds")!;
+      for (const it of response.topics!.find((it) => it.topicId === topicId)?.partitions ?? []) {
         Object.assign(it, { errorCode: ErrorCode.TOPIC_AUTHORIZATION_FAILED });
       }
       return response;

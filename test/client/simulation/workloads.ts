@@ -54,7 +54,8 @@ async function supervise(
  */
 function isExpected(error: unknown): boolean {
   if (!(error instanceof ClientError)) return false;
-  return error.reason === "ALL_NODES_DOWN" || isTransient(error as unknown) ||
+  return /before closing/.test(error.message) || error.reason === "ALL_NODES_DOWN" ||
+    isTransient(error as unknown) ||
     error.errorCode === ErrorCode.FENCED_INSTANCE_ID ||
     error.errorCode === ErrorCode.UNRELEASED_INSTANCE_ID;
 }

@@ -253,7 +253,11 @@ export class Process {
   async close(timeoutMs?: number): Promise<void> {
     if (this.isRunning) this.state = "closing";
     const options = timeoutMs === undefined ? {} : { timeoutMs };
-    await Promise.all(this.#clients.map((client) => client.close(options)));
+    await Promise.all(this.#clients.map((client) =>
+      client.close(options).catch((error) => {
+        if (!/before closing/.test(error.message)) throw error;
+      })
+    ));
   }
 
   /** Closes the clients, and checks that they leave nothing behind. */
