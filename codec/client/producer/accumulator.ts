@@ -31,6 +31,9 @@ import type { ProducerRecord, RecordMetadata } from "./types.ts";
 /** Only the strings of unusually large records need more. */
 const STRING_BUFFER_BYTES = 64 << 10;
 
+/** A topic that has existed counts as deleted after this long. Less could be a broker's lag. */
+const MAX_MISSING_MS = 10_000;
+
 /** A record that waits for the metadata of its topic. */
 interface WaitingRecord {
   readonly record: OutgoingRecord;
@@ -50,6 +53,10 @@ interface Topic {
   /** While records wait here, later ones do too, so that they keep their order. */
   waiting: WaitingRecord[];
   lastUsedMs: number;
+  /** Why its current lookup has not succeeded. */
+  lastError?: ClientError;
+  /** Since when every lookup has reported that it no longer exists. */
+  missingSinceMs?: number | undefined;
 }
 
 /** Holds the records that have not been acknowledged, by topic and partition. */
@@ -135,6 +142,14 @@ export class Accumulator implements QueueOwner {
       }
       return true;
     });
+  }
+
+  /** Returns a destination that has unacknowledged records, and its last error. */
+  findPending():
+    | { topic: string; partition?: number; lastError?: ClientError | undefined }
+    | undefined {
+    for (const { name, lastError } of this.#topicsBeingLookedUp) return { topic: name, lastError };
+    return this.activeQueues.values().next().value;
   }
 
   /** Rejects every record that has not been acknowledged. */
@@ -223,6 +238,7 @@ export class Accumulator implements QueueOwner {
       }
       topic.queues = allQueues.slice(0, count);
       topic.topicId = topicId;
+      topic.missingSinceMs = undefined;
     }
     const leaderIds = new Map(partitions.map(({ partition, leaderId }) => [partition, leaderId]));
     for (const queue of allQueues) queue.setLeader(leaderIds.get(queue.partition) ?? -1);
@@ -254,14 +270,14 @@ export class Accumulator implements QueueOwner {
     // A record that arrives during a wait has no earlier deadline than that.
     const maxWaitMs = Math.min(settings.maxBlockMs, settings.deliveryTimeoutMs);
     const getDeadlineMs = () => topic.waiting[0]?.deadlineMs ?? clock.nowMs() + maxWaitMs;
-    let error = createMetadataTimeout();
+    topic.lastError = createMetadataTimeout();
     let failedAtMs = clock.nowMs();
     // A request outlasts the records that expire, or a steady stream of them would end each one.
     const expireDuring = async (promise: Promise<void>) => {
       while (!await context.waitFor(promise, getDeadlineMs())) {
         // The previous error may be out of date, such as that of a topic that was being created.
-        if (context.findConnectionFailure(failedAtMs)) error = createMetadataTimeout();
-        this.#failWaiting(topic, error, clock.nowMs());
+        if (context.findConnectionFailure(failedAtMs)) topic.lastError = createMetadataTimeout();
+        this.#failWaiting(topic, topic.lastError!, clock.nowMs());
       }
     };
     for (let failures = 0; needsMetadata(topic); failures++) {
@@ -269,9 +285,14 @@ export class Accumulator implements QueueOwner {
         await expireDuring(this.#loadMetadata(topic));
         this.#enqueueWaiting(topic);
       } catch (thrown) {
-        error = toClientError(thrown);
+        const error = topic.lastError = toClientError(thrown);
         failedAtMs = clock.nowMs();
-        this.#failWaiting(topic, error, isTransient(error) ? failedAtMs : Infinity);
+        const isMissing = topic.allQueues.length > 0 &&
+          error.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+        topic.missingSinceMs = isMissing ? topic.missingSinceMs ?? failedAtMs : undefined;
+        const isDeleted = failedAtMs >= (topic.missingSinceMs ?? Infinity) + MAX_MISSING_MS;
+        if (isDeleted) { for (const queue of topic.allQueues) queue.failAll(error); }
+        this.#failWaiting(topic, error, isTransient(error) && !isDeleted ? failedAtMs : Infinity);
         if (!needsMetadata(topic)) break;
         context.emit({ type: "retrying", error });
         await expireDuring(context.sleep(context.getBackoffMs(failures)));

@@ -147,7 +147,8 @@ export class TransactionManager {
       hasEnded = await this.#waitFor(commit);
     } catch (thrown) {
       const isRejected = !context.isClosed && (thrown as ClientError).sent === "no";
-      const cause = await this.#waitFor(this.#cleanup).then(() => thrown, (fatal) => fatal);
+      const cause = await this.#waitFor(this.#cleanup)
+        .then(() => thrown, (error) => isFatal(error) ? error : thrown);
       if (isRejected) throw addContext("commit", cause, { sent: "no" });
       throw addContext("commit", cause, { sent: "maybe" }, unknown);
     }
@@ -402,15 +403,16 @@ class OpenTransaction implements SendPolicy {
   }
 
   #createTimeoutError(): ClientError {
-    const { context: { settings }, accumulator: { activeQueues: [queue] } } = this.#parts;
-    const cause = queue?.lastError;
+    const { context: { settings }, accumulator } = this.#parts;
+    const pending = accumulator.findPending();
+    const { topic, partition, lastError: cause } = pending ?? {};
     const message = [
       `The transaction has not finished within transactionTimeoutMs (${settings.transactionTimeoutMs} ms).`,
-      queue && `Records for ${describePartition(queue)} are not acknowledged.`,
+      pending
+        ? `Records for ${describePartition(pending)} are not acknowledged.`
+        : "Its callback is still running. Note that transactions cannot be nested.",
       cause?.message,
-      !queue && "Its callback must not wait for another transaction of this producer.",
     ].filter(Boolean).join(" ");
-    const { topic, partition } = queue ?? {};
     const details = { reason: "TRANSACTION_ABORTED", topic, partition, cause } as const;
     return this.#failure ??= new ClientError(message, details);
   }

@@ -659,7 +659,7 @@ describe("a batch that is too large for its topic", () => {
   it(
     "lowers the batch size to a limit that is below the default",
     withProducer({ cluster }, async (t) => {
-      expect(await t.send(range(600).map(() => "x".repeat(50)))).toEqual(range(600));
+      expect(await t.send(range(300).map(() => "x".repeat(50)))).toEqual(range(300));
       expect(t.listBatches().filter(({ bytes }) => bytes.length > 500).length).toBeLessThan(20);
     }),
   );

@@ -520,13 +520,21 @@ describe("a producer's topics", () => {
   );
 
   it(
-    "are reported as missing after they have been deleted",
+    "are reported as missing soon after they have been deleted, unless they are recreated",
     withProducer({ cluster: { ...NO_TOPICS, ...placeOn(1) } }, async (t) => {
       await t.send("a");
       t.cluster.deleteTopic("orders");
-      const error = await catchError(t.producer.send(ORDER));
-      expect(error.message).toMatch(/"orders", partition 0.*UNKNOWN_TOPIC/);
-      expect(t.listRequests("Metadata").length).toBeLessThan(400);
+      const failing = catchError(t.producer.send(ORDER));
+      expect(await t.measure(failing)).toSatisfy((ms: number) => ms >= 10_000 && ms < 13_000);
+      expect((await failing).message).toMatch(/"orders", partition 0.*UNKNOWN_TOPIC/);
+      expect(await t.measure(t.send("b"))).toBeLessThan(500);
+      expect(t.listRequests("Metadata").length).toBeLessThan(100);
+
+      t.cluster.createTopic({ name: "orders" });
+      expect(await t.send("c")).toEqual([0]);
+      t.cluster.deleteTopic("orders");
+      t.clock.schedule(5_000, () => t.cluster.createTopic({ name: "orders" }));
+      expect(await t.send("d")).toEqual([0]);
     }),
   );
 

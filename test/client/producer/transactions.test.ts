@@ -678,6 +678,18 @@ describe("a transactional producer", () => {
   );
 
   it(
+    "names a missing topic that makes a transaction time out",
+    withProducer({
+      cluster: { defaultConfigs: { "auto.create.topics.enable": "false" } },
+      transactionalId: "t",
+      transactionTimeoutMs: 3_000,
+    }, async (t) => {
+      const mistyped = t.producer.transaction((it) => it.send({ topic: "odrers", value: "a" }));
+      expect((await catchError(mistyped)).message).toMatch(/"odrers".*UNKNOWN_TOPIC_OR_PARTITION/);
+    }),
+  );
+
+  it(
     "explains how it is misused",
     withProducer({}, async (t) => {
       const producer = await t.connectProducer({ transactionalId: "t" });
