@@ -4,7 +4,8 @@ export function coalesce(task: () => void): () => void {
   return () => {
     if (isScheduled) return;
     isScheduled = true;
-    queueMicrotask(() => {
+    // Fake timers can drop the callbacks of `queueMicrotask`, but not those of a promise.
+    void Promise.resolve().then(() => {
       isScheduled = false;
       task();
     });

@@ -14,7 +14,7 @@ import type { FailureReason } from "../machine/failure.ts";
 import { MAX_TIMEOUT_MS, timerDelayMs } from "../machine/machine.ts";
 import { Random } from "../machine/random.ts";
 import { type AsyncDisposal, makeDisposable } from "../promises/client.ts";
-import { type Clock, systemClock } from "../promises/clock.ts";
+import { type Clock, createClientClock } from "../promises/clock.ts";
 import { type ClusterClient, connectCluster } from "../promises/cluster_client.ts";
 import { ADVICE } from "../promises/errors.ts";
 import { EventHub } from "../promises/event_hub.ts";
@@ -90,7 +90,7 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
   private constructor(settings: Settings, client: ClusterClient) {
     this.settings = settings;
     this.client = client;
-    this.clock = settings.cluster.clock ?? systemClock;
+    this.clock = settings.cluster.clock ?? createClientClock();
     this.random = new Random(settings.cluster.seed ?? randomSeed());
     this.#view = client.view();
     this.spawn(() => this.#forwardEvents());

@@ -124,7 +124,7 @@ function toDuplex(socket: WebSocketLike, closed: Promise<number>): Duplex {
         for (let start = 0; start < bytes.length; start += MAX_MESSAGE_BYTES) {
           socket.send(bytes.subarray(start, start + MAX_MESSAGE_BYTES) as never);
         }
-        queueMicrotask(() => whenDrained(done));
+        void Promise.resolve().then(() => whenDrained(done));
       },
       end(done) {
         closed.then(() => done());

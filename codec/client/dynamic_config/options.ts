@@ -16,7 +16,7 @@ import {
   type SettingsTable,
   withDefault,
 } from "../machine/settings.ts";
-import { aClock, type Clock, systemClock } from "../promises/clock.ts";
+import { aClock, type Clock, createClientClock } from "../promises/clock.ts";
 import { randomSeed } from "../promises/options.ts";
 import { CLIENT_RESOURCE_TYPE } from "./keys.ts";
 
@@ -113,7 +113,7 @@ export function resolveOptions(options: FollowConfigOptions): Required<FollowCon
     retryBackoffMs: withDefault(anInteger(0), 100),
     retryBackoffMaxMs: withDefault(anInteger(0), 1_000),
     seed: withDefault({ ...aSeed, required: false }, randomSeed()),
-    clock: withDefault(aClock, systemClock),
+    clock: withDefault(aClock, createClientClock),
   };
   validateOptions(options, settings);
   return applyDefaults(settings, options);

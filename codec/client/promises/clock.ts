@@ -18,9 +18,39 @@ export const systemClock: Clock = {
   nowMs: () => performance.now(),
   schedule(delayMs, callback) {
     const timer = setTimeout(callback, delayMs);
-    return () => clearTimeout(timer);
+    const clear = clearTimeout; // Fake timers may replace it in the meantime.
+    return () => clear(timer);
   },
 };
+
+/**
+ * Returns a clock for one client, which survives a test that turns fake timers on or off. That
+ * makes `performance.now()` jump, and pending timers may never fire. When the clock next notices,
+ * it continues from the time that it had, and sets those timers again.
+ */
+export function createClientClock(): Clock {
+  const timers = new Set<{ readonly atMs: number; readonly fire: () => void; cancel(): void }>();
+  let globals = { setTimeout, performance };
+  let offsetMs = 0;
+  const nowMs = (): number => {
+    if (globals.setTimeout !== setTimeout || globals.performance !== performance) {
+      offsetMs += globals.performance.now() - performance.now();
+      globals = { setTimeout, performance };
+      for (const timer of timers) {
+        timer.cancel();
+        timer.cancel = systemClock.schedule(timerDelayMs(timer.atMs, nowMs()), timer.fire);
+      }
+    }
+    return performance.now() + offsetMs;
+  };
+  const schedule: Clock["schedule"] = (delayMs, callback) => {
+    const fire = () => void (timers.delete(timer) && callback());
+    const timer = { atMs: nowMs() + delayMs, fire, cancel: systemClock.schedule(delayMs, fire) };
+    timers.add(timer);
+    return () => void (timers.delete(timer) && timer.cancel());
+  };
+  return { nowMs, schedule };
+}
 
 /** Validates a `clock` option. */
 export const aClock: Check = {

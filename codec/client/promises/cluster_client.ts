@@ -296,7 +296,7 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
     const abort = () => this.driver.handle({ type: "abortCall", id: call.id });
     if (this.driver.isBusy) {
       // An encoder, decoder or redirector aborted the signal, and the machine is not reentrant.
-      queueMicrotask(abort);
+      void Promise.resolve().then(abort);
     } else {
       abort();
       if (!this.#calls.has(call.id)) return this.#abortedCallSent;

@@ -29,7 +29,7 @@ import { getFileNote } from "../properties/file_note.ts";
 import type { Redirector } from "../redirect/decision.ts";
 import { parseRedirector } from "../redirect/parse.ts";
 import { findSaslIssues, type SaslOptions } from "../sasl/options.ts";
-import { aClock, type Clock, systemClock } from "./clock.ts";
+import { aClock, type Clock, createClientClock } from "./clock.ts";
 
 /** The options that `connectBroker` and `connectCluster` add to those of their state machine. */
 export interface ClientOptions {
@@ -173,7 +173,7 @@ export function configure<MachineOptions, Machine>(
   // A machine also accepts a mechanism without credentials, which its driver has to supply.
   if (sasl && anObject().test(sasl)) issues.push(...findSaslIssues(sasl));
 
-  const { clock = systemClock, requestTimeoutMs = 0 } = options;
+  const { clock = createClientClock(), requestTimeoutMs = 0 } = options;
   // The same rule as in Kafka's admin client: the default must not cut a single request short.
   const defaultApiTimeoutMs = options.defaultApiTimeoutMs ??
     Math.max(DEFAULT_API_TIMEOUT_MS, anInteger(1).test(requestTimeoutMs) ? requestTimeoutMs : 0);

@@ -1,0 +1,76 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
+import { FakeCluster, memoryDial } from "../../../codec/testing/mod.ts";
+import { connectCluster, connectProducer } from "../../../mod.ts";
+import { getError } from "./kit.ts";
+
+const RECORD = { topic: "t", value: "x" };
+const TIMERS = ["setTimeout", "clearTimeout"] as const;
+/** What the test runners replace by default. */
+const STYLES = {
+  "Jest": [...TIMERS, "performance", "queueMicrotask"],
+  "Vitest": [...TIMERS, "performance"],
+  "Vitest 2": TIMERS,
+} as const;
+
+let kafka: FakeCluster;
+const getOptions = () => ({
+  dialer: memoryDial(kafka.brokers),
+  bootstrapServers: kafka.bootstrapServers,
+});
+
+beforeEach(() => void (kafka = new FakeCluster({ brokers: 1, topics: [{ name: "t" }] })));
+afterEach(() => void vi.useRealTimers());
+
+for (const [style, names] of Object.entries(STYLES)) {
+  const useFakeTimers = () => vi.useFakeTimers({ toFake: [...names] });
+
+  describe(`with the fake timers of ${style}`, () => {
+    it("a producer sends while they are on, and after they are turned off", async () => {
+      const producer = await connectProducer(getOptions());
+      await producer.send(RECORD);
+      useFakeTimers();
+      await producer.send(RECORD);
+      vi.useRealTimers();
+      expect((await producer.send(RECORD)).offset).toBe(2n);
+      await producer.close();
+    });
+
+    it("a producer sends a lingering record whose timer was dropped", async () => {
+      const producer = await connectProducer({ ...getOptions(), lingerMs: 5 });
+      await producer.send(RECORD);
+      useFakeTimers();
+      const first = producer.send(RECORD);
+      await vi.advanceTimersByTimeAsync(0);
+      vi.useRealTimers();
+      const results = await Promise.all([first, producer.send(RECORD)]);
+      expect(results.map(({ offset }) => offset)).toEqual([1n, 2n]);
+      await producer.close();
+    });
+
+    it("a call times out after they have run ahead and are turned off", async () => {
+      useFakeTimers();
+      const client = await connectCluster({ ...getOptions(), metadataMaxAgeMs: 1_000_000 });
+      await vi.advanceTimersByTimeAsync(500_000);
+      await client.call(ListGroups, {});
+      vi.useRealTimers();
+      kafka.freeze(1);
+      const error = await getError(client.call(ListGroups, {}, { timeoutMs: 10 }));
+      expect(error.reason).toBe("CALL_TIMEOUT");
+      await client.close();
+    });
+  });
+}
+
+it("fake timers drive the timeouts of a client that connected before they were on", async () => {
+  const client = await connectCluster(getOptions());
+  vi.useFakeTimers({ toFake: [...STYLES.Jest] });
+  kafka.freeze(1);
+  const onError = vi.fn();
+  client.call(ListGroups, {}, { timeoutMs: 20_000 }).catch(onError);
+  await vi.advanceTimersByTimeAsync(19_900);
+  expect(onError).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(200);
+  expect(onError).toHaveBeenCalledWith(expect.objectContaining({ reason: "CALL_TIMEOUT" }));
+  await client.close();
+});
