@@ -206,9 +206,9 @@ export interface AlterClientQuotasRequestOpDataInit {
    * percentage of one thread's time. It must be positive, and a whole number for byte and
    * connection rates.
    *
-   * See {@linkcode AlterClientQuotasRequestOpData.value}. Default: 0.
+   * See {@linkcode AlterClientQuotasRequestOpData.value}.
    */
-  value?: number | undefined;
+  value: number;
   /**
    * Set this to true to delete the quota, so that a less specific one applies if there is any.
    * `value` is then ignored.
@@ -430,7 +430,7 @@ function writeAlterClientQuotasRequestOpDataList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { key: key_, value = 0, remove = false, unknownTaggedFields } = m;
+    const { key: key_, value, remove = false, unknownTaggedFields } = m;
     writeString(w, "key", key_, flexible);
     const atValue = w.reserve(9);
     putFloat64(w, atValue, "value", value);
@@ -882,7 +882,7 @@ const alterClientQuotasRequestEntityDataShape: StructShape = {
 const alterClientQuotasRequestOpDataShape: StructShape = {
   fields: [
     { name: "key", type: "string", versions: [0, 32767], required: true },
-    { name: "value", type: "float64", versions: [0, 32767] },
+    { name: "value", type: "float64", versions: [0, 32767], required: true },
     { name: "remove", type: "bool", versions: [0, 32767] },
   ],
 };

@@ -165,9 +165,9 @@ export interface IncrementalAlterConfigsRequestAlterableConfigInit {
    * The new value as a string, or the comma-separated items to append or subtract. `DELETE` ignores
    * it, and is the only operation that accepts null.
    *
-   * See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.value}. Default: null.
+   * See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.value}.
    */
-  value?: string | null | undefined;
+  value: string | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -367,7 +367,7 @@ function writeIncrementalAlterConfigsRequestAlterableConfigList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { name, configOperation, value = null, unknownTaggedFields } = m;
+    const { name, configOperation, value, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt8(w, "configOperation", configOperation);
     writeNullableString(w, "value", value, flexible);
@@ -747,7 +747,7 @@ const incrementalAlterConfigsRequestAlterableConfigShape: StructShape = {
   fields: [
     { name: "name", type: "string", versions: [0, 32767], required: true },
     { name: "configOperation", type: "int8", versions: [0, 32767], required: true },
-    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767], required: true },
   ],
 };
 

@@ -32,14 +32,6 @@ describe("an omitted request field", () => {
     const members = [{ groupInstanceId: "i" }];
     expect(roundTrip(messages.LeaveGroupRequestCodec, { groupId: "g", members }).members)
       .toMatchObject([{ memberId: "" }]);
-    const configs = [{ name: "retention.ms", configOperation: 1 }];
-    const resources = [{ resourceType: 2, resourceName: "t", configs }];
-    expect(roundTrip(messages.IncrementalAlterConfigsRequestCodec, { resources }).resources)
-      .toMatchObject([{ configs: [{ value: null }] }]);
-    const entries = [{ entity: [], ops: [{ key: "producer_byte_rate", remove: true }] }];
-    expect(roundTrip(messages.AlterClientQuotasRequestCodec, { entries })).toMatchObject({
-      entries,
-    });
     const components = [{ entityType: "user", matchType: 2 }];
     expect(roundTrip(messages.DescribeClientQuotasRequestCodec, { components }).components)
       .toMatchObject([{ match: null }]);
@@ -81,6 +73,22 @@ describe("an omitted request field", () => {
         messages.AlterConfigsRequestCodec,
         { resources: [{ resourceType: 2, resourceName: "t" }] },
         "configs",
+      ],
+      [
+        messages.IncrementalAlterConfigsRequestCodec,
+        {
+          resources: [{
+            resourceType: 2,
+            resourceName: "t",
+            configs: [{ name: "retention.ms", configOperation: 0, value: undefined }],
+          }],
+        },
+        "value",
+      ],
+      [
+        messages.AlterClientQuotasRequestCodec,
+        { entries: [{ entity: [], ops: [{ key: "producer_byte_rate", value: undefined }] }] },
+        "value",
       ],
       [
         messages.DeleteAclsRequestCodec,
