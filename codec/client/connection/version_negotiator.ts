@@ -78,19 +78,17 @@ export class VersionNegotiator {
     // A broker that does not know the request's version responds with version 0 (KIP-511).
     const isUnsupported = body.length >= 2 &&
       (body[0]! << 8 | body[1]!) === ErrorCode.UNSUPPORTED_VERSION;
+    if (isUnsupported && request.apiVersion > 0 && !this.hasRetried) {
+      this.hasRetried = true;
+      this.send(Math.max(Math.min(readMaxVersion(body), request.apiVersion), 0), request.timeoutMs);
+      return "pending";
+    }
     const { version, errorCode, apiKeys, throttleTimeMs } = this.decode(
       body,
       isUnsupported ? 0 : request.apiVersion,
     );
     // Before version 2, the broker delays the response instead (KIP-219).
     if (version >= 2) this.requests.throttle(throttleTimeMs);
-
-    if (isUnsupported && request.apiVersion > 0 && !this.hasRetried) {
-      this.hasRetried = true;
-      const brokerMax = apiKeys.find(({ apiKey }) => apiKey === ApiVersions.key)?.maxVersion ?? 0;
-      this.send(Math.max(Math.min(brokerMax, request.apiVersion), 0), request.timeoutMs);
-      return "pending";
-    }
     if (errorCode === ErrorCode.REBOOTSTRAP_REQUIRED) {
       const message = "the address belongs to a different cluster or node than expected";
       return { reason: "CLUSTER_MISMATCH", errorCode, message };
@@ -103,5 +101,15 @@ export class VersionNegotiator {
       apiKeys.map(({ apiKey, minVersion: min, maxVersion: max }) => [apiKey, { min, max }]),
     );
     return "done";
+  }
+}
+
+/** Returns the highest version of ApiVersions that a rejection lists, or 0 if it does not say. */
+function readMaxVersion(body: Uint8Array): number {
+  try {
+    const { apiKeys } = ApiVersions.decodeResponse(body, 0, LENIENT_DECODING);
+    return apiKeys.find(({ apiKey }) => apiKey === ApiVersions.key)?.maxVersion ?? 0;
+  } catch {
+    return 0; // librdkafka's mock cluster sends a body that is valid in no version.
   }
 }

@@ -30,7 +30,8 @@ export interface Assignment extends ConsumerProtocolAssignment {
  * Decodes the `metadata` of a member in JoinGroup, or its `memberMetadata` in DescribeGroups, for
  * groups with the protocol type `"consumer"`.
  *
- * Like Kafka, it reads an unknown version as the newest known one and ignores trailing bytes.
+ * Like Kafka, it reads an unknown version as the newest known one and ignores trailing bytes. It also
+ * accepts the fields of an older version than the stated one, which kafka-go and others send.
  *
  * @throws {DecodeError} If the bytes are malformed or the version is negative.
  * @example
@@ -94,8 +95,20 @@ function decodeVersioned<T extends object>(
 ): T & { version: number } {
   const version = readInt16Prefix(codec.name, "version", bytes);
   const knownVersion = Math.min(version, codec.maxVersion);
-  const lenient = { ...options, allowTrailingBytes: true };
-  return { version, ...decodeAfterPrefix(2, codec, bytes.subarray(2), knownVersion, lenient) };
+  const decode = (as: number, allowTrailingBytes: boolean) => ({
+    version,
+    ...decodeAfterPrefix(2, codec, bytes.subarray(2), as, { ...options, allowTrailingBytes }),
+  });
+  try {
+    return decode(knownVersion, true);
+  } catch (error) {
+    for (let older = knownVersion - 1; older >= 0; older--) {
+      try {
+        return decode(older, false);
+      } catch { /* The error for the stated version is the one to report. */ }
+    }
+    throw error;
+  }
 }
 
 function encodeVersioned<Init>(

@@ -25,8 +25,9 @@ export const UUID_COST = 48;
 export const BIGINT_COST = 24;
 /** The cost of a `Uint8Array` view of the input, with a margin for a small struct around it. */
 export const VIEW_COST = 256;
-/** The cost of an unknown tagged field, excluding the `Uint8Array` that holds its data. */
-export const TAG_COST = 84;
+/** The cost of an unknown tagged field without data, and with a view of its data. */
+export const EMPTY_TAG_COST = 84;
+export const TAG_COST = 310;
 /** The cost of an array, excluding its elements. */
 export const LIST_COST = 48;
 /** The cost of one array slot. */

@@ -1,6 +1,6 @@
 // Readers for the tagged fields (KIP-482) at the end of a struct.
 
-import { TAG_COST, VIEW_COST } from "./constants.ts";
+import { EMPTY_TAG_COST, TAG_COST } from "./constants.ts";
 import { createLengthError, emptyBytes, readUvarintBits } from "./read.ts";
 import { createLimitError, formatByteCount, type Reader, type TaggedField } from "./reader.ts";
 
@@ -74,7 +74,7 @@ function readUnknownTag(r: Reader, tag: number, size: number, fields: TaggedFiel
   checkLimit(r, "unknownTags", ++r.unknownTags);
   checkLimit(r, "unknownTagSize", size);
   checkLimit(r, "unknownTagBytes", r.unknownTagBytes += size);
-  r.charge(size === 0 ? TAG_COST : TAG_COST + VIEW_COST, 1);
+  r.charge(size === 0 ? EMPTY_TAG_COST : TAG_COST, 1);
   const p = r.take(size, "unknown");
   fields.push({ tag, data: size === 0 ? emptyBytes(r) : r.bytes.subarray(p, p + size) });
 }

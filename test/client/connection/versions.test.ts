@@ -40,6 +40,12 @@ describe("Connection version negotiation", () => {
     expect(effectTypes(conn.replyVersions())).toBe("negotiating>ready ready");
     expect(conn.last("ready").versions).toEqual(BROKER_VERSIONS);
   });
+  it("retries at version 0 after the unreadable UNSUPPORTED_VERSION response of librdkafka's mock", () => {
+    const conn = openConnection();
+    conn.receive(fromHex("00000011 00000000 0023 01 0012 0000 0002 00000000"));
+    expect(requestedVersion(conn)).toBe(0);
+    expect(effectTypes(conn.replyVersions())).toBe("negotiating>ready ready");
+  });
   const RETRIES: readonly (readonly [string, { min: number; max: number } | undefined, number])[] =
     [
       ["lists 0 to 3", { min: 0, max: 3 }, 3],

@@ -37,6 +37,14 @@ describe("the consumer protocol", () => {
     expect(decodeSubscription(bytes)).toMatchObject({ version: 4, topics: ["a"], rackId: "r" });
   });
 
+  it("reads a subscription that has only the fields of an older version, as kafka-go's does", () => {
+    expect(decodeSubscription(fromHex("0001 00000001 0002696e ffffffff")))
+      .toMatchObject({ version: 1, topics: ["in"], ownedPartitions: [] });
+    const ownedPartitions = [{ topic: "a", partitions: [1] }];
+    const bytes = encodeSubscription({ topics: ["a"], ownedPartitions }, 1).fill(3, 1, 2);
+    expect(decodeSubscription(bytes)).toMatchObject({ version: 3, ownedPartitions });
+  });
+
   it("decodes an empty assignment as no partitions", () => {
     expect(decodeAssignment(new Uint8Array()).assignedPartitions).toEqual([]);
   });

@@ -15,6 +15,10 @@ import { getMessageVersion } from "../../support/plan.ts";
 import { createMinimalMessage } from "../../support/values.ts";
 import { varint } from "../../support/varint.ts";
 import { getCodec } from "../../support/vectors.ts";
+import {
+  decodeResponseHeader,
+  encodeResponseHeader,
+} from "../../../codec/protocol/messages/response-header.ts";
 import { withTags } from "../../fuzz/hostile/amplification.ts";
 import { errorMessage } from "../../support/codec_errors.ts";
 import { concat } from "../frame/bytes.ts";
@@ -193,6 +197,14 @@ describe("DecodeLimits.unknownTagsPerStruct", () => {
     expect([1023, 1024, 1025].map((n) => header(tagged(n, 3)))).toEqual(
       ["ok", "ok", "limit"],
     );
+  });
+  it("is within the default budget for distinct tags of one byte each", () => {
+    const unknownTaggedFields = Array.from(
+      { length: 1_024 },
+      (_, tag) => ({ tag, data: Uint8Array.of(1) }),
+    );
+    const sent = { correlationId: 1, unknownTaggedFields };
+    expect(decodeResponseHeader(encodeResponseHeader(sent, 1), 1)).toEqual(sent);
   });
   it("can be lowered and raised", () => {
     const decode = (n: number, unknownTagsPerStruct: number) =>
