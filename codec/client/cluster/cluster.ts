@@ -109,6 +109,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #state: "open" | "draining" | "closed" = "open";
   /** Whether `allNodesDown` has been emitted since a connection last became ready. */
   #hasReportedOutage = false;
+  /** Whether a broker has closed an idle connection since a connection last became ready. */
+  #wasDropped = false;
 
   /**
    * Creates a cluster that knows only its bootstrap addresses. It starts with its first input.
@@ -174,11 +176,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#cache.createView();
   }
 
-  /** @internal If every node has rejected the credentials, the failure of one of them. */
+  /** @internal If every node has failed in a way that is final, the failure of one of them. */
   get rejection(): NodeFailure | undefined {
-    const nodes = this.#cache.knownNodes;
-    const haveAllRejected = nodes.every(({ id }) => this.#health.hasRejectedClient(id));
-    return haveAllRejected ? this.#health.findFailure(nodes[0]!.id) : undefined;
+    const failures = this.#cache.knownNodes.map(({ id }) => this.#health.findFinalFailure(id));
+    return failures.includes(undefined) ? undefined : failures[0];
   }
 
   /** @internal Why the last metadata refresh failed, if it did. */
@@ -335,6 +336,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         return this.#dispatcher.handleRequestFailure(call, effect, this.#state === "closed");
       }
       case "ready":
+        // The broker may have shut down, and another cluster may have its address by now.
+        if (this.#wasDropped && !effect.identity.verified) this.#schedule.requestRefresh();
         return this.#handleReady(connection);
       case "disconnected":
         return this.#handleDisconnect(connection, effect);
@@ -396,7 +399,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   #handleReady(connection: NodeConnection): void {
-    this.#hasReportedOutage = false;
+    this.#hasReportedOutage = this.#wasDropped = false;
     this.#pool.handleReady(connection);
     if (!connection.isRetired) this.#health.recordReady(connection.nodeId);
     this.#redirects.handleReady(connection);
@@ -405,12 +408,13 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
 
   #handleDisconnect(connection: NodeConnection, event: Disconnected): void {
     const { reason, detail } = event;
+    this.#wasDropped ||= reason === "PEER_IDLE_CLOSE";
     if (reason === "PEER_IDLE_CLOSE" && detail.code === "NO_RESPONSE") {
       // The other idle connections were probably dropped too. Find out now, not one after another.
       for (const other of this.#pool.all()) other.prepareToSend();
     }
     if (ORDERLY_DISCONNECTS.includes(reason)) return;
-    this.#updater.handleDisconnect(connection.nodeId, event);
+    this.#updater.handleDisconnect(event);
     if (detail.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED) {
       // The broker is not the expected node (KIP-1242). If a redirect rule led there, a rebootstrap
       // would only lead there again.

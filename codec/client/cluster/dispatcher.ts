@@ -202,14 +202,15 @@ export class Dispatcher {
     if (this.#engine.nowMs < holdUntilMs && this.#schedule.isDue) {
       return this.#engine.wakeBy("retry", holdUntilMs);
     }
+    // Until new metadata arrives, a call could be executed by another cluster.
+    const hasRebootstrapped = this.#cache.isBootstrapping && this.#cache.clusterId !== null;
+    if (hasRebootstrapped || this.#health.hasForeignNode) return;
     for (const connection of this.#pool.all()) {
       const backlog = this.#queue.findBacklog(connection);
       if (backlog && (backlog.wait || backlog.calls.size > 0)) {
         this.#sendBacklog(connection, backlog);
       }
     }
-    // After a rebootstrap, only metadata shows whether the addresses still lead to the same cluster.
-    if (this.#cache.isBootstrapping && this.#cache.clusterId !== null) return;
     this.#queue.forEachGroup((route, calls) => {
       for (const call of calls) {
         const selected = this.#selector.select(listGroupNodes(route, this.#cache));

@@ -61,8 +61,6 @@ export class MetadataUpdater {
   readonly #redirects: RedirectMonitor;
   readonly #dispatcher: Dispatcher;
   readonly #api: MetadataApi;
-  /** Since when each of these nodes has returned the metadata of another cluster. */
-  readonly #foreignSinceMs = new Map<number, number>();
   #rebootstrapCount = 0;
   #nextRebootstrapMs = -Infinity;
   #triggerHeldUntilMs = -Infinity;
@@ -172,8 +170,7 @@ export class MetadataUpdater {
   }
 
   /** Counts a connection failure as a failed refresh if a refresh is waiting for a connection. */
-  handleDisconnect(nodeId: number, { reason, detail: { message, code } }: Disconnected): void {
-    if (reason !== "CLUSTER_MISMATCH") this.#foreignSinceMs.delete(nodeId);
+  handleDisconnect({ reason, detail: { message, code } }: Disconnected): void {
     if (this.#schedule.dueSinceMs === undefined) return;
     this.#failure = { message: `failed: ${message}`, lastFailure: reason, code };
     if (!this.#schedule.isDue) return;
@@ -253,11 +250,12 @@ export class MetadataUpdater {
   #checkForReplacement(sourceId: number, clusterId: string, detail: string): void {
     const { nowMs } = this.#engine;
     const { knownNodes, isBootstrapping } = this.#cache;
-    const sinceMs = this.#foreignSinceMs;
-    if (!sinceMs.has(sourceId)) sinceMs.set(sourceId, nowMs);
-    const getDurationMs = (id: number) => nowMs - (sinceMs.get(id) ?? nowMs);
+    this.#health.recordForeign(sourceId, nowMs);
+    const getDurationMs = (id: number) => nowMs - this.#health.getForeignSinceMs(id);
     // The bootstrap addresses may still lead to the cluster, at other addresses.
-    const hasNoNode = knownNodes.every(({ id }) => sinceMs.has(id) || this.#health.findFailure(id));
+    const hasNoNode = knownNodes.every(({ id }) =>
+      getDurationMs(id) >= 0 || this.#health.findFailure(id)
+    );
     if (!hasNoNode || !isBootstrapping && this.rebootstrap("no-node")) return;
     const isReplaced = getDurationMs(sourceId) >= REPLACED_AFTER_MS.some ||
       knownNodes.every(({ id }) => getDurationMs(id) >= REPLACED_AFTER_MS.all);
@@ -271,7 +269,7 @@ export class MetadataUpdater {
     const { isFull, commandId } = this.#schedule.inFlight!;
     const { isBootstrapping: wasBootstrapping, generation } = cache;
     this.#failure = undefined;
-    this.#foreignSinceMs.clear();
+    this.#health.forgetForeign();
     this.#rebootstrapCount = 0;
     this.#nextRebootstrapMs = Math.min(
       this.#nextRebootstrapMs,

@@ -15,10 +15,11 @@ export class NodeHealth {
   readonly #lastAttemptsMs = new Map<number, number>();
   readonly #failures = new Map<number, NodeFailure>();
   readonly #down = new Set<number>();
-  readonly #rejecting = new Set<number>();
+  readonly #failedFinally = new Set<number>();
   readonly #withBadMetadata = new Set<number>();
   readonly #unresponsive = new Set<number>();
-  /** `forget` leaves these, or each rebootstrap would allow more logins. */
+  // `forget` leaves these two, or each rebootstrap would start their time limits again.
+  readonly #foreignSinceMs = new Map<number, number>();
   readonly #refusals = new Refusals();
 
   /** Returns when the last connection attempt started. */
@@ -54,7 +55,13 @@ export class NodeHealth {
    * not tried again in the background, which could lock the account.
    */
   hasRejectedClient(nodeId: number): boolean {
-    return this.#rejecting.has(nodeId);
+    const reason = this.findFinalFailure(nodeId)?.reason;
+    return reason === "AUTH_FAILED" || reason === "SASL_UNSUPPORTED";
+  }
+
+  /** Returns the node's failure if it is final, and has occurred since the last call or refresh. */
+  findFinalFailure(nodeId: number): NodeFailure | undefined {
+    return this.#failedFinally.has(nodeId) ? this.findFailure(nodeId) : undefined;
   }
 
   /** Returns whether the node's last metadata was unusable or out of date. Others are asked first. */
@@ -65,6 +72,24 @@ export class NodeHealth {
   /** Returns whether a call has waited in vain for the node, and nothing has arrived from it since. */
   isUnresponsive(nodeId: number): boolean {
     return this.#unresponsive.has(nodeId);
+  }
+
+  /** Whether a node has returned another cluster's metadata since the last update. */
+  get hasForeignNode(): boolean {
+    return this.#foreignSinceMs.size > 0;
+  }
+
+  /** Returns since when the node has been returning another cluster's metadata, or `Infinity`. */
+  getForeignSinceMs(nodeId: number): number {
+    return this.#foreignSinceMs.get(nodeId) ?? Infinity;
+  }
+
+  recordForeign(nodeId: number, nowMs: number): void {
+    if (!this.#foreignSinceMs.has(nodeId)) this.#foreignSinceMs.set(nodeId, nowMs);
+  }
+
+  forgetForeign(): void {
+    this.#foreignSinceMs.clear();
   }
 
   recordUnresponsive(nodeId: number): void {
@@ -83,7 +108,7 @@ export class NodeHealth {
     this.recordResponse(nodeId);
     this.#refusals.recordReady(nodeId);
     this.#failures.delete(nodeId);
-    this.#rejecting.delete(nodeId);
+    this.#failedFinally.delete(nodeId);
     for (const id of this.#down) {
       // A bootstrap address of the wrong kind becomes ready before it fails. If that cleared the
       // others, two such addresses would never be reported as down.
@@ -96,9 +121,9 @@ export class NodeHealth {
     const isFinal = this.#refusals.recordFailure(nodeId, event, nowMs);
     this.#failures.set(nodeId, { reason, detail, isFinal });
     this.#down.add(nodeId);
-    const isRejection = reason === "AUTH_FAILED" || reason === "SASL_UNSUPPORTED";
-    if (isFinal && isRejection) this.#rejecting.add(nodeId);
-    else this.#rejecting.delete(nodeId);
+    if (reason !== "CLUSTER_MISMATCH") this.#foreignSinceMs.delete(nodeId);
+    if (isFinal) this.#failedFinally.add(nodeId);
+    else this.#failedFinally.delete(nodeId);
   }
 
   forgetBadMetadata(): void {
@@ -111,7 +136,7 @@ export class NodeHealth {
 
   /** Allows another login, because the application has made a new request. */
   forgetRejections(): void {
-    if (this.#rejecting.size > 0) this.#rejecting.clear();
+    if (this.#failedFinally.size > 0) this.#failedFinally.clear();
   }
 
   /** Drops everything about nodes that the cluster no longer has. */
@@ -120,7 +145,7 @@ export class NodeHealth {
       this.#lastAttemptsMs,
       this.#failures,
       this.#down,
-      this.#rejecting,
+      this.#failedFinally,
       this.#withBadMetadata,
       this.#unresponsive,
     ];

@@ -379,5 +379,9 @@ function frameSizeFailure(
       `the server responded with ${protocol}; ${advice}`,
     );
   }
-  return protocolFailure("TOO_LARGE", `received a frame larger than the limit of ${maxSize} bytes`);
+  const limit = maxSize === MAX_FIRST_FRAME_BYTES ? "" : " (receiveMaxFrameBytes)";
+  return protocolFailure(
+    "TOO_LARGE",
+    `received a frame larger than the limit of ${maxSize} bytes${limit}`,
+  );
 }

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
 import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
 import { FakeCluster, type FakeClusterOptions, memoryDial } from "../../../codec/testing/mod.ts";
-import { type Consumer, type Dialer, ErrorCode } from "../../../mod.ts";
+import { type Consumer, type Dialer, type Duplex, ErrorCode } from "../../../mod.ts";
 import { BOTH_CLIENTS, Deployment, getError } from "./kit.ts";
 
 const SASL = { sasl: { users: { app: "secret" } } };
@@ -75,6 +75,19 @@ describe("a login that has worked before", () => {
     });
   }
 
+  it("fails a refresh with the real cause if the certificate stays invalid", async () => {
+    const site = new Deployment();
+    const dialer = {
+      open: memoryDial(site.kafka.brokers, { clock: site.clock }),
+      secure: (duplex: Duplex) => Promise.resolve(duplex),
+    };
+    const client = await site.connectCluster({ dialer, tls: true });
+    await site.clock.run(client.call(ListGroups, {}));
+    dialer.secure = () => Promise.reject({ reason: "TLS_IDENTITY", code: "CERT_HAS_EXPIRED" });
+    site.kafka.broker(1).disconnect();
+    expect((await getError(site.clock.run(client.refreshMetadata()))).reason).toBe("TLS_IDENTITY");
+  });
+
   it("fails no record if it is refused for 3 seconds", async () => {
     const site = new Deployment(SASL);
     const producer = await site.connectProducer(LOGIN);
@@ -133,7 +146,7 @@ it("a broker's limit on new connections is not blamed on the credentials", async
 
 const BROKER_AGES: Record<string, FakeClusterOptions> = {
   "that check their identity (KIP-1242)": {},
-  "that do not": { versions: { ApiVersions: { max: 4 } } },
+  "that do not": { versions: { ApiVersions: { max: 4 }, Produce: { max: 11 } } },
 };
 
 for (const [age, options] of Object.entries(BROKER_AGES)) {
@@ -173,8 +186,24 @@ for (const [age, options] of Object.entries(BROKER_AGES)) {
       });
     }
 
-    it("ends a producer", async () => {
-      const { site, other, dialer, takeOver } = createSites();
+    it("ends a loop whose connections are redirected", async () => {
+      const { site, dialer, takeOver } = createSites();
+      const redirector = (
+        { host }: { host: string },
+      ) => ({ type: "to", host: `tunnel.${host}` } as const);
+      const tunnel: Dialer["open"] = (target, signal) =>
+        dialer({ ...target, host: target.host.replace("tunnel.", "") }, signal);
+      const loop = read(
+        await site.connectConsumer({ dialer: tunnel, redirector }),
+      );
+      await site.clock.advance(1_000);
+      takeOver(1, 2);
+      await site.clock.advance(30_000);
+      expect(loop).toMatchObject({ values: [], error: { reason: "CLUSTER_MISMATCH" } });
+    });
+
+    it("ends an idle producer", async () => {
+      const { site, dialer, takeOver } = createSites();
       const producer = await site.connectProducer({ dialer });
       await site.clock.run(producer.send(RECORD));
       takeOver(1, 2);
@@ -185,7 +214,6 @@ for (const [age, options] of Object.entries(BROKER_AGES)) {
         expect(error.reason).toBe("CLUSTER_MISMATCH");
       }
       expect(site.clock.nowMs() - startMs).toBeLessThan(20_000);
-      expect(await other.readRecords("t")).toHaveLength(2);
     });
 
     it("fails calls and refreshes before their timeout, and is sent none of the calls", async () => {
