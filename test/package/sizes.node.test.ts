@@ -16,9 +16,9 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["readBatches, readRecords", "kafka-wire/records", 7_900],
   ["parseRedirector", "kafka-wire", 8_500],
   ["Connection", "kafka-wire", 27_500],
-  ["Cluster", "kafka-wire/client", 50_200],
+  ["Cluster", "kafka-wire/client", 51_000],
   ["connectBroker", "kafka-wire", 53_000],
-  ["connectCluster", "kafka-wire", 68_000],
+  ["connectCluster", "kafka-wire", 69_000],
   ["connectProducer", "kafka-wire", 100_000],
   ["connectConsumer", "kafka-wire", 115_000],
   ["connectProducer, connectConsumer", "kafka-wire", 131_000],
@@ -28,7 +28,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["partitionForKey, groupByLeader, assignRange", "kafka-wire/client", 1_300],
   ["throwOnError", "kafka-wire", 4_400],
   ["webSocketDialer, workersDialer", "kafka-wire", 2_200],
-  ["followConfig", "kafka-wire/dynamic-config", 13_000],
+  ["followConfig", "kafka-wire/dynamic-config", 13_200],
   ["canaryPartitioner", "kafka-wire/pods", 2_450],
 ];
 

@@ -299,7 +299,7 @@ class ConsumerImpl {
   #closeIfComplete(): boolean {
     const isComplete = this.#rebalancer.isSettled && this.#delivery.isIdle &&
       [...this.#assignment].every(({ isComplete }) => isComplete);
-    if (isComplete) queueMicrotask(() => void this.#close(DEFAULT_CLOSE_TIMEOUT_MS));
+    if (isComplete) void Promise.resolve().then(() => this.#close(DEFAULT_CLOSE_TIMEOUT_MS));
     return isComplete;
   }
 
