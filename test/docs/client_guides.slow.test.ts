@@ -78,7 +78,7 @@ describeGuide("docs/guide/producing.md", {
     section.examples.push(section.examples[0]!);
     const producer = await section.connectProducer({ deliveryTimeoutMs: 2_000 });
     await section.run({ producer, value: new Uint8Array(2 << 20) });
-    section.kafka.injectFault({ kind: "silence", api: "Produce" });
+    section.kafka.injectFault({ kind: "silence", api: "Produce", times: Infinity });
     await section.run({ producer, value: "paid" });
     expect(section.lines)
       .toEqual(["Not written: RECORD_TOO_LARGE", "Possibly written: DELIVERY_TIMEOUT"]);
