@@ -8,9 +8,10 @@ import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.
 import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
 import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { UnregisterBroker } from "../../codec/protocol/messages/unregister-broker.ts";
-import { readBatches } from "../../codec/protocol/records/mod.ts";
+import { encodePlainBatch, readBatches } from "../../codec/protocol/records/mod.ts";
 import {
   type FakeBroker,
   FakeCluster,
@@ -483,3 +484,19 @@ function createClientSetup(kafka: FakeCluster) {
   const { host, port } = kafka.brokers[0]!;
   return [clock, { host, port, clock, seed: 1 }] as const;
 }
+
+describe("ListOffsets", () => {
+  it("ignores the isolation level for a replica, and a follower responds only to replica ID -2", () => {
+    const kafka = new FakeCluster({ brokers: 3, topics: [{ name: "a", assignments: [[1, 2]] }] });
+    const producer = { producerId: 1n, producerEpoch: 0, baseSequence: 0, isTransactional: true };
+    const batch = encodePlainBatch({ records: [{ timestamp: 0n }], ...producer });
+    kafka.topic("a")!.partitions[0]!.log.append(batch);
+    const topics = [{ name: "a", partitions: [{ partitionIndex: 0, timestamp: -1n }] }];
+    const getEndOffsets = (replicaId: number) =>
+      kafka.brokers.map((broker) =>
+        call(broker, ListOffsets, { replicaId, isolationLevel: 1, topics })
+          .topics[0]!.partitions[0]!.offset
+      );
+    expect([-1, 2, -2].map(getEndOffsets)).toEqual([[0n, -1n, -1n], [1n, -1n, -1n], [1n, 1n, -1n]]);
+  });
+});

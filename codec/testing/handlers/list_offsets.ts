@@ -20,6 +20,8 @@ const FIRST_VERSIONS = new Map<bigint, number>([
   [OffsetSpec.LATEST_TIERED, 9],
   [OffsetSpec.EARLIEST_PENDING_UPLOAD, 11],
 ]);
+/** The replica IDs of a consumer, and of a tool that can query any replica. */
+const ReplicaId = { CONSUMER: -1, DEBUGGING: -2 } as const;
 const NOT_FOUND = { offset: -1n, timestamp: -1n };
 
 export const listOffsetsHandler: ApiHandler = defineHandler(
@@ -37,13 +39,14 @@ export const listOffsetsHandler: ApiHandler = defineHandler(
           { name },
           partitionIndex,
           currentLeaderEpoch,
+          request.replicaId === ReplicaId.DEBUGGING,
         );
         if (isRepeated(partitionIndex)) {
           return { partitionIndex, errorCode: ErrorCode.INVALID_REQUEST };
         }
         if (!partition) return { partitionIndex, errorCode };
         if (reader.isExhausted) return { partitionIndex, errorCode: ErrorCode.REQUEST_TIMED_OUT };
-        const result = findOffset(partition.log, timestamp, request.isolationLevel, reader);
+        const result = findOffset(partition.log, timestamp, request, reader);
         const hasEpoch = context.apiVersion >= FIRST_LEADER_EPOCH_VERSION && result.offset >= 0n;
         // The latest offset has the current epoch, even if it is the last stable offset.
         const recordEpoch = timestamp === OffsetSpec.LATEST
@@ -69,11 +72,12 @@ function mergeTopics({ topics }: ListOffsetsRequest) {
 function findOffset(
   log: PartitionLog,
   timestamp: bigint,
-  isolationLevel: number,
+  { replicaId, isolationLevel }: ListOffsetsRequest,
   reader: BatchReader,
 ): { offset: bigint; timestamp: bigint } {
   const isReadCommitted = isolationLevel === IsolationLevel.READ_COMMITTED;
-  const endOffset = isReadCommitted ? log.lastStableOffset : log.highWatermark;
+  const consumerEndOffset = isReadCommitted ? log.lastStableOffset : log.highWatermark;
+  const endOffset = replicaId === ReplicaId.CONSUMER ? consumerEndOffset : log.endOffset;
   if (timestamp === OffsetSpec.LATEST) return { offset: endOffset, timestamp: -1n };
   if (timestamp === OffsetSpec.EARLIEST || timestamp === OffsetSpec.EARLIEST_LOCAL) {
     return { offset: log.startOffset, timestamp: -1n };

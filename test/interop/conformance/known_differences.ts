@@ -63,6 +63,13 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     guide: "CreateTopics returns no topic ID with `validateOnly`",
   },
   {
+    fields: ["offset", "timestamp", "leaderEpoch"].map((it) =>
+      `ListOffsets.topics.partitions.${it}`
+    ),
+    scenario: "lists the largest timestamp after its record was deleted",
+    guide: "`MAX_TIMESTAMP` never finds a deleted record",
+  },
+  {
     fields: ["Fetch.sessionId"],
     scenario: "handles a request for a fetch session",
     guide: "There are no fetch sessions",

@@ -17,6 +17,7 @@ import {
 } from "../../../codec/protocol/records/mod.ts";
 import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
 import { eventually } from "../eventually.ts";
+import { Producer } from "./helpers/producer.ts";
 import { createBatch, FIRST_TIMESTAMP, Topic } from "./helpers/topic.ts";
 import { listVersions, type Scenarios, type Side } from "./side.ts";
 
@@ -237,6 +238,31 @@ export const followerScenarios: Scenarios = {
       await side.fails("NOT_LEADER_OR_FOLLOWER", other!.fetch({}, version));
     }
     await side.fails("OFFSET_OUT_OF_RANGE", follower!.fetch({ fetchOffset: 3n }));
+  },
+
+  async "lists offsets for a replica and for a debugging tool"(side) {
+    const [leader, follower, other] = await createReplicated(side, 2);
+    await leader!.produce(createBatch(2));
+    await (await Producer.start(side, leader!, 2)).send(0);
+    await eventually(async () => expect((await readLog(side.broker(2), follower!)).length).toBe(2));
+    for (const timestamp of [OffsetSpec.LATEST, OffsetSpec.EARLIEST, FIRST_TIMESTAMP + 5n]) {
+      for (const replicaId of [-2, -1, 2]) {
+        const options = { replicaId, isolationLevel: IsolationLevel.READ_COMMITTED };
+        await leader!.listOffset(timestamp, options);
+        const error = "NOT_LEADER_OR_FOLLOWER";
+        await side.fails(replicaId === -2 ? [] : error, follower!.listOffset(timestamp, options));
+        await side.fails(error, other!.listOffset(timestamp, options));
+      }
+    }
+  },
+
+  async "lists the largest timestamp after its record was deleted"(side) {
+    const topic = (await createReplicated(side, 2))[0]!;
+    for (const count of [3, 1, 2]) await topic.produce(createBatch(count));
+    for (const offset of [2n, 3n, 5n, 6n]) {
+      await topic.deleteRecords(offset);
+      await topic.listOffset(OffsetSpec.MAX_TIMESTAMP);
+    }
   },
 
   async "redirects a consumer to the follower in its rack"(side) {

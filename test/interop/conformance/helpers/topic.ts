@@ -128,12 +128,12 @@ export class Topic {
 
   listOffset(
     timestamp: bigint,
-    { partitionIndex = 0, currentLeaderEpoch = -1, isolationLevel = 0 } = {},
+    { partitionIndex = 0, currentLeaderEpoch = -1, isolationLevel = 0, replicaId = -1 } = {},
     version?: number,
   ): Promise<ListOffsetsResponse> {
     const partitions = [{ partitionIndex, currentLeaderEpoch, timestamp }];
     const topics = [{ name: this.name, partitions }];
-    const request = { replicaId: -1, isolationLevel, topics, timeoutMs: 30_000 };
+    const request = { replicaId, isolationLevel, topics, timeoutMs: 30_000 };
     return this.#side.call(ListOffsets, request, version);
   }
 
