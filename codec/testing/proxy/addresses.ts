@@ -51,15 +51,18 @@ function isStruct(value: unknown): boolean {
 }
 
 /**
- * Removes the unknown tagged fields that contain one of the hosts, and returns whether there were any.
+ * Removes the unknown tagged fields that contain a broker's host, and returns whether there were any.
  * Kafka has added addresses in tagged fields before (KIP-951), and clients work without them.
  */
-export function removeUnknownAddresses({ unknown }: AddressFields, hosts: Set<string>): boolean {
+export function removeUnknownAddresses(
+  { unknown }: AddressFields,
+  brokers: readonly Endpoint[],
+): boolean {
   let hasChanged = false;
   for (const struct of unknown) {
     const kept = struct.unknownTaggedFields.filter(({ data }) => {
       const text = new TextDecoder().decode(data);
-      return ![...hosts].some((host) => host !== "" && text.includes(host));
+      return !brokers.some(({ host }) => host !== "" && text.includes(host));
     });
     hasChanged ||= kept.length < struct.unknownTaggedFields.length;
     struct.unknownTaggedFields = kept;

@@ -6,13 +6,15 @@
 // ApiVersions request is discarded, because a SASL listener accepts only one before the client's own
 // login.
 
+import { ClientError } from "../../client/client_error.ts";
 import { Connection } from "../../client/connection/connection.ts";
 import type { ConnectionEvent } from "../../client/connection/effects.ts";
+import { FAILURE_POLICIES } from "../../client/connection/failure.ts";
 import type { ConnectionInput } from "../../client/connection/inputs.ts";
 import { CONNECTION_OPTIONS } from "../../client/connection/settings.ts";
 import type { Dialer, DialTarget, Duplex } from "../../client/dialers/dialer.ts";
 import { pushDuplex, type PushEvents } from "../../client/dialers/push_duplex.ts";
-import type { FailureReason } from "../../client/machine/failure.ts";
+import { formatAddress } from "../../client/machine/address.ts";
 import type { BrokerOptions } from "../../client/promises/broker_client.ts";
 import { Driver } from "../../client/promises/driver.ts";
 import { type Failure, rejectOperation } from "../../client/promises/errors.ts";
@@ -26,13 +28,8 @@ export type LinkTarget = Pick<
   "host" | "port" | "nodeId" | "rack" | "pod" | "purpose"
 >;
 
-/** The failures after which another address of the host, or another redirect target, may work. */
-const ADDRESS_FAILURES: readonly FailureReason[] = [
-  "DNS_FAILED",
-  "CONNECT_REFUSED",
-  "UNREACHABLE",
-  "CONNECT_TIMEOUT",
-];
+/** While a write is blocked, the client is not read, so its disconnect would go unnoticed. */
+const WRITE_TIMEOUT_MS = 300_000;
 
 /** Far from the IDs that a client uses. Wireshark decodes the wrong API if an ID is repeated. */
 const FIRST_LOGIN_CORRELATION_ID = 1_000_000_000;
@@ -47,6 +44,7 @@ export class BrokerLink {
   readonly #connection: Connection;
   readonly #config: ClientConfig;
   readonly #driver: Driver<ConnectionInput, ConnectionEvent>;
+  readonly #address: string;
   readonly #usesTlsUpgrade: boolean;
   /** The hosts that did not resolve and the addresses that were dialled, to try each only once. */
   readonly #tried = new Set<string>();
@@ -69,6 +67,7 @@ export class BrokerLink {
     connection.skipToCorrelationId(FIRST_LOGIN_CORRELATION_ID);
     this.#connection = connection;
     this.#config = config;
+    this.#address = formatAddress(options);
     this.#usesTlsUpgrade = Boolean(options.tls && config.dialer.secure);
     const isSettingUp = () => this.#setup !== undefined;
     this.#driver = new Driver<ConnectionInput, ConnectionEvent>(
@@ -118,14 +117,25 @@ export class BrokerLink {
     return this.#reader.read();
   }
 
-  /** Resolves when the socket has accepted the bytes. */
-  write(bytes: Uint8Array): Promise<void> {
-    return this.#writer.write(bytes);
+  /**
+   * Resolves when the socket has accepted the bytes, or has failed, which `read` reports.
+   *
+   * @throws {ClientError} If the broker has stopped reading.
+   */
+  write(bytes: Uint8Array): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      const timer = setTimeout(() => {
+        const message = `Closed a connection to ${this.#address}: the broker has not read a ` +
+          `request for ${WRITE_TIMEOUT_MS} ms.`;
+        reject(new ClientError(message, { reason: "REQUEST_TIMEOUT" }));
+      }, WRITE_TIMEOUT_MS);
+      this.#writer.write(bytes).then(resolve, resolve).then(() => clearTimeout(timer));
+    });
   }
 
   /** Ends the direction to the broker. Its responses can still be read. */
-  end(): Promise<void> {
-    return this.#writer.close();
+  end(): void {
+    this.#writer.close().catch(() => {});
   }
 
   /** Releases the socket at once. It can be called at any time. */
@@ -155,7 +165,9 @@ export class BrokerLink {
     const { reason, phase, detail: { message: why, ...details } } = event;
     const failure = this.#lastFailure = { reason, phase, why, ...details };
     const isRepeated = reason === "DNS_FAILED" && !this.#markTried(why);
-    if (isRepeated || !ADDRESS_FAILURES.includes(reason)) this.#fail(failure);
+    // A renewal belongs to its socket, so no other address can help it.
+    const isFinal = phase === "ready" || FAILURE_POLICIES[reason].nextAddress === "never";
+    if (isRepeated || isFinal) this.#fail(failure);
   }
 
   /** Returns `false` if this has been tried before. */
@@ -169,7 +181,8 @@ export class BrokerLink {
 
   #wrapDialer(dialer: Dialer, checkAddress?: (target: DialTarget) => void): Dialer {
     return {
-      resolve: (host, family, signal) => dialer.resolve!(host, family, signal),
+      // A hosts file can list an address twice, which would look like the end of the list.
+      resolve: async (...query) => [...new Set(await dialer.resolve!(...query))],
       open: async (target, signal) => {
         if (!this.#markTried(`${target.address ?? target.host} ${target.port}`)) {
           this.#fail(this.#lastFailure!);

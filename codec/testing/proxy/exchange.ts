@@ -2,7 +2,13 @@
 
 import type { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { Api, ServerApi } from "../../protocol/wire/mod.ts";
-import { createResponse, readRequest, readResponse, type Request } from "./messages.ts";
+import {
+  createResponse,
+  decodeRequest,
+  readRequest,
+  readResponse,
+  type Request,
+} from "./messages.ts";
 
 /**
  * A request on its way to a broker, or a response on its way back, as the `intercept` hook of
@@ -52,11 +58,12 @@ export function interceptRequest(
   interception: Interception,
   request: Request,
 ): Promise<"drop" | "close" | Request | { readonly response: Uint8Array }> {
-  const { api, frame, encode } = request;
+  const { api, frame } = request;
   return callHook(interception, createExchange(interception, request, undefined), (exchange) => {
     if (exchange.response) return { response: createResponse(request, exchange.response) };
-    const encodeOriginal = () => encode(readRequest(api, frame).body);
-    return readRequest(api, chooseFrame(frame, encode(exchange.request), encodeOriginal));
+    const { body, encode } = decodeRequest(api, frame);
+    const chosen = chooseFrame(frame, encode(exchange.request), () => encode(body));
+    return chosen === frame ? request : readRequest(api, chosen);
   });
 }
 
@@ -77,9 +84,10 @@ export function interceptResponse(
 
 function createExchange(
   { connection, nodeId }: Interception,
-  { api, version, header, body }: Request,
+  { api, version, frame }: Request,
   response: object | undefined,
 ): ProxyExchange {
+  const { header, body } = decodeRequest(api, frame);
   return {
     direction: response ? "response" : "request",
     api: api.name as keyof typeof ApiKey,

@@ -1,6 +1,6 @@
 // Reads and writes the frames that pass through the proxy, with the codecs of every API.
 
-import { LENIENT_DECODING } from "../../client/connection/calls.ts";
+import { hasResponse, LENIENT_DECODING } from "../../client/connection/calls.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
 import {
@@ -21,17 +21,18 @@ import { type Api, DecodeError, type ServerApi } from "../../protocol/wire/mod.t
 export type ProxyApi = Api<object, object> & ServerApi<object, object>;
 
 /** A decoded frame. `encode` returns a frame with the same header and another body. */
-export interface Message {
-  readonly header: object;
+export interface Message<Header = object> {
+  readonly header: Header;
   readonly body: object;
   encode(body: object): Uint8Array;
 }
 
-/** A request, with what is needed to read its response. */
-export interface Request extends Message {
-  readonly header: RequestHeader;
+/** What is kept of a request. Its decoded form can take 64 times the memory of the frame. */
+export interface Request {
   readonly api: ProxyApi;
   readonly version: number;
+  readonly correlationId: number;
+  readonly hasResponse: boolean;
   readonly frame: Uint8Array;
 }
 
@@ -58,10 +59,17 @@ export function findSupportedApi(apiKey: number, version: number): ProxyApi | un
 
 /** @throws {DecodeError} If the frame is malformed. */
 export function readRequest(api: ProxyApi, frame: Uint8Array): Request {
+  const { header: { requestApiVersion: version, correlationId }, body } = decodeRequest(api, frame);
+  // A view would keep the whole chunk alive in which the frame arrived.
+  if (frame.length < frame.buffer.byteLength) frame = frame.slice();
+  return { api, version, correlationId, hasResponse: hasResponse(api, body), frame };
+}
+
+/** @throws {DecodeError} If the frame is malformed. */
+export function decodeRequest(api: ProxyApi, frame: Uint8Array): Message<RequestHeader> {
   const { header, body } = decodeRequestFrame(api, frame, LENIENT_DECODING);
-  const version = header.requestApiVersion;
-  const encode = (body: object) => encodeRequestFrame(api, header, body, version);
-  return { api, version, frame, header, body, encode };
+  const encode = (body: object) => encodeRequestFrame(api, header, body, header.requestApiVersion);
+  return { header, body, encode };
 }
 
 /** @throws {DecodeError} If the frame is malformed. */
@@ -84,8 +92,8 @@ export function readResponse(
 }
 
 /** Returns a frame that responds to the request. */
-export function createResponse({ api, version, header }: Request, body: object): Uint8Array {
-  return encodeResponseFrame(api, { correlationId: header.correlationId }, body, version);
+export function createResponse({ api, version, correlationId }: Request, body: object): Uint8Array {
+  return encodeResponseFrame(api, { correlationId }, body, version);
 }
 
 /**

@@ -5,7 +5,6 @@
 // ignored: the loop that reads from that side ends the connection, after the messages that are left.
 
 import { ClientError } from "../../client/client_error.ts";
-import { hasResponse } from "../../client/connection/calls.ts";
 import { tlsAlertFailure } from "../../client/connection/failure.ts";
 import type { Duplex } from "../../client/dialers/dialer.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
@@ -85,7 +84,7 @@ export class Relay {
     const requests = this.#forwardRequests().then((action) => {
       if (action === "close") return;
       // Closing a socket with unread responses resets it, which would discard the last requests.
-      this.#broker.end().catch(ignore);
+      this.#broker.end();
       this.linger();
       return stopped;
     }, (error) => this.#explain(error, "client"));
@@ -108,7 +107,7 @@ export class Relay {
 
   async #forwardRequests(): Promise<"close" | undefined> {
     for await (const frame of this.#readFrames(this.#client.readable.getReader())) {
-      if (this.#isRawToken(frame)) await this.#broker.write(frame).catch(ignore);
+      if (this.#isRawToken(frame)) await this.#broker.write(frame);
       else if (await this.#forwardRequest(frame) === "close") return "close";
       await this.#waitForResponses(MAX_IN_FLIGHT_BYTES);
     }
@@ -150,18 +149,18 @@ export class Relay {
     if (request === "drop") return;
     if (request === "close") return request;
     if ("response" in request) {
-      if (!hasResponse(api, received.body)) return;
+      if (!received.hasResponse) return;
       return this.#respond(await this.#rewrite(received, request.response));
     }
     if (this.#broker.isLoginDue) {
       await this.#waitForResponses(0);
       await this.#broker.renewLogin();
     }
-    if (hasResponse(api, request.body)) {
+    if (request.hasResponse) {
       this.#inFlight.push(request);
       this.#inFlightBytes += measure(request);
     } else this.#lastOneWayId = correlationId;
-    await this.#broker.write(request.frame).catch(ignore);
+    await this.#broker.write(request.frame);
   }
 
   /** Sends a response of the proxy's own, in its turn. */
@@ -182,7 +181,7 @@ export class Relay {
       const [request] = this.#inFlight;
       if (!request && this.#rawTokens !== "none") {
         await this.#toClient.write(frame).catch(ignore);
-      } else if (peekResponseFrame(frame).correlationId === request?.header.correlationId) {
+      } else if (peekResponseFrame(frame).correlationId === request?.correlationId) {
         const result = interception ? await interceptResponse(interception, request, frame) : frame;
         if (result === "close") return;
         if (result !== "drop") {
@@ -232,7 +231,8 @@ export class Relay {
   #explain(error: unknown, sender: "client" | "broker"): never {
     if (!(error instanceof DecodeError)) throw error;
     let advice = "";
-    if (error.reason === "limit") advice = ". If that size is right, increase receiveMaxFrameBytes";
+    const isTooLarge = error.message.includes("expected frame of at most");
+    if (isTooLarge) advice = ". If that size is right, increase receiveMaxFrameBytes";
     if (error.reason === "not-kafka" && sender === "broker") advice = ". Check the tls option";
     if (error.reason === "not-kafka" && sender === "client") {
       advice = ". A client must connect to the proxy without TLS";

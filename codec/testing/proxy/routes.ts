@@ -28,12 +28,10 @@ export interface ListenOptions {
 export class Routes {
   readonly #listeners = new TcpListeners();
   readonly #options: ListenOptions;
-  /** The key has the node ID, because redirect rules can separate brokers with the same address. */
+  /** In the order in which they were last advertised. */
   readonly #routes = new Map<string, Route>();
   readonly #byPort = new Map<number, Route>();
-  readonly #brokerHosts: Set<string>;
-  /** These are never opened. On the same machine, a broker that is down will need its port again. */
-  readonly #brokerPorts: Set<number>;
+  readonly #bootstrapServers: readonly Endpoint[];
   readonly #ownAddresses = new Set<string>();
   #lastPort: number;
   #opening: Promise<unknown> = Promise.resolve();
@@ -47,8 +45,7 @@ export class Routes {
   ) {
     this.#options = options;
     this.#lastPort = options.port;
-    this.#brokerHosts = new Set(bootstrapServers.map(({ host }) => host));
-    this.#brokerPorts = new Set(bootstrapServers.map(({ port }) => port));
+    this.#bootstrapServers = bootstrapServers;
     const servers = bootstrapServers.map((it) => ({ ...it, purpose: "bootstrap" } as const));
     this.#listeners.onConnection = (socket, { port }) => {
       this.#ownAddresses.add(toKey(socket.localAddress ?? "", port));
@@ -69,11 +66,17 @@ export class Routes {
     const fields = findAddressFields({ header, body });
     // In order of node ID, the brokers get the same ports after a restart of the proxy.
     const known = fields.known.sort((a, b) => (a.broker.nodeId ?? 0) - (b.broker.nodeId ?? 0));
-    const ports = await Promise.all(known.map(async ({ broker }) => await this.#findPort(broker)));
+    const keys = new Set(known.map(({ broker }) => toRouteKey(broker)));
+    if (keys.size > MAX_BROKERS) throw new Error(`It has more than ${MAX_BROKERS} addresses.`);
+    for (const key of keys) {
+      const route = this.#routes.get(key);
+      if (route && this.#routes.delete(key)) this.#routes.set(key, route);
+    }
+    const ports = await Promise.all(known.map(({ broker }) => this.#findPort(broker)));
     known.forEach(({ struct }, i) => {
       Object.assign(struct, { host: this.#options.advertisedHost, port: ports[i] });
     });
-    return removeUnknownAddresses(fields, this.#brokerHosts) || known.length > 0;
+    return removeUnknownAddresses(fields, this.#listBrokers()) || known.length > 0;
   }
 
   /** Throws if a connection to the target would arrive at the proxy again. */
@@ -93,33 +96,38 @@ export class Routes {
     await this.#listeners.close();
   }
 
+  #listBrokers(): readonly Endpoint[] {
+    return [...this.#bootstrapServers, ...[...this.#routes.values()].map(({ broker }) => broker)];
+  }
+
   #findPort(broker: AdvertisedBroker): Promise<number> {
-    const key = `${broker.nodeId} ${broker.host} ${broker.port}`;
+    const key = toRouteKey(broker);
     const existing = this.#routes.get(key);
     if (existing) {
       existing.broker = { ...existing.broker, ...broker };
       return existing.port;
     }
-    if (this.#routes.size >= MAX_BROKERS) {
-      throw new Error(`The cluster has advertised more than ${MAX_BROKERS} addresses.`);
-    }
-    const route = { broker, port: this.#opening.then(() => this.#openBrokerPort()) };
+    // Brokers that restart at new addresses would use up the ports, so the oldest is passed on.
+    const [oldest] = this.#routes.size >= MAX_BROKERS ? this.#routes : [];
+    if (oldest) this.#routes.delete(oldest[0]);
+    const port = this.#opening.then(() => oldest?.[1].port ?? this.#openBrokerPort());
+    const route = { broker, port };
     this.#opening = route.port.then(
       (port) => this.#byPort.set(port, route),
       () => this.#routes.delete(key),
     );
     this.#routes.set(key, route);
-    this.#brokerHosts.add(broker.host);
-    this.#brokerPorts.add(broker.port);
     return route.port;
   }
 
   async #openBrokerPort(): Promise<number> {
     if (this.#isClosed) throw new Error("The proxy is closed.");
     while (this.#options.port !== 0 && this.#lastPort < MAX_PORT) {
-      if (this.#brokerPorts.has(++this.#lastPort)) continue;
+      const next = ++this.#lastPort;
+      // On the same machine, a broker that is down will need its port again.
+      if (this.#listBrokers().some(({ port }) => port === next)) continue;
       try {
-        return await this.#listen(this.#lastPort);
+        return await this.#listen(next);
       } catch (error) {
         if (Object(Object(error).cause).code !== "EADDRINUSE") throw error;
       }
@@ -132,6 +140,11 @@ export class Routes {
     this.#ownAddresses.add(toKey(address.host, address.port));
     return address.port;
   }
+}
+
+/** The key has the node ID, because redirect rules can separate brokers with the same address. */
+function toRouteKey({ nodeId, host, port }: AdvertisedBroker): string {
+  return `${nodeId} ${host} ${port}`;
 }
 
 /** A server on all addresses also receives the connections to the loopback address. */

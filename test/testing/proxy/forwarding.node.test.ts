@@ -1,7 +1,10 @@
 // Tests what the proxy forwards, changes and rejects, with a client and a broker that are scripted.
 
 import { createHash } from "node:crypto";
+import process from "node:process";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { ApiKey, ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import * as messages from "../../../codec/protocol/catalog/mod.ts";
@@ -14,7 +17,15 @@ import {
 import { startProxy } from "../../../codec/testing/mod.ts";
 import { goldenFrames } from "../../support/golden.ts";
 import { findFreeEndpoint, Listener, Peer } from "../../support/sockets.ts";
-import { exchange, request, response, startHarness, toEndpoint, toFrame } from "./harness.ts";
+import {
+  exchange,
+  request,
+  response,
+  shortenTimers,
+  startHarness,
+  toEndpoint,
+  toFrame,
+} from "./harness.ts";
 
 const { ApiVersions, ApiVersionsServer, Fetch, FetchServer, Metadata, Produce } = messages;
 const MIB = 1 << 20;
@@ -130,6 +141,25 @@ describe("the proxy", () => {
     for (const id of [1, 2, 3]) expect(await broker.readFrame()).toEqual(request(id));
     broker.send(response(1), response(2), response(3));
     for (const id of [1, 2, 3]) expect(await client.readFrame()).toEqual(response(id));
+  });
+
+  it("gives a port to a broker that has moved more often than there are ports", async () => {
+    const { connect, listener, errors } = await startHarness();
+    const connection = await connect();
+    const advertise = async (...brokers: { nodeId: number; host: string; port: number }[]) => {
+      const [, frame] = await exchange(connection, request(1), response(1, { brokers }));
+      return readMetadata(frame).brokers.map(({ port }) => port);
+    };
+    const stable = { nodeId: 1, host: "stable", port: 1 };
+    const [stablePort] = await advertise(stable);
+    await advertise(
+      ...Array.from({ length: 999 }, (_, i) => ({ nodeId: 2, host: `b${i}`, port: 1 })),
+    );
+    const ports = await advertise({ nodeId: 0, ...listener.endpoint }, stable);
+    expect([ports[1], new Set(ports).size, errors]).toEqual([stablePort, 2, []]);
+    expect((await exchange(await connect(ports[0]), request(2), response(2)))[1]).toEqual(
+      response(2),
+    );
   });
 
   it("expects no response to acks=0, and discards one that a broker sends anyway", async () => {
@@ -319,6 +349,16 @@ describe("the proxy closes only the affected connection, and reports why,", () =
     expect(errors[0]).not.toMatch(/1,?752,?526,?45/);
   });
 
+  it("if a request exceeds a limit of the decoder, without advising a larger frame", async () => {
+    const { connect, errors } = await startHarness();
+    const [client] = await connect();
+    const unknownTaggedFields = [{ tag: 99, data: new Uint8Array(200_000) }];
+    const message = { topics: null, unknownTaggedFields };
+    client.send(encodeRequestFrame(Metadata, { correlationId: 1 }, message, 12));
+    expect(await client.readFrame()).toBeUndefined();
+    expect(errors).toEqual([expect.not.stringContaining("receiveMaxFrameBytes")]);
+  });
+
   it("if a response has more brokers than it has ports for", async () => {
     const { connect, errors } = await startHarness();
     const brokers = Array.from({ length: 1_001 }, (_, nodeId) => ({ nodeId, host: "b", port: 1 }));
@@ -326,6 +366,9 @@ describe("the proxy closes only the affected connection, and reports why,", () =
     expect([frame, errors]).toEqual([undefined, [
       expect.stringContaining("more than 1000 addresses"),
     ]]);
+    const healthy = response(1, { brokers: [{ nodeId: 1, host: "other", port: 1 }] });
+    const [, next] = await exchange(await connect(), request(1), healthy);
+    expect(readMetadata(next).brokers).toMatchObject([{ host: "127.0.0.1" }]);
   });
 });
 
@@ -348,7 +391,7 @@ describe("when a broker cannot be reached, the proxy", () => {
       dialer: {
         resolve: (host) =>
           host === "two"
-            ? Promise.resolve(["10.0.0.1", "10.0.0.2"])
+            ? Promise.resolve(["10.0.0.1", "10.0.0.1", "10.0.0.2"])
             : Promise.reject({ code: "ENOTFOUND" }),
         open({ address, port }) {
           dialled.push(`${address}:${port}`);
@@ -359,6 +402,26 @@ describe("when a broker cannot be reached, the proxy", () => {
     expect(dialled.sort()).toEqual(["10.0.0.1:2", "10.0.0.1:3", "10.0.0.2:2", "10.0.0.2:3"]);
     expect(errors).toEqual([expect.stringMatching(/^Cannot connect.*: bootstrap server b:1\b/)]);
   });
+
+  for (const [what, code] of [["resets the connection", "ECONNRESET"], ["is silent", undefined]]) {
+    it(`tries the next address if one ${what} during the TLS handshake`, async () => {
+      const dialled: unknown[] = [];
+      await getErrors({
+        bootstrapServers: "b:1",
+        tls: true,
+        socketConnectionSetupTimeoutMs: 100,
+        dialer: {
+          resolve: () => Promise.resolve(["10.0.0.1", "10.0.0.2"]),
+          open({ address }) {
+            dialled.push(address);
+            return Promise.resolve(new TransformStream());
+          },
+          secure: () => code ? Promise.reject({ code }) : new Promise(() => {}),
+        },
+      });
+      expect(dialled).toEqual(["10.0.0.1", "10.0.0.2"]);
+    });
+  }
 
   it("applies the connect timeout", async () => {
     const errors = await getErrors({ connectTimeoutMs: 20, dialer: () => new Promise(() => {}) });
@@ -444,6 +507,32 @@ describe("a slow side slows the other, and loses nothing:", () => {
       expect(digest(await broker.readFrame())).toBe(digest(produce(id, 0, MIB)));
     }
   });
+
+  it("a broker that does not read for five minutes loses its connection", async () => {
+    const { connect, errors } = await startHarness();
+    const [client, broker] = await connect();
+    shortenTimers(300_000);
+    broker.socket.pause();
+    for (const id of IDS) client.socket.write(produce(id, 0, MIB));
+    await client.waitForEnd();
+    expect(errors).toEqual([expect.stringContaining("has not read a request for 300000 ms")]);
+  });
+
+  for (const intercept of [undefined, () => {}]) {
+    it(`a silent broker, whose requests are not kept decoded ${intercept ? "with" : "without"} a hook`, async () => {
+      setFlagsFromString("--expose-gc");
+      const measureHeap = () => (runInNewContext("gc")(), process.memoryUsage().heapUsed);
+      const [client, broker] = await (await startHarness(intercept && { intercept })).connect();
+      const topics = new Array(100_000).fill({ name: "" });
+      const frame = encodeRequestFrame(Metadata, { correlationId: 1 }, { topics }, 1);
+      const before = measureHeap();
+      for (let i = 0; i < 4; i++) {
+        client.send(frame);
+        await broker.readFrame();
+      }
+      expect(measureHeap() - before).toBeLessThan(3 * MIB);
+    });
+  }
 
   it("a broker that reads but does not respond", async () => {
     const [client, broker] = await (await startHarness()).connect();

@@ -84,3 +84,12 @@ export function toFrame(content: Uint8Array | readonly number[] | string): Uint8
   frame.set(bytes, 4);
   return frame;
 }
+
+/** Makes the timers of this length expire after 100 ms, until the test ends. */
+export function shortenTimers(lengthMs: number): void {
+  const original = setTimeout;
+  const shortened = (callback: () => void, ms: number) =>
+    original(callback, ms === lengthMs ? 100 : ms);
+  Object.assign(globalThis, { setTimeout: shortened });
+  onTestFinished(() => void Object.assign(globalThis, { setTimeout: original }));
+}

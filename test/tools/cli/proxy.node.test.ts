@@ -1,4 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  linkSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import process from "node:process";
@@ -36,9 +44,10 @@ function createPath(name: string): string {
 async function proxy(servers: string, ...args: readonly string[]) {
   const path = createPath("proxy.pcapng");
   writeFileSync(path, "An earlier file that everyone can read.", { mode: 0o644 });
+  const write = args.includes("--write") ? [] : ["--write", path];
   const printed = { out: "", err: "" };
   const result = runCli(
-    ["proxy", "--bootstrap-server", servers, "--port", "0", "--write", path, ...args],
+    ["proxy", "--bootstrap-server", servers, "--port", "0", ...write, ...args],
     {},
     {
       writeOutput: (bytes) =>
@@ -166,6 +175,7 @@ describe("kafka-wire proxy", () => {
     );
     const producer = await connectProducer({
       bootstrapServers,
+      enableIdempotence: false,
       reconnectBackoffMs: 1,
       retryBackoffMs: 1,
     });
@@ -210,6 +220,33 @@ describe("kafka-wire proxy", () => {
     await stop();
     expect(printed.err).toMatch(/^Warning: anyone .* credentials/);
     expect(printed.out).toMatch(/^gateway:\d+\n\nThe proxy made no connection to a broker.\n$/);
+  });
+
+  it("does not follow a symbolic link to a file", async () => {
+    const [target, link] = [createPath("target"), createPath("link")];
+    writeFileSync(target, "precious");
+    symlinkSync(target, link);
+    const args = ["proxy", "--bootstrap-server", "b:1", "--port", "0", "--write", link];
+    const { status, err } = await runCli(args);
+    expect([status, err]).toEqual([1, expect.stringContaining("symbolic link")]);
+    expect(readFileSync(target, "utf8")).toBe("precious");
+  });
+
+  it("leaves the other names of an existing file alone", async () => {
+    const [target, link] = [createPath("target"), createPath("link")];
+    writeFileSync(target, "precious");
+    linkSync(target, link);
+    await (await proxy("b:1", "--write", link)).stop();
+    expect([target, link].map((path) => readFileSync(path, "utf8") === "precious"))
+      .toEqual([true, false]);
+  });
+
+  it("follows a symbolic link to a device, as process substitution needs", async () => {
+    const link = createPath("link");
+    symlinkSync("/dev/null", link);
+    const { printed, stop } = await proxy("b:1", "--write", link);
+    await stop();
+    expect(printed.out).toContain("no connection");
   });
 
   it("fails if its port is in use, and leaves the recording of the other proxy alone", async () => {

@@ -5,8 +5,10 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import { connectBroker, Metadata, webSocketDialer } from "../../../mod.ts";
 import { MAX_MESSAGE_BYTES } from "../../../codec/client/dialers/web_socket_dialer.ts";
-import { startCluster } from "../../../codec/testing/mod.ts";
+import { FakeBroker, memoryDial, startCluster } from "../../../codec/testing/mod.ts";
 import { startTunnel, type Tunnel } from "../../../codec/tools/cli/tunnel/server.ts";
+import { eventually } from "../../interop/eventually.ts";
+import { request, shortenTimers } from "../../testing/proxy/harness.ts";
 import { readPem } from "../../client/dialers/loopback.ts";
 import { runCli } from "./run_cli.ts";
 import { listen } from "./socket_cluster.ts";
@@ -148,6 +150,17 @@ describe("the tunnel", () => {
       }));
   }
 
+  it("closes a connection whose broker does not read for five minutes", () =>
+    Fixture.run(async (fixture) => {
+      const [client, broker] = await fixture.open();
+      shortenTimers(300_000);
+      const closed = once(client, "close");
+      for (let i = 0; i < 40; i++) client.send(CHUNK);
+      expect((await closed)[0]).toBe(4000);
+      expect(fixture.lines).toEqual([expect.stringContaining("has not read a request")]);
+      broker.destroy();
+    }));
+
   it("closes its connections when it shuts down, even if a client does not respond", () =>
     Fixture.run(async (fixture) => {
       const [client, broker] = await fixture.open();
@@ -158,6 +171,35 @@ describe("the tunnel", () => {
       expect((await closed)[0][0]).toBe(1001);
       frozen.terminate();
     }));
+});
+
+it("a tunnel that logs in releases a silent broker 30 seconds after its client has left", async () => {
+  const broker = new FakeBroker({ sasl: { users: { alice: "secret" } } });
+  const sasl = { mechanism: "PLAIN", username: "alice", password: "secret" } as const;
+  let isReleased = false;
+  const close = () => void (isReleased = true);
+  const dial = memoryDial(broker);
+  const tunnel = await startTunnel({
+    listen: { host: "127.0.0.1", port: 0 },
+    origins: [undefined],
+    brokers: [{ host: "localhost", port: 9092 }],
+    settings: {
+      sasl,
+      tls: false,
+      dialer: async (...target) => ({ ...await dial(...target), close }),
+    },
+    log() {},
+  });
+  onTestFinished(() => tunnel.close());
+  const client = new WebSocket(`${tunnel.url}/localhost:9092`);
+  await once(client, "open");
+  broker.disconnect("silence");
+  shortenTimers(30_000);
+  // The tunnel stops reading after about 1,000 requests.
+  client.send(Buffer.concat(Array.from({ length: 1_100 }, (_, id) => request(id))));
+  expect(isReleased).toBe(false);
+  client.close();
+  await eventually(() => expect(isReleased).toBe(true));
 });
 
 describe("the tunnel, with TLS settings,", () => {

@@ -1,6 +1,6 @@
 // The implementation of `kafka-wire generate`.
 
-import { lstatSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { closeSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BANNER, generateCustom } from "../../../../schemas/generate/custom.ts";
 import { SchemaError } from "../../../../schemas/generate/errors.ts";
@@ -11,6 +11,7 @@ import { CliError, ExitStatus } from "../errors.ts";
 import { describeFile, systemError } from "../input.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
+import { createOutputFile } from "../output_file.ts";
 import { readText } from "../read_text.ts";
 
 /** Kafka's largest schema has about 15 kB. */
@@ -50,7 +51,11 @@ function writeFiles(folder: string, files: ReadonlyMap<string, string>): void {
       throw new Error(`${path} was not written by this command. Move it, or change --out.`);
     }
     mkdirSync(folder, { recursive: true });
-    for (const [path, code] of files) writeFileSync(path, code);
+    for (const [path, code] of files) {
+      const descriptor = createOutputFile(path);
+      writeFileSync(descriptor, code);
+      closeSync(descriptor);
+    }
   } catch (error) {
     throw new CliError(`Cannot write to ${folder}: ${(error as Error).message}`);
   }

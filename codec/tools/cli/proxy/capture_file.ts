@@ -1,4 +1,4 @@
-import { closeSync, fchmodSync, fstatSync, openSync, writeFileSync } from "node:fs";
+import { closeSync, writeFileSync } from "node:fs";
 import { ConnectionWriter, encodeFileHeader } from "../../../analysis/export/pcapng.ts";
 import type { CaptureEvent, SaslEvent } from "../../../capture/event.ts";
 import { ASTERISK, redactCredentials } from "../../../capture/kafka/redaction.ts";
@@ -6,6 +6,7 @@ import type { CaptureTime, TcpConnection } from "../../../capture/packet.ts";
 import { registry } from "../../../protocol/catalog/mod.ts";
 import { PREFIX } from "../../../protocol/frame/frame_size.ts";
 import { CliError } from "../errors.ts";
+import { createOutputFile } from "../output_file.ts";
 
 /** The mode of the file, which contains records. */
 const OWNER_ONLY = 0o600;
@@ -28,11 +29,7 @@ export class CaptureFile {
   constructor(path: string, masksCredentials: boolean) {
     this.#path = path;
     this.#masksCredentials = masksCredentials;
-    this.#descriptor = this.#access(() => {
-      const descriptor = openSync(path, "w", OWNER_ONLY);
-      if (fstatSync(descriptor).isFile()) fchmodSync(descriptor, OWNER_ONLY); // It may have existed.
-      return descriptor;
-    });
+    this.#descriptor = this.#access(() => createOutputFile(path, OWNER_ONLY));
     this.#write(encodeFileHeader("Recorded by a proxy, without TLS."));
   }
 

@@ -148,6 +148,10 @@ async function serve(
     ({ message }) => log(`A WebSocket to ${options.brokerName} failed: ${message}`),
   );
   const client = toDuplex(webSocket);
+  // The timer starts here, because the client is not read while a request waits for the broker.
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const linger = () => timer = setTimeout(() => link.close(), LINGER_MS).unref();
+  webSocket.once("close", linger);
   let code = CloseCode.NORMAL;
   try {
     // A login must be renewed between two requests, so the tunnel then has to read them.
@@ -161,7 +165,8 @@ async function serve(
         : `The connection to ${options.brokerName} failed: ${reason}`,
     );
   }
-  webSocket.removeAllListeners("message").resume(); // The client's close frame must be read.
+  clearTimeout(timer);
+  webSocket.off("close", linger).removeAllListeners("message").resume(); // The client's close frame must be read.
   webSocket.close(code);
 }
 
@@ -187,22 +192,16 @@ function toDuplex(webSocket: WebSocket): Duplex {
 }
 
 /** Copies bytes in both directions, as a `Relay` does with frames, until the broker closes. */
-async function copyBytes(client: Duplex, link: BrokerLink): Promise<void> {
-  const ignore = () => {};
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const toBroker = new WritableStream({ write: (bytes) => link.write(bytes).catch(ignore) });
-  client.readable.pipeTo(toBroker).then(() => {
-    link.end().catch(ignore);
-    timer = setTimeout(() => link.close(), LINGER_MS).unref();
-  });
-  const toClient = client.writable.getWriter();
-  try {
+function copyBytes(client: Duplex, link: BrokerLink): Promise<void> {
+  const toBroker = new WritableStream({ write: async (bytes) => void await link.write(bytes) });
+  const requests = client.readable.pipeTo(toBroker).then(() => link.end());
+  const responses = (async () => {
+    const toClient = client.writable.getWriter();
     for (let next; !(next = await link.read()).done;) {
-      await toClient.write(next.value).catch(ignore);
+      await toClient.write(next.value).catch(() => {});
     }
-  } finally {
-    clearTimeout(timer);
-  }
+  })();
+  return Promise.race([responses, requests.then(() => responses)]);
 }
 
 /** Returns the key of the broker in `/HOST:PORT`, or a text that matches no key. */
