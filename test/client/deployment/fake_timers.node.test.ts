@@ -2,7 +2,6 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
 import { FakeCluster, memoryDial } from "../../../codec/testing/mod.ts";
 import { connectCluster, connectProducer } from "../../../mod.ts";
-import { getError } from "./kit.ts";
 
 const RECORD = { topic: "t", value: "x" };
 const TIMERS = ["setTimeout", "clearTimeout"] as const;
@@ -55,8 +54,7 @@ for (const [style, names] of Object.entries(STYLES)) {
       await client.call(ListGroups, {});
       vi.useRealTimers();
       kafka.freeze(1);
-      const error = await getError(client.call(ListGroups, {}, { timeoutMs: 10 }));
-      expect(error.reason).toBe("CALL_TIMEOUT");
+      await expect(client.call(ListGroups, {}, { timeoutMs: 10 })).rejects.toThrow("CALL_TIMEOUT");
       await client.close();
     });
   });
