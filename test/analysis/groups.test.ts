@@ -134,6 +134,12 @@ describe("GroupHistory of a classic group", () => {
       "host was removed: by an admin\\u000a",
     ]);
   });
+  it("drops a waiting SyncGroup whose many empty assignments would fill the memory", () => {
+    const player = new Player();
+    const assignments = new Array(100_000).fill({ memberId: "", assignment: new Uint8Array(0) });
+    player.exchange(ApiKey.SyncGroup, "a", { generationId: 1, assignments });
+    expect(player.history.isIncomplete).toBe(true);
+  });
   it("keeps the latest 1,000 generations and reports that it is incomplete", () => {
     const player = new Player();
     for (let generation = 1; generation <= 1_005; generation++) player.join("a", generation, ["a"]);

@@ -22,6 +22,8 @@ const MAX_GROUPS = 10_000;
 /** Limits on the requests that wait for a response. The oldest ones are dropped first. */
 const MAX_PENDING_REQUESTS = 20_000;
 const MAX_PENDING_BYTES = 16 * 1024 * 1024;
+/** The memory of a decoded assignment in SyncGroup, which can take 3 bytes in its frame. */
+const ASSIGNMENT_BYTES = 256;
 
 /** Reconstructs the generations, members and assignments of groups from their requests. */
 export class GroupHistory {
@@ -65,7 +67,7 @@ export class GroupHistory {
     type: GroupSummary["type"],
     handleRequest: RequestHandler,
   ): string | undefined {
-    const { groupId } = request.message as { groupId: string };
+    const { groupId, assignments } = request.message as { groupId: string; assignments?: object[] };
     if (!this.#budget.admit(this.#groups, groupId, MAX_GROUPS)) return undefined;
     const group = this.#groups.get(groupId) ?? new Group(groupId, this.#budget);
     this.#groups.set(groupId, group);
@@ -73,7 +75,7 @@ export class GroupHistory {
     const handle = handleRequest(group, request);
     if (handle === undefined) return groupId;
 
-    const size = request.range.length;
+    const size = request.range.length + ASSIGNMENT_BYTES * (assignments?.length ?? 0);
     this.#pending.set(request.id, { groupId, handle, size });
     this.#pendingBytes += size;
     for (const id of this.#pending.keys()) {
