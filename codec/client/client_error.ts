@@ -17,7 +17,7 @@ import type { Endpoint } from "./redirect/decision.ts";
  * | `NODE_GONE` | The cluster has no node that matches the route. |
  * | `ALL_NODES_DOWN` | Every bootstrap server failed in a retriable way. |
  * | `QUEUE_FULL` | Too many calls or bytes are pending. |
- * | `FRAME_TOO_LARGE` | The request is larger than `receiveMaxFrameBytes`. |
+ * | `FRAME_TOO_LARGE` | The request, or a consumer's response, is larger than `receiveMaxFrameBytes`. |
  * | `ERROR_RESPONSE` | The lookup of a topic or coordinator was rejected, or `throwOnError` or `callWithRetries` found an error code. |
  * | `OTHER_REQUEST` | In a Cloudflare Worker, the client belongs to another request. |
  * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. |

@@ -32,9 +32,12 @@ import { FetchedRecord } from "./record.ts";
 /** The first version of OffsetFetch that can wait for open transactions (KIP-447). */
 const FIRST_STABLE_VERSION = 7;
 
+/** How old the knowledge that a topic has not been replaced may be at a commit. */
+const MAX_UNCONFIRMED_MS = 1_000;
+
 /** A commit that has not settled. */
 interface Commit {
-  /** It is called for each attempt, so that a retry has the latest offsets. */
+  /** It is called for each attempt, because the consumer may have moved meanwhile. */
   select(): readonly PartitionOffset[];
   readonly deadlineMs: number;
   resolve(): void;
@@ -82,13 +85,20 @@ export class Committer {
     }
   }
 
-  /** Commits the finished records of all partitions, and fails if one of them is lost meanwhile. */
+  /** Commits the records that are finished now, and fails if a partition is lost meanwhile. */
   async commitFinished(): Promise<void> {
-    const offsets = this.#listFinished();
-    const partitions = offsets.map((offset) => this.#assignment.find(offset)!);
-    await this.#commit(() => this.#listFinished());
-    const lost = offsets.find(({ offset }, i) =>
-      partitions[i]!.status === "removed" && (partitions[i]!.committed ?? -1n) < offset
+    this.#positions.expectCommits(this.#assignment);
+    const entries = this.#listFinished([...this.#assignment]).map((it) => {
+      const partition = this.#assignment.find(it)!;
+      return { ...it, owner: partition, pass: partition.pass };
+    });
+    await this.#commit(() =>
+      entries.filter(({ owner, pass, offset }) =>
+        owner.status !== "removed" && owner.pass === pass && offset >= owner.commitFloor
+      )
+    );
+    const lost = entries.find(({ owner, offset }) =>
+      owner.status === "removed" && (owner.committed ?? -1n) < offset
     );
     if (lost) throw createStaleError(lost, "this consumer no longer owns the partition");
   }
@@ -97,29 +107,25 @@ export class Committer {
    * As in Java's consumer, unchanged offsets are included. A request that has timed out can still
    * arrive, and undo a later commit. The offsets of a deleted topic are gone with it.
    */
-  #listFinished(): PartitionOffset[] {
-    return [...this.#assignment].flatMap((partition) => {
-      const offset = partition.finishedOffset;
-      if (offset === undefined || partition.status === "starting") return [];
-      return this.#exists(partition) ? partition.describeOffset(offset) : [];
-    });
+  #listFinished(partitions: readonly AssignedPartition[]): PartitionOffset[] {
+    return partitions.filter((it) => it.finishedOffset !== undefined && this.exists(it))
+      .map((it) => it.describeOffset(it.finishedOffset!));
   }
 
-  #exists({ topic, partition }: TopicPartition): boolean {
+  exists({ topic, partition }: TopicPartition): boolean {
     return partition < this.#context.view.partitionsOf(topic).length;
   }
 
   /** Marks a record as finished, and commits it. */
   async commitRecord(record: FetchedRecord): Promise<void> {
+    this.#positions.expectCommits(this.#assignment);
     this.#getOwner(record).markFinished(record.offset + 1n);
     this.#assignment.onChange();
     await this.#commit(() => {
       const partition = this.#getOwner(record);
-      if (record.offset < partition.commitFloor) return [];
-      const { markedOffset } = partition;
-      return [
-        partition.describeOffset(markedOffset > record.offset ? markedOffset : record.offset + 1n),
-      ];
+      return record.offset < partition.commitFloor
+        ? []
+        : [partition.describeOffset(record.offset + 1n)];
     });
   }
 
@@ -133,7 +139,9 @@ export class Committer {
   async #commitAutomatically(): Promise<void> {
     const context = this.#context;
     try {
-      await this.#commit(() => this.#listFinished());
+      await this.#commit(() =>
+        this.#listFinished([...this.#assignment].filter(({ status }) => status !== "starting"))
+      );
     } catch (error) {
       if (!(error instanceof ClientError) || context.isClosed) throw error;
       context.emit({ type: "commitFailed", error });
@@ -156,9 +164,10 @@ export class Committer {
       offset,
       begin: (inputs) => {
         this.#transactions.set(first, inputs);
+        this.#positions.expectCommits(this.#assignment);
         if (!this.#context.settings.enableAutoCommit) return;
         // A loop that continues after failed transactions would commit all input, and write nothing.
-        input.end("aborted");
+        if (FetchedRecord.findOwner(first)) partition.rewind(start.offset);
         this.#context.onFailure(createAutoCommitError());
       },
       checkCurrent: () => {
@@ -231,6 +240,7 @@ export class Committer {
       try {
         await this.#membership.commitAsMember(async (member, timeoutMs) => {
           try {
+            await this.#confirmTopics([...this.#selectOffsets().values()].flat());
             const route = await this.#membership.findRoute(timeoutMs);
             await this.#send(attempted = this.#selectOffsets(), member, route, timeoutMs);
           } catch (error) {
@@ -247,6 +257,20 @@ export class Committer {
         }
       }
     }
+  }
+
+  /**
+   * Before version 10, OffsetCommit has names and no topic IDs. The offset of a partition that is not
+   * being fetched could be stored for a new topic of that name, whose first records would be skipped.
+   */
+  async #confirmTopics(offsets: readonly PartitionOffset[]): Promise<void> {
+    const context = this.#context;
+    const nowMs = context.clock.nowMs();
+    const doubtful = offsets.map((it) => this.#assignment.find(it)!)
+      .filter(({ topicId, confirmedMs }) => topicId && nowMs > confirmedMs + MAX_UNCONFIRMED_MS);
+    if (doubtful.length === 0) return;
+    for (const partition of doubtful) partition.confirmedMs = nowMs;
+    await context.waitFor(context.refreshMetadata(), nowMs + MAX_UNCONFIRMED_MS).catch(() => {});
   }
 
   /** Returns the offsets of each pending commit, and settles those that need no request. */
@@ -289,11 +313,16 @@ export class Committer {
       errors.set(key, Object.assign(createResponseError(code, `for ${key}`), { topic, partition }));
     }
     for (const { offset, partition, pass } of sent) {
-      if (!errors.has(partition.key)) partition.recordCommit(offset, pass);
+      if (errors.has(partition.key)) continue;
+      partition.recordCommit(offset, pass);
+      if (partition.error?.errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
+        partition.error = undefined;
+        this.#assignment.onChange();
+      }
     }
     [this.lastError] = errors.values();
     const isRetriable = (error: ClientError) =>
-      isIdentityError(error) || isTransient(error) && this.#exists(error as TopicPartition);
+      isIdentityError(error) || isTransient(error) && this.exists(error as TopicPartition);
     let retriedError: ClientError | undefined;
     for (const [commit, offsets] of commits) {
       const own = offsets.flatMap((it) => errors.get(formatPartition(it)) ?? []);

@@ -260,7 +260,7 @@ class ConsumerImpl {
 
   #checkCommitted(partition: AssignedPartition, reason: ClientError): void {
     const committer = this.#context.settings.enableAutoCommit && this.#group?.committer;
-    if (!committer || !partition.hasUncommittedRecords) return;
+    if (!committer || !partition.hasUncommittedRecords || !committer.exists(partition)) return;
     const { topic, partition: index, key } = partition;
     const error = addContext(
       `commit the finished records of ${key} before closing`,
@@ -326,7 +326,7 @@ class ConsumerImpl {
       if (getRemainingMs() > 0) continue;
       const isInListener = this.#rebalancer.listenerSinceMs !== Infinity;
       const busy = isInListener ? undefined : this.#delivery.findBusiest();
-      const record = busy && `offset ${busy.finishedOffset} of ${busy.key}`;
+      const record = busy?.buffer && `offset ${busy.finishedOffset} of ${busy.key}`;
       const what = isInListener
         ? "a rebalance listener has not returned"
         : `the application has not ${record ? `finished ${record}` : "requested a record"}`;

@@ -11,8 +11,7 @@ import type { FetchedRecord } from "./record.ts";
  * records never waits for I/O, and would hold up the heartbeats.
  */
 const TURN_MS = 100;
-/** The least that a batch may take after decompression, and again as decoded records. */
-const MIN_BATCH_LIMIT = 64 << 20;
+const MIN_DECODED_BYTES = 64 << 20;
 
 /** Hands the buffered records to the application's loops, each partition to one loop at a time. */
 export class Delivery {
@@ -33,6 +32,10 @@ export class Delivery {
    * readable ones costs 1.25× the CPU time if 1,000 partitions have a few records each.
    */
   readonly #decoded = new Set<AssignedPartition>();
+  /** The most that one batch may take, and that all loops together may hold before they decode more. */
+  readonly #maxDecodedBytes: number;
+  /** Loops decode one at a time, because the size of a batch is known only afterwards. */
+  #lastDecode: Promise<void> = Promise.resolve();
   #waitingCount = 0;
   #lastActiveMs: number;
   /** The length of all turns since the event loop has last run for certain. */
@@ -45,6 +48,7 @@ export class Delivery {
   constructor(context: ConsumerContext, assignment: Assignment) {
     this.#context = context;
     this.#assignment = assignment;
+    this.#maxDecodedBytes = Math.max(context.settings.fetchMaxBytes, MIN_DECODED_BYTES);
     this.#lastActiveMs = context.clock.nowMs();
   }
 
@@ -159,6 +163,7 @@ export class Delivery {
   /** Ends a turn. If its last delivery is not finished, those records are delivered again. */
   endTurn({ partition, startMs }: Turn, isFinished: boolean): void {
     partition.endDelivery(isFinished);
+    if (partition.buffer?.decodedCount === 0) partition.buffer.decodedBytes = 0;
     this.#inProgress.delete(partition.key);
     this.#lastActiveMs = this.#context.clock.nowMs();
     this.#busyMs += this.#lastActiveMs - startMs;
@@ -188,13 +193,10 @@ export class Delivery {
     const nowMs = clock.nowMs();
     const isAvailable = (partition: AssignedPartition) =>
       !this.isInProgress(partition) && this.#mayDeliver(partition, nowMs);
-    let decodedBytes = 0;
-    for (const partition of this.#decoded) {
-      if (partition.buffer?.decodedCount) decodedBytes += partition.buffer.decodedBytes;
-      else this.#decoded.delete(partition);
-    }
+    const decodedBytes = this.#countDecodedBytes();
     if (decodedBytes >= settings.fetchMaxBytes) {
       for (const partition of this.#decoded) if (isAvailable(partition)) return partition;
+      if (decodedBytes >= this.#maxDecodedBytes && !this.isIdle) return undefined;
     }
     for (const partition of readable) {
       const { error, buffer } = partition;
@@ -202,6 +204,15 @@ export class Delivery {
       else if (isAvailable(partition)) return partition;
     }
     return undefined;
+  }
+
+  #countDecodedBytes(): number {
+    let bytes = 0;
+    for (const partition of this.#decoded) {
+      if (partition.buffer?.decodedBytes) bytes += partition.buffer.decodedBytes;
+      else this.#decoded.delete(partition);
+    }
+    return bytes;
   }
 
   /** Decodes records and takes them, unless the partition has none or has changed meanwhile. */
@@ -222,12 +233,16 @@ export class Delivery {
     const wanted = Math.max(count, settings.maxPollRecords);
     if (buffer.hasBatches && buffer.decodedCount < count) {
       const limits = { count: wanted, maxBytes: settings.maxPartitionFetchBytes, endOffset };
-      const size = Math.max(settings.fetchMaxBytes, MIN_BATCH_LIMIT);
-      await buffer.decode(pass, limits, {
-        decompressors: settings.decompressors,
-        limits: { decompressedBytes: size, budget: size, elements: Infinity },
-        replaceInvalidUtf8: true,
-      });
+      const size = this.#maxDecodedBytes;
+      await (this.#lastDecode = this.#lastDecode.then(async () => {
+        if (this.#inProgress.size > 1 && this.#countDecodedBytes() >= size) return;
+        await buffer.decode(pass, limits, {
+          decompressors: settings.decompressors,
+          limits: { decompressedBytes: size, budget: size, elements: Infinity },
+          replaceInvalidUtf8: true,
+        });
+        this.#decoded.add(partition);
+      }));
       this.onBufferSpace();
     }
     this.#decoded.delete(partition);

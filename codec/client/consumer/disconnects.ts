@@ -18,6 +18,10 @@ export function limitDisconnects(context: ConsumerContext): void {
   const series = new Map<string, { sinceMs: number; generation: number; count: number }>();
   context.onResult = (api, route, error) => {
     if (!error && series.size === 0) return;
+    if (error?.code === "TOO_LARGE") {
+      const advice = "Increase receiveMaxFrameBytes.";
+      throw addContext("continue", error, { reason: "FRAME_TOO_LARGE" }, advice);
+    }
     const key = `${api.name} ${Object(route).node}`;
     if (error?.sent !== "maybe" || !CAUSES.includes(error.lastFailure ?? error.reason)) {
       return void series.delete(key);
@@ -27,8 +31,7 @@ export function limitDisconnects(context: ConsumerContext): void {
     const { sinceMs = nowMs, count = 0, generation: previous } = series.get(key) ?? {};
     series.set(key, { sinceMs, generation, count: generation === previous ? count : count + 1 });
     if (count < MIN_ATTEMPTS || nowMs < sinceMs + context.settings.defaultApiTimeoutMs) return;
-    const advice = error.code === "TOO_LARGE" ? " Increase receiveMaxFrameBytes." : "";
-    const remark = `Every attempt within defaultApiTimeoutMs has ended in this way.${advice}`;
+    const remark = "Every attempt within defaultApiTimeoutMs has ended in this way.";
     throw addContext("continue", error, { reason: "CONNECTION_LOST" }, remark);
   };
 }

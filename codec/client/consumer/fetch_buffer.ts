@@ -38,7 +38,7 @@ export class FetchBuffer {
   fetchOffset: bigint;
   /** The size of the batches that have not been decoded. */
   bytes = 0;
-  /** The size of the decoded batches after decompression, until their last record is taken. */
+  /** The size of the decoded batches after decompression, until their last record is finished. */
   decodedBytes = 0;
   readonly #responses: Response[] = [];
   #records: FetchedRecord[] = [];
@@ -157,7 +157,7 @@ export class FetchBuffer {
   /** Removes and returns the next decoded record. */
   take(): FetchedRecord {
     const record = this.#records[this.#recordIndex++]!;
-    if (this.decodedCount === 0) this.#records.length = this.#recordIndex = this.decodedBytes = 0;
+    if (this.decodedCount === 0) this.#records.length = this.#recordIndex = 0;
     return record;
   }
 }

@@ -92,6 +92,7 @@ export class Fetcher {
         if (topicId !== ZERO_UUID) {
           if (topicId !== (partition.topicId ?? topicId)) this.#positions.handleNewTopic(partition);
           partition.topicId = topicId;
+          partition.confirmedMs = this.#context.clock.nowMs();
         }
         partition.setLeader(leaderId, leaderEpoch);
       }
@@ -180,6 +181,8 @@ export class Fetcher {
     ));
     const sending = listOffsets(this.#context, { node: nodeId }, queries);
     this.#handleResponse(nodeId, outdated, sending, (partition, { offset }) => {
+      // Unlike that of a Fetch, this end goes back only if records are gone (KIP-207).
+      if (offset < (partition.stopOffset ?? -1n)) partition.stopOffset = offset;
       partition.endOffset = offset;
       partition.endOffsetMs = this.#context.clock.nowMs();
     });
@@ -242,8 +245,11 @@ export class Fetcher {
       partition.endOffset = isCommittedOnly && lastStableOffset >= 0n
         ? lastStableOffset
         : highWatermark;
-      partition.endOffsetMs = this.#context.clock.nowMs();
-      partition.refreshEndAtMs = undefined;
+      partition.endOffsetMs = partition.confirmedMs = this.#context.clock.nowMs();
+      // A new leader may have lost the end of a reader's range, or only have a low high watermark.
+      if (partition.endOffset >= (partition.stopOffset ?? -1n)) {
+        partition.refreshEndAtMs = undefined;
+      }
       partition.isSought = false;
       if (records?.length) {
         buffer.add(result, ({ partitionLeaderEpoch, baseOffset }) => {

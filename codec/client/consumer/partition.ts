@@ -55,6 +55,8 @@ export class AssignedPartition implements TopicPartition {
   wasSought = false;
 
   topicId: string | undefined;
+  /** When the topic last had this ID for certain. */
+  confirmedMs: number = -Infinity;
   leaderId = -1;
   leaderEpoch = -1;
   /** The epoch of the leader that is known to have the same records up to `position` (KIP-320). */
@@ -73,8 +75,6 @@ export class AssignedPartition implements TopicPartition {
   committed: bigint | undefined;
   /** The offsets up to here need no commit, because that would go back. A seek resets it. */
   commitFloor = -1n;
-  /** The offset after the last record that was passed to `commit`. */
-  markedOffset = -1n;
 
   readonly #controller = new AbortController();
   #pass: Pass = { owner: this };
@@ -173,7 +173,7 @@ export class AssignedPartition implements TopicPartition {
   restart(target: EpochOffset | Lookup, validBefore: bigint = -1n): void {
     this.#endPass(validBefore);
     this.#unfinishedOffset = undefined;
-    this.commitFloor = this.markedOffset = -1n;
+    this.commitFloor = -1n;
     this.continueWith(target);
   }
 
@@ -182,7 +182,6 @@ export class AssignedPartition implements TopicPartition {
     this.#endPass(offset);
     if (offset < (this.#unfinishedOffset ?? offset)) this.#unfinishedOffset = offset;
     if (offset < this.commitFloor) this.commitFloor = -1n;
-    if (offset < this.markedOffset) this.markedOffset = -1n;
     const { position = offset } = this;
     this.refetch(position < offset ? position : offset);
   }
@@ -241,7 +240,6 @@ export class AssignedPartition implements TopicPartition {
 
   /** Marks the records before `offset` as finished, even if a loop has put them back. */
   markFinished(offset: bigint): void {
-    if (offset > this.markedOffset) this.markedOffset = offset;
     if (offset > (this.#unfinishedOffset ?? offset)) this.#unfinishedOffset = offset;
     if (offset > (this.position ?? offset)) this.refetch(offset);
   }

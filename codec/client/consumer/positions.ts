@@ -4,11 +4,18 @@ import { OffsetSpec } from "../../protocol/enums.ts";
 import { ClientError } from "../client_error.ts";
 import { formatPartition, isTransient } from "../common/errors.ts";
 import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
 import { describeReadError, findEnds } from "./leader_requests.ts";
 import type { AssignedPartition, EpochOffset, Lookup } from "./partition.ts";
 
 type LeaderLookup = Exclude<Lookup, { readonly type: "committed" }>;
+
+/** Where `"latest"` starts a partition, as long as its topic has this ID. */
+interface Start {
+  readonly topicId: string | undefined;
+  readonly end: EpochOffset | Lookup;
+}
 
 /**
  * One partition without a leader must not keep a consumer from the others. After this long, its end
@@ -20,8 +27,10 @@ export class Positions {
   readonly #context: ConsumerContext;
   /** The keys of the partitions that existed when the consumer connected. */
   readonly #firstKeys: ReadonlySet<string>;
-  /** Where `"latest"` starts each partition, and the ID that its topic had then. */
-  readonly #ends = new Map<string, { topicId: string | undefined; end: EpochOffset | Lookup }>();
+  /** Their ends at that time, if an option refers to them. */
+  readonly #ends = new Map<string, Start>();
+  /** Where the consumer has stopped in its former partitions, until the application commits. */
+  #stops: Map<string, Start> | undefined = new Map();
 
   /** Looks up the ends of the first partitions, if an option refers to them. */
   static async load(
@@ -80,7 +89,7 @@ export class Positions {
    * first records of a partition or topic that was created since (KAFKA-12478).
    */
   #startAtFirstEnd(partition: AssignedPartition): void {
-    const { topicId, end } = this.#ends.get(partition.key) ?? {};
+    const { topicId, end } = this.#stops?.get(partition.key) ?? this.#ends.get(partition.key) ?? {};
     const isSameTopic = topicId === (this.#context.view.topicIdOf(partition.topic) ?? topicId);
     partition.continueWith(isSameTopic && end || { type: "start" });
   }
@@ -88,8 +97,20 @@ export class Positions {
   /** If the partition returns without a committed offset, `"latest"` continues where it has stopped. */
   handleRemoval(partition: AssignedPartition): void {
     const { key, topic, finishedOffset, topicId = this.#context.view.topicIdOf(topic) } = partition;
-    if (finishedOffset === undefined) return;
-    this.#ends.set(key, { topicId, end: partition.describeOffset(finishedOffset) });
+    if (finishedOffset === undefined || this.#context.settings.autoOffsetReset !== "latest") return;
+    this.#stops?.set(key, { topicId, end: partition.describeOffset(finishedOffset) });
+  }
+
+  /** An application that commits may have dropped what it had not committed, and needs it again. */
+  expectCommits(assignment: Assignment): void {
+    const stops = this.#stops;
+    this.#stops = undefined;
+    if (!stops?.size) return;
+    for (const partition of assignment) {
+      const isResumed = stops.has(partition.key) && partition.committed === undefined;
+      if (isResumed && !partition.wasSought) partition.restart({ type: "committed" });
+    }
+    assignment.onChange();
   }
 
   /** Continues at the group's offset, which is negative if it has none. */
@@ -122,7 +143,9 @@ export class Positions {
     if (lookup.wasSought && invalidOffset! > found.offset) {
       return this.#fail(partition, "That offset is beyond the end of the log.", invalidOffset);
     }
-    partition.continueWith(found.offset < 0n && end ? end : found);
+    // Without topic IDs, only this shows that the delivered records belong to another log.
+    if (found.offset < (invalidOffset ?? -1n)) partition.restart(found);
+    else partition.continueWith(found.offset < 0n && end ? end : found);
     // This leader has just reported the offset.
     partition.validatedEpoch = partition.leaderEpoch;
     if (invalidOffset !== undefined) {
@@ -132,7 +155,10 @@ export class Positions {
 
   handleNewTopic(partition: AssignedPartition): void {
     if (partition.stopOffset === undefined) {
-      if (partition.buffer) this.handleOutOfRange(partition, true);
+      const { buffer, lookup } = partition;
+      if (buffer || lookup?.type === "committed" && lookup.input) {
+        this.handleOutOfRange(partition, true);
+      }
     } else if (!partition.isFetched) {
       const message = "The topic was deleted and created again before its end was reached.";
       const error = new ClientError(message, { reason: "NO_OFFSET" });

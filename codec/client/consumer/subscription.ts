@@ -88,7 +88,9 @@ export class Subscription {
     this.watch([]);
     if (this.#patterns.length > 0) await context.refreshMetadata();
     this.update();
-    if (this.#patterns.length === 0) context.spawn(() => this.#failIfAllDeleted());
+    if (this.#patterns.length === 0 && !settings.until) {
+      context.spawn(() => this.#failIfAllDeleted());
+    }
   }
 
   /** While one topic is left the consumer has work, and a deleted one may soon be created again. */

@@ -120,7 +120,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Marks a record or a batch as finished, with everything before it in its partition, and commits
    * that. Without an argument, it commits the finished records of all partitions. Inside the loop,
-   * that leaves out the current record or batch, so pass it. Concurrent calls share a request.
+   * that leaves out the current record or batch, so pass it. It also leaves out a partition
+   * that is still looking up the position of a `seek`. Concurrent calls share a request.
    *
    * @throws {ClientError} If the broker rejects the commit or does not respond within
    *   `defaultApiTimeoutMs`, or if the partition is no longer assigned.

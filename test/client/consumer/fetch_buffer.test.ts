@@ -35,7 +35,7 @@ describe("FetchBuffer", () => {
     add(buffer, a!, b!, c!, d!, c!);
     expect(buffer.fetchOffset).toBe(8n);
     expect(await drainOffsets(buffer)).toEqual(range(3, 8));
-    expect(buffer).toMatchObject({ position: 8n, bytes: 0, decodedBytes: 0, error: undefined });
+    expect(buffer).toMatchObject({ position: 8n, bytes: 0, error: undefined });
   });
 
   it("drops what follows a batch that it cannot decode, and then counts no bytes", async () => {

@@ -621,6 +621,13 @@ describe('a reader with until: "end"', () => {
     expect(reader.events("truncated")).toMatchObject([{ to: 40n }]);
   });
 
+  scenario("ends if a new leader has lost records that it has not fetched yet", async (t) => {
+    t.append(100);
+    const reader = await t.connect({ partitions: [P0], until: "end", maxPartitionFetchBytes: 1 });
+    await reader.read(({ offset }) => offset === 10n && t.cluster.truncate("orders", 0, 40n));
+    expect(reader.offsets()).toEqual(range(0, 40));
+  });
+
   for (const topic of ["orders", /^orders$/]) {
     for (const isCreatedAgain of [false, true]) {
       scenario(
@@ -665,6 +672,18 @@ describe("compressed batches", () => {
     await t.sleep(1_000);
     expect(decompressed).toBe(1);
   });
+
+  scenario("of many headers are not decoded for all loops at once", async (t) => {
+    const producer = await t.connectProducer({ compressionType: "lz4" });
+    const headers = Array(100_000).fill({ key: "", value: null });
+    const large = encodePlainBatch({ records: [{ timestamp: 0n, headers }] });
+    for (const partition of range(0, 8)) await producer.send({ ...P0, partition, value: null });
+    const lz4 = () => large.subarray(V2_HEADER_SIZE);
+    const reader = await t.start({ decompressors: { lz4 } }, () => t.sleep(2_000), 8);
+    await t.sleep(1_000);
+    expect(reader.records.length).toBeLessThanOrEqual(4);
+    await t.until(() => reader.records.length === 8);
+  }, { topics: [{ name: "orders", partitions: 8 }] });
 
   scenario("above 64 MiB are readable with the option that the error names", async (t) => {
     const bytes = encodePlainBatch({

@@ -239,6 +239,25 @@ describe("commit", () => {
     }
   });
 
+  scenario("without an argument leaves out records that are finished after the call", async (t) => {
+    t.append(10);
+    t.fail("OffsetCommit", ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+    const reader = await t.start(MANUAL, ({ offset }) => {
+      if (offset === 3n) void reader.consumer.commit();
+    });
+    await t.sleep(5_000);
+    expect([reader.records.length, t.committed()]).toEqual([10, 3]);
+  });
+
+  scenario("in onPartitionsAssigned stores the offset of a seek", async (t) => {
+    t.append(10);
+    await t.connect({
+      ...MANUAL,
+      onPartitionsAssigned: (_, consumer) => (consumer.seek(P0, 7n), consumer.commit()),
+    });
+    await t.until(() => t.committed() === 7);
+  });
+
   scenario("shares a request with those of other partitions", async (t) => {
     for (const partition of range(0, 20)) t.append(2, partition);
     const reader = await t.start(MANUAL, (record) => reader.consumer.commit(record), 20);
@@ -355,6 +374,21 @@ describe("a group without an offset for one of its partitions", () => {
     t.append(1);
     await t.sleep(10_000);
     expect([a.offsets(0), a.offsets(1), b.records]).toEqual([range(0, 4), range(0, 3), []]);
+  });
+
+  scenario("goes back to its first end if it commits only after a rebalance", async (t) => {
+    const options = { ...latest, enableAutoCommit: false };
+    const a = await t.start(options);
+    t.append(3);
+    await t.until(() => a.records.length === 3);
+    const b = await t.start(options);
+    await t.until(() => b.owned.length === 1);
+    await b.consumer.close();
+    t.append(1);
+    await t.until(() => a.offsets().at(-1) === 3);
+    await expect(a.consumer.commit(a.records.at(-1))).rejects.toThrow(/deliver it again/);
+    await t.sleep(1_000);
+    expect(a.offsets()).toEqual([...range(0, 4), ...range(0, 4)]);
   });
 
   scenario("starts although that partition has no leader, and skips no new record", async (t) => {

@@ -52,6 +52,13 @@ describe("a batch that a transaction refuses", () => {
     expect(t.committed()).toBe(0);
   }, TOPICS);
 
+  scenario("goes back although an automatic commit has passed it meanwhile", async (t) => {
+    t.append(2);
+    t.sleep(8_000).then(() => t.append(2));
+    await expect(copyAll(t, EAGER, 2)).rejects.toThrow(/enableAutoCommit/);
+    expect(t.committed()).toBe(0);
+  }, TOPICS);
+
   scenario("because the producer has no transactionalId is delivered again", async (t) => {
     t.append(6);
     const producer = await t.connectProducer();
@@ -75,6 +82,27 @@ describe("after a transaction with an unknown outcome, the consumer", () => {
       }, TOPICS);
     }
   }
+
+  scenario("starts a topic at its beginning if it was replaced meanwhile", async (t) => {
+    t.append(6);
+    t.setCommitted(4);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const reader = await t.connect({ ...MANUAL, metadataMaxAgeMs: 1_000 });
+    for await (const batch of reader.consumer.batches()) {
+      obscureOutcome(t, false);
+      reader.network.held.add("OffsetFetch");
+      await expect(copy(producer, [batch])).rejects.toMatchObject({ sent: "maybe" });
+      break;
+    }
+    t.cluster.deleteTopic("orders");
+    t.cluster.createTopic({ name: "orders" });
+    t.append(6);
+    await t.sleep(3_000);
+    reader.release();
+    reader.read();
+    await t.sleep(3_000);
+    expect(reader.offsets()).toEqual(range(0, 6));
+  }, TOPICS);
 
   scenario("does not skip a replay to the group's earlier offset", async (t) => {
     t.append(6);
