@@ -2,7 +2,7 @@
 
 import { gzipSync } from "node:zlib";
 import { expect } from "vitest";
-import { IsolationLevel, OffsetSpec } from "../../../codec/protocol/enums.ts";
+import { CoordinatorType, IsolationLevel, OffsetSpec } from "../../../codec/protocol/enums.ts";
 import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
 import { DeleteTopics } from "../../../codec/protocol/messages/delete-topics.ts";
 import { DescribeTopicPartitions } from "../../../codec/protocol/messages/describe-topic-partitions.ts";
@@ -243,7 +243,8 @@ export const followerScenarios: Scenarios = {
   async "lists offsets for a replica and for a debugging tool"(side) {
     const [leader, follower, other] = await createReplicated(side, 2);
     await leader!.produce(createBatch(2));
-    await (await Producer.start(side, leader!, 2)).send(0);
+    const coordinator = await side.coordinator(side.name("txn"), CoordinatorType.TRANSACTION);
+    await (await Producer.start(coordinator, leader!, 2)).send(0);
     await eventually(async () => expect((await readLog(side.broker(2), follower!)).length).toBe(2));
     for (const timestamp of [OffsetSpec.LATEST, OffsetSpec.EARLIEST, FIRST_TIMESTAMP + 5n]) {
       for (const replicaId of [-2, -1, 2]) {
