@@ -525,7 +525,9 @@ describe("a producer's topics", () => {
       await t.send("a");
       t.cluster.deleteTopic("orders");
       const failing = catchError(t.producer.send(ORDER));
-      expect(await t.measure(failing)).toSatisfy((ms: number) => ms >= 10_000 && ms < 13_000);
+      const failedMs = await t.measure(failing);
+      expect(failedMs).toBeGreaterThanOrEqual(10_000);
+      expect(failedMs).toBeLessThan(13_000);
       expect((await failing).message).toMatch(/"orders", partition 0.*UNKNOWN_TOPIC/);
       expect(await t.measure(t.send("b"))).toBeLessThan(500);
       expect(t.listRequests("Metadata").length).toBeLessThan(100);

@@ -301,8 +301,9 @@ for (const transactionVersion of [1, 2] as const) {
             if (api === "nothing") await new Promise(() => {});
           });
           const queued = transact(t.producer, "x");
-          expect(await t.measure(t.producer.close({ timeoutMs: 4_000 })))
-            .toSatisfy((ms: number) => ms >= 3_000 && ms <= 4_000);
+          const closedMs = await t.measure(t.producer.close({ timeoutMs: 4_000 }));
+          expect(closedMs).toBeGreaterThanOrEqual(3_000);
+          expect(closedMs).toBeLessThanOrEqual(4_000);
           expect([await outcome, await queued]).toEqual([`CLOSED ${sent}`, "CLOSED no"]);
           // An open transaction would hide this record.
           t.cluster.appendRecords("orders", [{ partition: 0, value: "b" }]);

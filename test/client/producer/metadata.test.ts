@@ -1,0 +1,319 @@
+// What the producer does with metadata that is late, stale, unusual or denied.
+
+import { describe, expect, it } from "vitest";
+import {
+  type MetadataRequest,
+  type MetadataResponseInit,
+  MetadataServer,
+} from "../../../codec/protocol/messages/metadata.ts";
+import { FakeCluster } from "../../../codec/testing/mod.ts";
+import { ErrorCode } from "../../../mod.ts";
+import {
+  catchError,
+  placeOn,
+  range,
+  runRelease,
+  type Setup,
+  summarize,
+  withProducer,
+} from "./kit.ts";
+
+type Topic = NonNullable<MetadataResponseInit["topics"]>[number];
+
+const NO_CREATION = { defaultConfigs: { "auto.create.topics.enable": "false" } };
+const ORDER = { topic: "orders", value: "a" };
+
+/** Overrides fields of each topic in Metadata responses. */
+function editTopics(t: Setup, edit: (topic: Topic, request: MetadataRequest) => object): void {
+  for (const broker of t.cluster.brokers) {
+    broker.on(MetadataServer, (request, context) => {
+      const response = context.next(request)!;
+      for (const topic of response.topics) Object.assign(topic, edit(topic, request));
+      return response;
+    });
+  }
+}
+
+async function listPartitions(t: Setup, keys: (string | null)[]): Promise<number[]> {
+  const results = await Promise.all(keys.map((key) => t.producer.send({ ...ORDER, key })));
+  return results.map(({ partition }) => partition);
+}
+
+const KEYS = range(12).map(String);
+const NO_KEYS = range(30).map(() => null);
+
+describe("a record that waits for metadata", () => {
+  it(
+    "has all of maxBlockMs for a topic that has never existed",
+    withProducer({ cluster: NO_CREATION }, async (t) => {
+      t.clock.schedule(20_000, () => t.cluster.createTopic({ name: "new" }));
+      expect(await t.send("a", { topic: "new" })).toEqual([0]);
+    }),
+  );
+
+  it(
+    "has all of maxBlockMs for a known topic whose lookup fails with another error",
+    withProducer({ cluster: placeOn(1) }, async (t) => {
+      await t.send("a");
+      t.cluster.addPartitions({ name: "orders", partitions: 2 }, false);
+      t.clock.schedule(20_000, t.fail("Metadata", "LEADER_NOT_AVAILABLE", { times: Infinity }));
+      expect(await t.send("b", { partition: 1 })).toEqual([0]);
+    }),
+  );
+
+  it(
+    "fails at its own deadline, and its error has its topic and partition",
+    withProducer({ cluster: NO_CREATION, maxBlockMs: 1_000, retryBackoffMs: 5_000 }, async (t) => {
+      const failures = range(3).map(async (partition) => {
+        await t.sleep(1 + 300 * partition);
+        const failing = catchError(t.producer.send({ topic: "new", partition, value: "" }));
+        expect(await t.measure(failing)).toBe(1_000);
+        expect(await failing).toMatchObject({ topic: "new", partition, sent: "no" });
+      });
+      await Promise.all(failures);
+    }),
+  );
+
+  it(
+    "has that wait counted against deliveryTimeoutMs",
+    withProducer({ cluster: NO_CREATION, deliveryTimeoutMs: 3_000 }, async (t) => {
+      t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity });
+      t.clock.schedule(1_000, () => t.cluster.createTopic({ name: "new" }));
+      const sending = t.send("a", { topic: "new" });
+      expect([await t.measure(sending), await sending]).toEqual([3_000, ["DELIVERY_TIMEOUT no"]]);
+    }),
+  );
+
+  it(
+    "counts against bufferMemory even if it is empty, and frees it when it fails",
+    withProducer({ cluster: NO_CREATION, bufferMemory: 2_000, maxBlockMs: 500 }, async (t) => {
+      const sending = t.send(range(20).map(() => ""), { topic: "new" });
+      expect(await t.measure(t.producer.ready())).toBe(500);
+      expect((await sending).slice(10)).toEqual(range(10).map(() => "QUEUE_FULL no"));
+    }),
+  );
+
+  it(
+    "does not delay an earlier flush",
+    withProducer({ cluster: NO_CREATION }, async (t) => {
+      t.send("a");
+      const flushing = t.producer.flush();
+      t.send("b", { topic: "new" });
+      expect([await t.measure(flushing) < 500, await t.readLog()]).toEqual([true, "a"]);
+    }),
+  );
+
+  for (const isLookup of [true, false]) {
+    it(
+      `backs off while ${isLookup ? "its lookup" : "the refresh"} reports no partitions`,
+      withProducer({}, async (t) => {
+        const endMs = t.clock.nowMs() + 3_000;
+        editTopics(
+          t,
+          (_, { allowAutoTopicCreation }) =>
+            t.clock.nowMs() < endMs && allowAutoTopicCreation === isLookup
+              ? { partitions: [] }
+              : {},
+        );
+        expect(await t.send("a")).toEqual([0]);
+        expect(t.clock.nowMs()).toBeLessThan(endMs + 3_000);
+        expect(t.listRequests("Metadata").length).toBeLessThan(40);
+      }),
+    );
+  }
+
+  it(
+    "is not rejected for a new partition that a lagging broker does not report yet",
+    withProducer({}, async (t) => {
+      await t.send("a");
+      t.cluster.addPartitions({ name: "orders", partitions: 2 }, false);
+      const endMs = t.clock.nowMs() + 3_000;
+      editTopics(
+        t,
+        ({ partitions }, { allowAutoTopicCreation }) =>
+          allowAutoTopicCreation || t.clock.nowMs() > endMs
+            ? {}
+            : { partitions: partitions!.slice(0, 1) },
+      );
+      expect(await t.send("b", { partition: 1 })).toEqual([0]);
+    }),
+  );
+});
+
+describe("a change of a topic's metadata", () => {
+  const options = { cluster: placeOn(1, 2, 3), metadataMaxAgeMs: 500, batchSize: 0 };
+
+  it(
+    "moves no key and fails no record if a broker reports too few partitions for a while",
+    withProducer(options, async (t) => {
+      const before = await listPartitions(t, KEYS);
+      const endMs = t.clock.nowMs() + 2_000;
+      editTopics(
+        t,
+        ({ partitions }) => t.clock.nowMs() < endMs ? { partitions: partitions!.slice(1, 2) } : {},
+      );
+      await t.sleep(1_000);
+      expect(await listPartitions(t, KEYS)).toEqual(before);
+    }),
+  );
+
+  for (const release of [undefined, "2.1.1"] as const) {
+    it(
+      `moves records off the partitions that a recreated topic lacks, on Kafka ${release ?? 4}`,
+      withProducer({
+        cluster: { ...placeOn(1, 2), ...release && runRelease(release) },
+        metadataMaxAgeMs: 500,
+      }, async (t) => {
+        t.cluster.stop(1);
+        await t.sleep(1_000);
+        expect(await listPartitions(t, [null])).toEqual([1]);
+        t.cluster.deleteTopic("orders");
+        t.cluster.createTopic({ name: "orders", assignments: [[2]] });
+        await t.sleep(1_000);
+        expect(new Set(await listPartitions(t, [null, ...KEYS]))).toEqual(new Set([0]));
+      }),
+    );
+  }
+
+  it(
+    "fails the queued records at once if the topic is denied",
+    withProducer({ ...options, batchSize: 1_000, lingerMs: 60_000 }, async (t) => {
+      const sending = t.send("a");
+      await t.sleep(200);
+      t.fail("Metadata", "TOPIC_AUTHORIZATION_FAILED", { times: Infinity });
+      expect(await t.measure(sending)).toBeLessThan(2_000);
+      expect(await sending).toEqual(["TOPIC_AUTHORIZATION_FAILED no"]);
+    }),
+  );
+
+  it(
+    "fails no queued record if the topic has a temporary error",
+    withProducer({ ...options, batchSize: 1_000, lingerMs: 2_000 }, async (t) => {
+      const sending = t.send("a");
+      await t.sleep(200);
+      t.clock.schedule(15_000, t.fail("Metadata", "LEADER_NOT_AVAILABLE", { times: Infinity }));
+      expect(await sending).toEqual([0]);
+    }),
+  );
+
+  it(
+    "is followed for a topic that is idle but has records",
+    withProducer({ ...options, metadataMaxIdleMs: 5_000 }, async (t) => {
+      t.cluster.stop(1);
+      t.clock.schedule(15_000, () => t.cluster.start(1));
+      expect(await t.send("a", { partition: 0 })).toEqual([0]);
+    }),
+  );
+
+  it(
+    "is followed while the topic is used, and no longer after metadataMaxIdleMs",
+    withProducer({ metadataMaxAgeMs: 4_000, metadataMaxIdleMs: 8_000 }, async (t) => {
+      for (const _ of range(8)) await Promise.all([t.send("a"), t.sleep(3_000)]);
+      const listBodies = () => t.listRequests("Metadata").map((it) => it.body as MetadataRequest);
+      expect(listBodies().filter((it) => it.allowAutoTopicCreation)).toHaveLength(1);
+      await t.sleep(30_000);
+      expect(listBodies().at(-1)!.topics).toEqual([]);
+    }),
+  );
+});
+
+describe("records without a key", () => {
+  const cluster = { ...placeOn(0, 1), brokers: [{ nodeId: 0 }, { nodeId: 1 }] };
+
+  it(
+    "use the broker with node ID 0, also while they linger",
+    withProducer({ cluster, batchSize: 200, lingerMs: 5_000 }, async (t) => {
+      const sending = t.send("a", { partition: 0 });
+      await t.sleep(3_000);
+      expect(new Set(await listPartitions(t, range(300).map(() => null)))).toEqual(new Set([0, 1]));
+      expect(await sending).toEqual([0]);
+    }),
+  );
+
+  for (const isStalled of [false, true]) {
+    it(
+      `avoid an empty partition without a leader if the other is ${isStalled ? "slow" : "fine"}`,
+      withProducer({ cluster, batchSize: 0 }, async (t) => {
+        t.cluster.stop(1);
+        if (isStalled) t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: 6 });
+        t.send("a", { partition: 0 });
+        await t.sleep(2_000);
+        expect(new Set(await listPartitions(t, NO_KEYS))).toEqual(new Set([0]));
+      }),
+    );
+  }
+
+  it(
+    "prefer the partition with the shorter queue",
+    withProducer({ cluster, batchSize: 0 }, async (t) => {
+      t.send("x".repeat(50), { partition: 0 });
+      expect((await listPartitions(t, NO_KEYS)).filter((it) => it === 0).length).toBeLessThan(5);
+    }),
+  );
+
+  it(
+    "move on from a partition even if they have no value",
+    withProducer({ cluster, batchSize: 20 }, async (t) => {
+      const sends = range(60).map(() => t.producer.send({ topic: "orders", value: null }));
+      const chosen = (await Promise.all(sends)).map(({ partition }) => partition);
+      expect(new Set(chosen).size).toBe(2);
+      expect(chosen).toEqual(chosen.map((_, i) => chosen[i - i % 3]));
+    }),
+  );
+});
+
+describe("a replaced cluster", () => {
+  it(
+    "fails the queued records at once and all later ones, and receives none",
+    withProducer({ cluster: { brokers: 1 }, lingerMs: 60_000 }, async (t) => {
+      const sending = t.send("a");
+      await t.sleep(500);
+      const other = new FakeCluster({ clusterId: "other", topics: [{ name: "orders" }] });
+      t.network.listener("broker-1:9092").broker = other.broker(1);
+      t.cluster.broker(1).disconnect();
+      const lookup = t.send("b", { topic: "new" });
+      expect(await t.measure(sending)).toBeLessThan(50_000);
+      expect([await sending, await lookup, await t.send("c")].flat())
+        .toEqual(range(3).map(() => "CLUSTER_MISMATCH no"));
+      expect(summarize(await catchError(t.producer.ready()))).toBe("CLUSTER_MISMATCH no");
+      expect(await other.readRecords("orders")).toEqual([]);
+    }),
+  );
+});
+
+describe("a delivery timeout", () => {
+  const options = { cluster: placeOn(1, 2), deliveryTimeoutMs: 900 };
+
+  it(
+    "has the last error as its cause, unless a batch has succeeded since",
+    withProducer(options, async (t) => {
+      const errorCode = ErrorCode.NOT_ENOUGH_REPLICAS;
+      const send = () => catchError(t.producer.send({ ...ORDER, partition: 0 }));
+      const heal = t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity });
+      expect(await send()).toMatchObject({ errorCode, cause: { errorCode } });
+      heal();
+      await t.sleep(2_000);
+      await t.send("a", { partition: 0 });
+      t.network.held.add("Produce");
+      const error = await send();
+      expect(error.errorCode).toBeUndefined();
+      expect(error.message).toMatch(/node 1, is unreachable or too slow. It may have been written/);
+    }),
+  );
+
+  for (const [which, nodeId] of [["an earlier", 2], ["another broker's", 1]] as const) {
+    it(
+      `does not blame ${which} connection failure`,
+      withProducer(options, async (t) => {
+        for (const partition of [0, 1]) await t.send("a", { partition });
+        const cut = () => t.listRequests("Produce")[nodeId - 1]!.socket.cut("ECONNRESET");
+        if (nodeId === 1) t.clock.schedule(300, cut);
+        else cut();
+        await t.sleep(100);
+        t.network.held.add("Produce");
+        const error = await catchError(t.producer.send({ ...ORDER, partition: 1 }));
+        expect([error.reason, error.lastFailure]).toEqual(["DELIVERY_TIMEOUT", undefined]);
+      }),
+    );
+  }
+});
