@@ -303,6 +303,7 @@ export class Committer {
     if (highest.size === 0) return;
     const sent = Array.from(highest.values(), (it) => {
       const partition = this.#assignment.find(it)!;
+      partition.hasUsedOffset = true;
       return { offset: it.offset, partition, pass: partition.pass };
     });
     const request = { ...member, topics: toCommitTopics(highest.values()) };

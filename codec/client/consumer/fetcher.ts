@@ -251,6 +251,7 @@ export class Fetcher {
         partition.refreshEndAtMs = undefined;
       }
       partition.isSought = false;
+      partition.hasUsedOffset = true;
       if (records?.length) {
         buffer.add(result, ({ partitionLeaderEpoch, baseOffset }) => {
           partition.recordEpoch(partitionLeaderEpoch, baseOffset);

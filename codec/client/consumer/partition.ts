@@ -53,6 +53,8 @@ export class AssignedPartition implements TopicPartition {
   isSought = false;
   /** Whether the application has ever moved it, perhaps before its committed offset was fetched. */
   wasSought = false;
+  /** Whether it has fetched or committed. Until then, `topicId` may be older than its offset. */
+  hasUsedOffset = false;
 
   topicId: string | undefined;
   /** When the topic last had this ID for certain. */

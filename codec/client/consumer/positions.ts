@@ -155,10 +155,12 @@ export class Positions {
 
   handleNewTopic(partition: AssignedPartition): void {
     if (partition.stopOffset === undefined) {
-      const { buffer, lookup } = partition;
-      if (buffer || lookup?.type === "committed" && lookup.input) {
-        this.handleOutOfRange(partition, true);
-      }
+      const { buffer, lookup, hasUsedOffset, wasSought } = partition;
+      if (this.#context.settings.groupId !== undefined && !hasUsedOffset && !wasSought) {
+        // The group may have been reading the new topic for a long time.
+        partition.committed = undefined;
+        partition.restart({ type: "committed" });
+      } else if (buffer || lookup?.type === "committed") this.handleOutOfRange(partition, true);
     } else if (!partition.isFetched) {
       const message = "The topic was deleted and created again before its end was reached.";
       const error = new ClientError(message, { reason: "NO_OFFSET" });

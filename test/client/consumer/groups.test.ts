@@ -647,3 +647,21 @@ describe("a KIP-848 member that closes", () => {
     );
   }
 });
+
+describe("A member that has had no partitions since its topic was created again", () => {
+  scenario("continues at the group's offset in the new topic", async (t) => {
+    const start = (groupInstanceId: string) =>
+      t.start({ ...EAGER, groupInstanceId, sessionTimeoutMs: 6_000 });
+    // The first is the leader, which would refresh its metadata.
+    const [, owner, idle] = [await start("z"), await start("a"), await start("b")];
+    await t.sleep(5_000);
+    t.cluster.deleteTopic("orders");
+    t.cluster.createTopic({ name: "orders" });
+    t.append(3);
+    await t.until(() => t.committed() === 3);
+    await owner.consumer.close();
+    t.append(1);
+    await t.until(() => idle.records.length > 0);
+    expect(idle.offsets()).toEqual([3]);
+  }, { topics: [{ name: "orders" }] });
+});
