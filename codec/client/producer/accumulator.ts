@@ -231,6 +231,8 @@ export class Accumulator implements QueueOwner {
         const why = "the topic has been recreated with fewer partitions";
         queue.failAll(createResponseError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, why));
       }
+      // A new topic accepts any sequence number, as a new leader may. Its leader is set below.
+      if (topicId !== topic.topicId) { for (const queue of allQueues) queue.setLeader(-1); }
       while (allQueues.length < count) {
         allQueues.push(
           new PartitionQueue(name, allQueues.length, this, new BatchSizeLimit(settings)),

@@ -28,6 +28,8 @@ export interface SendPolicy {
 /** A batch in a request. */
 interface Entry {
   readonly topic: string;
+  /** As it was when the queue allowed the batch. A new topic would accept it out of order. */
+  readonly topicId: string;
   readonly partition: number;
   readonly queue: PartitionQueue;
   readonly batch: ProducerBatch;
@@ -223,7 +225,7 @@ export class Sender {
 
   /** Starts the next batch of each partition that the broker leads, including those that linger. */
   #drain(nodeId: number): Entry[] {
-    const { clock, settings } = this.#context;
+    const { clock, settings, view } = this.#context;
     const { activeQueues } = this.#accumulator;
     const nowMs = clock.nowMs();
     const entries: Entry[] = [];
@@ -236,7 +238,8 @@ export class Sender {
       size += batch.size;
       if (size > settings.maxRequestSize && entries.length > 0) break;
       queue.start(batch);
-      entries.push({ topic: queue.topic, partition: queue.partition, queue, batch });
+      const { topic, partition } = queue;
+      entries.push({ topic, topicId: view.topicIdOf(topic) ?? ZERO_UUID, partition, queue, batch });
     }
     // The partitions that did not fit come first next time.
     for (const { queue } of entries) {
@@ -306,16 +309,17 @@ export class Sender {
   }
 
   async #request(nodeId: number, entries: readonly Entry[]): Promise<ProduceResponse | void> {
-    const { client, view, settings } = this.#context;
+    const { client, settings } = this.#context;
     const { compressionType, transactionalId = null, requestTimeoutMs: timeoutMs } = settings;
     const acks = this.#getAcks();
+    const topicIds = new Map(entries.map(({ topic, topicId }) => [topic, topicId]));
     const topicData = nestByTopic(
       entries,
       ({ partition, batch }) => ({ index: partition, records: batch.encode(compressionType) }),
       // Without a response, a stale ID would go unnoticed.
       (name, partitionData) => ({
         name,
-        topicId: acks === 0 ? ZERO_UUID : view.topicIdOf(name) ?? ZERO_UUID,
+        topicId: acks === 0 ? ZERO_UUID : topicIds.get(name)!,
         partitionData,
       }),
     );

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { compressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
 import type { ProduceRequest } from "../../../codec/protocol/messages/produce.ts";
 import { readBatches } from "../../../codec/protocol/records/mod.ts";
 import { FakeCluster, memoryDial } from "../../../codec/testing/mod.ts";
@@ -504,6 +505,43 @@ describe("a producer's topics", () => {
       const sending = Promise.all(range(2).map((partition) => t.send("b", { partition })));
       expect(await t.measure(sending)).toBeLessThan(2_000);
       expect(await sending).toEqual([[0], ["UNKNOWN_TOPIC_OR_PARTITION no"]]);
+    }),
+  );
+
+  it(
+    "keep their order if they are recreated while a batch is in flight",
+    withProducer({ cluster: placeOn(1), metadataMaxAgeMs: 500, lingerMs: 0 }, async (t) => {
+      await t.send("a");
+      t.cluster.deleteTopic("orders");
+      t.cluster.createTopic({ name: "orders", assignments: [[1]] });
+      t.network.held.add("Produce");
+      const first = t.send("b");
+      await t.sleep(2_000);
+      const second = t.send("c");
+      await t.sleep(100);
+      t.release();
+      expect(await Promise.all([first, second])).toEqual([[0], [1]]);
+    }),
+  );
+
+  it(
+    "keep their order if they are recreated while a batch is being compressed",
+    withProducer({ cluster: placeOn(1) }, async (t) => {
+      let delayMs = 1;
+      const snappy = (bytes: Uint8Array) => t.sleep(delayMs).then(() => compressSnappy(bytes));
+      const options = { compressors: { snappy }, lingerMs: 0 };
+      t.producer = await t.connectProducer({ ...options, compressionType: "snappy" });
+      await t.send("a");
+      t.cluster.deleteTopic("orders");
+      t.cluster.createTopic({ name: "orders", assignments: [[1]] });
+      t.network.held.add("Produce");
+      const first = t.send("b");
+      await t.sleep(10);
+      delayMs = 2_000;
+      const second = t.send("c");
+      await t.sleep(10);
+      t.release();
+      expect(await Promise.all([first, second])).toEqual([[0], [1]]);
     }),
   );
 
