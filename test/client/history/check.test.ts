@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { checkHistory } from "./check.ts";
-import type { Group, Observation } from "./history.ts";
+import type { Failure, Group, Observation } from "./history.ts";
 
 const HERE = { topic: "in", partition: 0 };
 const GROUP = { name: "g", topics: ["in"] };
@@ -104,6 +105,92 @@ describe("checkHistory, for producers", () => {
   });
 });
 
+describe("checkHistory, for the causes of failures", () => {
+  const { INVALID_TIMESTAMP, MESSAGE_TOO_LARGE, OUT_OF_ORDER_SEQUENCE_NUMBER } = ErrorCode;
+  const DETAILS = {
+    topic: "in",
+    bytes: 100,
+    isInvalid: false,
+    deliveryTimeoutMs: 1_000,
+    maxBlockMs: 1_000,
+    hasFewRetries: false,
+  };
+
+  /** Each event takes a millisecond. */
+  function fail(id: string, cause: string | number, details = {}, sent: "no" | "maybe" = "no") {
+    const error: Failure = {
+      ...typeof cause === "string"
+        ? { reason: cause }
+        : { reason: "ERROR_RESPONSE", errorCode: cause },
+      message: "",
+      causes: [cause],
+      isRetriable: false,
+    };
+    return [
+      send(id, { details: { ...DETAILS, ...details } }),
+      { type: "failed", id, sent, error } as const,
+    ];
+  }
+
+  it("finds a record that times out before its own deadline", () => {
+    expect(check("", fail("a", "DELIVERY_TIMEOUT"))).toEqual(["wrongCause"]);
+    expect(check("", fail("a", "DELIVERY_TIMEOUT", { deliveryTimeoutMs: 1 }))).toEqual([]);
+  });
+
+  it("finds a record that is blamed for the defect or the size of another", () => {
+    const limited = { type: "limited", topic: "in", maxMessageBytes: 300 } as const;
+    expect(check("", fail("a", INVALID_TIMESTAMP))).toEqual(["wrongCause"]);
+    expect(check("", fail("a", INVALID_TIMESTAMP, { isInvalid: true }))).toEqual([]);
+    expect(check("", [limited, ...fail("a", MESSAGE_TOO_LARGE)])).toEqual(["wrongCause"]);
+    expect(check("", [limited, ...fail("a", MESSAGE_TOO_LARGE, { bytes: 300 })])).toEqual([]);
+  });
+
+  it("accepts an obstacle only for its own clients and topic, and after its grace period", () => {
+    const block = (more: object) =>
+      check("", [
+        { type: "blocked", id: "o", clients: ["p"], causes: ["AUTH_FAILED"], ...more },
+        ...fail("a", "AUTH_FAILED"),
+      ]);
+    expect(block({})).toEqual([]);
+    for (const more of [{ clients: ["q"] }, { topic: "out" }, { graceMs: { send: 1_000 } }]) {
+      expect(block(more)).toEqual(["wrongCause"]);
+    }
+  });
+
+  it("accepts a gap in the sequence only after another record has failed", () => {
+    const behindGap = fail("b", OUT_OF_ORDER_SEQUENCE_NUMBER, {}, "maybe");
+    expect(check("", behindGap)).toEqual(["wrongCause"]);
+    expect(check("", [...fail("a", INVALID_TIMESTAMP, { isInvalid: true }), ...behindGap])).toEqual(
+      [],
+    );
+  });
+});
+
+describe("checkHistory, for a topic that is created again", () => {
+  const deleted = { type: "deleted", topic: "in" } as const;
+
+  /** The old topic has the records x and y, and the new one a and b. */
+  function checkBoth(observations: Observation[]) {
+    const logs = [{ ...toLog("in", "xy"), endOffset: 2 }, { ...toLog("in", "ab"), generation: 1 }];
+    const events = [...[..."xyab"].map((id) => send(id)), own("assigned"), ...observations]
+      .map((event, atMs) => ({ ...event, atMs }));
+    return [...new Set(checkHistory({ events, logs, groups: [GROUP] }).map(({ kind }) => kind))];
+  }
+
+  it("requires the new topic from its start, but not the rest of the old one", () => {
+    const before = [...read("x", 0), commit(1), deleted];
+    expect(checkBoth([...before, ...read("a", 0), ...read("b", 1)])).toEqual([]);
+    expect(checkBoth([...before, ...read("b", 1)])).toEqual(["skipped"]);
+  });
+
+  it("accepts that a commit for the old topic misleads the next owner, but not its sender", () => {
+    const before = [...read("x", 0), deleted, commit(1)];
+    const handOver = [own("revoked"), own("assigned", "d")];
+    expect(checkBoth([...before, ...handOver, ...read("b", 1, "d")])).toEqual([]);
+    expect(checkBoth([...before, ...read("b", 1)])).toEqual(["skipped"]);
+  });
+});
+
 describe("checkHistory, for consumers", () => {
   const [a, b] = [read("a", 0), read("b", 1)];
   const handOver = [own("revoked"), own("assigned", "d")];
@@ -123,6 +210,26 @@ describe("checkHistory, for consumers", () => {
   it("finds a repeated record, unless the consumer has rewound", () => {
     expect(checkGroup("a", [...a, ...a])).toEqual(["duplicated"]);
     expect(checkGroup("a", [...a, { type: "rewound", client: "c" }, ...a])).toEqual([]);
+  });
+
+  it("requires a member to continue exactly where it has sought", () => {
+    const seek = (offset: number): Observation => ({
+      type: "sought",
+      client: "c",
+      group: "g",
+      ...HERE,
+      offset,
+    });
+    expect(checkGroup("ab", [seek(1), ...b, commit(2)])).toEqual([]);
+    expect(checkGroup("ab", [seek(1), ...a, ...b])).toEqual(["reordered"]);
+    expect(checkGroup("ab", [...a, ...b, seek(0), ...a, ...b])).toEqual([]);
+    expect(checkGroup("ab", [...a, ...b, seek(0), ...b])).toEqual(["skipped"]);
+  });
+
+  it("requires only the committed records of a group that has stopped", () => {
+    const copy = (output: string) =>
+      checkGroup("ab", [...a, commit(1)], { copiesTo: "out", hasStopped: true }, output);
+    expect([copy("a"), copy("")]).toEqual([[], ["lost"]]);
   });
 
   it("finds an aborted read, unless the group reads uncommitted records", () => {

@@ -1,25 +1,16 @@
 // Compares what clients observed with what the logs hold. It knows nothing of how they work.
 
-import type { Entry, Group, History, HistoryEvent, Log, Partition } from "./history.ts";
-
-export interface Violation {
-  readonly kind:
-    | "lost"
-    | "duplicated"
-    | "reordered"
-    | "skipped"
-    | "wrongOffset"
-    | "unknownRecord"
-    | "abortedRead"
-    | "failedButWritten"
-    | "partialTransaction"
-    | "commitBeyondProcessed"
-    | "twoOwners";
-  readonly message: string;
-}
-
-type Report = (kind: Violation["kind"], message: string) => void;
-type EventOf<Type> = HistoryEvent & { readonly type: Type };
+import { checkCauses } from "./causes.ts";
+import {
+  type Entry,
+  type Group,
+  type History,
+  type Log,
+  type Partition,
+  type Report,
+  select,
+  type Violation,
+} from "./history.ts";
 
 /** Returns the violations of the guarantees of producers, groups and transactions. */
 export function checkHistory(unsorted: History): Violation[] {
@@ -27,11 +18,11 @@ export function checkHistory(unsorted: History): Violation[] {
   const violations: Violation[] = [];
   const report: Report = (kind, message) => violations.push({ kind, message });
   checkWrites(history, report);
+  checkCauses(history.events, report);
   for (const group of history.groups) {
-    for (const log of history.logs) {
-      if (group.topics.includes(log.topic)) checkReads(history, group, log, report);
-    }
-    if (group.copiesTo !== undefined) checkCopy(history, group, report);
+    const inputs = history.logs.filter(({ topic }) => group.topics.includes(topic));
+    const demands = inputs.flatMap((log) => checkReads(history, group, log, report));
+    if (group.copiesTo !== undefined) checkCopy(history, group, demands, report);
   }
   return violations;
 }
@@ -43,6 +34,7 @@ function checkWrites({ events, logs }: History, report: Report): void {
   const outcomes = new Map(select(events, "transactionEnded").map((it) => [it.transaction, it]));
   const truncated = new Set(select(events, "truncated").flatMap((it) => it.removed).map(getId));
   const written = new Map<string, string[]>();
+  const generations = new Map<string, number | undefined>();
   const committed = new Set<string>();
 
   for (const log of logs) {
@@ -50,6 +42,12 @@ function checkWrites({ events, logs }: History, report: Report): void {
     for (const { id, offset, isCommitted } of log.records) {
       const place = formatPlace(log, offset);
       const send = sends.get(id);
+      // A retry can reach the successor of a deleted topic, which cannot know that it is one.
+      const other = generations.get(id) === log.generation && written.get(id)?.at(-1);
+      if (other && send?.isIdempotent !== false) {
+        report("duplicated", `${id} is at ${other} and ${place}`);
+      }
+      generations.set(id, log.generation);
       written.set(id, [...written.get(id) ?? [], place]);
       if (isCommitted) committed.add(id);
       if (!send) report("unknownRecord", `${id} is at ${place}, but was never sent`);
@@ -64,12 +62,9 @@ function checkWrites({ events, logs }: History, report: Report): void {
   }
 
   const visibleTransactions = new Set([...committed].map((id) => sends.get(id)?.transaction));
-  for (const { id, isIdempotent, transaction } of sends.values()) {
+  for (const { id, transaction } of sends.values()) {
     const places = written.get(id) ?? [];
     const ack = acknowledged.get(id);
-    if (places.length > 1 && isIdempotent !== false) {
-      report("duplicated", `${id} is at ${places.join(" and ")}`);
-    }
     if (places.length > 0 && failed.get(id) === "no") {
       report("failedButWritten", `${id} failed with sent: "no", but is at ${places}`);
     }
@@ -100,15 +95,32 @@ interface Ownership {
   hasPosition: boolean;
   /** Another member that has received a record meanwhile. A paused member notices that late. */
   successor?: string;
+  /** From where it must deliver every record, even one that was finished before. */
+  soughtOffset?: number;
+  /** Whether its position is in a deleted topic, so that it must read the successor from its start. */
+  isInOldTopic?: boolean;
 }
 
-/** Follows one group through one partition. */
-function checkReads({ events }: History, group: Group, log: Log, report: Report): void {
+/** How often a group must have processed a record for good. */
+interface Demand {
+  readonly id: string;
+  min: number;
+  max: number;
+}
+
+/** Follows one group through one partition of one topic, and not its namesakes. */
+function checkReads({ events, logs }: History, group: Group, log: Log, report: Report): Demand[] {
   const isHere = (it: Partition) => it.topic === log.topic && it.partition === log.partition;
   const records = new Map(log.records.map((record) => [record.offset, record]));
+  const { generation = 0 } = log;
+  const deletions = select(events, "deleted").filter(({ topic }) => topic === log.topic);
+  const [start, end] = [deletions[generation - 1], deletions[generation]]
+    .map((deletion) => deletion && events.indexOf(deletion));
+  const lifetime = new Set(events.slice(start, end));
+  const namesakes = logs.filter((other) => other !== log && isHere(other));
   const truncations = select(events, "truncated").filter(isHere);
-  const isTruncated = ({ offset, id }: Entry) =>
-    truncations.some(({ removed }) => removed.some((it) => it.offset === offset && it.id === id));
+  const isTruncated = (entry: Entry) =>
+    truncations.some(({ removed }) => removed.some((it) => isSameEntry(it, entry)));
   // A position in a truncated range can refer to the records that were there before.
   const cutBack = (position: number) =>
     truncations.reduce((at, it) => at <= it.endOffset ? Math.min(at, it.offset) : at, position);
@@ -120,8 +132,22 @@ function checkReads({ events }: History, group: Group, log: Log, report: Report)
       if (!except?.has(offset)) return offset;
     }
   };
+  const demands = new Map(visible.map(({ offset, id }) => [offset, { id, min: 1, max: 1 }]));
+  const listDemands = (from: number, to: number) =>
+    [...demands].flatMap(([offset, demand]) => offset >= from && offset < to ? demand : []);
+  const skip = (from: number, to: number) => {
+    for (const offset of unfinished) if (offset < to) unfinished.delete(offset);
+    for (const demand of listDemands(from, to)) demand.min = 0;
+  };
   const owners = new Map<string, Ownership>();
   let committed = 0;
+  let deliveredEnd = 0;
+  // A commit that names its topic can be meant for a predecessor, and mislead the next reader.
+  const predecessorEnd = Math.max(
+    0,
+    ...namesakes.flatMap((it) => (it.generation ?? 0) < generation ? it.endOffset ?? 0 : []),
+  );
+  let misleadingOffset = 0;
 
   for (const event of events) {
     if ("group" in event && event.group !== group.name) continue;
@@ -136,6 +162,7 @@ function checkReads({ events }: History, group: Group, log: Log, report: Report)
     switch (event.type) {
       case "assigned":
         owners.set(client, { delivered: new Set(), floor: committed, hasPosition: false });
+        skip(0, misleadingOffset);
         break;
       case "revoked":
       case "lost":
@@ -144,9 +171,27 @@ function checkReads({ events }: History, group: Group, log: Log, report: Report)
         break;
       case "rewound":
         if (owner) Object.assign(owner, { floor: 0, hasPosition: false });
+        if (owner) skip(0, misleadingOffset);
+        break;
+      case "sought":
+        skip(committed, event.offset);
+        for (const demand of listDemands(event.offset, deliveredEnd)) demand.max++;
+        if (!owner) break;
+        owner.delivered.clear();
+        Object.assign(owner, {
+          floor: event.offset,
+          hasPosition: true,
+          soughtOffset: event.offset,
+        });
         break;
       case "delivered": {
         const record = records.get(event.offset);
+        if (namesakes.some(({ records }) => records.some((it) => isSameEntry(it, event)))) {
+          if (owner) owner.isInOldTopic = true;
+          // A retry has put the record at the same offset in both topics.
+          if (record?.id === event.id) owner?.delivered.add(event.offset);
+          break;
+        }
         if (!owner || owner.successor) {
           fail("twoOwners", owner ? `which ${owner.successor} has taken over` : "but is no owner");
         }
@@ -161,11 +206,17 @@ function checkReads({ events }: History, group: Group, log: Log, report: Report)
         if (skipped !== undefined && !isTruncated(event)) {
           fail("skipped", `but not offset ${skipped}`);
         }
+        const unrepeated = owner.soughtOffset !== undefined &&
+          visible.find(({ offset }) =>
+            offset >= owner.soughtOffset! && offset < event.offset && !owner.delivered.has(offset)
+          );
+        if (unrepeated) fail("skipped", `but not offset ${unrepeated.offset} after its seek`);
         if (event.offset < cutBack(owner.floor)) {
           const isNew = owner.hasPosition && !owner.delivered.has(event.offset);
           fail(isNew ? "reordered" : "duplicated", `but had reached offset ${owner.floor}`);
         }
         owner.delivered.add(event.offset);
+        deliveredEnd = Math.max(deliveredEnd, event.offset + 1);
         Object.assign(owner, { floor: event.offset + 1, hasPosition: true });
         break;
       }
@@ -173,38 +224,51 @@ function checkReads({ events }: History, group: Group, log: Log, report: Report)
         if (records.get(event.offset)?.id === event.id) unfinished.delete(event.offset);
         break;
       case "committed": {
-        committed = event.offset;
+        if (!lifetime.has(event)) break;
+        const offset = findUnfinished(cutBack(event.offset));
+        const isMisleading = event.offset <= predecessorEnd &&
+          (event.offset > deliveredEnd || offset !== undefined);
+        misleadingOffset = isMisleading ? event.offset : 0;
+        committed = isMisleading ? 0 : event.offset;
         for (const it of owners.values()) {
           if (!it.hasPosition) it.floor = Math.min(it.floor, committed);
+          if (!it.hasPosition && !it.isInOldTopic) skip(0, misleadingOffset);
         }
-        const offset = findUnfinished(cutBack(committed));
-        if (offset !== undefined) fail("commitBeyondProcessed", `but ${offset} is unfinished`);
+        if (offset !== undefined && !isMisleading) {
+          fail("commitBeyondProcessed", `but ${offset} is unfinished`);
+        }
       }
     }
   }
+  if (end !== undefined || group.hasStopped) skip(committed, Infinity);
   for (const offset of unfinished) {
     report("skipped", `${group.name} never finished ${formatPlace(log, offset)}`);
   }
+  return [...demands.values()];
 }
 
-function checkCopy({ logs }: History, group: Group, report: Report): void {
-  const listCommitted = (topics: readonly (string | undefined)[]) =>
-    logs.filter(({ topic }) => topics.includes(topic))
-      .flatMap(({ records }) => records.filter(({ isCommitted }) => isCommitted));
+function checkCopy({ logs }: History, group: Group, demands: Demand[], report: Report): void {
   // A producer without idempotence may have written an input more than once.
-  const missing = new Map<string | undefined, number>();
-  for (const { id } of listCommitted(group.topics)) missing.set(id, (missing.get(id) ?? 0) + 1);
-  for (const { source } of listCommitted([group.copiesTo])) {
-    missing.set(source, (missing.get(source) ?? 0) - 1);
+  const totals = new Map<string | undefined, { min: number; max: number; copies: Set<string> }>();
+  const getTotal = (id: string | undefined) =>
+    totals.get(id) ?? totals.set(id, { min: 0, max: 0, copies: new Set() }).get(id)!;
+  for (const { id, min, max } of demands) {
+    getTotal(id).min += min;
+    getTotal(id).max += max;
   }
-  for (const [id, count] of missing) {
-    if (count > 0) report("lost", `${group.name} did not copy ${id}`);
-    if (count < 0) report("duplicated", `${group.name} copied ${id} too often`);
+  for (const { records } of logs.filter(({ topic }) => topic === group.copiesTo)) {
+    for (const { id, source, isCommitted } of records) {
+      if (isCommitted) getTotal(source).copies.add(id);
+    }
+  }
+  for (const [id, { min, max, copies }] of totals) {
+    if (copies.size < min) report("lost", `${group.name} did not copy ${id}`);
+    if (copies.size > max) report("duplicated", `${group.name} copied ${id} too often`);
   }
 }
 
-function select<Type extends HistoryEvent["type"]>(events: readonly HistoryEvent[], type: Type) {
-  return events.filter((event): event is EventOf<Type> => event.type === type);
+function isSameEntry(a: Entry, b: Entry): boolean {
+  return a.offset === b.offset && a.id === b.id;
 }
 
 function getId({ id }: Entry): string {

@@ -12,6 +12,31 @@ export interface Entry {
   readonly id: string;
 }
 
+/** What an error says. */
+export interface Failure {
+  readonly reason: string;
+  readonly errorCode?: number | undefined;
+  readonly message: string;
+  /** Every reason and error code that it names, such as that of the last attempt before a timeout. */
+  readonly causes: readonly (string | number)[];
+  /** Whether another attempt could have succeeded. */
+  readonly isRetriable: boolean;
+}
+
+export type Operation = "connect" | "send" | "loop";
+
+/** Something that makes the brokers reject some clients, such as an ACL or a deleted topic. */
+export interface Obstacle {
+  readonly id: string;
+  /** The prefixes of their names. */
+  readonly clients: readonly string[];
+  readonly topic?: string;
+  /** The reasons and error codes by which an error can name it. */
+  readonly causes: readonly (string | number)[];
+  /** How long it must last before it may fail a send, or end a consumer's loop. */
+  readonly graceMs?: { readonly [operation in Operation]?: number };
+}
+
 /** `client` names one producer or consumer. After a restart it has another name. */
 export type Observation =
   // Producers. Record `send` before the call. One that never settles may or may not be written.
@@ -22,10 +47,25 @@ export type Observation =
     /** Unless it is `false`, retries must not duplicate or reorder the record. */
     readonly isIdempotent?: boolean;
     readonly transaction?: string;
+    /** With these, and the `error` of a failure, the cause of that failure is checked. */
+    readonly details?: {
+      readonly topic: string;
+      /** The size of the key and the value. */
+      readonly bytes: number;
+      readonly isInvalid: boolean;
+      readonly deliveryTimeoutMs: number;
+      readonly maxBlockMs: number;
+      readonly hasFewRetries: boolean;
+    };
   }
   /** The offset is -1 if the broker did not report it. */
   | { readonly type: "acknowledged" } & Partition & Entry
-  | { readonly type: "failed"; readonly id: string; readonly sent: "no" | "maybe" }
+  | {
+    readonly type: "failed";
+    readonly id: string;
+    readonly sent: "no" | "maybe";
+    readonly error?: Failure;
+  }
   | {
     readonly type: "transactionEnded";
     readonly transaction: string;
@@ -45,7 +85,14 @@ export type Observation =
     & Entry
   /** Records may be delivered again, because a handler has thrown or a transaction has failed. */
   | { readonly type: "rewound"; readonly client: string }
-  | { readonly type: "crashed"; readonly client: string }
+  | {
+    readonly type: "sought";
+    readonly client: string;
+    readonly group: string;
+    readonly offset: number;
+  } & Partition
+  /** Record `closed` before the call of `close`. */
+  | { readonly type: "closed" | "crashed"; readonly client: string }
   // Brokers.
   /** The coordinator has this offset. It can be recorded late, as by polling, but never early. */
   | { readonly type: "committed"; readonly group: string; readonly offset: number } & Partition
@@ -55,13 +102,26 @@ export type Observation =
     readonly offset: number;
     readonly endOffset: number;
     readonly removed: readonly Entry[];
-  } & Partition;
+  } & Partition
+  | { readonly type: "deleted"; readonly topic: string }
+  | { readonly type: "limited"; readonly topic: string; readonly maxMessageBytes: number }
+  | { readonly type: "blocked" } & Obstacle
+  | { readonly type: "unblocked"; readonly id: string };
 
 /**
  * `atMs` is from a clock that all clients share. Across processes, use
  * `performance.timeOrigin + performance.now()`. Events with the same time keep their order.
  */
 export type HistoryEvent = Observation & { readonly atMs: number };
+
+export type EventOf<Type> = HistoryEvent & { readonly type: Type };
+
+export function select<Type extends HistoryEvent["type"]>(
+  events: readonly HistoryEvent[],
+  ...types: Type[]
+): EventOf<Type>[] {
+  return events.filter((event): event is EventOf<Type> => types.includes(event.type as Type));
+}
 
 export interface LogRecord extends Entry {
   /** Whether `read_committed` returns it. */
@@ -73,6 +133,10 @@ export interface LogRecord extends Entry {
 /** All records of a partition in order, read after the run and not by the consumer under test. */
 export interface Log extends Partition {
   readonly records: readonly LogRecord[];
+  /** How many topics of that name were deleted before this one was created. Default 0. */
+  readonly generation?: number;
+  /** For a deleted topic, the offset after its last record or marker. */
+  readonly endOffset?: number;
 }
 
 export interface Group {
@@ -80,6 +144,8 @@ export interface Group {
   /** The group has read these topics from their start to their end. */
   readonly topics: readonly string[];
   readonly readsUncommitted?: boolean;
+  /** Whether its members have stopped for good, so that it has read only up to its commits. */
+  readonly hasStopped?: boolean;
   /** The topic to which it copies each record exactly once. */
   readonly copiesTo?: string;
 }
@@ -89,3 +155,22 @@ export interface History {
   readonly logs: readonly Log[];
   readonly groups: readonly Group[];
 }
+
+export interface Violation {
+  readonly kind:
+    | "lost"
+    | "duplicated"
+    | "reordered"
+    | "skipped"
+    | "wrongOffset"
+    | "unknownRecord"
+    | "abortedRead"
+    | "failedButWritten"
+    | "partialTransaction"
+    | "commitBeyondProcessed"
+    | "twoOwners"
+    | "wrongCause";
+  readonly message: string;
+}
+
+export type Report = (kind: Violation["kind"], message: string) => void;

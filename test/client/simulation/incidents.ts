@@ -4,7 +4,7 @@ import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { errorCodes } from "../../../codec/protocol/catalog/error_codes.ts";
 import type { Fault } from "../../../codec/testing/mod.ts";
 import type { Socket } from "../../support/network.ts";
-import { GROUP, INPUT, type Process, toJson, type World } from "./world.ts";
+import { GROUP, INPUT, OTHER, type Process, toJson, type World } from "./world.ts";
 
 export const RETRIABLE_CODES: readonly number[] = errorCodes.filter(({ retriable }) => retriable)
   .map(({ code }) => code);
@@ -98,8 +98,9 @@ async function takeDown(world: World, how: "stop" | "freeze"): Promise<void> {
 export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
   error(world) {
     const [api, errorCode] = [pickApi(world), world.random.one(RETRIABLE_CODES)];
-    // In a Fetch, this one means that the log is damaged.
-    if (api === "Fetch" && errorCode === ErrorCode.CORRUPT_MESSAGE) return;
+    // For a reader, this one means that the log is damaged.
+    const isRead = ["Fetch", "ListOffsets", "OffsetForLeaderEpoch"].includes(api);
+    if (isRead && errorCode === ErrorCode.CORRUPT_MESSAGE) return;
     return inject(world, { kind: "error", api, errorCode });
   },
   appliedError(world) {
@@ -117,6 +118,16 @@ export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
   stalledCommits(world) {
     const fault = { api: "EndTxn", errorCode: ErrorCode.COORDINATOR_LOAD_IN_PROGRESS };
     return inject(world, { kind: "error", ...fault, times: Infinity }, 7_000);
+  },
+  /** A commit takes effect but fails. Its retries meet a busy coordinator, and then a refusal. */
+  interruptedCommit(world) {
+    const { REQUEST_TIMED_OUT, CONCURRENT_TRANSACTIONS, INVALID_TXN_STATE } = ErrorCode;
+    const fault = { kind: "error", api: "EndTxn", times: 1 } as const;
+    return Promise.all([
+      inject(world, { ...fault, errorCode: REQUEST_TIMED_OUT, applied: true }),
+      inject(world, { ...fault, errorCode: CONCURRENT_TRANSACTIONS }),
+      inject(world, { ...fault, errorCode: INVALID_TXN_STATE }),
+    ]);
   },
   lostResponse(world) {
     const kind = world.random.one(["silence", "reset", "close", "truncate"] as const);
@@ -160,7 +171,9 @@ export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
   stoppedBroker: (world) => takeDown(world, "stop"),
   frozenBroker: (world) => takeDown(world, "freeze"),
   leaderMove({ cluster, random, partitions }) {
-    const { topic, partition } = random.one(partitions);
+    const moved = random.one(partitions.filter(({ topic }) => topic !== OTHER));
+    if (!moved) return;
+    const { topic, partition } = moved;
     const { isr } = cluster.topic(topic)!.partitions[partition]!;
     const nodeId = random.one(isr.filter((nodeId) => cluster.isUp(nodeId)));
     if (nodeId !== undefined) cluster.setLeader(topic, partition, nodeId);
@@ -169,9 +182,13 @@ export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
     const key = random.one([GROUP, GROUP, ...transactionalIds]);
     cluster.setCoordinator(key, random.one(cluster.brokers).node.nodeId);
   },
-  /** Kafka's transactions do not survive an unclean election, so runs that have them are spared. */
+  /**
+   * Kafka's transactions do not survive an unclean election, so runs that have them are spared. So
+   * are those with seeks or a deleted input, in which the checker could not tell what an offset means.
+   */
   truncatedLog(world) {
     const { cluster, random } = world;
+    if (world.hasSought || world.hasDeleted(INPUT)) return;
     const { index: partition, log, leaderId } = random.one(cluster.topic(INPUT)!.partitions);
     if (world.transactionalIds.length > 0 || leaderId < 0) return;
     const { records } = world.readLog({ topic: INPUT, partition });

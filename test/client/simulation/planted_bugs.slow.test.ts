@@ -1,17 +1,25 @@
 import { describe, expect, it } from "vitest";
 import { BUGS, plantBugs } from "./planted_bugs.ts";
 
-describe("The checker, within the seeds of the slow suite, finds a client that", () => {
+/**
+ * Most bugs show in the first few relevant seeds. Some need about a hundred, so any change of the
+ * clients' timing could move them beyond those of the slow suite.
+ */
+const LAST_SEED = 2_000;
+
+describe("The simulation finds a client that", () => {
   let planting: ReturnType<typeof plantBugs> | undefined;
 
   for (const [i, bug] of BUGS.entries()) {
     it(bug.name, async () => {
-      const { activate, createPlan, simulate, LAST_CI_SEED } = await (planting ??= plantBugs());
+      const { activate, createPlan, simulate } = await (planting ??= plantBugs());
       activate(i);
       let isFound = false;
-      for (let seed = 1; seed <= LAST_CI_SEED && !isFound; seed++) {
+      for (let seed = 1; seed <= LAST_SEED && !isFound; seed++) {
         if (!bug.isRelevant(createPlan(seed))) continue;
-        isFound = (await simulate(seed)).violations.some(({ kind }) => bug.kinds.includes(kind));
+        const { violations, problems } = await simulate(seed);
+        isFound = violations.some(({ kind }) => bug.kinds.includes(kind)) ||
+          bug.kinds.includes("noProgress") && problems.some((it) => it.includes("no progress"));
       }
       expect(isFound).toBe(true);
     });

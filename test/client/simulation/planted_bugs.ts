@@ -4,7 +4,7 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
-import type { Violation } from "../history/check.ts";
+import type { Violation } from "../history/history.ts";
 import type { Plan } from "./simulation.ts";
 
 export interface Bug {
@@ -14,14 +14,16 @@ export interface Bug {
   /** An expression that occurs once in that file. The amount of white space does not matter. */
   readonly correct: string;
   readonly wrong: string;
-  /** The checker must report one of these. */
-  readonly kinds: readonly Violation["kind"][];
+  /** The run must have one of these. */
+  readonly kinds: readonly (Violation["kind"] | "noProgress")[];
   /** Skips the seeds in which the bug is unlikely to matter. */
   isRelevant(plan: Plan): boolean;
 }
 
 const isIdempotent = ({ modes }: Plan) => modes.includes("idempotent");
-const has = ({ incidents }: Plan, name: string) => incidents.includes(name);
+const has = ({ incidents, changes }: Plan, name: string) =>
+  [...incidents, ...changes].includes(name);
+const readsDuring = (name: string) => (plan: Plan) => plan.reader !== "none" && has(plan, name);
 
 export const BUGS: readonly Bug[] = [
   {
@@ -114,6 +116,121 @@ export const BUGS: readonly Bug[] = [
     wrong: "false",
     kinds: ["duplicated"],
     isRelevant: (plan) => plan.reader === "copy" && has(plan, "stalledCommits"),
+  },
+  {
+    name: "forgets the aborted transactions of the third buffered response",
+    file: "consumer/fetch_buffer.ts",
+    correct: "{ records, abortedTransactions }",
+    wrong: "isShared ? { records, abortedTransactions } : { records }",
+    kinds: ["abortedRead"],
+    isRelevant: (plan) => plan.modes.includes("transactional") && readsDuring("slowReaders")(plan),
+  },
+  {
+    name: "commits a record from before a seek back, and so skips the replay",
+    file: "consumer/partition.ts",
+    correct: "this.restart({ offset: position, leaderEpoch: -1 }, position)",
+    wrong: "this.refetch(position)",
+    kinds: ["skipped"],
+    isRelevant: readsDuring("seeks"),
+  },
+  {
+    name: "keeps its position when the topic is created again",
+    file: "consumer/fetcher.ts",
+    correct: "topicId !== (partition.topicId ?? topicId)",
+    wrong: "false",
+    kinds: ["skipped"],
+    isRelevant: readsDuring("recreatedTopic"),
+  },
+  {
+    name: "waits for ever for a deleted topic",
+    file: "consumer/subscription.ts",
+    correct: "this.#missing.length < this.#names.length",
+    wrong: "true",
+    kinds: ["noProgress"],
+    isRelevant: readsDuring("deletedTopic"),
+  },
+  {
+    name: "retries a Fetch for ever although the topic is denied",
+    file: "consumer/fetcher.ts",
+    correct: "isTransient(error) && !isCorrupt",
+    wrong: "true",
+    kinds: ["noProgress"],
+    isRelevant: readsDuring("permanentDenial"),
+  },
+  {
+    name: "does not rebalance when partitions are added",
+    file: "consumer/consumer.ts",
+    correct: "this.#group.membership.handleMetadata()",
+    wrong: "undefined",
+    kinds: ["noProgress"],
+    isRelevant: readsDuring("addedPartitions"),
+  },
+  {
+    name: "gives up at once when a login that has worked is refused",
+    file: "connection/refusals.ts",
+    correct: "!hasWorked",
+    wrong: "true",
+    kinds: ["wrongCause"],
+    isRelevant: (plan) => has(plan, "refusedLogins"),
+  },
+  {
+    name: "retries a refused login for ever",
+    file: "connection/refusals.ts",
+    correct: "count + 1",
+    wrong: "count",
+    kinds: ["noProgress"],
+    isRelevant: readsDuring("removedUser"),
+  },
+  {
+    name: "fails a whole batch for one invalid record",
+    file: "producer/partition_queue.ts",
+    correct: "isContentError(error)",
+    wrong: "isTooLarge(error)",
+    kinds: ["wrongCause"],
+    isRelevant: (plan) => has(plan, "invalidRecords"),
+  },
+  {
+    name: "splits a batch only once after the size limit was lowered",
+    file: "producer/partition_queue.ts",
+    correct: "Math.max(batch.invalidCount, 1)",
+    wrong: "Math.max(batch.invalidCount, 2)",
+    kinds: ["wrongCause"],
+    isRelevant: (plan) => has(plan, "changedSizeLimit"),
+  },
+  {
+    name: "fails a whole batch at the deadline of its first record",
+    file: "producer/partition_queue.ts",
+    correct: "batch.first.deadlineMs > expiryMs",
+    wrong: "false",
+    kinds: ["wrongCause"],
+    isRelevant: (plan) => has(plan, "uncertainWrites"),
+  },
+  {
+    name: "has more batches in flight than a broker remembers",
+    file: "producer/partition_queue.ts",
+    correct: "Math.min(this.#batches.length, MAX_IN_FLIGHT_BATCHES)",
+    wrong: "Math.min(this.#batches.length, 6)",
+    kinds: ["wrongCause"],
+    isRelevant: (plan) =>
+      isIdempotent(plan) && (has(plan, "lostResponse") || has(plan, "uncertainWrites")),
+  },
+  {
+    name: "commits the lowest offset of a transaction's inputs",
+    file: "producer/transactions.ts",
+    correct: "a.offset > b.offset",
+    wrong: "a.offset < b.offset",
+    kinds: ["duplicated", "noProgress"],
+    isRelevant: ({ reader }) => reader === "copy",
+  },
+  {
+    name: "forgets an earlier attempt to commit a transaction",
+    file: "producer/coordinator.ts",
+    correct:
+      'wasRepeated ||= error.sent === "maybe" && error.errorCode !== ErrorCode.CONCURRENT_TRANSACTIONS',
+    wrong:
+      'wasRepeated = error.sent === "maybe" && error.errorCode !== ErrorCode.CONCURRENT_TRANSACTIONS',
+    kinds: ["failedButWritten"],
+    isRelevant: (plan) => plan.modes.includes("transactional") && has(plan, "interruptedCommit"),
   },
 ];
 

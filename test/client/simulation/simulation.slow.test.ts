@@ -1,11 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { CHANGES } from "./changes.ts";
 import { INCIDENTS, RETRIABLE_CODES } from "./incidents.ts";
 import { LAST_CI_SEED, simulate, simulateSeeds } from "./simulation.ts";
 import { MODES, PROTOCOLS } from "./workloads.ts";
 
 const EXPECTED = [
   ...Object.keys(INCIDENTS).map((name) => `incident:${name}`),
+  ...Object.keys(CHANGES).map((name) => `change:${name}`),
   ...RETRIABLE_CODES.map((code) => `errorCode:${code}`),
   ...MODES.map((mode) => `producer:${mode}`),
   ...PROTOCOLS.map((protocol) => `protocol:${protocol}`),
@@ -15,7 +17,10 @@ const EXPECTED = [
     producersForgotten handlerThrew fenced sent:no sent:maybe
     send:DELIVERY_TIMEOUT send:QUEUE_FULL send:CLOSED errorCode:${ErrorCode.MESSAGE_TOO_LARGE}
     transaction:committed transaction:aborted transaction:unknown
-    event:revoked event:lost event:truncated event:commitFailed
+    event:revoked event:lost event:truncated event:commitFailed event:offsetReset
+    seek:first seek:back seek:forward inputs:two inputs:samePartition
+    defect:key defect:timestamp defect:type defect:size errorCode:${ErrorCode.UNKNOWN_TOPIC_ID}
+    gaveUp:producer gaveUp:consumer gaveUp:copier
   `.trim().split(/\s+/),
 ];
 
@@ -27,7 +32,7 @@ describe(`Producers and consumers in ${LAST_CI_SEED} simulated runs`, () => {
     expect((await getReport()).failures).toEqual([]);
   });
 
-  it("meet every incident, retriable error code and outcome", async () => {
+  it("meet every incident, change, retriable error code and outcome", async () => {
     const { seen } = await getReport();
     expect(EXPECTED.filter((name) => !seen.has(name))).toEqual([]);
   });

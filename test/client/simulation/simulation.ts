@@ -1,12 +1,13 @@
 // Runs producers, a group and transactions against the fake cluster in virtual time. The seed decides
-// their options and the incidents. Once those have ended, the clients must finish their work and
-// close, and their history must pass the checker.
+// their options, the incidents and the changes. Once those have ended, each client must finish its
+// work, or report the permanent change that prevents that. Their history must pass the checker.
 
 import process from "node:process";
 import { setImmediate } from "node:timers/promises";
 import { hashSeed, Random } from "../../support/random.ts";
-import { checkHistory, type Violation } from "../history/check.ts";
-import type { Group, HistoryEvent } from "../history/history.ts";
+import { checkHistory } from "../history/check.ts";
+import { type Group, type HistoryEvent, select, type Violation } from "../history/history.ts";
+import { CHANGES } from "./changes.ts";
 import { INCIDENTS } from "./incidents.ts";
 import { chooseMember, consume, copy, MODES, produce, PROTOCOLS } from "./workloads.ts";
 import { GROUP, INPUT, OUTPUT, World } from "./world.ts";
@@ -23,24 +24,29 @@ export interface Run {
 export const LAST_CI_SEED = 400;
 
 const FAULT_PHASE_MS = 30_000;
+/** It covers `metadataMaxAgeMs`, after which even a member without partitions notices a change. */
 const MAX_RECOVERY_MS = 400_000;
+
+/** These matter only if they meet a consumer at the right moment. */
+const FREQUENT_CHANGES = ["recreatedTopic", "recreatedTopic", "seeks"];
 
 /** Runs one seed. Runs must not overlap, because each replaces the source of random member IDs. */
 export async function simulate(seed: number, trace?: (line: string) => void): Promise<Run> {
   const ids = new Random(seed);
   const getRandomValues = (bytes: Uint8Array) => ids.bytes(bytes.length);
   Object.defineProperty(crypto, "getRandomValues", { value: getRandomValues, configurable: true });
-  const world = new World(seed, trace);
+  const plan = createPlan(seed);
+  const world = new World(seed, plan.changes, trace);
   const reportProblem = (error: unknown) =>
     world.reportProblem(`${(error as Error)?.stack ?? error}`);
   process.on("unhandledRejection", reportProblem);
   const groups: Group[] = [];
-  await world.clock.run(runPhases(world, createPlan(seed), groups)).catch(reportProblem);
+  await world.clock.run(runPhases(world, plan, groups)).catch(reportProblem);
   await setImmediate(); // The runtime reports unhandled rejections between tasks.
   process.off("unhandledRejection", reportProblem);
   Reflect.deleteProperty(crypto, "getRandomValues");
   const { events, problems, seen } = world;
-  const logs = world.partitions.map((partition) => world.readLog(partition));
+  const logs = world.readLogs();
   return { events, problems, seen, violations: checkHistory({ events, logs, groups }) };
 }
 
@@ -71,6 +77,7 @@ export function createPlan(seed: number) {
     memberCount: random.one([1, 2, 2, 3]),
     // A run with few kinds of incident gets further with each than one that has them all.
     incidents: pick([2, 4, 8, 20], Object.keys(INCIDENTS)),
+    changes: pick([0, 0, 1, 2, 3, 5], [...Object.keys(CHANGES), ...FREQUENT_CHANGES]),
   };
 }
 
@@ -89,12 +96,14 @@ async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<voi
     const copiesTo = reader === "copy" && { copiesTo: OUTPUT };
     groups.push({ name: GROUP, topics: [INPUT], readsUncommitted, ...copiesTo });
   }
-  const members = Array.from({ length: reader === "none" ? 0 : memberCount }, async () => {
+  let activeCount = reader === "none" ? 0 : memberCount;
+  const members = Array.from({ length: activeCount }, async () => {
     const options = { ...chooseMember(world, protocol), isolationLevel } as const;
     if (reader === "copy") world.transactionalIds.push(world.createId("copier"));
     const transactionalId = world.transactionalIds.at(-1)!;
     await world.sleep(random.one([1, 1, 5_000, 20_000]));
     await (reader === "copy" ? copy(world, options, transactionalId) : consume(world, options));
+    activeCount--;
   });
 
   const intervalMs = random.one([1_000, 2_500, 6_000]);
@@ -102,6 +111,9 @@ async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<voi
   while (clock.nowMs() < FAULT_PHASE_MS) {
     await world.sleep(random.below(intervalMs));
     incidents.push(INCIDENTS[world.choose("incident", plan.incidents)]!(world));
+    if (plan.changes.length > 0 && random.below(intervalMs + 3_000) < intervalMs) {
+      incidents.push(CHANGES[world.choose("change", plan.changes)]!(world));
+    }
   }
   world.phase = "recovery";
   await Promise.all(incidents);
@@ -110,16 +122,20 @@ async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<voi
   let areProducersDone = false;
   // With `acks: 0`, a producer's last record is still on its way when it has closed.
   void Promise.all(producers).then(() => world.sleep(1_000)).then(() => areProducersDone = true);
-  const findUnfinished = () => {
-    if (!areProducersDone) return "a producer cannot write or close";
+  const mustStop = world.permanent?.stops.includes(reader === "copy" ? "copier" : "consumer");
+  const findUnfinished = (isLastCheck = false) => {
+    if (!areProducersDone) return "a producer neither writes nor says why it cannot";
     cluster.transactions.expire(clock.nowMs());
     if (cluster.transactions.deadlineMs < Infinity) return "a transaction is open";
-    return groups[0] && findUnconsumed(world, groups[0]);
+    if (activeCount === 0) return undefined;
+    if (mustStop) return "a consumer does not report the permanent change";
+    return findUnconsumed(world, groups[0]!, isLastCheck);
   };
   const deadlineMs = clock.nowMs() + MAX_RECOVERY_MS;
   while (findUnfinished() && clock.nowMs() < deadlineMs) await world.sleep(3_000);
-  const unfinished = findUnfinished();
+  const unfinished = findUnfinished(true);
   if (unfinished) world.reportProblem(`There is no progress: ${unfinished}`);
+  if (groups[0] && activeCount === 0) groups[0] = { ...groups[0], hasStopped: true };
 
   world.phase = "end";
   await Promise.all(Array.from(world.processes, (process) => process.close()));
@@ -129,16 +145,21 @@ async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<voi
   }
 }
 
-/** Describes a partition whose last record the group has not finished and committed. */
-function findUnconsumed(world: World, group: Group): string | undefined {
+/**
+ * Describes a partition whose last record the group has not finished and committed. The commit for a
+ * deleted topic can make it skip that record, so the last check leaves that question to the checker.
+ */
+function findUnconsumed(world: World, group: Group, isLastCheck: boolean): string | undefined {
   for (const { topic, partition } of world.partitions.filter(({ topic }) => topic === INPUT)) {
     const last = world.readLog({ topic, partition }).records
       .filter(({ isCommitted }) => isCommitted || group.readsUncommitted).at(-1);
-    if (!last) continue;
+    const seeks = select(world.events, "sought").filter((it) => it.partition === partition);
+    if (!last || seeks.some(({ offset }) => offset > last.offset)) continue;
     const committed = world.cluster.offsets.get(GROUP, topic, partition)?.offset ?? 0n;
-    const isFinished = world.events.some((it) =>
-      it.type === "finished" && it.id === last.id && it.offset === last.offset
-    );
+    const isFinished = isLastCheck ||
+      world.events.some((it) =>
+        it.type === "finished" && it.id === last.id && it.offset === last.offset
+      );
     if (!isFinished || committed <= last.offset) return `${topic}-${partition} is not consumed`;
   }
 }

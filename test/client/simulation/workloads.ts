@@ -13,24 +13,40 @@ import {
   type ProducerOptions,
   type Transaction,
 } from "../../../mod.ts";
-import { isTransient } from "../../../codec/client/common/errors.ts";
 import type { RebalanceListener } from "../../../codec/client/consumer/options.ts";
-import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import {
   compressSnappy,
   decompressSnappy,
 } from "../../../codec/protocol/records/compression/snappy.ts";
-import { GROUP, INPUT, OUTPUT, parseValue, Process, toJson, type World } from "./world.ts";
+import type { Partition } from "../history/history.ts";
+import {
+  GROUP,
+  INPUT,
+  OTHER,
+  OUTPUT,
+  parseValue,
+  Process,
+  type Role,
+  toFailure,
+  toJson,
+  type World,
+} from "./world.ts";
 
 export const MODES = ["idempotent", "plain", "transactional"] as const;
 export const PROTOCOLS = ["range", "roundrobin", "cooperative-sticky", "consumer"] as const;
 
+/** Brokers reject a timestamp that is more than an hour ahead. */
+const FAR_FUTURE_MS = Date.UTC(3000, 0);
+
 class ApplicationError extends Error {}
 
-/** Runs an application again and again, until it returns `true` or the run ends. */
+/**
+ * Runs an application again and again, until it returns `true`, it has reported the permanent
+ * obstacle or the run ends.
+ */
 async function supervise(
   world: World,
-  role: string,
+  role: Role,
   run: (process: Process) => Promise<boolean | void>,
 ): Promise<void> {
   for (let isDone = false; !isDone && world.phase !== "end";) {
@@ -38,26 +54,12 @@ async function supervise(
     try {
       isDone = await run(process) === true;
     } catch (error) {
-      world.trace(() => `${process.name} has failed: ${error}`);
-      if (process.isRunning && !isExpected(error)) {
-        world.reportProblem(`${process.name} has failed: ${(error as Error).stack}`);
-      }
+      if (process.isRunning) process.checkError(error);
     }
     await process.exit();
+    isDone ||= process.hasGivenUp;
     await world.sleep(world.random.one([10, 1_000, 10_000]));
   }
-}
-
-/**
- * Connecting can fail during an outage. A late request can fence a static member, and a new
- * coordinator can extend the session of its predecessor for longer than it waits.
- */
-function isExpected(error: unknown): boolean {
-  if (!(error instanceof ClientError)) return false;
-  return /before closing/.test(error.message) || error.reason === "ALL_NODES_DOWN" ||
-    isTransient(error as unknown) ||
-    error.errorCode === ErrorCode.FENCED_INSTANCE_ID ||
-    error.errorCode === ErrorCode.UNRELEASED_INSTANCE_ID;
 }
 
 /** A producer whose sends and transactions go into the history. */
@@ -77,6 +79,9 @@ class Writer {
       deliveryTimeoutMs: random.one([1_000, 4_000, 15_000, 120_000]),
       maxBlockMs: random.one([1_000, 5_000, 60_000]),
       ...random.chance(15) && { retries: 2 },
+      // One partition then has as many batches in flight as the producer allows.
+      ...mode === "idempotent" && random.chance(25) &&
+        { batchSize: 0, maxInFlightRequestsPerConnection: 10, partitioner: () => 0 },
       ...mode === "plain" && { enableIdempotence: false, acks: random.one(["all", 1, 0] as const) },
       ...mode === "transactional" &&
         { transactionalId: name, transactionTimeoutMs: random.one([10_000, 60_000]) },
@@ -110,28 +115,31 @@ class Writer {
     const world = this.#world;
     const process = this.#process;
     const id = world.createId("r");
-    const key = world.random.one([null, "a", "b", "c", "d", "e"]);
-    const value = `${id} ${source} ${".".repeat(world.random.one([0, 0, 20, 120]))}`;
+    const { isInvalid, ...record } = createRecord(world, id, source);
+    const { deliveryTimeoutMs, maxBlockMs, retries } = this.#options as Required<ProducerOptions>;
+    const bytes = record.value.length + (record.key?.length ?? 0);
+    const hasFewRetries = retries !== undefined;
     process.record({
       type: "send",
       client: process.name,
       id,
       isIdempotent: this.#options.enableIdempotence ?? true,
       ...transaction && { transaction: transaction.name },
+      details: { topic, bytes, isInvalid, deliveryTimeoutMs, maxBlockMs, hasFewRetries },
     });
     world.unsettledCount++;
     try {
-      const record = { topic, key, value, timestamp: world.clock.nowMs() };
-      const { partition, offset } = await (transaction ?? this.producer).send(record);
+      const { partition, offset } = await (transaction ?? this.producer).send({ topic, ...record });
       if (this.#options.acks === 0) return true;
       process.record({ type: "acknowledged", id, topic, partition, offset: Number(offset) });
       return true;
     } catch (error) {
       const { sent, reason } = error as ClientError;
-      process.record({ type: "failed", id, sent });
+      process.record({ type: "failed", id, sent, error: toFailure(error as ClientError) });
       world.note(`sent:${sent}`, `${error}`);
       world.seen.add(`send:${reason}`);
-      if (!transaction) void checkSendError(world, id, error as ClientError);
+      if (!(error instanceof ClientError)) world.reportProblem(`${id} has failed: ${error}`);
+      if (!transaction && topic === INPUT) process.explain(error, "send", topic);
       return false;
     } finally {
       world.unsettledCount--;
@@ -168,6 +176,7 @@ class Writer {
       if (error instanceof ApplicationError) return end("aborted");
       if (!(error instanceof ClientError)) throw error;
       end(error.sent === "no" ? "aborted" : "unknown", error.message);
+      process.explain(error, "send");
       if (error.reason !== "PRODUCER_FENCED") return false;
       if (world.fencedMs < this.#connectedMs - 1_000 && process.isRunning) throw error;
       world.note("fenced");
@@ -177,19 +186,25 @@ class Writer {
   }
 }
 
-async function checkSendError(world: World, id: string, error: ClientError): Promise<void> {
-  const { reason, errorCode, sent } = error;
-  if (["DELIVERY_TIMEOUT", "QUEUE_FULL", "CLOSED"].includes(reason) || isTransient(error)) return;
-  // A batch that may be in the log cannot be split, or be renumbered after a gap in its sequence.
-  if (errorCode === ErrorCode.MESSAGE_TOO_LARGE && sent === "maybe") return;
-  if (errorCode === ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER) {
-    // The batches ahead of it fail at the same moment, or they could end up behind it.
-    const failedMs = world.clock.nowMs();
-    if (sent === "maybe") world.lastUncertainGapMs = failedMs;
-    else await world.sleep(1);
-    if (world.lastUncertainGapMs >= failedMs) return;
+/** Returns the fields of a record. Some are invalid for the client, and some for the broker. */
+function createRecord(world: World, id: string, source: string) {
+  const { random, clock, isCompacted } = world;
+  const key = random.one([isCompacted ? "f" : null, "a", "b", "c", "d", "e"]);
+  // In the end, records must fit the lowest size limit.
+  const padding = random.one(world.phase === "faults" ? [0, 0, 20, 120] : [0, 20]);
+  const value = `${id} ${source} ${".".repeat(padding)}`;
+  const valid = { key, value, timestamp: clock.nowMs() };
+  if (!world.hasHabit("invalidRecords") || !random.chance(12)) {
+    return { ...valid, isInvalid: false };
   }
-  world.reportProblem(`${id} has failed: ${(error as Error).stack}`);
+  const defects = {
+    key: isCompacted ? { key: null } : { timestamp: FAR_FUTURE_MS },
+    timestamp: { timestamp: FAR_FUTURE_MS },
+    type: { timestamp: 0.5 },
+    size: { value: value + ".".repeat(random.one([400, 4_000])) },
+  };
+  const defect = world.choose("defect", ["key", "timestamp", "type", "size"]);
+  return { ...valid, ...defects[defect], isInvalid: true };
 }
 
 /** Takes no time, some time or far too long, and sometimes throws. */
@@ -200,6 +215,11 @@ async function work(world: World, process: Process): Promise<void> {
   if (pauseMs > 0) process.network.pause(pauseMs);
   if (pauseMs > 0 || random.chance(50)) await process.sleep(random.one([1, 10, 300]));
   if (world.phase !== "faults") return;
+  if (world.hasHabit("slowReaders")) {
+    // A reader's buffer then has several responses, with aborted transactions in them.
+    if (process.role !== "producer") await process.sleep(random.one([300, 6_000, 10_000]));
+    else if (random.chance(40)) throw await process.sleep(300).then(() => new ApplicationError());
+  }
   if (random.below(100) === 0) await process.sleep(random.one([3_000, 3_000, 25_000]));
   if (random.chance(4)) throw new ApplicationError();
 }
@@ -220,13 +240,16 @@ export function produce(world: World, mode: typeof MODES[number]): Promise<void>
         for (let i = 0; i < count && process.isRunning && !world.isQuiet; i++) {
           if (random.chance(80)) await writer.producer.ready();
           void write(1);
+          if (world.changes.length > 0 && random.chance(10)) void writer.send(OTHER);
           if (random.chance(30)) await process.sleep(random.below(20));
         }
         if (random.chance(10)) await writer.producer.flush();
       }
-      await process.sleep(random.one([20, 500, 3_000, 8_000]));
+      await process.sleep(
+        world.hasHabit("slowReaders") ? 1_000 : random.one([20, 500, 3_000, 8_000]),
+      );
     }
-    while (process.isRunning && world.phase !== "end") {
+    while (process.isRunning && !process.hasGivenUp && world.phase !== "end") {
       if (await write(1)) return true;
       await process.sleep(2_000);
     }
@@ -237,9 +260,11 @@ export function produce(world: World, mode: typeof MODES[number]): Promise<void>
 function connectMember(world: World, process: Process, own: ConsumerOptions): Promise<Consumer> {
   const { random } = world;
   const listen =
-    (type: "assigned" | "revoked" | "lost"): RebalanceListener => async (partitions) => {
+    (type: "assigned" | "revoked" | "lost"): RebalanceListener => async (partitions, consumer) => {
       process.record({ type, client: process.name, group: GROUP, partitions });
       if (random.chance(20)) await process.sleep(random.one([10, 2_000]));
+      if (type !== "assigned") return;
+      for (const partition of partitions) maybeSeek(world, process, consumer, partition, 60);
     };
   const options: ConsumerOptions = {
     topics: [INPUT],
@@ -250,6 +275,8 @@ function connectMember(world: World, process: Process, own: ConsumerOptions): Pr
     fetchMaxWaitMs: 5_000,
     maxPartitionFetchBytes: random.one([200, 1 << 20]),
     fetchMaxBytes: random.one([5_000, 1 << 20]),
+    ...world.changes.includes("slowReaders") && random.chance(80) &&
+      { maxPartitionFetchBytes: 1 << 20, fetchMaxBytes: 1 << 20 },
     decompressors: {
       snappy: (bytes) => process.sleep(random.below(30)).then(() => decompressSnappy(bytes)),
     },
@@ -260,6 +287,27 @@ function connectMember(world: World, process: Process, own: ConsumerOptions): Pr
   };
   world.trace(() => `${process.name} connects with ${toJson(options)}`);
   return process.connect((common) => connectConsumer({ ...common, ...options }));
+}
+
+/** Goes back or forward to any offset in the log, with a probability of `percent` %. */
+function maybeSeek(
+  world: World,
+  process: Process,
+  consumer: Consumer,
+  { topic, partition }: Partition,
+  percent: number,
+): void {
+  const { random, cluster } = world;
+  if (!world.hasHabit("seeks") || world.hasReplacedRecords || !random.chance(percent)) return;
+  const current = consumer.assignment().find((it) => it.partition === partition);
+  if (!current) return;
+  const endOffset = Number(cluster.topic(topic)!.partitions[partition]!.log.endOffset);
+  const offset = random.chance(20) ? 0 : Math.max(endOffset - random.below(20), 0);
+  world.hasSought = true;
+  if (current.position === undefined) world.note("seek:first");
+  else world.note(offset < current.position ? "seek:back" : "seek:forward");
+  process.record({ type: "sought", client: process.name, group: GROUP, topic, partition, offset });
+  consumer.seek({ topic, partition }, offset === 0 && random.chance(50) ? "start" : BigInt(offset));
 }
 
 /** Returns the options of one member, which it keeps when it restarts. */
@@ -307,6 +355,7 @@ export function consume(world: World, options: ConsumerOptions): Promise<void> {
         throw error;
       });
       recordAll(process, "finished", records);
+      maybeSeek(world, process, consumer, last, 10);
       if (random.chance(enableAutoCommit ? 3 : 20)) await commit(last);
       if (!random.chance(3)) return;
       const paused = random.chance(50) ? last : undefined;
@@ -342,13 +391,36 @@ export function copy(
     const writer = await Writer.connect(world, process, "transactional", transactionalId);
     const consumer = await connectMember(world, process, { ...options, enableAutoCommit: false });
     if (!process.isRunning || world.phase === "end") return;
-    for await (const batch of consumer.batches({ maxRecords: world.random.one([3, 10]) })) {
-      recordAll(process, "delivered", batch.records);
-      const sources = batch.records.map(({ value }) => parseValue(value).id);
-      const finish = () => recordAll(process, "finished", batch.records);
-      if (await writer.transact(OUTPUT, sources, { batches: [batch], finish })) continue;
-      process.record({ type: "rewound", client: process.name });
-      await process.sleep(500);
+    const { random } = world;
+    const loop = consumer.batches({ maxRecords: random.one([3, 10]) })[Symbol.asyncIterator]();
+    const joinsBatches = random.chance(35);
+    const request = async () => {
+      const { done, value } = await loop.next();
+      if (done) return undefined;
+      recordAll(process, "delivered", value.records);
+      return value;
+    };
+    // A request for a second batch that takes too long provides the next transaction's first.
+    let requested: Promise<ConsumerBatch | undefined> | undefined;
+    while (!process.hasGivenUp) {
+      const first = await (requested ?? request());
+      if (!first) return;
+      requested = joinsBatches && random.chance(70) ? request() : undefined;
+      const second = requested && await Promise.race([requested, process.sleep(300)]);
+      if (second) {
+        requested = undefined;
+        world.note(second.partition === first.partition ? "inputs:samePartition" : "inputs:two");
+      }
+      const batches = second ? [first, second] : [first];
+      const records = batches.flatMap(({ records }) => records);
+      const sources = records.map(({ value }) => parseValue(value).id);
+      const finish = () => recordAll(process, "finished", records);
+      if (await writer.transact(OUTPUT, sources, { batches, finish })) {
+        if (!requested) maybeSeek(world, process, consumer, first, 20);
+      } else {
+        process.record({ type: "rewound", client: process.name });
+        await process.sleep(500);
+      }
     }
   });
 }

@@ -1,20 +1,36 @@
 // The cluster, the client processes and the history of one run.
 
 import { ClientError, type ConsumerOptions, type ProducerOptions } from "../../../mod.ts";
+import { isTransient } from "../../../codec/client/common/errors.ts";
+import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
 import { ConsumerGroupHeartbeatServer } from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";
 import { InitProducerIdServer } from "../../../codec/protocol/messages/init-producer-id.ts";
 import { ABORT_TYPE, readControlType } from "../../../codec/protocol/records/control_record.ts";
 import { readBatches } from "../../../codec/protocol/records/read_batches.ts";
 import { BatchReader } from "../../../codec/testing/batch_codec.ts";
 import { BROKER_HANDLERS } from "../../../codec/testing/handlers/mod.ts";
-import { FakeCluster, VirtualClock } from "../../../codec/testing/mod.ts";
+import { FakeCluster, type FakeTopic, VirtualClock } from "../../../codec/testing/mod.ts";
 import { Network } from "../../support/network.ts";
 import { Random } from "../../support/random.ts";
-import type { HistoryEvent, Log, LogRecord, Observation, Partition } from "../history/history.ts";
+import { findObstacles } from "../history/causes.ts";
+import type {
+  Failure,
+  HistoryEvent,
+  Log,
+  LogRecord,
+  Observation,
+  Operation,
+  Partition,
+} from "../history/history.ts";
 
 export const INPUT = "in";
 export const OUTPUT = "out";
+/** Producers also write to this topic, whose troubles must not affect their other records. */
+export const OTHER = "other";
 export const GROUP = "group";
+
+export type Role = "producer" | "consumer" | "copier";
 
 /** How often a client may read the clock within one millisecond. */
 const MAX_CLOCK_READS = 20_000;
@@ -27,7 +43,19 @@ export function parseValue(value: Uint8Array | null): { id: string; source: stri
   return { id, source };
 }
 
+export function toFailure(error: ClientError): Failure {
+  const { reason, errorCode, message } = error;
+  const causes = [];
+  for (let it: unknown = error; it instanceof ClientError; it = it.cause) {
+    causes.push(it.reason, it.errorCode ?? [], it.lastFailure ?? []);
+  }
+  const isRetriable = isTransient(error as unknown);
+  return { reason, errorCode, message, causes: causes.flat(), isRetriable };
+}
+
 export class World {
+  /** The names of the changes that can occur. */
+  readonly changes: readonly string[];
   readonly clock: VirtualClock = new VirtualClock();
   readonly random: Random;
   readonly cluster: FakeCluster;
@@ -47,26 +75,73 @@ export class World {
   isQuiet = false;
   nextPauseMs = 0;
   unsettledCount = 0;
-  /** When a record last failed with an unknown outcome because of a gap in its sequence. */
-  lastUncertainGapMs = -1;
+  /** Until when the applications have each habit. */
+  readonly habitsUntilMs = { seeks: 0, invalidRecords: 0, slowReaders: 0 };
+  hasSought = false;
+  /** The obstacle that stays, and the roles that it stops. */
+  permanent: { readonly id: string; readonly stops: readonly Role[] } | undefined;
+  /** The users that can log in. The brokers ask for a login only if a change needs that. */
+  readonly passwords: { [Name in Role]?: string } = {};
+  readonly requiresLogin: boolean;
+  /** Whether the topics reject records without a key. */
+  readonly isCompacted: boolean;
   /** Until when a delayed request can still arrive. */
   lateUntilMs = 0;
   readonly #trace: ((line: string) => void) | undefined;
+  readonly #maxMessageBytes: number;
+  readonly #deletedTopics: FakeTopic[] = [];
   #nextId = 0;
 
-  constructor(seed: number, trace?: (line: string) => void) {
+  constructor(seed: number, changes: readonly string[], trace?: (line: string) => void) {
     const random = this.random = new Random(Math.imul(seed, 0x9e3779b1));
-    const configs = { "max.message.bytes": random.chance(25) ? "300" : "100000" };
+    this.changes = changes;
+    this.#maxMessageBytes = random.chance(25) ? 300 : 100_000;
+    this.isCompacted = changes.includes("invalidRecords") && random.chance(50);
+    this.requiresLogin = changes.includes("refusedLogins") || changes.includes("removedUser");
+    for (const role of ["producer", "consumer", "copier"] as const) this.passwords[role] = role;
     this.#trace = trace;
     this.cluster = new FakeCluster({
-      seed: 1,
       brokers: random.one([1, 2, 3, 3]),
-      topics: [INPUT, OUTPUT].map((name) => ({ name, partitions: 1 + random.below(4), configs })),
+      ...this.requiresLogin && { sasl: { users: this.passwords } },
+      defaultConfigs: { "allow.everyone.if.no.acl.found": "true" },
       transactionVersion: this.choose("transactionVersion", [1, 2] as const),
       clock: this.clock,
       seed,
     });
+    for (const name of [INPUT, OUTPUT, OTHER]) this.createTopic(name, 1 + random.below(4));
     this.#observeCoordinators();
+  }
+
+  /** Whether an offset in the input topic can have meant different records at different times. */
+  get hasReplacedRecords(): boolean {
+    return this.events.some((it) => it.type === "truncated") || this.hasDeleted(INPUT);
+  }
+
+  hasDeleted(topic: string): boolean {
+    return this.#deletedTopics.some(({ name }) => name === topic);
+  }
+
+  hasHabit(habit: keyof World["habitsUntilMs"]): boolean {
+    return this.phase === "faults" && this.clock.nowMs() < this.habitsUntilMs[habit];
+  }
+
+  createTopic(name: string, partitions: number): void {
+    const replicationFactor = this.cluster.liveNodes.length;
+    const configs = { "cleanup.policy": this.isCompacted ? "compact" : "delete" };
+    this.cluster.createTopic({ name, partitions, replicationFactor, configs });
+    this.limit(name, this.#maxMessageBytes);
+  }
+
+  deleteTopic(topic: string): void {
+    this.#deletedTopics.push(this.cluster.topic(topic)!);
+    this.cluster.deleteTopic(topic);
+    this.record({ type: "deleted", topic });
+  }
+
+  limit(topic: string, maxMessageBytes: number): void {
+    const configs = { "max.message.bytes": `${maxMessageBytes}` };
+    this.cluster.configs.set(ConfigResourceType.TOPIC, topic, configs);
+    this.record({ type: "limited", topic, maxMessageBytes });
   }
 
   get partitions(): Partition[] {
@@ -109,9 +184,20 @@ export class World {
     return new Promise((resolve) => this.clock.schedule(Math.max(ms, 1), resolve));
   }
 
+  /** Reads all logs, including those of deleted topics. */
+  readLogs(): Log[] {
+    const topics = [...this.#deletedTopics, ...this.cluster.topics];
+    return topics.flatMap((it, i) => {
+      const generation = topics.slice(0, i).filter(({ name }) => name === it.name).length;
+      return it.partitions.map(({ index: partition }) => (
+        { ...this.readLog({ topic: it.name, partition }, it), generation }
+      ));
+    });
+  }
+
   /** Reads a log, and decides from its markers which records are committed. */
-  readLog({ topic, partition }: Partition): Log {
-    const { log } = this.cluster.topic(topic)!.partitions[partition]!;
+  readLog({ topic, partition }: Partition, { partitions } = this.cluster.topic(topic)!): Log {
+    const { log } = partitions[partition]!;
     const records: LogRecord[] = [];
     const open = new Map<bigint, LogRecord[]>();
     for (const batch of readBatches(log.read(0n))) {
@@ -129,7 +215,7 @@ export class World {
       records.push(...added);
       if (isTransactional) open.set(producerId, [...open.get(producerId) ?? [], ...added]);
     }
-    return { topic, partition, records };
+    return { topic, partition, records, endOffset: Number(log.endOffset) };
   }
 
   #observeCoordinators(): void {
@@ -190,16 +276,23 @@ interface Client {
 /** One life of an application, with its own network and clock. */
 export class Process {
   readonly name: string;
+  readonly role: Role;
   readonly network: Network;
   state: "running" | "closing" | "crashed" = "running";
+  /** Whether a client has reported the permanent obstacle, so that the application has given up. */
+  hasGivenUp = false;
   readonly #world: World;
+  readonly #startMs: number;
+  #isConnecting = false;
   readonly #clients: Client[] = [];
   #timerCount = 0;
   #reads = { nowMs: 0, count: 0 };
 
-  constructor(world: World, role: string) {
+  constructor(world: World, role: Role) {
     const { random, clock, cluster } = this.#world = world;
     this.name = world.createId(role);
+    this.role = role;
+    this.#startMs = clock.nowMs();
     this.network = new Network(
       (host) =>
         this.state === "crashed" ? undefined : cluster.brokers.find((it) => it.host === host),
@@ -218,6 +311,7 @@ export class Process {
     connect: (common: ProducerOptions & ConsumerOptions) => Promise<Result>,
   ): Promise<Result> {
     const world = this.#world;
+    this.#isConnecting = true;
     const client = await connect({
       bootstrapServers: world.cluster.bootstrapServers,
       clientId: this.name,
@@ -227,7 +321,13 @@ export class Process {
       requestTimeoutMs: world.random.one([2_000, 5_000, 30_000]),
       enableDynamicConfig: world.random.chance(10) && "auto",
       retryBackoffMs: world.random.one([100, 500]),
+      ...world.requiresLogin &&
+        { tls: false, sasl: { mechanism: "PLAIN", username: this.role, password: this.role } },
+      // Nothing else tells a client of a new partition.
+      ...world.changes.includes("addedPartitions") && world.random.chance(90) &&
+        { metadataMaxAgeMs: 10_000 },
     });
+    this.#isConnecting = false;
     this.#clients.push(client);
     void this.#watch(client);
     return client;
@@ -235,6 +335,34 @@ export class Process {
 
   record(observation: Observation): void {
     if (this.state !== "crashed") this.#world.record(observation);
+  }
+
+  /** Returns whether an error names an obstacle. After the permanent one, the application gives up. */
+  explain(error: unknown, operation: Operation, topic?: string): boolean {
+    if (!(error instanceof ClientError)) return false;
+    const { events, clock, permanent, phase } = this.#world;
+    const obstacles = findObstacles(events, {
+      client: this.name,
+      operation,
+      topic,
+      startMs: this.#startMs,
+      endMs: clock.nowMs(),
+      error: toFailure(error),
+    });
+    // Until the incidents have ended, it keeps trying, as a supervisor would make it.
+    if (phase === "recovery" && obstacles.some(({ id }) => id === permanent?.id)) {
+      this.hasGivenUp = true;
+      this.#world.note(`gaveUp:${this.role}`, `${this.name} ${error}`);
+    }
+    return obstacles.length > 0;
+  }
+
+  /** Reports an error that has stopped a client, unless it has a known cause. */
+  checkError(error: unknown): void {
+    this.#world.trace(() => `${this.name} has failed: ${error}`);
+    const operation = this.#isConnecting ? "connect" : "loop";
+    if (this.explain(error, operation) || isExpected(this.#world, error, operation)) return;
+    this.#world.reportProblem(`${this.name} has failed: ${(error as Error).stack}`);
   }
 
   /** Unlike `World.sleep`, it is delayed while the process is paused. */
@@ -251,11 +379,15 @@ export class Process {
   }
 
   async close(timeoutMs?: number): Promise<void> {
-    if (this.isRunning) this.state = "closing";
+    if (this.isRunning) {
+      this.record({ type: "closed", client: this.name });
+      this.state = "closing";
+    }
     const options = timeoutMs === undefined ? {} : { timeoutMs };
     await Promise.all(this.#clients.map((client) =>
       client.close(options).catch((error) => {
-        if (!/before closing/.test(error.message)) throw error;
+        // The last commit can fail like any other.
+        if (!/before closing/.test(error.message)) this.checkError(error);
       })
     ));
   }
@@ -302,6 +434,21 @@ export class Process {
       world.trace(() => `${this.name} event ${error ? `${type} ${error}` : toJson(event)}`);
     }
   }
+}
+
+function isExpected(world: World, error: unknown, operation: Operation): boolean {
+  if (!(error instanceof ClientError)) return false;
+  const { reason, errorCode, message } = error;
+  // Connecting can fail during an outage.
+  if (operation === "connect") return reason === "ALL_NODES_DOWN" || isTransient(error);
+  // After a seek back, the committed offset does not show whether a transaction has committed.
+  if (reason === "NO_OFFSET") return world.hasSought && message.includes("transaction is unknown");
+  // Pauses can make one record take too long again and again.
+  if (message.includes("maxPollIntervalMs")) return true;
+  // A late request can fence a static member, and a new coordinator can extend the session of its
+  // predecessor for longer than it waits.
+  return errorCode === ErrorCode.FENCED_INSTANCE_ID ||
+    errorCode === ErrorCode.UNRELEASED_INSTANCE_ID;
 }
 
 export function toJson(value: unknown): string {
