@@ -10,6 +10,7 @@ import { ConsumerGroupHeartbeatServer } from "../../../codec/protocol/messages/c
 import { JoinGroupServer } from "../../../codec/protocol/messages/join-group.ts";
 import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { OffsetCommitServer } from "../../../codec/protocol/messages/offset-commit.ts";
+import { randomUuid } from "../../../codec/protocol/uuids.ts";
 import { ClientConfigStore, enableClientConfigs } from "../../../codec/testing/mod.ts";
 import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
 import {
@@ -160,6 +161,21 @@ describe("a cooperative member that joins again", () => {
     expect([generations, t.committed()]).toEqual([[1, 2], 1]);
   });
 
+  for (const api of ["JoinGroup", "SyncGroup"]) {
+    scenario(`takes no partitions if it leaves during ${api}`, async (t) => {
+      t.append(1);
+      const options = { ...COOPERATIVE, maxPollIntervalMs: 6_000, enableAutoCommit: false };
+      const reader = await t.start(options, () => t.sleep(30_000));
+      await t.until(() => reader.records.length === 1, 1_000);
+      t.cluster.injectFault({ kind: "slow", api, delayMs: 6_000 });
+      await rebalance(t, reader);
+      await t.sleep(10_000);
+      expect([reader.owned, reader.events("assigned")]).toMatchObject([[], [{
+        partitions: [{}, {}],
+      }]]);
+    });
+  }
+
   scenario("leaves at once although its JoinGroup is pending", async (t) => {
     const a = await join(t, COOPERATIVE);
     (await join(t, COOPERATIVE)).isolate();
@@ -243,6 +259,16 @@ describe("the leader of a classic group", () => {
       expect(a.requests("SyncGroup")).toHaveLength(isCooperative ? 3 : 2);
     });
   }
+
+  scenario("passes the instance IDs to the assignor", async (t) => {
+    const ids: unknown[] = [];
+    const record: Assignor = (members, count) => {
+      ids.push(...members.map(({ groupInstanceId }) => groupInstanceId));
+      return createAssignor({})(members, count);
+    };
+    await join(t, { ...EAGER, groupInstanceId: "a", partitionAssignmentStrategy: [record] });
+    expect(ids).toEqual(["a"]);
+  });
 
   scenario("withholds nothing with an eager assignor, whatever members claim", async (t) => {
     const ownedPartitions = [{ topic: "orders", partitions: [0, 1] }];
@@ -359,7 +385,7 @@ describe("a classic member whose cluster sets a longer session and heartbeat int
     const reader = await t.start(options, () => t.sleep(15_000));
     await t.until(() => reader.records.length === 1, 1_000);
     store.put("shop", "session.timeout.ms", "60000");
-    store.put("shop", "heartbeat.interval.ms", "20000");
+    store.put("shop", "heartbeat.interval.ms", "7000");
     await t.until(() => reader.events("assigned").length === 2);
     expect([reader.events("lost"), t.committed()]).toEqual([[], 1]);
     expect(reader.requests("Heartbeat").length).toBeLessThan(12);
@@ -450,6 +476,31 @@ describe("a KIP-848 member", () => {
       memberEpoch: 0,
       topicPartitions: [],
     });
+  });
+
+  scenario("looks up an unknown topic ID, and reads its other topics meanwhile", async (t) => {
+    const reader = await join(t, { ...KIP_848, enableAutoCommit: false });
+    const count = reader.requests("Metadata").length;
+    reader.consumer.pause();
+    t.on(ConsumerGroupHeartbeatServer, (request, next) => {
+      const response = next(request)!;
+      const unknown = { topicId: randomUuid(), partitions: [5] };
+      const topicPartitions = [...response.assignment?.topicPartitions ?? [], unknown];
+      return { ...response, assignment: { topicPartitions } };
+    });
+    await t.sleep(3_000);
+    expect([reader.owned, reader.requests("Metadata").length > count]).toEqual([[0, 1], true]);
+  });
+
+  scenario("claims a topic that it has to release until it has done so", async (t) => {
+    const reader = await join(t, { ...KIP_848, onPartitionsRevoked: () => t.sleep(4_000) });
+    t.on(ConsumerGroupHeartbeatServer, (request, next) => (
+      { ...next(request)!, assignment: { topicPartitions: [] } }
+    ));
+    await t.sleep(3_500);
+    const { topicId } = t.cluster.topic("orders")!;
+    expect(reader.requests(HEARTBEAT).at(-1).topicPartitions)
+      .toMatchObject([{ topicId, partitions: [0, 1] }]);
   });
 
   scenario("fails if its group is of another kind", async (t) => {

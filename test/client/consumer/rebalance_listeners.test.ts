@@ -126,6 +126,24 @@ describeGroups("a revocation", (group) => {
     });
   }
 
+  scenario("delivers no record once onPartitionsRevoked has been called", async (t) => {
+    let revoked: number[] = [];
+    const a = await t.start({
+      ...group,
+      onPartitionsRevoked: (partitions) => {
+        if (revoked.length > 0) return;
+        revoked = partitions.map(({ partition }) => partition);
+        for (const partition of revoked) t.append(1, partition);
+        return t.sleep(2_000);
+      },
+    });
+    await t.until(() => a.owned.length === 2);
+    await t.start(group);
+    await t.until(() => revoked.length > 0, 4_000);
+    await t.sleep(1_500);
+    expect(a.records).toEqual([]);
+  });
+
   scenario("lets onPartitionsRevoked commit, and waits for that", async (t) => {
     t.append(3);
     const reader = await t.start({

@@ -133,6 +133,13 @@ describe("a topic that is missing from the metadata", () => {
     expect(await failing).toMatchObject({ topic: "orders", errorCode: UNKNOWN });
   });
 
+  scenario("because it is denied stops the consumer, although it has others", async (t) => {
+    const reader = await t.connect({ ...options, topics: ["orders", "refunds"] });
+    const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+    hide(t, "refunds", errorCode);
+    await expect(reader.read()).rejects.toMatchObject({ topic: "refunds", errorCode });
+  }, TWO_TOPICS);
+
   for (const other of ["refunds", /^ref/]) {
     scenario(`is reported once, and does not stop a consumer of ${other} too`, async (t) => {
       const reader = await t.start({ ...options, topics: ["orders", other] });
