@@ -379,13 +379,15 @@ describe("a classic member whose cluster sets a longer session and heartbeat int
     const options = {
       ...EAGER,
       clientId: "shop",
+      // A commit would renew the session too.
+      autoCommitIntervalMs: 60_000,
       metadataMaxAgeMs: 1_000,
       sessionTimeoutMs: 6_000,
     };
     const reader = await t.start(options, () => t.sleep(15_000));
     await t.until(() => reader.records.length === 1, 1_000);
     store.put("shop", "session.timeout.ms", "60000");
-    store.put("shop", "heartbeat.interval.ms", "7000");
+    store.put("shop", "heartbeat.interval.ms", "20000");
     await t.until(() => reader.events("assigned").length === 2);
     expect([reader.events("lost"), t.committed()]).toEqual([[], 1]);
     expect(reader.requests("Heartbeat").length).toBeLessThan(12);
@@ -501,6 +503,8 @@ describe("a KIP-848 member", () => {
     const { topicId } = t.cluster.topic("orders")!;
     expect(reader.requests(HEARTBEAT).at(-1).topicPartitions)
       .toMatchObject([{ topicId, partitions: [0, 1] }]);
+    await t.sleep(2_000);
+    expect(reader.requests(HEARTBEAT).at(-1).topicPartitions).toEqual([]);
   });
 
   scenario("fails if its group is of another kind", async (t) => {
