@@ -1,0 +1,298 @@
+import { describe, expect } from "vitest";
+import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
+import {
+  EAGER,
+  encodeOffsets,
+  P0,
+  P1,
+  range,
+  type Reader,
+  type Scenario,
+  scenario,
+} from "./harness.ts";
+
+const ONE_PARTITION = { topics: [{ name: "orders" }] };
+const LATEST: ConsumerOptions = {
+  ...EAGER,
+  autoOffsetReset: "latest",
+  enableAutoCommit: false,
+  heartbeatIntervalMs: 500,
+};
+
+async function rebalance(t: Scenario, reader: Reader): Promise<void> {
+  const { length } = reader.events("assigned");
+  t.fail("Heartbeat", ErrorCode.REBALANCE_IN_PROGRESS);
+  await t.until(() => reader.events("assigned").length > length, 5_000);
+  await t.sleep(1_000);
+}
+
+function replaceTopic(t: Scenario, count: number): void {
+  t.cluster.deleteTopic("orders");
+  t.cluster.createTopic({ name: "orders" });
+  t.append(count);
+}
+
+describe("the first position without a group", () => {
+  scenario("is that of each listed partition, in its own topic", async (t) => {
+    t.append(4, 0);
+    t.append(4, 1);
+    t.append(4, 0, { topic: "refunds" });
+    const reader = await t.connect({
+      partitions: [{ ...P0, from: 1n }, { ...P1, from: 2n }, { ...P0, topic: "refunds", from: 3n }],
+      until: "end",
+    });
+    await reader.read();
+    expect([reader.offsets(0), reader.offsets(1), reader.offsets(0, "refunds")])
+      .toEqual([[1, 2, 3], [2, 3], [3]]);
+  }, { topics: [{ name: "orders", partitions: 2 }, { name: "refunds" }] });
+
+  scenario("is the end at the time of connecting, for a listed partition", async (t) => {
+    t.append(2);
+    const reader = await t.start({ partitions: [{ ...P0, from: "end" }] });
+    t.append(1);
+    await t.sleep(1_000);
+    expect(reader.offsets()).toEqual([2]);
+  });
+
+  scenario("is not moved on by the retry for another partition's end", async (t) => {
+    const errorCode = ErrorCode.OFFSET_NOT_AVAILABLE;
+    t.cluster.injectFault({ kind: "error", api: "ListOffsets", errorCode, times: 3, ...P1 });
+    t.sleep(200).then(() => t.append(1));
+    const reader = await t.start({ from: "end" });
+    await t.until(() => reader.records.length === 1, 1_000);
+  });
+
+  for (const from of [2n, "end"] as const) {
+    scenario(`is the start of a partition that is added later, despite ${from}`, async (t) => {
+      t.append(3);
+      const reader = await t.start({ from, metadataMaxAgeMs: 1_000 });
+      t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
+      t.append(3, 1);
+      await t.sleep(3_000);
+      expect(reader.offsets(1)).toEqual([0, 1, 2]);
+    }, ONE_PARTITION);
+  }
+
+  scenario("includes a record that is written during the search for a time", async (t) => {
+    t.cluster.appendRecords("orders", [{ timestamp: 1 }]);
+    const reader = await t.connect();
+    await t.sleep(100);
+    reader.network.onRequest = ({ apiName, body }) => {
+      const isSearch = apiName === "ListOffsets" && Object(body).topics[0].partitions[0].timestamp;
+      if (isSearch === 5n) t.cluster.appendRecords("orders", [{ timestamp: 9 }]);
+    };
+    reader.consumer.seek(P0, new Date(5));
+    reader.read();
+    await t.sleep(2_000);
+    expect(reader.offsets()).toEqual([1]);
+  }, ONE_PARTITION);
+});
+
+describe("connecting while an end cannot be found", () => {
+  scenario('rejects with until: "end", but only at defaultApiTimeoutMs', async (t) => {
+    const errorCode = ErrorCode.OFFSET_NOT_AVAILABLE;
+    t.fail("ListOffsets", errorCode, Infinity);
+    const connecting = t.connect({ until: "end", defaultApiTimeoutMs: 15_000 });
+    const elapsedMs = await t.measure(expect(connecting).rejects.toMatchObject({ errorCode }));
+    expect(elapsedMs).toBeGreaterThan(13_000);
+  }, ONE_PARTITION);
+
+  scenario('succeeds with "latest" within 10 seconds', async (t) => {
+    t.fail("ListOffsets", ErrorCode.OFFSET_NOT_AVAILABLE, Infinity);
+    expect(await t.measure(t.connect(LATEST))).toBeLessThan(10_500);
+  }, ONE_PARTITION);
+
+  scenario('rejects with "latest" if that is denied', async (t) => {
+    t.fail("ListOffsets", ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+    await expect(t.connect(LATEST)).rejects.toThrow(/partition 0\. .*AUTHORIZATION_FAILED/);
+  }, ONE_PARTITION);
+});
+
+describe('a member with "latest" that has not committed', () => {
+  async function readThree(t: Scenario, options?: ConsumerOptions): Promise<Reader> {
+    t.append(1);
+    const reader = await t.start({ ...LATEST, ...options });
+    t.append(3);
+    await t.until(() => reader.records.length === 3, 1_000);
+    return reader;
+  }
+
+  scenario("goes back to its first end at its first commit() after a rebalance", async (t) => {
+    const reader = await readThree(t);
+    await rebalance(t, reader);
+    await reader.consumer.commit();
+    await t.sleep(1_000);
+    expect([reader.offsets(), t.committed()]).toEqual([[1, 2, 3, 1, 2, 3], undefined]);
+  }, ONE_PARTITION);
+
+  scenario("goes back there at its first transaction after a rebalance", async (t) => {
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const reader = await t.connect(LATEST);
+    t.append(2);
+    t.sleep(1_000).then(() => rebalance(t, reader)).then(() => t.append(1));
+    for await (const input of reader.consumer.batches()) {
+      if (reader.records.push(...input.records) === 2) continue;
+      await producer.transaction(() => {}, { input }).catch(() => {});
+      if (t.committed() === 3) break;
+    }
+    expect(reader.offsets()).toEqual([0, 1, 2, 0, 1, 2]);
+  }, ONE_PARTITION);
+
+  const reasons: Record<string, (t: Scenario, reader: Reader) => Promise<unknown>> = {
+    "there was no rebalance": async () => {},
+    "the group has got an offset": (t, reader) => (t.setCommitted(4), rebalance(t, reader)),
+    "it has sought": (t, reader) => rebalance(t, reader).then(() => reader.consumer.seek(P0, 4n)),
+  };
+  for (const [name, prepare] of Object.entries(reasons)) {
+    scenario(`does not go back at its first commit if ${name}`, async (t) => {
+      const reader = await readThree(t);
+      await prepare(t, reader);
+      t.append(1);
+      await t.until(() => reader.records.length === 4, 2_000);
+      await reader.consumer.commit();
+      await t.sleep(1_000);
+      expect([reader.offsets(), t.committed()]).toEqual([[1, 2, 3, 4], 5]);
+    }, ONE_PARTITION);
+  }
+
+  scenario("reads the records of a failed commit again after a rebalance", async (t) => {
+    const reader = await readThree(t);
+    t.fail("OffsetCommit", ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
+    await expect(reader.consumer.commit()).rejects.toThrow(/INVALID_COMMIT_OFFSET_SIZE/);
+    await rebalance(t, reader);
+    expect(reader.offsets()).toEqual([1, 2, 3, 1, 2, 3]);
+  }, ONE_PARTITION);
+
+  scenario("repeats its unfinished record after a rebalance", async (t) => {
+    const reader = await t.connect(LATEST);
+    t.append(3);
+    reader.read(async ({ signal }) => {
+      if (reader.records.length !== 2) return;
+      t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+      await t.until(() => signal.aborted, 2_000);
+    });
+    await t.sleep(4_000);
+    expect(reader.offsets()).toEqual([0, 1, 1, 2]);
+  }, ONE_PARTITION);
+
+  scenario("starts a topic at its beginning if it is replaced during a rebalance", async (t) => {
+    const reader = await readThree(t, {
+      metadataMaxAgeMs: 500,
+      onPartitionsRevoked: () => void t.sleep(1).then(() => replaceTopic(t, 6)),
+    });
+    t.cluster.injectFault({ kind: "slow", api: "JoinGroup", delayMs: 2_000 });
+    await rebalance(t, reader);
+    expect(reader.offsets()).toEqual([1, 2, 3, ...range(0, 6)]);
+  }, ONE_PARTITION);
+});
+
+describe("a seek", () => {
+  scenario("forward is committed, and not undone by leaving the loop", async (t) => {
+    t.append(6);
+    const reader = await t.connect(EAGER);
+    for await (const record of reader.consumer) {
+      reader.consumer.seek(record, 4n);
+      await reader.consumer.commit();
+      break;
+    }
+    expect(t.cluster.offsets.get("g", "orders", 0)).toMatchObject({ offset: 4n, leaderEpoch: -1 });
+    reader.read();
+    await t.sleep(1_000);
+    expect(reader.offsets()).toEqual([4, 5]);
+  }, ONE_PARTITION);
+});
+
+describe("a position that has been deleted", () => {
+  scenario("is reset only after the buffered records have been delivered", async (t) => {
+    t.append(3);
+    const reader = await t.connect();
+    await t.sleep(100);
+    t.append(5);
+    t.log().deleteBefore(6n);
+    await t.sleep(1_000);
+    reader.read();
+    await t.sleep(2_000);
+    expect(reader.offsets().filter((it) => it < 3 || it > 5)).toEqual([0, 1, 2, 6, 7]);
+  }, ONE_PARTITION);
+
+  for (const [autoOffsetReset, rest] of [["earliest", [6, 7]], ["latest", []]] as const) {
+    scenario(`moves to the ${autoOffsetReset} offset long after a seek`, async (t) => {
+      t.append(3);
+      const reader = await t.start({ ...LATEST, autoOffsetReset, onPartitionsAssigned: seekTo1 });
+      await t.until(() => reader.records.length === 2, 1_000);
+      reader.consumer.pause();
+      await t.sleep(1_000);
+      t.append(5);
+      t.log().deleteBefore(6n);
+      reader.consumer.resume();
+      await t.sleep(1_000);
+      expect([reader.offsets(), reader.events("retrying")]).toEqual([[1, 2, ...rest], []]);
+      await reader.consumer.commit(reader.records[1]);
+      expect(t.committed()).toBe(3);
+    }, ONE_PARTITION);
+  }
+
+  function seekTo1(_: unknown, consumer: Reader["consumer"]): void {
+    consumer.seek(P0, 1n);
+  }
+});
+
+describe("a new leader that has lost records", () => {
+  scenario("is followed back to the last epoch that it shares with the consumer", async (t) => {
+    t.append(3);
+    t.moveLeader();
+    t.append(3);
+    const reader = await t.start();
+    await t.until(() => reader.records.length === 6, 1_000);
+    // The new leader never had the second epoch, and has more records of the first.
+    t.cluster.truncate("orders", 0, 3n);
+    for (const _ of range(0, 2)) t.log().append(encodeOffsets([0]), 0);
+    t.append(2);
+    await t.sleep(3_000);
+    expect(reader.offsets()).toEqual([...range(0, 6), ...range(3, 7)]);
+  }, ONE_PARTITION);
+
+  scenario("is detected each time, and the group's offset goes back", async (t) => {
+    t.append(6);
+    const reader = await t.start({ ...EAGER, enableAutoCommit: false });
+    await t.sleep(1_000);
+    for (const offset of [4, 2, 2, 0]) {
+      await reader.consumer.commit();
+      const stale = reader.records.at(-1);
+      t.cluster.truncate("orders", 0, BigInt(offset));
+      t.append(1);
+      await t.sleep(2_000);
+      await expect(reader.consumer.commit(stale)).rejects.toThrow(/moved back/);
+      await reader.consumer.commit(reader.records.at(-1));
+      const leaderEpoch = t.log().findEpoch(BigInt(offset));
+      expect(t.cluster.offsets.get("g", "orders", 0))
+        .toMatchObject({ offset: BigInt(offset + 1), leaderEpoch });
+    }
+    expect(reader.offsets()).toEqual([...range(0, 6), 4, 2, 2, 0]);
+  }, ONE_PARTITION);
+
+  scenario('makes each loop throw with "none", without the records it has lost', async (t) => {
+    t.append(6);
+    const reader = await t.connect({ from: 0n, autoOffsetReset: "none" });
+    const error = { reason: "NO_OFFSET", offset: 4n };
+    await expect(reader.read(async ({ offset }) => {
+      if (offset === 3n) t.cluster.truncate("orders", 0, 2n), t.append(6), await t.sleep(2_000);
+    })).rejects.toMatchObject(error);
+    await expect(reader.read()).rejects.toMatchObject(error);
+    expect(reader.offsets()).toEqual(range(0, 4));
+  }, ONE_PARTITION);
+
+  scenario("is not assumed after a seek, from the epochs of the earlier position", async (t) => {
+    t.append(3);
+    const reader = await t.start();
+    await t.until(() => reader.records.length === 3, 1_000);
+    reader.consumer.pause();
+    await t.sleep(1_000);
+    t.moveLeader();
+    t.append(4);
+    reader.consumer.seek(P0, 6n);
+    reader.consumer.resume();
+    await t.sleep(2_000);
+    expect([reader.offsets(), reader.events("truncated")]).toEqual([[0, 1, 2, 6], []]);
+  }, ONE_PARTITION);
+});

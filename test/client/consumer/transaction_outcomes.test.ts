@@ -1,0 +1,263 @@
+import { describe, expect } from "vitest";
+import { type ConsumerBatch, type ConsumerOptions, ErrorCode } from "../../../mod.ts";
+import { EAGER, P0, range, type Scenario, scenario } from "./harness.ts";
+
+/** Connects a producer and a member, which reads two records at a time. */
+async function connect(t: Scenario, options?: ConsumerOptions) {
+  const producer = await t.connectProducer({ transactionalId: "copy" });
+  const reader = await t.connect({ ...EAGER, enableAutoCommit: false, ...options });
+  const { consumer } = reader;
+  const loop = consumer.batches({ maxRecords: 2 })[Symbol.asyncIterator]();
+  return {
+    reader,
+    consumer,
+    producer,
+    next: async (): Promise<ConsumerBatch> => (await loop.next()).value,
+    commit: (...input: ConsumerBatch[]) => producer.transaction(() => {}, { input }),
+    abort: (input: ConsumerBatch[], before?: () => unknown) =>
+      expect(producer.transaction(async () => {
+        await before?.();
+        throw new Error("callback failed");
+      }, { input })).rejects.toThrow("callback failed"),
+    /** Leaves the loop, and returns the offsets that the next one gets in each partition. */
+    async readRest(): Promise<number[][]> {
+      await loop.return!();
+      reader.read();
+      await t.sleep(2_000);
+      return reader.owned.map((partition) => reader.offsets(partition));
+    },
+  };
+}
+
+/** Makes the outcome of the next transaction unknown to its producer. */
+function obscureOutcome(t: Scenario, applied: boolean): void {
+  const errorCode = ErrorCode.REQUEST_TIMED_OUT;
+  t.cluster.injectFault({ kind: "error", api: "EndTxn", errorCode, applied });
+  t.fail("EndTxn", ErrorCode.TRANSACTION_ABORTABLE);
+}
+
+const ONE_PARTITION = { topics: [{ name: "orders" }] };
+
+describe("the input of a transaction that commits", () => {
+  scenario("is finished even if the loop is left, and shows as committed", async (t) => {
+    t.append(4);
+    const { consumer, next, commit, readRest } = await connect(t);
+    await commit(await next());
+    expect(consumer.assignment()[0]!.committed).toBe(2n);
+    expect(await readRest()).toEqual([[2, 3]]);
+  }, ONE_PARTITION);
+
+  scenario("is refused by a second transaction, and not delivered again", async (t) => {
+    t.append(4);
+    const { next, commit, readRest } = await connect(t);
+    const batch = await next();
+    await commit(batch);
+    await expect(commit(batch)).rejects.toThrow(/committed already/);
+    expect(await readRest()).toEqual([[2, 3]]);
+  }, ONE_PARTITION);
+
+  scenario("is stored with the leader epoch of its last record", async (t) => {
+    for (const _ of range(0, 3)) t.append(1), t.moveLeader();
+    const { next, commit } = await connect(t);
+    await commit(await next());
+    expect(t.cluster.offsets.get("g", "orders", 0)).toMatchObject({ offset: 2n, leaderEpoch: 1 });
+  }, ONE_PARTITION);
+
+  for (const offset of [0, 1]) {
+    scenario(`does not undo a seek to ${offset} that was made during EndTxn`, async (t) => {
+      t.append(4);
+      const { consumer, producer, next, commit, readRest } = await connect(t);
+      t.networks.get(producer)!.onRequest = ({ apiName }) => {
+        if (apiName === "EndTxn") consumer.seek(P0, BigInt(offset));
+      };
+      await commit(await next());
+      expect(await readRest()).toEqual([range(offset, 4)]);
+    }, ONE_PARTITION);
+  }
+});
+
+describe("the input of a transaction that aborts", () => {
+  for (const order of ["in order", "in reverse"]) {
+    scenario(`is delivered again from its first batch if they are listed ${order}`, async (t) => {
+      t.append(8);
+      const { next, commit, abort, readRest } = await connect(t);
+      await commit(await next());
+      const input = [await next(), await next()];
+      await abort(order === "in order" ? input : input.reverse());
+      expect(await readRest()).toEqual([range(2, 8)]);
+    }, ONE_PARTITION);
+  }
+
+  scenario("wakes a loop that is waiting, and is not passed by commit()", async (t) => {
+    t.append(2);
+    const { consumer, next, abort } = await connect(t, { fetchMaxWaitMs: 20_000 });
+    const batch = await next();
+    consumer.pause();
+    const waiting = next();
+    await abort([batch]);
+    await consumer.commit();
+    expect(t.committed()).toBe(0);
+    consumer.resume();
+    expect((await waiting).records[0]!.offset).toBe(0n);
+  }, ONE_PARTITION);
+
+  scenario("is not passed by commit() while a later batch is in progress", async (t) => {
+    t.append(6);
+    const { consumer, next, abort } = await connect(t);
+    const [first] = [await next(), await next()];
+    await abort([first]);
+    await consumer.commit();
+    expect(t.committed()).toBe(0);
+  }, ONE_PARTITION);
+
+  scenario("does not finish an earlier part of the batch in progress", async (t) => {
+    t.append(6);
+    const { consumer, next, commit, abort, readRest } = await connect(t);
+    await commit(await next());
+    await abort([await next()], () => consumer.seek(P0, 1n));
+    expect(await readRest()).toEqual([range(1, 6)]);
+  }, ONE_PARTITION);
+
+  for (const count of [1, 2]) {
+    scenario(`is delivered again without the ${count} records that are committed`, async (t) => {
+      t.append(4);
+      const { consumer, next, abort, readRest } = await connect(t);
+      const batch = await next();
+      await abort([batch], () => consumer.commit(batch.records[count - 1]));
+      expect(await readRest()).toEqual([range(count, 4)]);
+    }, ONE_PARTITION);
+  }
+
+  scenario("makes the later batches invalid, so that they cannot skip it", async (t) => {
+    t.append(6);
+    const { next, commit, abort, readRest } = await connect(t);
+    const [first, second] = [await next(), await next()];
+    await abort([first]);
+    await expect(commit(second)).rejects.toMatchObject({ reason: "NOT_ASSIGNED" });
+    expect([t.committed(), await readRest()]).toEqual([undefined, [range(0, 6)]]);
+  }, ONE_PARTITION);
+});
+
+describe("a transaction refuses a batch", () => {
+  scenario("whose last record will be delivered again after a seek", async (t) => {
+    t.append(4);
+    const { consumer, next, commit, readRest } = await connect(t);
+    const batch = await next();
+    consumer.seek(P0, 1n);
+    await expect(commit(batch)).rejects.toThrow(/moved back/);
+    expect([t.committed(), await readRest()]).toEqual([undefined, [range(0, 4)]]);
+  }, ONE_PARTITION);
+
+  scenario("of which a record has been committed", async (t) => {
+    t.append(4);
+    const { consumer, next, commit } = await connect(t);
+    const batch = await next();
+    await consumer.commit(batch.records[0]);
+    await expect(commit(batch)).rejects.toThrow(/committed already/);
+  }, ONE_PARTITION);
+
+  scenario("from before a rebalance, and leaves the new position alone", async (t) => {
+    t.append(6);
+    const { reader, next, commit, readRest } = await connect(t, { heartbeatIntervalMs: 500 });
+    const batch = await next();
+    t.setCommitted(4);
+    t.fail("Heartbeat", ErrorCode.UNKNOWN_MEMBER_ID);
+    await t.until(() => reader.events("assigned").length === 2, 60_000);
+    await expect(commit(batch)).rejects.toThrow(/no longer owns/);
+    expect([t.committed(), await readRest()]).toEqual([4, [[4, 5]]]);
+  }, ONE_PARTITION);
+
+  scenario("while another producer's transaction has an earlier one", async (t) => {
+    t.append(4);
+    const { next, abort, readRest } = await connect(t);
+    const other = await t.connectProducer({ transactionalId: "other" });
+    const [first, input] = [await next(), await next()];
+    await abort([first], async () => {
+      await expect(other.transaction(() => {}, { input })).rejects.toThrow(/an earlier batch/);
+    });
+    expect([t.committed(), await readRest()]).toEqual([undefined, [range(0, 4)]]);
+  }, ONE_PARTITION);
+
+  scenario("but not because of a later batch, or one of another partition", async (t) => {
+    t.append(4, 0);
+    t.append(4, 1);
+    t.setCommitted(2, 1);
+    const { next, abort } = await connect(t);
+    const other = await t.connectProducer({ transactionalId: "other" });
+    const [first, second, ofP1] = [await next(), await next(), await next()]
+      .sort((a, b) => a.partition - b.partition);
+    await abort([first!], () => other.transaction(() => {}, { input: ofP1! }));
+    expect([t.committed(0), t.committed(1), second!.partition]).toEqual([undefined, 4, 0]);
+  });
+});
+
+describe("transactions that are started without waiting", () => {
+  scenario("commit consecutive batches", async (t) => {
+    t.append(6);
+    const { next, commit } = await connect(t);
+    const batches = [await next(), await next(), await next()];
+    await Promise.all(batches.map((batch) => commit(batch)));
+    expect(t.committed()).toBe(6);
+  }, ONE_PARTITION);
+});
+
+describe("the input of a transaction with an unknown outcome", () => {
+  for (const [outcome, applied] of [["committed", true], ["aborted", false]] as const) {
+    scenario(`continues correctly in each partition if it has ${outcome}`, async (t) => {
+      t.append(2, 0);
+      t.append(5, 1);
+      t.setCommitted(3, 1);
+      const { next, commit, readRest } = await connect(t);
+      const input = [await next(), await next()];
+      obscureOutcome(t, applied);
+      await expect(commit(...input)).rejects.toMatchObject({ sent: "maybe" });
+      expect(await readRest()).toEqual(applied ? [[], []] : [[0, 1], [3, 4]]);
+    });
+
+    scenario(`continues correctly in each group if it has ${outcome}`, async (t) => {
+      t.append(6);
+      t.setCommitted(4);
+      const other = await connect(t, { groupId: "other" });
+      const { next, commit, readRest } = await connect(t);
+      const input = [await next(), await other.next()];
+      obscureOutcome(t, applied);
+      await expect(commit(...input)).rejects.toMatchObject({ sent: "maybe" });
+      expect([await readRest(), await other.readRest()])
+        .toEqual(applied ? [[[]], [range(2, 6)]] : [[[4, 5]], [range(0, 6)]]);
+    }, ONE_PARTITION);
+
+    scenario(`continues correctly after a replay has ${outcome} before`, async (t) => {
+      t.append(8);
+      const { consumer, next, commit, readRest } = await connect(t);
+      await commit(await next());
+      consumer.seek(P0, 0n);
+      await commit(await next());
+      const input = [await next(), await next()].reverse();
+      obscureOutcome(t, applied);
+      await expect(commit(...input)).rejects.toMatchObject({ sent: "maybe" });
+      expect(await readRest()).toEqual([range(applied ? 6 : 2, 8)]);
+    }, ONE_PARTITION);
+  }
+
+  scenario("makes the loop throw if this member had committed its end before", async (t) => {
+    t.append(4);
+    const { consumer, next, commit } = await connect(t);
+    await commit(await next());
+    consumer.seek(P0, 0n);
+    const batch = await next();
+    obscureOutcome(t, false);
+    await expect(commit(batch)).rejects.toMatchObject({ sent: "maybe" });
+    await expect(next()).rejects.toMatchObject({ reason: "NO_OFFSET", offset: 0n });
+  }, ONE_PARTITION);
+
+  scenario("cannot be committed by commit(), unlike the records before it", async (t) => {
+    t.append(4);
+    const { consumer, next, commit } = await connect(t);
+    const [first, second] = [await next(), await next()];
+    obscureOutcome(t, false);
+    await expect(commit(second)).rejects.toMatchObject({ sent: "maybe" });
+    await expect(consumer.commit(second.records[0])).rejects.toThrow(/moved back/);
+    await consumer.commit(first);
+    expect(t.committed()).toBe(2);
+  }, ONE_PARTITION);
+});
