@@ -1,4 +1,5 @@
 import { describe, expect } from "vitest";
+import { OffsetCommitServer } from "../../../codec/protocol/messages/offset-commit.ts";
 import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
 import { EAGER, P0, P1, range, type Reader, type Scenario, scenario } from "./harness.ts";
 
@@ -379,5 +380,26 @@ describe("the committed offsets of a group", () => {
     reader.read();
     await t.sleep(3_000);
     expect([reader.offsets(), reader.requests("OffsetFetch").length]).toEqual([[0], 2]);
+  });
+});
+
+describe("a commit that the broker rejects for good", () => {
+  scenario("does not fail the commit of another partition that is retried", async (t) => {
+    t.append(1, 0);
+    t.append(1, 1);
+    const { consumer, records } = await t.start(MANUAL);
+    await t.until(() => records.length === 2);
+    const [first, second] = [...records].sort((a, b) => a.partition - b.partition);
+    let count = 0;
+    t.on(OffsetCommitServer, (request, next) => {
+      const response = next(request)!;
+      const codes = [COORDINATOR_LOAD_IN_PROGRESS, TOPIC_AUTHORIZATION_FAILED];
+      for (const it of count++ === 0 ? response.topics![0]!.partitions! : []) {
+        Object.assign(it, { errorCode: codes[it.partitionIndex!] });
+      }
+      return response;
+    });
+    expect(await Promise.allSettled([consumer.commit(first), consumer.commit(second)]))
+      .toMatchObject([{ status: "fulfilled" }, { status: "rejected" }]);
   });
 });
