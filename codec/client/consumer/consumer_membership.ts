@@ -169,8 +169,10 @@ export class ConsumerMembership extends Membership {
     const names = new Map([...this.#topicNames].filter(([, name]) => owned.has(name)));
     const topics = this.#target.flatMap(({ topicId, partitions }) => {
       const topic = context.view.topicNameOf(topicId) ?? this.#topicNames.get(topicId);
-      if (topic !== undefined) names.set(topicId, topic);
-      return topic === undefined ? [] : { topic, partitions };
+      if (topic === undefined) return [];
+      names.set(topicId, topic);
+      // The partitions of a new topic with that name may be assigned to other members.
+      return (context.view.topicIdOf(topic) ?? topicId) === topicId ? { topic, partitions } : [];
     });
     this.#topicNames = names;
     rebalancer.setTarget(flattenPartitions(topics));

@@ -97,13 +97,14 @@ export class Subscription {
   async #failIfAllDeleted(): Promise<never> {
     const context = this.#context;
     const hasTopic = () => this.#missing.length < this.#names.length;
-    do await context.waitUntil(() => !hasTopic()); while (
-      await context.waitUntil(
-        hasTopic,
-        context.clock.nowMs() + context.settings.defaultApiTimeoutMs,
-      )
-    );
-    throw this.#createError(this.#names[0]!);
+    for (;;) {
+      await context.waitUntil(() => !hasTopic());
+      const deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
+      if (await context.waitUntil(hasTopic, deadlineMs)) continue;
+      // During an outage, the metadata is too old to tell.
+      const isCurrent = await context.refreshMetadata().then(() => true, () => false);
+      if (isCurrent && !hasTopic()) throw this.#createError(this.#names[0]!);
+    }
   }
 
   /**

@@ -665,3 +665,22 @@ describe("A member that has had no partitions since its topic was created again"
     expect(idle.offsets()).toEqual([3]);
   }, { topics: [{ name: "orders" }] });
 });
+
+describe("A KIP-848 member whose topic is created again", () => {
+  scenario("reads the new topic only when the coordinator has assigned that", async (t) => {
+    const reader = await t.start(KIP_848);
+    await t.sleep(2_000);
+    const restore = t.fail(
+      "ConsumerGroupHeartbeat",
+      ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
+      Infinity,
+    );
+    t.cluster.deleteTopic("orders");
+    t.cluster.createTopic({ name: "orders", partitions: 2 });
+    t.append(1);
+    await t.sleep(5_000);
+    expect(reader.records).toEqual([]);
+    restore();
+    await t.until(() => reader.records.length === 1);
+  });
+});

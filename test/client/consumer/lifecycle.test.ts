@@ -160,6 +160,21 @@ for (const [mode, group] of Object.entries(MODES)) {
       await expect(reading).rejects.toThrow(/"orders".*UNKNOWN_TOPIC/);
     });
 
+    scenario(
+      "does not take its topic to stay deleted while it cannot reach a broker",
+      async (t) => {
+        const reader = await t.start({ ...options, defaultApiTimeoutMs: 20_000 });
+        t.cluster.deleteTopic("orders");
+        await t.sleep(7_000);
+        reader.isolate();
+        t.cluster.createTopic({ name: "orders" });
+        t.append(1);
+        await t.sleep(25_000);
+        reader.network.heal();
+        await t.until(() => reader.records.length === 1, 60_000);
+      },
+    );
+
     scenario("throws from the loop when its topic is denied later", async (t) => {
       const reading = (await t.connect(options)).read();
       denyTopics(t);
