@@ -41,7 +41,9 @@ export class Deployment {
   async run(scenario: (deployment: this) => Promise<void>): Promise<void> {
     await this.clock.run(scenario(this), 24 * 3_600_000);
     const clients = [...this.networks.keys()];
-    await this.clock.run(Promise.allSettled(clients.map((client) => client.close({ timeoutMs: 1_000 }))));
+    await this.clock.run(
+      Promise.allSettled(clients.map((client) => client.close({ timeoutMs: 1_000 }))),
+    );
   }
 
   async #connect<Client extends Producer | Consumer>(
