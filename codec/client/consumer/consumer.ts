@@ -329,7 +329,9 @@ class ConsumerImpl {
       const record = busy?.buffer && `offset ${busy.finishedOffset} of ${busy.key}`;
       const what = isInListener
         ? "a rebalance listener has not returned"
-        : `the application has not ${record ? `finished ${record}` : "requested a record"}`;
+        : record
+        ? `the application has not finished ${record}`
+        : "the application has not requested a record";
       const why = `${what} within maxPollIntervalMs (${maxPollIntervalMs} ms)`;
       // The listener may not have stored the results of the finished records yet.
       if (!isInListener) await context.waitFor(committer.flush(), clock.nowMs() + LEAVE_TIMEOUT_MS);

@@ -35,6 +35,7 @@ export const PHRASES: { readonly [phrase: string]: string } = {
   "The producer is closed.": STOPPED,
   "The consumer is closed.": STOPPED,
   "the application has not requested a record": "standard output has not accepted a record",
+  "the application has not finished": "standard output has not accepted",
   ", or pass a token provider or a mechanism of your own to readClientProperties(path, { sasl })":
     "",
   ", or set the partitioner option": "",
