@@ -158,7 +158,7 @@ describe("FakeBroker.injectFault()", () => {
 
 describe("Faults that change the response bytes", () => {
   const sendWithFault = (fault: Fault) => {
-    const broker = new FakeBroker();
+    const broker = new FakeBroker({ clusterId: "test" });
     broker.injectFault(fault);
     return send(broker, Metadata, { topics: [] })
       .map((action) => action.type === "send" ? toHex(action.bytes) : action.type);
