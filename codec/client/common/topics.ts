@@ -1,23 +1,23 @@
 import { groupBy } from "../../protocol/group_by.ts";
 import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import type { PartitionOffset } from "./transaction_input.ts";
 
 /** Nests a list of partitions under their topics, as every request does. */
 export function nestByTopic<Item extends TopicPartition, Partition, Topic>(
   items: Iterable<Item>,
   toPartition: (item: Item) => Partition,
-  toTopic: (name: string, partitions: Partition[]) => Topic,
+  toTopic: (name: string, partitions: Partition[], first: Item) => Topic,
 ): Topic[] {
   return Array.from(
     groupBy(items, ({ topic }) => topic),
-    ([name, ofTopic]) => toTopic(name, ofTopic.map(toPartition)),
+    ([name, ofTopic]) => toTopic(name, ofTopic.map(toPartition), ofTopic[0]!),
   );
 }
 
 /** Returns the `topics` of an OffsetCommit or TxnOffsetCommit request. */
-export function toCommitTopics(
-  offsets: Iterable<TopicPartition & { readonly offset: bigint; readonly leaderEpoch: number }>,
-): {
+export function toCommitTopics(offsets: Iterable<PartitionOffset>): {
   name: string;
+  topicId: string | undefined;
   partitions: {
     partitionIndex: number;
     committedOffset: bigint;
@@ -30,5 +30,5 @@ export function toCommitTopics(
     committedOffset: offset,
     committedLeaderEpoch: leaderEpoch,
     committedMetadata: "",
-  }), (name, partitions) => ({ name, partitions }));
+  }), (name, partitions, { topicId }) => ({ name, topicId, partitions }));
 }

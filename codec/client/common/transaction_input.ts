@@ -16,6 +16,8 @@ export interface PartitionOffset extends TopicPartition {
   readonly offset: bigint;
   /** The leader epoch of the previous record, or -1. With it, the next reader detects truncation. */
   readonly leaderEpoch: number;
+  /** The topic that was read. The name may belong to another by the time that a request is sent. */
+  readonly topicId?: string | undefined;
 }
 
 /** A consumer's membership in its group. */

@@ -336,11 +336,9 @@ export class Committer {
 
   #settle(commit: Commit, error?: ClientError): void {
     this.#pending.delete(commit);
+    const action = `commit offsets for group ${JSON.stringify(this.#groupId)}`;
     if (!error) commit.resolve();
-    else if (error.offset !== undefined) commit.reject(error);
-    else {commit.reject(
-        addContext(`commit offsets for group ${JSON.stringify(this.#groupId)}`, error),
-      );}
+    else commit.reject(error.offset === undefined ? addContext(action, error) : error);
     this.#context.notify();
   }
 

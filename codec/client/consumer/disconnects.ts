@@ -18,11 +18,12 @@ export function limitDisconnects(context: ConsumerContext): void {
   const series = new Map<string, { sinceMs: number; generation: number; count: number }>();
   context.onResult = (api, route, error) => {
     if (!error && series.size === 0) return;
-    if (error?.code === "TOO_LARGE") {
+    const key = `${api.name} ${Object(route).node}`;
+    // A single one can be stray bytes, such as the error page of a proxy.
+    if (error?.code === "TOO_LARGE" && series.has(key)) {
       const advice = "Increase receiveMaxFrameBytes.";
       throw addContext("continue", error, { reason: "FRAME_TOO_LARGE" }, advice);
     }
-    const key = `${api.name} ${Object(route).node}`;
     if (error?.sent !== "maybe" || !CAUSES.includes(error.lastFailure ?? error.reason)) {
       return void series.delete(key);
     }

@@ -135,8 +135,14 @@ export class AssignedPartition implements TopicPartition {
   describeOffset(offset: bigint): PartitionOffset {
     const earlier = this.#epochs.filter(({ startOffset }) => startOffset < offset).at(-1);
     const start = offset === this.#start?.offset ? this.#start : undefined;
-    const { topic, partition } = this;
-    return { topic, partition, offset, leaderEpoch: (earlier ?? start)?.leaderEpoch ?? -1 };
+    const { topic, topicId, partition } = this;
+    return {
+      topic,
+      topicId,
+      partition,
+      offset,
+      leaderEpoch: (earlier ?? start)?.leaderEpoch ?? -1,
+    };
   }
 
   /** Records the epoch of a fetched batch. If it differs from before, the log has been rewritten. */

@@ -227,6 +227,13 @@ describe("a request that ends its connection", () => {
     await t.until(() => reader.records.length === 1);
   });
 
+  scenario("once, by text in place of a response, is repeated", async (t) => {
+    const bytes = new TextEncoder().encode("HTTP/1.1 502 Bad Gateway\r\n\r\n");
+    t.cluster.injectFault({ kind: "garbage", api: "Fetch", bytes });
+    t.append(1);
+    expect(await t.readAll({ partitions: [P0] })).toEqual([0]);
+  });
+
   scenario("because its response is too large fails at once", async (t) => {
     t.append(1, 0, { bytes: 200_000 });
     const reader = await t.connect({ receiveMaxFrameBytes: 100_000 });

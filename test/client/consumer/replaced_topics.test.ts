@@ -23,6 +23,20 @@ describe("a topic that is deleted and created again", () => {
     expect(next.offsets()).toEqual(range(0, 8));
   }, { ...ONE_PARTITION, versions: { OffsetCommit: { min: 0, max: 9 } } });
 
+  scenario("does not get the offset of a commit that has waited for its coordinator", async (t) => {
+    const nodeId = t.cluster.findLeader("orders", 0) % 3 + 1;
+    t.cluster.setCoordinator("g", nodeId);
+    t.append(5);
+    const reader = await t.start({ ...EAGER, enableAutoCommit: false });
+    await t.until(() => reader.records.length === 5);
+    t.cluster.broker(nodeId).disconnect();
+    await t.sleep(10);
+    reader.network.listener(`broker-${nodeId}:9092`).latencyMs = 1_000;
+    t.clock.schedule(200, () => replaceTopic(t, 8));
+    await expect(reader.consumer.commit(reader.records[4]!)).rejects.toThrow(/moved back/);
+    expect(t.committed()).toBeUndefined();
+  }, ONE_PARTITION);
+
   scenario("does not get the offset of a record in progress, without topic IDs", async (t) => {
     t.append(5);
     const reader = await t.connect({ ...EAGER, enableAutoCommit: false });
