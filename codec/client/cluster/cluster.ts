@@ -27,7 +27,7 @@ import { throwOnErrors } from "../../protocol/options/validate.ts";
 import { LENIENT_DECODING } from "../connection/calls.ts";
 import type { ConnectionEffect, ResponseEvent } from "../connection/effects.ts";
 import { isRetriable } from "../connection/failure.ts";
-import type { Disconnected } from "../connection/refusals.ts";
+import type { Disconnected } from "../connection/rejected_logins.ts";
 import { findConflicts } from "../connection/settings.ts";
 import { addTopicNames } from "../connection/topic_ids.ts";
 import { OK } from "../machine/engine.ts";

@@ -2,7 +2,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import { findCommonVersion } from "../connection/calls.ts";
 import type { ResponseEvent } from "../connection/effects.ts";
-import type { Disconnected } from "../connection/refusals.ts";
+import type { Disconnected } from "../connection/rejected_logins.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import type { ConnectionPool } from "./connection_pool.ts";

@@ -1,5 +1,5 @@
 import type { FailureDetail } from "../connection/effects.ts";
-import { type Disconnected, Refusals } from "../connection/refusals.ts";
+import { type Disconnected, RejectedLogins } from "../connection/rejected_logins.ts";
 import type { FailureReason } from "../machine/failure.ts";
 
 /** Why a connection to a node failed. */
@@ -20,7 +20,7 @@ export class NodeHealth {
   readonly #unresponsive = new Set<number>();
   // `forget` leaves these two, or each rebootstrap would start their time limits again.
   readonly #foreignSinceMs = new Map<number, number>();
-  readonly #refusals = new Refusals();
+  readonly #rejectedLogins = new RejectedLogins();
 
   /** Returns when the last connection attempt started. */
   getLastAttemptMs(nodeId: number): number {
@@ -32,12 +32,12 @@ export class NodeHealth {
    * millisecond, a backoff of 0 and an immediate failure would loop without time ever advancing.
    */
   getNextAttemptMs(nodeId: number): number {
-    return Math.max(this.getLastAttemptMs(nodeId) + 1, this.#refusals.getRetryAtMs(nodeId));
+    return Math.max(this.getLastAttemptMs(nodeId) + 1, this.#rejectedLogins.getRetryAtMs(nodeId));
   }
 
-  /** Returns whether the node has refused a login that used to work, and will be tried again. */
+  /** Returns whether the node has rejected a login that used to work, and will be tried again. */
   isAwaitingRetry(nodeId: number, nowMs: number): boolean {
-    return nowMs < this.#refusals.getRetryAtMs(nodeId);
+    return nowMs < this.#rejectedLogins.getRetryAtMs(nodeId);
   }
 
   /** Returns the most recent connection failure, unless a connection has become ready since. */
@@ -106,7 +106,7 @@ export class NodeHealth {
 
   recordReady(nodeId: number): void {
     this.recordResponse(nodeId);
-    this.#refusals.recordReady(nodeId);
+    this.#rejectedLogins.recordReady(nodeId);
     this.#failures.delete(nodeId);
     this.#failedFinally.delete(nodeId);
     for (const id of this.#down) {
@@ -118,7 +118,7 @@ export class NodeHealth {
 
   recordFailure(nodeId: number, event: Disconnected, nowMs: number): void {
     const { reason, detail } = event;
-    const isFinal = this.#refusals.recordFailure(nodeId, event, nowMs);
+    const isFinal = this.#rejectedLogins.recordFailure(nodeId, event, nowMs);
     this.#failures.set(nodeId, { reason, detail, isFinal });
     this.#down.add(nodeId);
     if (reason !== "CLUSTER_MISMATCH") this.#foreignSinceMs.delete(nodeId);

@@ -11,7 +11,7 @@ import type {
 } from "../connection/effects.ts";
 import type { ConnectionInput, SendCommand } from "../connection/inputs.ts";
 import type { ConnectionOptions } from "../connection/options.ts";
-import { Refusals } from "../connection/refusals.ts";
+import { RejectedLogins } from "../connection/rejected_logins.ts";
 import { CONNECTION_OPTIONS, CONNECTION_SETTINGS } from "../connection/settings.ts";
 import { addTopicIds, addTopicNames, listRequiredLookups } from "../connection/topic_ids.ts";
 import { formatAddress } from "../machine/address.ts";
@@ -74,7 +74,7 @@ export async function connectBroker(
 type EventOf<Type> = Extract<ConnectionEvent, { readonly type: Type }>;
 
 const MAX_TOPIC_NAMES = 10_000;
-/** The key of this client's only node in `Refusals`. */
+/** The key of this client's only node in `RejectedLogins`. */
 const NODE = 0;
 
 class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
@@ -90,7 +90,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
   readonly #messagesWithIds = new WeakMap<Call, unknown>();
   /** Names by topic ID, because responses in a fetch session list topics that requests omit. */
   readonly #topicNames = new Map<string, string>();
-  readonly #refusals = new Refusals();
+  readonly #rejectedLogins = new RejectedLogins();
   #isLookingUpTopics = false;
   #connecting: Operation | undefined;
   #state: ConnectionState = "idle";
@@ -129,7 +129,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
     for (let call; (call = this.#queue.first) && this.#trySend(call);) this.#queue.remove(call);
     if (!this.#needsConnection) return Infinity;
     const nowMs = this.config.clock.nowMs();
-    const retryAtMs = this.#refusals.getRetryAtMs(NODE);
+    const retryAtMs = this.#rejectedLogins.getRetryAtMs(NODE);
     if (nowMs < retryAtMs) return retryAtMs;
     // At most one attempt per millisecond. With a backoff of 0 and a dialer that fails
     // immediately, the attempts would otherwise starve the event loop.
@@ -235,7 +235,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
         this.#dialled = { host: remote.slice(0, colon), port: Number(remote.slice(colon + 1)) };
         this.#versions = versions;
         this.#lastDisconnect = undefined;
-        this.#refusals.recordReady(NODE);
+        this.#rejectedLogins.recordReady(NODE);
         this.#connecting?.resolve();
         break;
       }
@@ -251,7 +251,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
       case "disconnected": {
         this.#lastDisconnect = event;
         const failure = { reason: event.reason, why: event.detail.message };
-        const isFatal = this.#refusals.recordFailure(NODE, event, this.config.clock.nowMs());
+        const isFatal = this.#rejectedLogins.recordFailure(NODE, event, this.config.clock.nowMs());
         if (isFatal) this.#failQueued(failure);
         if (this.#connecting && (isFatal || !this.config.retryConnect)) {
           this.fail(this.#connecting, failure);

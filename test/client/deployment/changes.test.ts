@@ -1,4 +1,4 @@
-// What a running client does when its login is refused, or its cluster is replaced.
+// What a running client does when its login is rejected, or its cluster is replaced.
 
 import { describe, expect, it } from "vitest";
 import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
@@ -16,8 +16,8 @@ const RECORD = { topic: "t", value: "x" };
 const GROUPS = [{}, { groupId: "g" }];
 const REFUSE = { kind: "refuse", times: Infinity } as const;
 
-/** Drops all connections and refuses logins, until the returned function is called. */
-function refuseLogins({ kafka }: Deployment, times = Infinity): () => void {
+/** Drops all connections and rejects logins, until the returned function is called. */
+function rejectLogins({ kafka }: Deployment, times = Infinity): () => void {
   const errorCode = ErrorCode.SASL_AUTHENTICATION_FAILED;
   const accept = kafka.injectFault({ kind: "error", api: "SaslAuthenticate", errorCode, times });
   for (const broker of kafka.brokers) broker.disconnect();
@@ -33,20 +33,20 @@ function read(consumer: Consumer): { values: unknown[]; error?: unknown } {
 
 describe("a login that has worked before", () => {
   for (const connect of BOTH_CLIENTS) {
-    it(`fails no call of ${connect} if it is refused for 20 seconds, each time`, async () => {
+    it(`fails no call of ${connect} if it is rejected for 20 seconds, each time`, async () => {
       const site = new Deployment(SASL);
       const client = await site[connect](LOGIN);
       for (let i = 0; i < 2; i++) {
-        site.clock.schedule(20_000, refuseLogins(site));
+        site.clock.schedule(20_000, rejectLogins(site));
         await site.clock.advance(10);
         expect((await site.clock.run(client.call(ListGroups, {}))).errorCode).toBe(0);
       }
     });
 
-    it(`fails a call of ${connect} after a few refusals, without blaming the options`, async () => {
+    it(`fails a call of ${connect} after a few rejections, without blaming the options`, async () => {
       const site = new Deployment(SASL);
       const client = await site[connect](LOGIN);
-      refuseLogins(site);
+      rejectLogins(site);
       await site.clock.advance(10);
       const logins = site.count("SaslAuthenticate");
       const error = await getError(site.clock.run(client.call(ListGroups, {})));
@@ -88,44 +88,44 @@ describe("a login that has worked before", () => {
     expect((await getError(site.clock.run(client.refreshMetadata()))).reason).toBe("TLS_IDENTITY");
   });
 
-  it("fails no record if it is refused for 3 seconds", async () => {
+  it("fails no record if it is rejected for 3 seconds", async () => {
     const site = new Deployment(SASL);
     const producer = await site.connectProducer(LOGIN);
     await site.clock.run(producer.send(RECORD));
-    site.clock.schedule(3_000, refuseLogins(site));
+    site.clock.schedule(3_000, rejectLogins(site));
     await site.clock.advance(10);
     await site.clock.run(Promise.all([1, 2, 3].map(() => producer.send(RECORD))));
     expect(await site.kafka.readRecords("t")).toHaveLength(4);
   });
 
-  it("does not fail a commit if it is refused three times", async () => {
+  it("does not fail a commit if it is rejected three times", async () => {
     const site = new Deployment(SASL);
     const producer = await site.connectProducer({ ...LOGIN, transactionalId: "shop" });
     await site.clock.run(producer.transaction(async (transaction) => {
       await transaction.send(RECORD);
-      refuseLogins(site, 3);
+      rejectLogins(site, 3);
     }));
     expect(await site.kafka.readRecords("t")).toHaveLength(1);
   });
 
-  it("fails a record with the real cause if it stays refused", async () => {
+  it("fails a record with the real cause if it stays rejected", async () => {
     const site = new Deployment({ ...SASL, brokers: 3 });
     const producer = await site.connectProducer(LOGIN);
     await site.clock.run(producer.send(RECORD));
-    refuseLogins(site);
+    rejectLogins(site);
     expect((await getError(site.clock.run(producer.send(RECORD)))).reason).toBe("AUTH_FAILED");
   });
 
   for (const group of GROUPS) {
-    it(`ends a loop with ${JSON.stringify(group)} only if it stays refused`, async () => {
+    it(`ends a loop with ${JSON.stringify(group)} only if it stays rejected`, async () => {
       const site = new Deployment({ ...SASL, brokers: 3 });
       const loop = read(await site.connectConsumer({ ...LOGIN, ...group }));
       await site.clock.advance(5_000);
-      site.clock.schedule(5_000, refuseLogins(site));
+      site.clock.schedule(5_000, rejectLogins(site));
       site.kafka.appendRecords("t", ["a"]);
       await site.clock.advance(15_000);
       expect(loop).toEqual({ values: ["a"] });
-      refuseLogins(site);
+      rejectLogins(site);
       await site.clock.advance(60_000);
       expect(loop.error).toMatchObject({ reason: "AUTH_FAILED", errorCode: 58 });
     });

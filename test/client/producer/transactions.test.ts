@@ -645,7 +645,7 @@ describe("a transactional producer", () => {
   }
 
   it(
-    "commits although some logins are refused meanwhile",
+    "commits although some logins are rejected meanwhile",
     withProducer({
       cluster: { sasl: { users: { app: "secret" } }, brokers: 1 },
       tls: false,

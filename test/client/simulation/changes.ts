@@ -110,7 +110,7 @@ function deny(world: World, duration: "temporary" | "permanent") {
   });
 }
 
-function refuseLogins(world: World, duration: "temporary" | "permanent") {
+function rejectLogins(world: World, duration: "temporary" | "permanent") {
   const { random, passwords } = world;
   const role = random.one([...world.processes])?.role;
   if (!role || !passwords[role]) return;
@@ -149,8 +149,8 @@ export const CHANGES: Readonly<Record<string, (world: World) => unknown>> = {
   deletedTopic: (world) => deleteTopic(world, "permanent"),
   temporaryDenial: (world) => deny(world, "temporary"),
   permanentDenial: (world) => deny(world, "permanent"),
-  refusedLogins: (world) => refuseLogins(world, "temporary"),
-  removedUser: (world) => refuseLogins(world, "permanent"),
+  rejectedLogins: (world) => rejectLogins(world, "temporary"),
+  removedUser: (world) => rejectLogins(world, "permanent"),
   addedPartitions({ cluster, random }) {
     const name = random.one([INPUT, INPUT, OUTPUT]);
     const replicationFactor = cluster.liveNodes.length;

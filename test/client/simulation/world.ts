@@ -97,7 +97,7 @@ export class World {
     this.changes = changes;
     this.#maxMessageBytes = random.chance(25) ? 300 : 100_000;
     this.isCompacted = changes.includes("invalidRecords") && random.chance(50);
-    this.requiresLogin = changes.includes("refusedLogins") || changes.includes("removedUser");
+    this.requiresLogin = changes.includes("rejectedLogins") || changes.includes("removedUser");
     for (const role of ["producer", "consumer", "copier"] as const) this.passwords[role] = role;
     this.#trace = trace;
     this.cluster = new FakeCluster({

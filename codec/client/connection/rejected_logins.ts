@@ -3,7 +3,7 @@ import { isRetriable } from "./failure.ts";
 
 export type Disconnected = Extract<ConnectionEvent, { readonly type: "disconnected" }>;
 
-/** The delays between a node's refusals. They are few, because failed logins can lock an account. */
+/** The delays between a node's rejections. They are few, because failed logins can lock an account. */
 const DELAYS_MS = [500, 1_000, 2_000, 4_000, 8_000, 16_000];
 
 /**
@@ -11,10 +11,10 @@ const DELAYS_MS = [500, 1_000, 2_000, 4_000, 8_000, 16_000];
  *
  * Credentials or a certificate that are rejected from the start are a mistake in the options. Once
  * they have worked, the cause is more often a broker that limits logins, has just started or is
- * getting a new certificate. Such a refusal is final only when it has outlasted `DELAYS_MS`.
+ * getting a new certificate. Such a rejection is final only when it has outlasted `DELAYS_MS`.
  */
-export class Refusals {
-  /** For each node that has accepted or refused a login, its refusals since it last accepted one. */
+export class RejectedLogins {
+  /** For each node that has accepted or rejected a login, its rejections since it last accepted one. */
   readonly #nodes = new Map<number, { count: number; retryAtMs: number }>();
 
   /** Returns the earliest time for the next attempt. */
