@@ -2,10 +2,19 @@
 
 import { describe, expect } from "vitest";
 import { ErrorCode } from "../../../mod.ts";
-import { describeGroups, EAGER, hang, KIP_848, P0, P1, range, scenario } from "./harness.ts";
+import {
+  describeGroups,
+  EAGER,
+  hang,
+  KIP_848,
+  LOADING,
+  P0,
+  P1,
+  range,
+  scenario,
+} from "./harness.ts";
 
 const RARE_COMMITS = { ...EAGER, autoCommitIntervalMs: 100_000 };
-const LOADING = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
 
 describe("close", () => {
   for (const [timeoutMs, graceMs] of [[4_000, 2_000], [undefined, 5_000], [20_000, 15_000]]) {

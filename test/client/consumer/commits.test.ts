@@ -1,9 +1,8 @@
 import { describe, expect } from "vitest";
 import { OffsetCommitServer } from "../../../codec/protocol/messages/offset-commit.ts";
 import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
-import { EAGER, P0, P1, range, type Reader, type Scenario, scenario } from "./harness.ts";
+import { EAGER, MANUAL, P0, P1, range, type Reader, type Scenario, scenario } from "./harness.ts";
 
-const MANUAL = { ...EAGER, enableAutoCommit: false };
 const { COORDINATOR_LOAD_IN_PROGRESS, TOPIC_AUTHORIZATION_FAILED } = ErrorCode;
 
 /** Returns a member that has finished ten records of partition 0, and then paused. */

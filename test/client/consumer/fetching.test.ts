@@ -9,10 +9,19 @@ import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
 import { encodeBatch, encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import { ApiKey, type ConsumerOptions, ErrorCode } from "../../../mod.ts";
-import { EAGER, encodeOffsets, hang, P0, P1, range, type Scenario, scenario } from "./harness.ts";
+import {
+  EAGER,
+  encodeOffsets,
+  hang,
+  ONE_BROKER,
+  P0,
+  P1,
+  range,
+  type Scenario,
+  scenario,
+} from "./harness.ts";
 
 const ONE_BATCH_PER_FETCH = { maxPartitionFetchBytes: 1 };
-const ONE_BROKER = { brokers: 1 };
 
 /** Changes what brokers return for the partitions of a Fetch. */
 function editFetches(t: Scenario, edit: (partition: number, offset: number) => object): void {

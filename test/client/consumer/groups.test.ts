@@ -20,9 +20,8 @@ import {
   type Reader,
   type Scenario,
   scenario,
+  TWO_TOPICS,
 } from "./harness.ts";
-
-const TWO_TOPICS = { topics: [{ name: "orders", partitions: 2 }, { name: "refunds" }] };
 
 /** Waits until each of two members has one of the two partitions. */
 function untilShared(t: Scenario, a: Reader, b: Reader, withinMs?: number): Promise<void> {

@@ -5,7 +5,13 @@ import { ConsumerGroupHeartbeatServer } from "../../../codec/protocol/messages/c
 import { type BatchInit, encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import type { ServerApi } from "../../../codec/protocol/wire/mod.ts";
 import type { FakeClusterOptions } from "../../../codec/testing/mod.ts";
-import type { Consumer, ConsumerEvent, ConsumerOptions, ConsumerRecord } from "../../../mod.ts";
+import {
+  type Consumer,
+  type ConsumerEvent,
+  type ConsumerOptions,
+  type ConsumerRecord,
+  ErrorCode,
+} from "../../../mod.ts";
 import { Deployment } from "../../support/deployment.ts";
 import type { Network } from "../../support/network.ts";
 
@@ -17,6 +23,13 @@ export const COOPERATIVE: ConsumerOptions = {
   partitionAssignmentStrategy: ["cooperative-sticky"],
 };
 export const KIP_848 = { groupId: "g", groupProtocol: "consumer" } as const;
+export const MANUAL = { ...EAGER, enableAutoCommit: false };
+export const RARE_COMMITS = { autoCommitIntervalMs: 100_000 };
+export const LOADING = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
+
+export const ONE_BROKER = { brokers: 1 };
+export const ONE_PARTITION = { topics: [{ name: "orders" }] };
+export const TWO_TOPICS = { topics: [{ name: "orders", partitions: 2 }, { name: "refunds" }] };
 
 /** A consumer, with its events and the records that `read` has delivered. */
 export class Reader {
@@ -215,4 +228,18 @@ export function encodeOffsets(offsets: number[], init?: Partial<BatchInit>): Uin
 /** A handler that never finishes. */
 export function hang(): Promise<never> {
   return new Promise(() => {});
+}
+
+/** Deletes `orders`, and creates it again with one partition of `count` records. */
+export function replaceTopic(t: Scenario, count: number): void {
+  t.cluster.deleteTopic("orders");
+  t.cluster.createTopic({ name: "orders" });
+  t.append(count);
+}
+
+/** Makes the outcome of the next transaction unknown to its producer. */
+export function obscureOutcome(t: Scenario, applied: boolean): void {
+  const errorCode = ErrorCode.REQUEST_TIMED_OUT;
+  t.cluster.injectFault({ kind: "error", api: "EndTxn", errorCode, applied });
+  t.fail("EndTxn", ErrorCode.TRANSACTION_ABORTABLE);
 }

@@ -18,14 +18,13 @@ import {
   describeGroups,
   EAGER,
   KIP_848,
+  LOADING,
   range,
   type Reader,
   type Scenario,
   scenario,
+  TWO_TOPICS,
 } from "./harness.ts";
-
-const TWO_TOPICS = { topics: [{ name: "orders", partitions: 2 }, { name: "refunds" }] };
-const LOADING = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
 
 async function join(t: Scenario, options: ConsumerOptions): Promise<Reader> {
   const reader = await t.start(options);

@@ -2,9 +2,18 @@ import { describe, expect } from "vitest";
 import { FetchServer } from "../../../codec/protocol/messages/fetch.ts";
 import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { ErrorCode } from "../../../mod.ts";
-import { EAGER, encodeOffsets, hang, P0, P1, range, type Scenario, scenario } from "./harness.ts";
+import {
+  EAGER,
+  encodeOffsets,
+  hang,
+  ONE_BROKER,
+  P0,
+  P1,
+  range,
+  type Scenario,
+  scenario,
+} from "./harness.ts";
 
-const ONE_BROKER = { brokers: 1 };
 const ONLY_P0 = { partitions: [P0] };
 
 /** Changes the topic `orders` in Metadata responses. */

@@ -1,9 +1,7 @@
 import { describe, expect } from "vitest";
 import { OffsetCommitServer } from "../../../codec/protocol/messages/offset-commit.ts";
 import { type ConsumerRecord, ErrorCode } from "../../../mod.ts";
-import { describeGroups, EAGER, hang, P0, P1, range, scenario } from "./harness.ts";
-
-const MANUAL = { ...EAGER, enableAutoCommit: false };
+import { describeGroups, EAGER, hang, MANUAL, P0, P1, range, scenario } from "./harness.ts";
 
 function failAt(failing: bigint): (record: ConsumerRecord) => void {
   return ({ offset }) => {

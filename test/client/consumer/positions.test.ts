@@ -3,15 +3,16 @@ import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
 import {
   EAGER,
   encodeOffsets,
+  ONE_PARTITION,
   P0,
   P1,
   range,
   type Reader,
+  replaceTopic,
   type Scenario,
   scenario,
 } from "./harness.ts";
 
-const ONE_PARTITION = { topics: [{ name: "orders" }] };
 const LATEST: ConsumerOptions = {
   ...EAGER,
   autoOffsetReset: "latest",
@@ -24,12 +25,6 @@ async function rebalance(t: Scenario, reader: Reader): Promise<void> {
   t.fail("Heartbeat", ErrorCode.REBALANCE_IN_PROGRESS);
   await t.until(() => reader.events("assigned").length > length, 5_000);
   await t.sleep(1_000);
-}
-
-function replaceTopic(t: Scenario, count: number): void {
-  t.cluster.deleteTopic("orders");
-  t.cluster.createTopic({ name: "orders" });
-  t.append(count);
 }
 
 describe("the first position without a group", () => {

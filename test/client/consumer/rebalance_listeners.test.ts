@@ -7,12 +7,11 @@ import {
   KIP_848,
   P0,
   P1,
+  RARE_COMMITS,
   type Reader,
   type Scenario,
   scenario,
 } from "./harness.ts";
-
-const RARE_COMMITS = { autoCommitIntervalMs: 100_000 };
 
 /** Makes the coordinator tell a member that it has been removed, and waits until that has noticed. */
 async function expel(t: Scenario, reader: Reader, group: ConsumerOptions): Promise<void> {

@@ -1,13 +1,5 @@
 import { describe, expect } from "vitest";
-import { EAGER, P0, range, type Scenario, scenario } from "./harness.ts";
-
-const ONE_PARTITION = { topics: [{ name: "orders" }] };
-
-function replaceTopic(t: Scenario, count: number): void {
-  t.cluster.deleteTopic("orders");
-  t.cluster.createTopic({ name: "orders" });
-  t.append(count);
-}
+import { EAGER, ONE_PARTITION, P0, range, replaceTopic, scenario } from "./harness.ts";
 
 describe("a topic that is deleted and created again", () => {
   scenario("does not get the offset of a paused partition from a commit by name", async (t) => {

@@ -8,17 +8,16 @@ import {
   describeGroups,
   EAGER,
   KIP_848,
+  LOADING,
   P0,
   P1,
   range,
+  RARE_COMMITS,
   type Reader,
   type Scenario,
   scenario,
+  TWO_TOPICS,
 } from "./harness.ts";
-
-const TWO_TOPICS = { topics: [{ name: "orders", partitions: 2 }, { name: "refunds" }] };
-const RARE_COMMITS = { autoCommitIntervalMs: 100_000 };
-const LOADING = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
 
 /** Starts a member, and waits until it has finished one record. */
 async function startMember(t: Scenario, options: ConsumerOptions): Promise<Reader> {

@@ -1,9 +1,8 @@
 import { describe, expect } from "vitest";
 import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { ErrorCode } from "../../../mod.ts";
-import { EAGER, P0, P1, type Reader, type Scenario, scenario } from "./harness.ts";
+import { EAGER, P0, P1, type Reader, type Scenario, scenario, TWO_TOPICS } from "./harness.ts";
 
-const TWO_TOPICS = { topics: [{ name: "orders", partitions: 2 }, { name: "refunds" }] };
 const UNKNOWN = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
 
 function listOwned({ consumer }: Reader): string[] {

@@ -1,14 +1,8 @@
 import { describe, expect } from "vitest";
-import {
-  type ConsumerBatch,
-  type ConsumerOptions,
-  ErrorCode,
-  type Producer,
-} from "../../../mod.ts";
-import { EAGER, P0, range, type Scenario, scenario } from "./harness.ts";
+import type { ConsumerBatch, ConsumerOptions, Producer } from "../../../mod.ts";
+import { EAGER, MANUAL, obscureOutcome, P0, range, type Scenario, scenario } from "./harness.ts";
 
 const TOPICS = { topics: [{ name: "orders" }, { name: "invoices" }] };
-const MANUAL = { ...EAGER, enableAutoCommit: false };
 const REPLAYING: ConsumerOptions = {
   ...MANUAL,
   onPartitionsAssigned: (_, consumer) => consumer.seek(P0, 0n),
@@ -32,17 +26,6 @@ async function copyAll(t: Scenario, options: ConsumerOptions, batchCount = 1): P
     if (input.push(batch) === batchCount) await copy(producer, input.splice(0)).catch(() => {});
   }
   return (await t.cluster.readRecords("invoices")).map(({ value }) => Number(value));
-}
-
-/** Makes the outcome of the next transaction unknown to its producer. */
-function obscureOutcome(t: Scenario, applied: boolean): void {
-  t.cluster.injectFault({
-    kind: "error",
-    api: "EndTxn",
-    errorCode: ErrorCode.REQUEST_TIMED_OUT,
-    applied,
-  });
-  t.fail("EndTxn", ErrorCode.TRANSACTION_ABORTABLE);
 }
 
 describe("a batch that a transaction refuses", () => {

@@ -1,6 +1,14 @@
 import { describe, expect } from "vitest";
 import { type ConsumerBatch, type ConsumerOptions, ErrorCode } from "../../../mod.ts";
-import { EAGER, P0, range, type Scenario, scenario } from "./harness.ts";
+import {
+  EAGER,
+  obscureOutcome,
+  ONE_PARTITION,
+  P0,
+  range,
+  type Scenario,
+  scenario,
+} from "./harness.ts";
 
 /** Connects a producer and a member, which reads two records at a time. */
 async function connect(t: Scenario, options?: ConsumerOptions) {
@@ -28,15 +36,6 @@ async function connect(t: Scenario, options?: ConsumerOptions) {
     },
   };
 }
-
-/** Makes the outcome of the next transaction unknown to its producer. */
-function obscureOutcome(t: Scenario, applied: boolean): void {
-  const errorCode = ErrorCode.REQUEST_TIMED_OUT;
-  t.cluster.injectFault({ kind: "error", api: "EndTxn", errorCode, applied });
-  t.fail("EndTxn", ErrorCode.TRANSACTION_ABORTABLE);
-}
-
-const ONE_PARTITION = { topics: [{ name: "orders" }] };
 
 describe("the input of a transaction that commits", () => {
   scenario("is finished even if the loop is left, and shows as committed", async (t) => {

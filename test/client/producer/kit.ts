@@ -20,6 +20,9 @@ import type { Network, SeenRequest } from "../../support/network.ts";
 export type ErrorName = keyof typeof ErrorCode;
 export type Options = ProducerOptions & { readonly cluster?: FakeClusterOptions };
 
+export const ORDER = { topic: "orders", value: "a" };
+export const MISTAKE = new Error("mistake");
+
 /** Returns a test of a connected producer. It also checks that closing leaves nothing behind. */
 export function withProducer(
   { cluster, ...options }: Options,
@@ -132,6 +135,15 @@ export function summarize(error: unknown): string {
 
 export function catchError(promise: Promise<unknown>): Promise<ClientError> {
   return promise.then(() => Promise.reject(new Error("Expected a rejection.")), (error) => error);
+}
+
+/** Sends records, and returns the partitions that they are written to. */
+export async function findPartitions(
+  t: Setup,
+  records: Partial<ProducerRecord>[],
+): Promise<number[]> {
+  const results = await Promise.all(records.map((it) => t.producer.send({ ...ORDER, ...it })));
+  return results.map(({ partition }) => partition);
 }
 
 export function range(length: number, start = 0): number[] {

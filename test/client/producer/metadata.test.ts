@@ -10,6 +10,8 @@ import { FakeCluster } from "../../../codec/testing/mod.ts";
 import { ErrorCode } from "../../../mod.ts";
 import {
   catchError,
+  findPartitions,
+  ORDER,
   placeOn,
   range,
   runRelease,
@@ -21,7 +23,6 @@ import {
 type Topic = NonNullable<MetadataResponseInit["topics"]>[number];
 
 const NO_CREATION = { defaultConfigs: { "auto.create.topics.enable": "false" } };
-const ORDER = { topic: "orders", value: "a" };
 
 /** Overrides fields of each topic in Metadata responses. */
 function editTopics(t: Setup, edit: (topic: Topic, request: MetadataRequest) => object): void {
@@ -34,13 +35,8 @@ function editTopics(t: Setup, edit: (topic: Topic, request: MetadataRequest) => 
   }
 }
 
-async function listPartitions(t: Setup, keys: (string | null)[]): Promise<number[]> {
-  const results = await Promise.all(keys.map((key) => t.producer.send({ ...ORDER, key })));
-  return results.map(({ partition }) => partition);
-}
-
-const KEYS = range(12).map(String);
-const NO_KEYS = range(30).map(() => null);
+const KEYS = range(12).map((i) => ({ key: String(i) }));
+const NO_KEYS = range(30).map(() => ({}));
 
 describe("a record that waits for metadata", () => {
   it(
@@ -146,14 +142,14 @@ describe("a change of a topic's metadata", () => {
   it(
     "moves no key and fails no record if a broker reports too few partitions for a while",
     withProducer(options, async (t) => {
-      const before = await listPartitions(t, KEYS);
+      const before = await findPartitions(t, KEYS);
       const endMs = t.clock.nowMs() + 2_000;
       editTopics(
         t,
         ({ partitions }) => t.clock.nowMs() < endMs ? { partitions: partitions!.slice(1, 2) } : {},
       );
       await t.sleep(1_000);
-      expect(await listPartitions(t, KEYS)).toEqual(before);
+      expect(await findPartitions(t, KEYS)).toEqual(before);
     }),
   );
 
@@ -166,11 +162,11 @@ describe("a change of a topic's metadata", () => {
       }, async (t) => {
         t.cluster.stop(1);
         await t.sleep(1_000);
-        expect(await listPartitions(t, [null])).toEqual([1]);
+        expect(await findPartitions(t, [{}])).toEqual([1]);
         t.cluster.deleteTopic("orders");
         t.cluster.createTopic({ name: "orders", assignments: [[2]] });
         await t.sleep(1_000);
-        expect(new Set(await listPartitions(t, [null, ...KEYS]))).toEqual(new Set([0]));
+        expect(new Set(await findPartitions(t, [{}, ...KEYS]))).toEqual(new Set([0]));
       }),
     );
   }
@@ -225,7 +221,7 @@ describe("records without a key", () => {
     withProducer({ cluster, batchSize: 200, lingerMs: 5_000 }, async (t) => {
       const sending = t.send("a", { partition: 0 });
       await t.sleep(3_000);
-      expect(new Set(await listPartitions(t, range(300).map(() => null)))).toEqual(new Set([0, 1]));
+      expect(new Set(await findPartitions(t, range(300).map(() => ({}))))).toEqual(new Set([0, 1]));
       expect(await sending).toEqual([0]);
     }),
   );
@@ -238,7 +234,7 @@ describe("records without a key", () => {
         if (isStalled) t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: 6 });
         t.send("a", { partition: 0 });
         await t.sleep(2_000);
-        expect(new Set(await listPartitions(t, NO_KEYS))).toEqual(new Set([0]));
+        expect(new Set(await findPartitions(t, NO_KEYS))).toEqual(new Set([0]));
       }),
     );
   }
@@ -247,7 +243,7 @@ describe("records without a key", () => {
     "prefer the partition with the shorter queue",
     withProducer({ cluster, batchSize: 0 }, async (t) => {
       t.send("x".repeat(50), { partition: 0 });
-      expect((await listPartitions(t, NO_KEYS)).filter((it) => it === 0).length).toBeLessThan(5);
+      expect((await findPartitions(t, NO_KEYS)).filter((it) => it === 0).length).toBeLessThan(5);
     }),
   );
 

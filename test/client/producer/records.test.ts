@@ -5,9 +5,7 @@ import { partitionForKey } from "../../../codec/client/toolkit/partitioner.ts";
 import type { ProducerRecord } from "../../../mod.ts";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 import { decompressors } from "../../protocol/records/decompressors.ts";
-import { catchError, placeOn, range, withProducer } from "./kit.ts";
-
-const ORDER = { topic: "orders", value: "a" };
+import { catchError, ORDER, placeOn, range, withProducer } from "./kit.ts";
 
 describe("a record's fields", () => {
   it(

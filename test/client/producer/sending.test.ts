@@ -5,10 +5,12 @@ import { readBatches } from "../../../codec/protocol/records/mod.ts";
 import { FakeCluster, memoryDial } from "../../../codec/testing/mod.ts";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 import { decompressors } from "../../protocol/records/decompressors.ts";
-import { connectProducer, OptionsError, type ProducerRecord } from "../../../mod.ts";
+import { connectProducer, OptionsError } from "../../../mod.ts";
 import { RELEASES } from "../../fixtures/old_brokers.ts";
 import {
   catchError,
+  findPartitions,
+  ORDER,
   placeOn,
   range,
   runRelease,
@@ -17,13 +19,6 @@ import {
   toOutcome,
   withProducer,
 } from "./kit.ts";
-
-const ORDER = { topic: "orders", value: "a" };
-
-async function findPartitions(t: Setup, records: Partial<ProducerRecord>[]): Promise<number[]> {
-  const results = await Promise.all(records.map((it) => t.producer.send({ ...ORDER, ...it })));
-  return results.map(({ partition }) => partition);
-}
 
 describe("a producer's batches", () => {
   it(

@@ -13,6 +13,7 @@ import {
 } from "../../../mod.ts";
 import {
   catchError,
+  MISTAKE,
   type Options,
   type Outcome,
   range,
@@ -27,7 +28,6 @@ const TOPICS = [
   { name: "input", assignments: [[1, 2], [1, 2]] },
   { name: "more", partitions: 1 },
 ];
-const MISTAKE = new Error("mistake");
 
 function write(transaction: Transaction, value: string, partition = 0): Promise<Outcome> {
   return toOutcome(transaction.send({ topic: "orders", partition, value }));

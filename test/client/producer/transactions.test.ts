@@ -11,6 +11,7 @@ import {
 import { RELEASES } from "../../fixtures/old_brokers.ts";
 import {
   catchError,
+  MISTAKE,
   type Options,
   range,
   runRelease,
@@ -21,7 +22,6 @@ import {
 } from "./kit.ts";
 
 const TOPICS = [{ name: "orders", assignments: [[1], [2]] }, { name: "input", partitions: 3 }];
-const MISTAKE = new Error("mistake");
 
 /** Sends each value to `orders-0`, and ignores the promises. */
 function write(transaction: Transaction, values: string, partition = 0): void {
