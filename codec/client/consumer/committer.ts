@@ -192,8 +192,11 @@ export class Committer {
         this.#transactions.delete(first);
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
         if (outcome === "committed") {
-          if (FetchedRecord.findOwner(last)) partition.markFinished(offset.offset);
-          partition.recordCommit(offset.offset, partition.pass);
+          partition.committed = offset.offset;
+          if (FetchedRecord.findOwner(last)) {
+            partition.markFinished(offset.offset);
+            partition.recordCommit(offset.offset, partition.pass);
+          }
         } else if (outcome === "unknown") {
           const end = inputs.filter(({ group }) => group === input.group).map((it) => it.offset)
             .filter((it) => formatPartition(it) === partition.key)

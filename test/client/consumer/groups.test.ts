@@ -182,7 +182,8 @@ describeGroups("a member", (group) => {
     reader.isolate();
     await t.sleep(expiryMs - 50 - t.clock.nowMs());
     let lastMs = 0;
-    reader.read(() => (lastMs = t.clock.nowMs(), t.sleep(1)));
+    // Each record takes a millisecond, during which no timer can report the end of the session.
+    reader.read(() => lastMs = t.clock.nowMs() + reader.network.skewMs++);
     await t.sleep(1_000);
     expect(reader.records.length).toBeGreaterThan(0);
     expect(lastMs).toBeLessThan(expiryMs);

@@ -164,6 +164,17 @@ describe("forEach", () => {
     expect([reader.offsets(0), reader.offsets(1)]).toEqual([[0, 1, 2], [0]]);
     expect([t.committed(0), t.committed(1)]).toEqual([2, 1]);
   });
+
+  scenario("passes no record to an idle loop when a handler commits and throws", async (t) => {
+    t.append(5);
+    const reader = await t.connect(MANUAL);
+    const reading = reader.read(async (record) => {
+      await reader.consumer.commit(record);
+      failAt(0n)(record);
+    }, 2);
+    await expect(reading).rejects.toThrow("handler failed");
+    expect(reader.offsets()).toEqual([0]);
+  });
 });
 
 describe("pause, resume and seek", () => {

@@ -290,4 +290,54 @@ describe("a new leader that has lost records", () => {
     await t.sleep(2_000);
     expect([reader.offsets(), reader.events("truncated")]).toEqual([[0, 1, 2, 6], []]);
   }, ONE_PARTITION);
+
+  scenario("is followed back to where the previous one had rewritten the log", async (t) => {
+    t.append(3);
+    t.moveLeader();
+    t.append(1);
+    const reader = await t.start();
+    await t.until(() => reader.records.length === 4, 1_000);
+    t.cluster.truncate("orders", 0, 2n);
+    t.append(2);
+    await t.until(() => reader.records.length === 6, 3_000);
+    // The first leader returns, with five records of its own epoch.
+    t.cluster.truncate("orders", 0, 2n);
+    for (const _ of range(0, 3)) t.log().append(encodeOffsets([0]), 0);
+    await t.sleep(3_000);
+    expect(reader.offsets()).toEqual([0, 1, 2, 3, 2, 3, 2, 3, 4]);
+  }, ONE_PARTITION);
+
+  scenario("is detected after a seek to the end, before any record is fetched", async (t) => {
+    t.append(5);
+    const reader = await t.start({ onPartitionsAssigned: (_, it) => it.seek(P0, "end") });
+    await t.sleep(1_000);
+    t.cluster.truncate("orders", 0, 3n);
+    t.append(4);
+    await t.sleep(3_000);
+    expect(reader.offsets()).toEqual(range(3, 7));
+  }, ONE_PARTITION);
+
+  scenario("does not finish the start of the batch in progress", async (t) => {
+    t.append(6);
+    const reader = await t.connect(EAGER);
+    for await (const _ of reader.consumer.batches()) {
+      t.cluster.truncate("orders", 0, 3n);
+      await t.until(() => reader.events("truncated").length === 1, 3_000);
+      break;
+    }
+    await reader.consumer.close();
+    expect(t.committed()).toBe(0);
+  }, ONE_PARTITION);
+
+  scenario('ends a reader with until: "end" before the records that replace them', async (t) => {
+    t.append(6);
+    const reader = await t.connect({ until: "end" });
+    await reader.read(async ({ offset }) => {
+      if (reader.records.length !== 4) return;
+      t.cluster.truncate("orders", 0, offset - 1n);
+      t.append(6);
+      await t.until(() => reader.events("truncated").length === 1);
+    });
+    expect(reader.offsets()).toEqual(range(0, 4));
+  }, ONE_PARTITION);
 });

@@ -183,6 +183,23 @@ describeGroups("a listener that throws", (group) => {
   });
 });
 
+describe("a consumer whose listener has thrown", () => {
+  scenario("takes no partitions while it waits for a record in progress", async (t) => {
+    t.append(1);
+    const error = new Error("listener failed");
+    const reader: Reader = await t.connect({
+      ...KIP_848,
+      onPartitionsAssigned: () => reader.records.length > 0 && Promise.reject(error),
+    });
+    const reading = reader.read(() => {
+      t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
+      return t.until(() => reader.events("lost").length > 0).then(() => t.sleep(3_000));
+    });
+    await expect(reading).rejects.toBe(error);
+    expect([reader.events("assigned").length, reader.events("lost").length]).toEqual([2, 1]);
+  });
+});
+
 describe("the partitions that listeners, events and assignment() have", () => {
   scenario("are plain objects, sorted by topic and index", async (t) => {
     const sorted = [["a", 0], ["b", 2], ["b", 10], ["c", 1]]

@@ -1,5 +1,6 @@
 import { describe, expect } from "vitest";
-import { EAGER, ONE_PARTITION, P0, range, replaceTopic, scenario } from "./harness.ts";
+import { ErrorCode } from "../../../mod.ts";
+import { EAGER, MANUAL, ONE_PARTITION, P0, range, replaceTopic, scenario } from "./harness.ts";
 
 describe("a topic that is deleted and created again", () => {
   scenario("does not get the offset of a paused partition from a commit by name", async (t) => {
@@ -49,6 +50,57 @@ describe("a topic that is deleted and created again", () => {
       OffsetFetch: { min: 0, max: 7 },
     },
   });
+
+  scenario("does not get the offset of an old record while its start is looked up", async (t) => {
+    t.append(3);
+    const { consumer, records } = await t.start(MANUAL);
+    await t.until(() => records.length === 3);
+    t.fail("ListOffsets", ErrorCode.OFFSET_NOT_AVAILABLE, Infinity);
+    replaceTopic(t, 5);
+    await t.until(() => consumer.assignment()[0]!.position === undefined);
+    await expect(consumer.commit(records[1])).rejects.toThrow(/moved back/);
+    expect(t.committed()).toBeUndefined();
+  }, ONE_PARTITION);
+
+  scenario('does not get the old position from an automatic commit with "none"', async (t) => {
+    t.append(3);
+    t.setCommitted(1);
+    const reader = await t.connect({ ...EAGER, autoOffsetReset: "none" });
+    const reading = reader.read(({ offset }) => offset === 2n && replaceTopic(t, 5));
+    await expect(reading).rejects.toThrow(/created again/);
+    await t.sleep(6_000);
+    expect(t.committed()).toBeUndefined();
+  }, ONE_PARTITION);
+
+  for (const state of ["has been fetched", "has not been fetched", "was sought in"]) {
+    scenario(`starts at its beginning, uncommitted, if the old one ${state}`, async (t) => {
+      t.append(3);
+      t.setCommitted(3);
+      const reader = await t.start({ ...MANUAL, autoOffsetReset: "latest", metadataMaxAgeMs: 500 });
+      if (state !== "has been fetched") reader.consumer.pause();
+      await t.sleep(1_000);
+      if (state === "was sought in") reader.consumer.seek(P0, 2n);
+      replaceTopic(t, 5);
+      await t.sleep(2_000);
+      reader.consumer.resume();
+      await t.sleep(1_000);
+      expect([reader.offsets(), reader.consumer.assignment()[0]!.committed])
+        .toEqual([range(0, 5), undefined]);
+    }, ONE_PARTITION);
+  }
+
+  scenario("does not start at the offset from an earlier OffsetFetch", async (t) => {
+    t.append(3);
+    t.setCommitted(3);
+    const reader = await t.start({ ...EAGER, metadataMaxAgeMs: 500 });
+    reader.network.held.add("OffsetFetch");
+    await t.until(() => reader.requests("OffsetFetch").length > 0, 1_000);
+    replaceTopic(t, 5);
+    await t.sleep(1_500);
+    reader.release();
+    await t.sleep(1_000);
+    expect(reader.offsets()).toEqual(range(0, 5));
+  }, ONE_PARTITION);
 });
 
 describe("a topic that is deleted", () => {

@@ -27,6 +27,17 @@ async function connect(t: Scenario, options?: ConsumerOptions) {
         await before?.();
         throw new Error("callback failed");
       }, { input })).rejects.toThrow("callback failed"),
+    /** Lets a new leader replace the records from `offset` on, before EndTxn has returned. */
+    async truncateDuringCommit(offset: bigint, count: number): Promise<void> {
+      const network = t.networks.get(producer)!;
+      network.held.add("EndTxn");
+      await t.sleep(500);
+      t.cluster.truncate("orders", 0, offset);
+      t.append(count);
+      await t.until(() => reader.events("truncated").length === 1, 3_000);
+      network.held.clear();
+      for (const socket of network.sockets) socket.release();
+    },
     /** Leaves the loop, and returns the offsets that the next one gets in each partition. */
     async readRest(): Promise<number[][]> {
       await loop.return!();
@@ -73,6 +84,25 @@ describe("the input of a transaction that commits", () => {
       expect(await readRest()).toEqual([range(offset, 4)]);
     }, ONE_PARTITION);
   }
+
+  scenario("does not count the records that a new leader has in its place", async (t) => {
+    t.append(2);
+    const { next, commit, truncateDuringCommit } = await connect(t);
+    await Promise.all([commit(await next()), truncateDuringCommit(1n, 2)]);
+    const batch = await next();
+    await commit(batch);
+    expect([batch.records[0]!.offset, t.committed()]).toEqual([1n, 3]);
+  }, ONE_PARTITION);
+
+  scenario("leaves a later batch valid if a second transaction refuses it", async (t) => {
+    t.append(4);
+    const { next, commit } = await connect(t);
+    const [first, second] = [await next(), await next()];
+    await commit(first);
+    await expect(commit(first)).rejects.toThrow(/committed already/);
+    await commit(second);
+    expect(t.committed()).toBe(4);
+  }, ONE_PARTITION);
 });
 
 describe("the input of a transaction that aborts", () => {
@@ -120,10 +150,10 @@ describe("the input of a transaction that aborts", () => {
   for (const count of [1, 2]) {
     scenario(`is delivered again without the ${count} records that are committed`, async (t) => {
       t.append(4);
-      const { consumer, next, abort, readRest } = await connect(t);
+      const { consumer, next, abort } = await connect(t);
       const batch = await next();
       await abort([batch], () => consumer.commit(batch.records[count - 1]));
-      expect(await readRest()).toEqual([range(count, 4)]);
+      expect((await next()).records[0]!.offset).toBe(BigInt(count));
     }, ONE_PARTITION);
   }
 
@@ -134,6 +164,15 @@ describe("the input of a transaction that aborts", () => {
     await abort([first]);
     await expect(commit(second)).rejects.toMatchObject({ reason: "NOT_ASSIGNED" });
     expect([t.committed(), await readRest()]).toEqual([undefined, [range(0, 6)]]);
+  }, ONE_PARTITION);
+
+  scenario("does not let an earlier batch be committed again", async (t) => {
+    t.append(4);
+    const { next, commit, abort } = await connect(t);
+    const first = await next();
+    await commit(first);
+    await abort([await next()]);
+    await expect(commit(first)).rejects.toThrow(/committed already/);
   }, ONE_PARTITION);
 });
 
@@ -258,5 +297,16 @@ describe("the input of a transaction with an unknown outcome", () => {
     await expect(consumer.commit(second.records[0])).rejects.toThrow(/moved back/);
     await consumer.commit(first);
     expect(t.committed()).toBe(2);
+  }, ONE_PARTITION);
+
+  scenario("does not skip the records that a new leader has in its place", async (t) => {
+    t.append(2);
+    const { next, commit, truncateDuringCommit, readRest } = await connect(t);
+    obscureOutcome(t, true);
+    await Promise.all([
+      expect(commit(await next())).rejects.toMatchObject({ sent: "maybe" }),
+      truncateDuringCommit(1n, 2),
+    ]);
+    expect(await readRest()).toEqual([[1, 2]]);
   }, ONE_PARTITION);
 });

@@ -6,6 +6,7 @@ import {
   type MetadataResponseInit,
   MetadataServer,
 } from "../../../codec/protocol/messages/metadata.ts";
+import { compressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
 import { FakeCluster } from "../../../codec/testing/mod.ts";
 import { ErrorCode } from "../../../mod.ts";
 import {
@@ -258,6 +259,23 @@ describe("records without a key", () => {
   );
 });
 
+describe("a batch whose leader cannot be reached", () => {
+  const cluster = { topics: [{ name: "orders", assignments: [[2, 3]] }] };
+
+  it(
+    "goes to the next leader if that broker leaves the cluster",
+    withProducer({ cluster }, async (t) => {
+      // The broker leaves after the batch has been chosen for it.
+      const snappy = (bytes: Uint8Array) => {
+        if (t.cluster.findLeader("orders", 0) === 2) t.cluster.stop(2);
+        return t.sleep(10).then(() => compressSnappy(bytes));
+      };
+      t.producer = await t.connectProducer({ compressionType: "snappy", compressors: { snappy } });
+      expect(await t.send("a")).toEqual([0]);
+    }),
+  );
+});
+
 describe("a replaced cluster", () => {
   it(
     "fails the queued records at once and all later ones, and receives none",
@@ -273,6 +291,28 @@ describe("a replaced cluster", () => {
         .toEqual(range(3).map(() => "CLUSTER_MISMATCH no"));
       expect(summarize(await catchError(t.producer.ready()))).toBe("CLUSTER_MISMATCH no");
       expect(await other.readRecords("orders")).toEqual([]);
+    }),
+  );
+
+  it(
+    "fails the running transaction at once, and starts none that waits",
+    withProducer({ cluster: { brokers: 1 }, transactionalId: "t" }, async (t) => {
+      let count = 0;
+      const outcomes = Promise.all(
+        range(2).map(() =>
+          t.producer.transaction((it) => {
+            count++;
+            t.sleep(1_000).then(() => it.send(ORDER)).catch(() => {});
+            return new Promise(() => {});
+          }).catch(summarize)
+        ),
+      );
+      await t.sleep(500);
+      const other = new FakeCluster({ clusterId: "other", topics: [{ name: "orders" }] });
+      t.network.listener("broker-1:9092").broker = other.broker(1);
+      t.cluster.broker(1).disconnect();
+      expect(await t.measure(outcomes)).toBeLessThan(30_000);
+      expect([await outcomes, count]).toEqual([range(2).map(() => "CLUSTER_MISMATCH no"), 1]);
     }),
   );
 });

@@ -201,6 +201,20 @@ describe("a producer's batches", () => {
       );
     }
   }
+
+  it(
+    "wait while the requests in flight take 64 MiB",
+    withProducer({
+      cluster: { ...placeOn(1, 2), defaultConfigs: { "message.max.bytes": `${40 << 20}` } },
+      bufferMemory: 100 << 20,
+      maxRequestSize: 40 << 20,
+    }, async (t) => {
+      const value = new Uint8Array(33 << 20);
+      const sends = range(2).map((partition) => t.producer.send({ ...ORDER, partition, value }));
+      t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 2_000 });
+      expect(await Promise.all(sends.map(toOutcome))).toEqual([0, 0]);
+    }),
+  );
 });
 
 describe("a producer's records", () => {

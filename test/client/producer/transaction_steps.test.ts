@@ -1,9 +1,11 @@
 // What a transaction sends to its coordinators, and what happens between one step and the next.
 
 import { describe, expect, it } from "vitest";
+import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
 import { AddPartitionsToTxnServer } from "../../../codec/protocol/messages/add-partitions-to-txn.ts";
 import type { TxnOffsetCommitRequest } from "../../../codec/protocol/messages/txn-offset-commit.ts";
 import {
+  ApiKey,
   type Consumer,
   type ConsumerBatch,
   type ConsumerOptions,
@@ -188,6 +190,28 @@ for (const transactionVersion of [1, 2] as const) {
           t.fail("EndTxn", "INVALID_TXN_STATE");
           expect([await transact(t, "a"), await t.readLog()])
             .toEqual([`INVALID_TXN_STATE ${sent}`, sent === "no" ? "" : "a"]);
+        }),
+      );
+    }
+
+    for (
+      const [name, sent] of [["CONCURRENT_TRANSACTIONS", "no"], [
+        "REQUEST_TIMED_OUT",
+        "maybe",
+      ]] as const
+    ) {
+      it(
+        `has sent "${sent}" if the commit cannot be repeated after ${name}`,
+        withTransactions({}, async (t) => {
+          t.fail("EndTxn", name, { applied: sent === "maybe" });
+          t.cluster.broker(3).on(ApiVersionsServer, (request, context) => {
+            const response = context.next(request)!;
+            const apiKeys = response.apiKeys.filter(({ apiKey }) => apiKey !== ApiKey.EndTxn);
+            return t.listRequests("EndTxn").length > 0 ? { ...response, apiKeys } : response;
+          });
+          t.network.onRequest = ({ apiName, socket }) => apiName === "EndTxn" && socket.close();
+          expect([await transact(t, "a"), await t.readLog()])
+            .toEqual([`UNSUPPORTED_VERSION ${sent}`, sent === "no" ? "" : "a"]);
         }),
       );
     }
