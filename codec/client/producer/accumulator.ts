@@ -31,7 +31,7 @@ import type { ProducerRecord, RecordMetadata } from "./types.ts";
 /** Only the strings of unusually large records need more. */
 const STRING_BUFFER_BYTES = 64 << 10;
 
-/** A topic that has existed counts as deleted after this long. Less could be a broker's lag. */
+/** A known topic or partition counts as deleted after this long. Less could be a broker's lag. */
 const MAX_MISSING_MS = 10_000;
 
 /** A record that waits for the metadata of its topic. */
@@ -55,8 +55,6 @@ interface Topic {
   lastUsedMs: number;
   /** Why its current lookup has not succeeded. */
   lastError?: ClientError;
-  /** Since when every lookup has reported that it no longer exists. */
-  missingSinceMs?: number | undefined;
 }
 
 /** Holds the records that have not been acknowledged, by topic and partition. */
@@ -172,7 +170,7 @@ export class Accumulator implements QueueOwner {
     const countBefore = this.#topicsInUse.size;
     for (const topic of this.#topicsInUse) {
       const isWanted = topic.lastUsedMs > idleSinceMs && view.partitionsOf(topic.name).length > 0;
-      if (isWanted || this.#topicsBeingLookedUp.has(topic) || hasBatches(topic)) continue;
+      if (isWanted || this.#topicsBeingLookedUp.has(topic) || hasBatches(topic.allQueues)) continue;
       this.#topicsInUse.delete(topic);
       topic.queues = [];
       if (topic.allQueues.length === 0) this.#topics.delete(topic.name);
@@ -225,12 +223,8 @@ export class Accumulator implements QueueOwner {
     if (partitions.length > 0) {
       // A topic never loses partitions. A broker that lags behind must not move keys back.
       const topicId = view.topicIdOf(name);
-      const isSameTopic = topicId === topic.topicId && topicId !== ZERO_UUID;
-      const count = Math.max(partitions.length, isSameTopic ? topic.queues.length : 0);
-      for (const queue of isSameTopic ? [] : allQueues.slice(count)) {
-        const why = "the topic has been recreated with fewer partitions";
-        queue.failAll(createResponseError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, why));
-      }
+      const minCount = topicId === topic.topicId && topicId !== ZERO_UUID ? topic.queues.length : 0;
+      const count = Math.max(partitions.length, minCount);
       // A new topic accepts any sequence number, as a new leader may. Its leader is set below.
       if (topicId !== topic.topicId) { for (const queue of allQueues) queue.setLeader(-1); }
       while (allQueues.length < count) {
@@ -240,7 +234,6 @@ export class Accumulator implements QueueOwner {
       }
       topic.queues = allQueues.slice(0, count);
       topic.topicId = topicId;
-      topic.missingSinceMs = undefined;
     }
     const leaderIds = new Map(partitions.map(({ partition, leaderId }) => [partition, leaderId]));
     for (const queue of allQueues) queue.setLeader(leaderIds.get(queue.partition) ?? -1);
@@ -248,11 +241,11 @@ export class Accumulator implements QueueOwner {
     if (errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
       // It is missing or has been deleted. The lookup lets the broker create it.
       topic.queues = [];
-      this.#startLookUp(topic);
     } else if (errorCode !== undefined && isFatalLookupError(errorCode)) {
       for (const queue of allQueues) queue.failAll(createResponseError(errorCode));
       topic.queues = [];
     }
+    this.#startLookUp(topic);
   }
 
   #startLookUp(topic: Topic): void {
@@ -274,6 +267,7 @@ export class Accumulator implements QueueOwner {
     const getDeadlineMs = () => topic.waiting[0]?.deadlineMs ?? clock.nowMs() + maxWaitMs;
     topic.lastError = createMetadataTimeout();
     let failedAtMs = clock.nowMs();
+    let missingSinceMs = Infinity;
     // A request outlasts the records that expire, or a steady stream of them would end each one.
     const expireDuring = async (promise: Promise<void>) => {
       while (!await context.waitFor(promise, getDeadlineMs())) {
@@ -286,14 +280,17 @@ export class Accumulator implements QueueOwner {
       try {
         await expireDuring(this.#loadMetadata(topic));
         this.#enqueueWaiting(topic);
+        if (!needsMetadata(topic)) break;
+        const why = "the topic has been recreated with fewer partitions";
+        throw createResponseError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, why);
       } catch (thrown) {
         const error = topic.lastError = toClientError(thrown);
         failedAtMs = clock.nowMs();
         const isMissing = topic.allQueues.length > 0 &&
           error.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-        topic.missingSinceMs = isMissing ? topic.missingSinceMs ?? failedAtMs : undefined;
-        const isDeleted = failedAtMs >= (topic.missingSinceMs ?? Infinity) + MAX_MISSING_MS;
-        if (isDeleted) { for (const queue of topic.allQueues) queue.failAll(error); }
+        missingSinceMs = isMissing ? Math.min(missingSinceMs, failedAtMs) : Infinity;
+        const isDeleted = failedAtMs >= missingSinceMs + MAX_MISSING_MS;
+        if (isDeleted) { for (const queue of listMissingQueues(topic)) queue.failAll(error); }
         this.#failWaiting(topic, error, isTransient(error) && !isDeleted ? failedAtMs : Infinity);
         if (!needsMetadata(topic)) break;
         context.emit({ type: "retrying", error });
@@ -362,12 +359,17 @@ export class Accumulator implements QueueOwner {
   }
 }
 
-function hasBatches({ allQueues }: Topic): boolean {
-  return allQueues.some(({ batches }) => batches.length > 0);
+function hasBatches(queues: readonly PartitionQueue[]): boolean {
+  return queues.some(({ batches }) => batches.length > 0);
+}
+
+/** Returns the queues of the partitions that the metadata no longer lists. */
+function listMissingQueues({ allQueues, queues }: Topic): PartitionQueue[] {
+  return allQueues.slice(queues.length);
 }
 
 function needsMetadata(topic: Topic): boolean {
-  return topic.waiting.length > 0 || topic.queues.length === 0 && hasBatches(topic);
+  return topic.waiting.length > 0 || hasBatches(listMissingQueues(topic));
 }
 
 function createMetadataTimeout(): ClientError {

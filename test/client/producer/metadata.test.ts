@@ -212,6 +212,43 @@ describe("a change of a topic's metadata", () => {
       expect(listBodies().at(-1)!.topics).toEqual([]);
     }),
   );
+
+  for (
+    const [lag, release, fields] of [
+      ["before the topic grew, on Kafka 2.1.1", runRelease("2.1.1"), {}],
+      ["before the topic was recreated", {}, { topicId: "CCCCCCCCCCCCCCCCCCCCCQ" }],
+    ] as const
+  ) {
+    it(
+      `fails no queued record if a broker briefly reports the partitions from ${lag}`,
+      withProducer({
+        cluster: { ...placeOn(1, 2), ...release },
+        metadataMaxAgeMs: 500,
+        lingerMs: 2_000,
+      }, async (t) => {
+        const sending = t.send("a", { partition: 1 });
+        await t.sleep(200);
+        const endMs = t.clock.nowMs() + 3_000;
+        editTopics(
+          t,
+          ({ partitions }) =>
+            t.clock.nowMs() < endMs ? { ...fields, partitions: partitions!.slice(0, 1) } : {},
+        );
+        expect(await sending).toEqual([0]);
+      }),
+    );
+  }
+
+  it(
+    "is awaited for a topic that is being created after its deletion has failed a record",
+    withProducer({ cluster: NO_CREATION }, async (t) => {
+      await t.send("a");
+      t.cluster.deleteTopic("orders");
+      expect(await t.send("b")).toEqual(["UNKNOWN_TOPIC_OR_PARTITION no"]);
+      const creating = t.sleep(500).then(() => t.cluster.createTopic({ name: "orders" }));
+      expect((await Promise.all([t.send("c"), creating]))[0]).toEqual([0]);
+    }),
+  );
 });
 
 describe("records without a key", () => {

@@ -511,9 +511,10 @@ describe("a producer's topics", () => {
       await t.send("a", { partition: 1 });
       t.cluster.deleteTopic("orders");
       t.cluster.createTopic({ name: "orders", assignments: [[1]] });
-      const sending = Promise.all(range(2).map((partition) => t.send("b", { partition })));
-      expect(await t.measure(sending)).toBeLessThan(2_000);
-      expect(await sending).toEqual([[0], ["UNKNOWN_TOPIC_OR_PARTITION no"]]);
+      const [kept, gone] = range(2).map((partition) => t.send("b", { partition }));
+      expect(await t.measure(kept!)).toBeLessThan(2_000);
+      expect(await t.measure(gone!)).toBeLessThan(13_000);
+      expect([await kept, await gone]).toEqual([[0], ["UNKNOWN_TOPIC_OR_PARTITION no"]]);
     }),
   );
 
@@ -576,7 +577,7 @@ describe("a producer's topics", () => {
       expect(failedMs).toBeGreaterThanOrEqual(10_000);
       expect(failedMs).toBeLessThan(13_000);
       expect((await failing).message).toMatch(/"orders", partition 0.*UNKNOWN_TOPIC/);
-      expect(await t.measure(t.send("b"))).toBeLessThan(500);
+      expect(await t.measure(t.send("b"))).toBeLessThan(13_000);
       expect(t.listRequests("Metadata").length).toBeLessThan(100);
 
       t.cluster.createTopic({ name: "orders" });
