@@ -61,7 +61,7 @@ export class PartitionQueue {
   #pipelineUntilMs = -Infinity;
   /** Whether the oldest batch has been the only one in flight since it was sent. */
   #isAlone = false;
-  /** Whether the batch before the oldest has failed, and no late request can still write it. */
+  /** Whether the batch before the oldest has left a gap that no late request can fill. */
   #isGapFinal = false;
   #failures = 0;
   #retryAtMs = -Infinity;
@@ -256,8 +256,8 @@ export class PartitionQueue {
       batch.first.reject(error);
     }
     if (producer) this.#owner.epochs.abandon(this.#producerId);
-    this.#isGapFinal = sent === "no" || isContentError(cause) ||
-      this.#isGapFinal && isSequenceError(cause);
+    this.#isGapFinal = producer !== undefined &&
+      (sent === "no" || isContentError(cause) || this.#isGapFinal && isSequenceError(cause));
     this.#removeOldest();
     this.#completeAcknowledged();
   }

@@ -227,6 +227,21 @@ describe("a partition's sequence numbers", () => {
   }
 
   it(
+    "do not restart for an uncertain batch after one that has expired without being sent",
+    withProducer({ cluster: placeOn(1), batchSize: 0, deliveryTimeoutMs: 3_000 }, async (t) => {
+      t.cluster.injectFault({ kind: "throttle", api: "Produce", throttleTimeMs: 4_000 });
+      await t.send("a");
+      expect(await t.send("x")).toEqual(["DELIVERY_TIMEOUT no"]);
+      // A broker that has restarted recognizes only the last batch of each producer.
+      script(t, ["uncertain", "uncertain", OUT_OF_ORDER]);
+      expect([await t.send("bc"), await t.readLog()]).toEqual([
+        [`${OUT_OF_ORDER} maybe`, 2],
+        "abc",
+      ]);
+    }),
+  );
+
+  it(
     "have no overlap if a record is sent while a batch is being split",
     withProducer({}, async (t) => {
       script(t, ["INVALID_RECORD"]);
