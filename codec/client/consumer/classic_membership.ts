@@ -46,7 +46,7 @@ export class ClassicMembership extends Membership {
   #isJoining = false;
   #lastJoin: Promise<void> = Promise.resolve();
   /** Whether the first join will return an assignment that was made for other topics or partitions. */
-  #hasOldAssignment: boolean | undefined;
+  #hasOldAssignment = false;
   /** What the member last joined with. */
   #joined: { readonly topics: readonly string[]; readonly sessionTimeoutMs: number } | undefined;
   /** For the leader, the partition counts that it has assigned from. */
@@ -218,7 +218,9 @@ export class ClassicMembership extends Membership {
     const { context, subscription, assignment, rebalancer } = this.parts;
     const { groupId, groupInstanceId, coordinator, term } = this;
     const { maxPollIntervalMs, requestTimeoutMs } = context.settings;
-    this.#hasOldAssignment ??= groupInstanceId !== null && await this.#isOldAssignmentOutdated();
+    // Each attempt checks, because a new coordinator may know nothing of a rebalance that had begun.
+    this.#hasOldAssignment ||= !this.#joined && groupInstanceId !== null &&
+      await this.#isOldAssignmentOutdated();
     if (term !== this.term) return;
     const { topics } = subscription;
     const { sessionTimeoutMs } = this.#config.values;
@@ -274,7 +276,7 @@ export class ClassicMembership extends Membership {
       const message = `The assignment from its leader, ${quote(joined.leader)}, is malformed.`;
       throw new ClientError(message, { reason: "NOT_ASSIGNED" });
     }
-    const isOutdated = this.#hasOldAssignment === true;
+    const isOutdated = this.#hasOldAssignment;
     // kafkajs assigns the leader's topics to every member.
     const subscribed = new Set(isOutdated ? [] : topics);
     const target = assigned.filter(({ topic }) => subscribed.has(topic));

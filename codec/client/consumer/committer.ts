@@ -104,11 +104,12 @@ export class Committer {
   }
 
   /**
-   * As in Java's consumer, unchanged offsets are included. A request that has timed out can still
-   * arrive, and undo a later commit. The offsets of a deleted topic are gone with it.
+   * As in Java's consumer, unchanged offsets are included, once they are in use. A request that has
+   * timed out can still arrive, and undo a later commit. A deleted topic's offsets are gone with it.
    */
   #listFinished(partitions: readonly AssignedPartition[]): PartitionOffset[] {
     return partitions.filter((it) => it.finishedOffset !== undefined && this.exists(it))
+      .filter((it) => it.hasUsedOffset || it.finishedOffset !== it.committed)
       .map((it) => it.describeOffset(it.finishedOffset!));
   }
 
@@ -170,6 +171,7 @@ export class Committer {
         if (FetchedRecord.findOwner(first)) partition.rewind(start.offset);
         this.#context.onFailure(createAutoCommitError());
       },
+      confirmTopic: () => this.#confirmTopics([offset]),
       checkCurrent: () => {
         if (this.#context.settings.enableAutoCommit) throw createAutoCommitError();
         if (first.offset < this.#getOwner(last).commitFloor) {
@@ -263,17 +265,17 @@ export class Committer {
   }
 
   /**
-   * Before version 10, OffsetCommit has names and no topic IDs. The offset of a partition that is not
+   * Most brokers take the name of a topic in a commit, and no ID. The offset of a partition that is not
    * being fetched could be stored for a new topic of that name, whose first records would be skipped.
    */
   async #confirmTopics(offsets: readonly PartitionOffset[]): Promise<void> {
     const context = this.#context;
     const nowMs = context.clock.nowMs();
-    const doubtful = offsets.map((it) => this.#assignment.find(it)!)
+    const doubtful = offsets.flatMap((it) => this.#assignment.find(it) ?? [])
       .filter(({ topicId, confirmedMs }) => topicId && nowMs > confirmedMs + MAX_UNCONFIRMED_MS);
     if (doubtful.length === 0) return;
-    for (const partition of doubtful) partition.confirmedMs = nowMs;
     await context.waitFor(context.refreshMetadata(), nowMs + MAX_UNCONFIRMED_MS).catch(() => {});
+    for (const partition of doubtful) partition.confirmedMs = context.clock.nowMs();
   }
 
   /** Returns the offsets of each pending commit, and settles those that need no request. */

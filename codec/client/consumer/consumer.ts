@@ -304,7 +304,7 @@ class ConsumerImpl {
   }
 
   #toBatch(turn: Turn): ConsumerBatch {
-    const { topic, partition, signal } = turn.partition;
+    const { topic, partition, signal } = turn.records[0]!;
     const batch = { topic, partition, records: turn.records, signal };
     if (this.#group) {
       transactionInputs.set(batch, this.#group.committer.createTransactionInput(turn));

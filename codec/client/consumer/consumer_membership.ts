@@ -6,7 +6,7 @@ import { ClientError } from "../client_error.ts";
 import { createResponseError } from "../common/errors.ts";
 import { throwOnError } from "../toolkit/response_errors.ts";
 import { flattenPartitions } from "./group_leader.ts";
-import { Membership, type MembershipParts } from "./membership.ts";
+import { isIdentityError, Membership, type MembershipParts } from "./membership.ts";
 
 /** The default of `group.consumer.session.timeout.ms`. The coordinator does not report its value. */
 const SESSION_TIMEOUT_MS = 45_000;
@@ -82,9 +82,10 @@ export class ConsumerMembership extends Membership {
 
   /**
    * The instance ID of a member that has crashed stays taken until its session expires. A new
-   * coordinator starts that session again.
+   * coordinator starts that session again. A member that is fenced while it joins just tries again.
    */
   protected override isRetriable(error: ClientError): boolean {
+    if (isIdentityError(error)) return true;
     if (error.errorCode !== ErrorCode.UNRELEASED_INSTANCE_ID) return super.isRetriable(error);
     const nowMs = this.parts.context.clock.nowMs();
     this.#unreleasedSinceMs ??= nowMs;

@@ -172,8 +172,13 @@ export class Delivery {
     this.#context.notify();
   }
 
+  /**
+   * Other loops can block until the first timer is overdue, so that it fires before any socket is read.
+   * `sleep` would even end without a timer.
+   */
   async #yield(): Promise<void> {
-    await this.#context.sleep(1).catch(() => {});
+    const tick = () => new Promise<void>((resolve) => this.#context.clock.schedule(1, resolve));
+    await this.#context.waitFor(tick().then(tick)).catch(() => {});
     this.#busyMs = 0;
     this.#yielding = undefined;
   }

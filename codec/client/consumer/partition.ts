@@ -78,8 +78,8 @@ export class AssignedPartition implements TopicPartition {
   /** The offsets up to here need no commit, because that would go back. A seek resets it. */
   commitFloor = -1n;
 
-  readonly #controller = new AbortController();
-  #pass: Pass = { owner: this };
+  #controller = new AbortController();
+  #pass: Pass = { owner: this, signal: this.signal };
   #unfinishedOffset: bigint | undefined;
   /** The offset of the first record that was delivered. */
   #firstOffset: bigint | undefined;
@@ -195,7 +195,7 @@ export class AssignedPartition implements TopicPartition {
   }
 
   #endPass(offset: bigint): void {
-    const next = { owner: this };
+    const next = { owner: this, signal: this.signal };
     this.#pass.end = { offset, next };
     this.#pass = next;
   }
@@ -255,6 +255,15 @@ export class AssignedPartition implements TopicPartition {
   recordCommit(offset: bigint, pass: Pass): void {
     this.committed = offset;
     if (pass === this.#pass && offset > this.commitFloor) this.commitFloor = offset;
+  }
+
+  /** Disowns the delivered records and the committed offset, because their topic has been deleted. */
+  forgetTopic(reason: ClientError): void {
+    const old = this.#controller;
+    this.#controller = new AbortController();
+    this.#endPass(-1n);
+    this.committed = undefined;
+    old.abort(reason);
   }
 
   remove(reason: ClientError): void {

@@ -154,25 +154,23 @@ export class Positions {
   }
 
   handleNewTopic(partition: AssignedPartition): void {
+    const message = "The topic was deleted and created again.";
+    const error = new ClientError(message, { reason: "NO_OFFSET" });
+    const reason = describeReadError(partition, error, partition.position);
     if (partition.stopOffset === undefined) {
       const { buffer, lookup, hasUsedOffset, wasSought } = partition;
+      partition.forgetTopic(reason);
       if (this.#context.settings.groupId !== undefined && !hasUsedOffset && !wasSought) {
         // The group may have been reading the new topic for a long time.
-        partition.committed = undefined;
         partition.restart({ type: "committed" });
       } else if (buffer || lookup?.type === "committed") this.handleOutOfRange(partition, true);
-    } else if (!partition.isFetched) {
-      const message = "The topic was deleted and created again before its end was reached.";
-      const error = new ClientError(message, { reason: "NO_OFFSET" });
-      this.#context.onFailure(describeReadError(partition, error, partition.position));
-    }
+    } else if (!partition.isFetched) this.#context.onFailure(reason);
   }
 
   /** Handles a position that is not in the log: it was deleted, or the topic was recreated. */
   handleOutOfRange(partition: AssignedPartition, isNewTopic: boolean = false): void {
     const { autoOffsetReset } = this.#context.settings;
     const { position: invalidOffset, isSought } = partition;
-    if (isNewTopic) partition.committed = undefined;
     if (autoOffsetReset === "none") {
       if (isNewTopic) partition.restart({ type: "committed" });
       const why = isNewTopic ? "The topic was created again" : "That offset is not in the log";
@@ -180,8 +178,7 @@ export class Positions {
     }
     const type = autoOffsetReset === "latest" && !isSought && !isNewTopic ? "end" : "start";
     const lookup = { type, invalidOffset, wasSought: isSought && !isNewTopic } as const;
-    // Offsets of the old topic must not be committed for the new one.
-    partition.restart(lookup, isNewTopic ? -1n : invalidOffset);
+    partition.restart(lookup, invalidOffset);
   }
 
   /** Handles a new leader's response to where the epoch of the last fetched record ends (KIP-320). */

@@ -8,7 +8,8 @@ import type { ConsumerRecord } from "./types.ts";
  * can no longer be committed if the seek went back to it, or to somewhere unknown.
  */
 export interface Pass {
-  readonly owner: TopicPartition & { readonly signal: AbortSignal };
+  readonly owner: TopicPartition;
+  readonly signal: AbortSignal;
   /** Set by the seek that ended it. The records before `offset` remain valid. */
   end?: { readonly offset: bigint; readonly next: Pass };
 }
@@ -45,7 +46,7 @@ export class FetchedRecord implements ConsumerRecord {
   }
 
   get signal(): AbortSignal {
-    return this.#pass.owner.signal;
+    return this.#pass.signal;
   }
 
   text(): string {

@@ -22,7 +22,10 @@ export interface ConsumerRecord extends TopicPartition {
   readonly value: Uint8Array | null;
   /** The headers, in order. A key can occur more than once. */
   readonly headers: readonly { readonly key: string; readonly value: Uint8Array | null }[];
-  /** Aborts when this consumer no longer owns the partition. Another may then get the record. */
+  /**
+   * Aborts when this consumer no longer owns the partition, and another may get the record. It also
+   * aborts if the topic turns out to have been deleted and created again.
+   */
   readonly signal: AbortSignal;
   /** Returns the value as UTF-8 text. As on a `Response`, a missing value is `""`. */
   text(): string;

@@ -38,7 +38,8 @@ export interface ProducerOptions extends CommonOptions {
   readonly compressors?: { readonly [codec in Codec]?: Compress };
   /**
    * The time from `send` until a record fails, including retries, in milliseconds. Default 120000.
-   * Unless you set a shorter `requestTimeoutMs`, a request gets at most half of this, or one second.
+   * With idempotence, a request gets at most half of this, or one second, unless you set a shorter
+   * `requestTimeoutMs`.
    */
   readonly deliveryTimeoutMs?: number;
   /** How often a batch is sent again. By default, only `deliveryTimeoutMs` limits that. */
@@ -96,8 +97,12 @@ export const PRODUCER_SETTINGS: OwnSettings<ProducerOptions> = /* @__PURE__ */ (
 /** Less could keep the producer from connecting to a distant cluster. */
 const MIN_REQUEST_TIMEOUT_MS = 1_000;
 
-/** Only a request's timeout reveals a frozen leader, so it must leave time for a retry. */
+/**
+ * Only a request's timeout reveals a frozen leader, so it must leave time for a retry. Without
+ * idempotence, that retry would duplicate the records if the leader is only slow.
+ */
 export function fitRequestTimeout(settings: ProducerSettings): ProducerSettings {
+  if (!settings.enableIdempotence) return settings;
   const { cluster, deliveryTimeoutMs, transactionalId, transactionTimeoutMs } = settings;
   const limitMs = Math.min(deliveryTimeoutMs, transactionalId ? transactionTimeoutMs : Infinity);
   const requestTimeoutMs = Math.max(limitMs >> 1, MIN_REQUEST_TIMEOUT_MS);

@@ -138,7 +138,7 @@ export class Sender {
       const [oldest] = queue.batches;
       if (!oldest) continue;
       wakeMs = Math.min(wakeMs, Math.max(oldest.first.deadlineMs, this.#graceEndMs));
-      const readyMs = this.#getReadyMs(queue, nowMs);
+      const readyMs = queue.leaderId < 0 ? nowMs : this.#getReadyMs(queue, nowMs);
       if (readyMs > nowMs) wakeMs = Math.min(wakeMs, readyMs);
       else if (!this.#busyNodes.has(queue.leaderId)) {
         context.spawn(() => this.#serve(queue.leaderId));
@@ -188,12 +188,16 @@ export class Sender {
     }
   }
 
-  /** Sends one request to a broker, as soon as its connection can take it. */
+  /**
+   * Sends one request to a broker, as soon as its connection can take it. For the partitions without a
+   * leader, it only checks that some broker still accepts the client, and could tell it of one.
+   */
   async #serve(nodeId: number): Promise<void> {
     const context = this.#context;
     this.#busyNodes.add(nodeId);
     try {
-      const { versions } = await context.client.ready({ node: nodeId }, {
+      if (nodeId < 0) await context.sleep(context.settings.retryBackoffMaxMs);
+      const { versions } = await context.client.ready(nodeId < 0 ? "any" : { node: nodeId }, {
         timeoutMs: context.settings.requestTimeoutMs,
       });
       const maxVersion = versions[Produce.key]?.max ?? 0;

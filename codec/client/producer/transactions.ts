@@ -388,7 +388,8 @@ class OpenTransaction implements SendPolicy {
         groupBy(ofGroup.map(({ offset }) => offset), formatPartition).values(),
         (ofPartition) => ofPartition.reduce((a, b) => a.offset > b.offset ? a : b),
       );
-      await group.commitAsMember((member, timeoutMs) => {
+      await group.commitAsMember(async (member, timeoutMs) => {
+        await Promise.all(ofGroup.map((input) => input.confirmTopic()));
         for (const input of inputs) input.checkCurrent();
         this.#hasStarted = true;
         return this.#parts.coordinator.commitOffsets(member, offsets, timeoutMs);

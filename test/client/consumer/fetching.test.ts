@@ -461,7 +461,7 @@ describe("a position that is no longer in the log", () => {
     t.cluster.deleteTopic("orders");
     t.cluster.createTopic({ name: "orders", partitions: 2 });
     await t.until(() => reader.events("offsetReset").some((it) => Object(it).partition === 0));
-    await expect(reader.consumer.commit(reader.records[1])).rejects.toThrow(/moved back/);
+    await expect(reader.consumer.commit(reader.records[1])).rejects.toThrow(/no longer owns/);
     expect(t.committed()).toBeUndefined();
   });
 

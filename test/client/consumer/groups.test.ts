@@ -350,6 +350,19 @@ describeGroups("a static member", (group) => {
 });
 
 describe("a classic group", () => {
+  scenario("checks a static member's old assignment again after a failed join", async (t) => {
+    const options = { ...EAGER, groupInstanceId: "a" };
+    const first = await t.start(options);
+    await t.until(() => first.owned.length === 2);
+    await first.consumer.close();
+    t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
+    // The first coordinator cannot describe the group, and then hands it over.
+    t.fail("DescribeGroups", ErrorCode.GROUP_ID_NOT_FOUND);
+    t.fail("JoinGroup", ErrorCode.NOT_COORDINATOR);
+    const restarted = await t.start(options);
+    await t.until(() => restarted.owned.length === 3);
+  });
+
   // https://github.com/confluentinc/librdkafka/pull/4908
   scenario("repeats a commit that a cooperative rebalance has overtaken", async (t) => {
     appendToBoth(t, 1);

@@ -394,6 +394,12 @@ describe("a classic member whose cluster sets a longer session and heartbeat int
 });
 
 describe("a KIP-848 member", () => {
+  scenario("joins again if it is fenced while it joins", async (t) => {
+    t.fail("ConsumerGroupHeartbeat", ErrorCode.FENCED_MEMBER_EPOCH);
+    const reader = await t.start(KIP_848);
+    await t.until(() => reader.owned.length === 2);
+  });
+
   const HEARTBEAT = "ConsumerGroupHeartbeat";
 
   function setInterval(t: Scenario, heartbeatIntervalMs: number): void {

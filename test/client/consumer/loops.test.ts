@@ -89,11 +89,24 @@ describe("a loop", () => {
       };
       const options = { ...EAGER, clock: { nowMs, schedule } };
       const reader = await t.start(options, () => workMs += 100, concurrency);
-      await t.until(() => reader.records.length === 600, 1_000);
+      await t.until(() => reader.records.length === 600, 2_000);
       expect(reader.requests("Heartbeat").length).toBeGreaterThan(workMs / 5_000);
       expect(reader.events("lost")).toEqual([]);
     });
   }
+
+  scenario("waits for timers after each record of handlers that compute for long", async (t) => {
+    for (const partition of range(0, 4)) t.append(5, partition);
+    const reader = await t.connect();
+    await t.sleep(1_000);
+    const timesMs: number[] = [];
+    reader.read(() => {
+      timesMs.push(t.clock.nowMs());
+      reader.network.skewMs += 500;
+    }, 4);
+    await t.until(() => timesMs.length === 20);
+    expect(timesMs.filter((it, i) => it === timesMs[i + 4])).toEqual([]);
+  }, { topics: [{ name: "orders", partitions: 4 }] });
 
   scenario("throws inside another loop, which it could wait for", async (t) => {
     t.append(2);

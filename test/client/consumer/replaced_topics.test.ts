@@ -1,6 +1,15 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "../../../mod.ts";
-import { EAGER, MANUAL, ONE_PARTITION, P0, range, replaceTopic, scenario } from "./harness.ts";
+import {
+  EAGER,
+  MANUAL,
+  ONE_PARTITION,
+  P0,
+  range,
+  type Reader,
+  replaceTopic,
+  scenario,
+} from "./harness.ts";
 
 describe("a topic that is deleted and created again", () => {
   scenario("does not get the offset of a paused partition from a commit by name", async (t) => {
@@ -16,6 +25,49 @@ describe("a topic that is deleted and created again", () => {
     expect(next.offsets()).toEqual(range(0, 8));
   }, { ...ONE_PARTITION, versions: { OffsetCommit: { min: 0, max: 9 } } });
 
+  scenario("does not get the offset of a paused partition from a transaction", async (t) => {
+    t.append(5);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer(MANUAL);
+    const { value: batch } = await consumer.batches()[Symbol.asyncIterator]().next();
+    consumer.pause();
+    await t.sleep(2_000);
+    replaceTopic(t, 8);
+    await expect(producer.transaction(() => {}, { input: batch }))
+      .rejects.toThrow(/no longer owns/);
+    expect(t.committed()).toBeUndefined();
+  }, { ...ONE_PARTITION, versions: { TxnOffsetCommit: { min: 0, max: 5 } } });
+
+  scenario("aborts the signal of the old records only, so that no handler seeks", async (t) => {
+    t.append(3);
+    const reader: Reader = await t.start(EAGER, async (record) => {
+      if (reader.records.length !== 3) return;
+      replaceTopic(t, 5);
+      await t.sleep(3_000);
+      if (!record.signal.aborted) reader.consumer.seek(record, record.offset);
+    });
+    await t.sleep(5_000);
+    expect(reader.offsets()).toEqual([...range(0, 3), ...range(0, 5)]);
+    expect(reader.records.filter(({ signal }) => signal.aborted)).toHaveLength(3);
+  }, ONE_PARTITION);
+
+  scenario("is not read again by a member that has not heard of it", async (t) => {
+    const options = { ...EAGER, autoCommitIntervalMs: 50 };
+    const [first, second] = [await t.start(options), await t.start(options)];
+    await t.sleep(5_000);
+    const [owner, idle] = first.owned.length > 0 ? [first, second] : [second, first];
+    replaceTopic(t, 5);
+    await t.until(() => owner.records.length === 5);
+    // Its first commit is due before it has noticed the new topic.
+    idle.network.held.add("Metadata");
+    await owner.consumer.close();
+    await t.until(() => idle.owned.length > 0);
+    await t.sleep(100);
+    idle.release();
+    await t.sleep(5_000);
+    expect([idle.owned, idle.offsets()]).toEqual([[0], []]);
+  }, ONE_PARTITION);
+
   scenario("does not get the offset of a commit that has waited for its coordinator", async (t) => {
     const nodeId = t.cluster.findLeader("orders", 0) % 3 + 1;
     t.cluster.setCoordinator("g", nodeId);
@@ -26,7 +78,7 @@ describe("a topic that is deleted and created again", () => {
     await t.sleep(10);
     reader.network.listener(`broker-${nodeId}:9092`).latencyMs = 1_000;
     t.clock.schedule(200, () => replaceTopic(t, 8));
-    await expect(reader.consumer.commit(reader.records[4]!)).rejects.toThrow(/moved back/);
+    await expect(reader.consumer.commit(reader.records[4]!)).rejects.toThrow(/no longer owns/);
     expect(t.committed()).toBeUndefined();
   }, ONE_PARTITION);
 
@@ -58,7 +110,7 @@ describe("a topic that is deleted and created again", () => {
     t.fail("ListOffsets", ErrorCode.OFFSET_NOT_AVAILABLE, Infinity);
     replaceTopic(t, 5);
     await t.until(() => consumer.assignment()[0]!.position === undefined);
-    await expect(consumer.commit(records[1])).rejects.toThrow(/moved back/);
+    await expect(consumer.commit(records[1])).rejects.toThrow(/no longer owns/);
     expect(t.committed()).toBeUndefined();
   }, ONE_PARTITION);
 

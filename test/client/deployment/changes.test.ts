@@ -116,6 +116,21 @@ describe("a login that has worked before", () => {
     expect((await getError(site.clock.run(producer.send(RECORD)))).reason).toBe("AUTH_FAILED");
   });
 
+  it("fails a record whose partition has no leader, because none can be found", async () => {
+    const site = new Deployment({
+      ...SASL,
+      brokers: 2,
+      topics: [{ name: "t", assignments: [[2]] }],
+    });
+    const producer = await site.connectProducer(LOGIN);
+    await site.clock.run(producer.send(RECORD));
+    site.kafka.stop(2);
+    const failing = getError(producer.send(RECORD));
+    await site.clock.advance(5_000);
+    rejectLogins(site);
+    expect((await site.clock.run(failing)).reason).toBe("AUTH_FAILED");
+  });
+
   for (const group of GROUPS) {
     it(`ends a loop with ${JSON.stringify(group)} only if it stays rejected`, async () => {
       const site = new Deployment({ ...SASL, brokers: 3 });

@@ -98,12 +98,12 @@ function hasOwnCause(
 
 /**
  * A batch that may be in the log cannot be renumbered after a gap in its sequence. The batches ahead
- * of it fail at the same moment, or they could end up behind it. Only a record that has failed for
- * another cause, or that the log has lost, leaves a gap.
+ * of it fail too, or they could end up behind it. Only a record that has failed for another cause, or
+ * that the log has lost, leaves a gap. So does a batch that a new size limit has split.
  */
 function followsGap(
   earlier: readonly HistoryEvent[],
-  { client, details }: EventOf<"send">,
+  { client, details, atMs: startMs }: EventOf<"send">,
   failed: EventOf<"failed">,
 ): boolean {
   const sends = select(earlier, "send")
@@ -111,6 +111,11 @@ function followsGap(
   const own = select(earlier, "failed")
     .filter(({ id, error }) => error?.reason !== "QUEUE_FULL" && sends.some((it) => it.id === id));
   const hasSameCause = (it: EventOf<"failed">) => it.error?.errorCode === failed.error!.errorCode;
-  return own.some((it) => it.atMs === failed.atMs && it.sent === "maybe" && hasSameCause(it)) &&
-    (!own.every(hasSameCause) || select(earlier, "truncated", "deleted").length > 0);
+  const isUncertain =
+    own.some((it) => it.atMs === failed.atMs && it.sent === "maybe" && hasSameCause(it)) ||
+    select(earlier, "interrupted").some((it) => it.client === client && it.atMs >= startMs);
+  return isUncertain && (
+    !own.every(hasSameCause) || select(earlier, "truncated", "deleted").length > 0 ||
+    select(earlier, "limited").some(({ atMs }) => atMs >= startMs)
+  );
 }

@@ -66,6 +66,8 @@ export type Observation =
     readonly sent: "no" | "maybe";
     readonly error?: Failure;
   }
+  /** A request has failed in a way that does not show whether the broker has applied it. */
+  | { readonly type: "interrupted"; readonly client: string }
   | {
     readonly type: "transactionEnded";
     readonly transaction: string;

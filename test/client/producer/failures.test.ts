@@ -502,6 +502,14 @@ describe("a producer's delivery timeout", () => {
   }
 
   it(
+    "does not cut short the request to a slow leader without idempotence",
+    withProducer({ deliveryTimeoutMs: 5_000, enableIdempotence: false }, async (t) => {
+      t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 3_000 });
+      expect([await t.send("a"), await t.readLog()]).toEqual([[0], "a"]);
+    }),
+  );
+
+  it(
     "does not fail recent records together with an old one",
     withProducer({ cluster: placeOn(1) }, async (t) => {
       await t.send(range(1_000).map(() => "x".repeat(1_000)));

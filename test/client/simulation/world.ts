@@ -430,6 +430,9 @@ export class Process {
       const { type, error } = event;
       world.seen.add(`event:${type}`);
       if (error instanceof ClientError) world.seen.add(`errorCode:${error.errorCode}`);
+      if (error instanceof ClientError && error.sent === "maybe") {
+        this.record({ type: "interrupted", client: this.name });
+      }
       if (type === "routeReady") continue;
       world.trace(() => `${this.name} event ${error ? `${type} ${error}` : toJson(event)}`);
     }
