@@ -307,6 +307,30 @@ describe("a new leader that has lost records", () => {
     expect(reader.offsets()).toEqual([0, 1, 2, 3, 2, 3, 2, 3, 4]);
   }, ONE_PARTITION);
 
+  scenario("is not suspected after more than a hundred elections", async (t) => {
+    for (const _ of range(0, 110)) {
+      t.moveLeader();
+      t.append(1);
+    }
+    const reader = await t.start();
+    await t.until(() => reader.records.length === 110, 1_000);
+    t.moveLeader();
+    await t.sleep(2_000);
+    expect([reader.offsets(), reader.events("truncated")]).toEqual([range(0, 110), []]);
+  }, ONE_PARTITION);
+
+  scenario("replaces the fetched records before the first has been delivered", async (t) => {
+    t.append(5);
+    const reader = await t.connect({ from: 0n });
+    await t.sleep(1_000);
+    t.cluster.truncate("orders", 0, 3n);
+    t.append(3, 0, { bytes: 2 });
+    await t.sleep(3_000);
+    reader.read();
+    await t.sleep(1_000);
+    expect(reader.records.map(({ value }) => value!.length)).toEqual([1, 1, 1, 2, 2, 2]);
+  }, ONE_PARTITION);
+
   scenario("is detected after a seek to the end, before any record is fetched", async (t) => {
     t.append(5);
     const reader = await t.start({ onPartitionsAssigned: (_, it) => it.seek(P0, "end") });

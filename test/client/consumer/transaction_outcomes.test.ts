@@ -57,6 +57,21 @@ describe("the input of a transaction that commits", () => {
     expect(await readRest()).toEqual([[2, 3]]);
   }, ONE_PARTITION);
 
+  scenario("is not repeated by a new owner that reads uncommitted records", async (t) => {
+    t.append(4);
+    const { consumer, next, commit } = await connect(t);
+    const heal = t.fail("EndTxn", ErrorCode.CONCURRENT_TRANSACTIONS, Infinity);
+    const committing = commit(await next());
+    await t.sleep(500);
+    await consumer.close({ timeoutMs: 1_000 });
+    const owner = await t.start({ ...EAGER, isolationLevel: "read_uncommitted" });
+    await t.sleep(5_000);
+    heal();
+    await committing;
+    await t.sleep(3_000);
+    expect(owner.offsets()).toEqual([2, 3]);
+  }, ONE_PARTITION);
+
   scenario("is refused by a second transaction, and not delivered again", async (t) => {
     t.append(4);
     const { next, commit, readRest } = await connect(t);

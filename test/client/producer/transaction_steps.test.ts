@@ -119,6 +119,16 @@ for (const transactionVersion of [1, 2] as const) {
       }),
     );
 
+    it(
+      "is not committed by the next transaction if its own has failed without a record",
+      withTransactions({}, async (t) => {
+        const { read } = await openInput(t);
+        t.fail("TxnOffsetCommit", "INVALID_COMMIT_OFFSET_SIZE", { applied: true });
+        expect(await transact(t, () => {}, { input: await read() })).toMatch(/^INVALID_COMMIT/);
+        expect([await transact(t, "a"), listCommitted(t)]).toEqual(["committed", []]);
+      }),
+    );
+
     for (const moment of ["start", "callback", "TxnOffsetCommit"]) {
       it(
         `aborts it if its last batch becomes stale at the ${moment}`,
@@ -259,6 +269,25 @@ for (const transactionVersion of [1, 2] as const) {
         ) {
           expect(body).toMatchObject({ producerId, producerEpoch, transactionTimeoutMs: 60_000 });
         }
+      }),
+    );
+
+    it(
+      "remembers a request that may arrive late, although its retry was never sent",
+      withTransactions({ requestTimeoutMs: 1_000 }, async (t) => {
+        const { read } = await openInput(t, 1, { requestTimeoutMs: 1_000 });
+        const { nodeId } = t.cluster.findCoordinator("g")!;
+        const listener = t.network.listener(`broker-${nodeId}:9092`);
+        t.cluster.injectFault({ kind: "silence", api: "TxnOffsetCommit" });
+        t.network.onRequest = ({ apiName }) => {
+          if (apiName !== "TxnOffsetCommit") return;
+          t.network.onRequest = () => {};
+          listener.isPartitioned = true;
+          t.clock.schedule(8_000, () => t.network.heal());
+        };
+        expect(await transact(t, "a", { input: await read() })).toBe("committed");
+        await t.sleep(2_000);
+        expect(t.listRequests("InitProducerId")).toHaveLength(transactionVersion === 1 ? 2 : 1);
       }),
     );
 
