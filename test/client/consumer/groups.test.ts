@@ -350,6 +350,19 @@ describeGroups("a static member", (group) => {
 });
 
 describe("a classic group", () => {
+  scenario("gives no partition two owners during an upgrade to cooperative", async (t) => {
+    const partitionAssignmentStrategy = ["cooperative-sticky", "range"] as const;
+    const upgraded = await t.start({
+      ...EAGER,
+      partitionAssignmentStrategy,
+      onPartitionsRevoked: () => t.sleep(5_000),
+    });
+    await t.until(() => upgraded.owned.length === 2);
+    const old = await t.start({ ...EAGER, partitionAssignmentStrategy: ["range"] });
+    await t.until(() => old.owned.length > 0);
+    expect(upgraded.owned).not.toContain(old.owned[0]);
+  });
+
   scenario("checks a static member's old assignment again after a failed join", async (t) => {
     const options = { ...EAGER, groupInstanceId: "a" };
     const first = await t.start(options);

@@ -178,6 +178,15 @@ describe("forEach", () => {
     expect([t.committed(0), t.committed(1)]).toEqual([2, 1]);
   });
 
+  scenario("does not finish a record whose handler was aborted by another signal", async (t) => {
+    t.append(2);
+    const reader = await t.connect(EAGER);
+    await expect(reader.read(() => AbortSignal.abort().throwIfAborted()))
+      .rejects.toMatchObject({ name: "AbortError" });
+    await reader.consumer.close();
+    expect([reader.offsets(), t.committed()]).toEqual([[0], 0]);
+  });
+
   scenario("passes no record to an idle loop when a handler commits and throws", async (t) => {
     t.append(5);
     const reader = await t.connect(MANUAL);
