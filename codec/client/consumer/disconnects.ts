@@ -16,18 +16,22 @@ const MIN_ATTEMPTS = 10;
  */
 export function limitDisconnects(context: ConsumerContext): void {
   const series = new Map<string, { sinceMs: number; generation: number; count: number }>();
+  const tooLargeMs = new Map<string, number>();
   context.onResult = (api, route, error) => {
     if (!error && series.size === 0) return;
     const key = `${api.name} ${Object(route).node}`;
-    // A single one can be stray bytes, such as the error page of a proxy.
-    if (error?.code === "TOO_LARGE" && series.has(key)) {
-      const advice = "Increase receiveMaxFrameBytes.";
-      throw addContext("continue", error, { reason: "FRAME_TOO_LARGE" }, advice);
+    const nowMs = context.clock.nowMs();
+    // A single one can be the error page of a proxy. Between two, other partitions can succeed.
+    if (error?.code === "TOO_LARGE") {
+      if (nowMs < (tooLargeMs.get(key) ?? -Infinity) + context.settings.defaultApiTimeoutMs) {
+        const advice = "Increase receiveMaxFrameBytes.";
+        throw addContext("continue", error, { reason: "FRAME_TOO_LARGE" }, advice);
+      }
+      tooLargeMs.set(key, nowMs);
     }
     if (error?.sent !== "maybe" || !CAUSES.includes(error.lastFailure ?? error.reason)) {
       return void series.delete(key);
     }
-    const nowMs = context.clock.nowMs();
     const { generation } = context.client.view();
     const { sinceMs = nowMs, count = 0, generation: previous } = series.get(key) ?? {};
     series.set(key, { sinceMs, generation, count: generation === previous ? count : count + 1 });

@@ -250,4 +250,16 @@ describe("a request that ends its connection", () => {
     expect(await t.measure(failing)).toBeLessThan(1_000);
     expect(await failing).toMatchObject({ reason: "FRAME_TOO_LARGE" });
   });
+
+  scenario(
+    "because its response is too large fails although idle partitions succeed",
+    async (t) => {
+      t.append(1, 0, { bytes: 200_000 });
+      const reader = await t.connect({ receiveMaxFrameBytes: 100_000 });
+      const failing = reader.read().catch((error) => error);
+      expect(await Promise.race([failing, t.sleep(5_000)]))
+        .toMatchObject({ reason: "FRAME_TOO_LARGE" });
+    },
+    { brokers: 1, topics: [{ name: "orders", partitions: 6 }] },
+  );
 });
