@@ -40,8 +40,8 @@ export interface TransactionInput {
   readonly offset: PartitionOffset;
   /** Until `end`, only the transaction that has these inputs can commit later batches. */
   begin(inputs: readonly TransactionInput[]): void;
-  /** Lets `checkCurrent` notice a topic that was deleted and created again since the last Fetch. */
-  confirmTopic(): Promise<void>;
+  /** Lets `checkCurrent` notice a replaced topic, in all inputs of the group that have `offsets`. */
+  confirmTopics(offsets: readonly PartitionOffset[]): Promise<void>;
   /**
    * @throws {ClientError} If the partition is no longer assigned, the batch will be delivered again,
    *   or an earlier one is in another transaction.

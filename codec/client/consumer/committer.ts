@@ -171,7 +171,7 @@ export class Committer {
         if (FetchedRecord.findOwner(first)) partition.rewind(start.offset);
         this.#context.onFailure(createAutoCommitError());
       },
-      confirmTopic: () => this.#confirmTopics([offset]),
+      confirmTopics: (offsets) => this.#confirmTopics(offsets),
       checkCurrent: () => {
         if (this.#context.settings.enableAutoCommit) throw createAutoCommitError();
         if (first.offset < this.#getOwner(last).commitFloor) {

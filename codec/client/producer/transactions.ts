@@ -389,7 +389,7 @@ class OpenTransaction implements SendPolicy {
         (ofPartition) => ofPartition.reduce((a, b) => a.offset > b.offset ? a : b),
       );
       await group.commitAsMember(async (member, timeoutMs) => {
-        await Promise.all(ofGroup.map((input) => input.confirmTopic()));
+        await ofGroup[0]!.confirmTopics(offsets);
         for (const input of inputs) input.checkCurrent();
         this.#hasStarted = true;
         return this.#parts.coordinator.commitOffsets(member, offsets, timeoutMs);

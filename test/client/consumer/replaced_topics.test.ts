@@ -38,6 +38,19 @@ describe("a topic that is deleted and created again", () => {
     expect(t.committed()).toBeUndefined();
   }, { ...ONE_PARTITION, versions: { TxnOffsetCommit: { min: 0, max: 5 } } });
 
+  scenario("is ruled out by one Metadata request for all inputs of a transaction", async (t) => {
+    t.append(2);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const reader = await t.connect(MANUAL);
+    const batches = reader.consumer.batches({ maxRecords: 1 })[Symbol.asyncIterator]();
+    const input = [(await batches.next()).value, (await batches.next()).value];
+    reader.consumer.pause();
+    await t.sleep(2_000);
+    const count = reader.requests("Metadata").length;
+    await producer.transaction(() => {}, { input });
+    expect([reader.requests("Metadata").length - count, t.committed()]).toEqual([1, 2]);
+  }, ONE_PARTITION);
+
   scenario("aborts the signal of the old records only, so that no handler seeks", async (t) => {
     t.append(3);
     const reader: Reader = await t.start(EAGER, async (record) => {
