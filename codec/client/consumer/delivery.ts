@@ -177,8 +177,12 @@ export class Delivery {
    * `sleep` would even end without a timer.
    */
   async #yield(): Promise<void> {
-    const tick = () => new Promise<void>((resolve) => this.#context.clock.schedule(1, resolve));
-    await this.#context.waitFor(tick().then(tick)).catch(() => {});
+    const { clock } = this.#context;
+    let cancel = () => {};
+    const ticks = new Promise<void>((resolve) => {
+      cancel = clock.schedule(1, () => cancel = clock.schedule(1, resolve));
+    });
+    await this.#context.waitFor(ticks).catch(() => cancel());
     this.#busyMs = 0;
     this.#yielding = undefined;
   }
