@@ -8,6 +8,7 @@ import {
   range,
   type Scenario,
   scenario,
+  TWO_TOPICS,
 } from "./harness.ts";
 
 /** Connects a producer and a member, which reads two records at a time. */
@@ -255,6 +256,17 @@ describe("transactions that are started without waiting", () => {
 });
 
 describe("the input of a transaction with an unknown outcome", () => {
+  scenario("is not delivered again in any topic if it has committed", async (t) => {
+    t.append(1);
+    t.append(2, 0, { topic: "refunds" });
+    const { reader, next, commit, readRest } = await connect(t, { topics: ["orders", "refunds"] });
+    const input = [await next(), await next()];
+    obscureOutcome(t, true);
+    await expect(commit(...input)).rejects.toMatchObject({ sent: "maybe" });
+    await readRest();
+    expect(reader.records).toEqual([]);
+  }, TWO_TOPICS);
+
   for (const [outcome, applied] of [["committed", true], ["aborted", false]] as const) {
     scenario(`continues correctly in each partition if it has ${outcome}`, async (t) => {
       t.append(2, 0);

@@ -203,6 +203,20 @@ describe("a producer's batches", () => {
   }
 
   it(
+    "are awaited by flush although a later record joins them",
+    withProducer({ cluster: placeOn(1) }, async (t) => {
+      await t.send("a");
+      t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 2_000 });
+      const [, flushMs] = await Promise.all([
+        t.send("b"),
+        t.measure(t.producer.flush()),
+        t.send("c"),
+      ]);
+      expect(flushMs).toBeGreaterThanOrEqual(2_000);
+    }),
+  );
+
+  it(
     "wait while the requests in flight take 64 MiB",
     withProducer({
       cluster: { ...placeOn(1, 2), defaultConfigs: { "message.max.bytes": `${40 << 20}` } },
