@@ -40,7 +40,10 @@ export interface TransactionInput {
   readonly offset: PartitionOffset;
   /** Until `end`, only the transaction that has these inputs can commit later batches. */
   begin(inputs: readonly TransactionInput[]): void;
-  /** Lets `checkCurrent` notice a replaced topic, in all inputs of the group that have `offsets`. */
+  /**
+   * Refreshes stale metadata, so that `checkCurrent` notices a topic that was deleted and created
+   * again. One call covers the `offsets` of all inputs from the same consumer.
+   */
   confirmTopics(offsets: readonly PartitionOffset[]): Promise<void>;
   /**
    * @throws {ClientError} If the partition is no longer assigned, the batch will be delivered again,

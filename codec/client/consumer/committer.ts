@@ -104,8 +104,9 @@ export class Committer {
   }
 
   /**
-   * As in Java's consumer, unchanged offsets are included, once they are in use. A request that has
-   * timed out can still arrive, and undo a later commit. A deleted topic's offsets are gone with it.
+   * As in Java's consumer, unchanged offsets are included: a request that has timed out can still
+   * arrive, and undo a later commit. The exception is a partition that has not been fetched yet, whose
+   * topic ID may be older than its offset. A deleted topic's offsets are gone with it.
    */
   #listFinished(partitions: readonly AssignedPartition[]): PartitionOffset[] {
     return partitions.filter((it) => it.finishedOffset !== undefined && this.exists(it))
@@ -265,8 +266,9 @@ export class Committer {
   }
 
   /**
-   * Most brokers take the name of a topic in a commit, and no ID. The offset of a partition that is not
-   * being fetched could be stored for a new topic of that name, whose first records would be skipped.
+   * Before OffsetCommit version 10 and TxnOffsetCommit version 6, a commit has no topic IDs. The offset
+   * of a partition that is not being fetched could be stored for a new topic of that name, whose first
+   * records would be skipped.
    */
   async #confirmTopics(offsets: readonly PartitionOffset[]): Promise<void> {
     const context = this.#context;

@@ -173,8 +173,9 @@ export class Delivery {
   }
 
   /**
-   * Other loops can block until the first timer is overdue, so that it fires before any socket is read.
-   * `sleep` would even end without a timer.
+   * Lets the event loop read the sockets. That takes two timers: if other loops block until the first
+   * is overdue, it fires before any I/O. `context.sleep` does not work here, because once it is
+   * overdue, any `notify` ends it.
    */
   async #yield(): Promise<void> {
     const { clock } = this.#context;

@@ -21,7 +21,8 @@ export function limitDisconnects(context: ConsumerContext): void {
     if (!error && series.size === 0) return;
     const key = `${api.name} ${Object(route).node}`;
     const nowMs = context.clock.nowMs();
-    // A single one can be the error page of a proxy. Between two, other partitions can succeed.
+    // One oversized frame can be a proxy's error page, so only a second is fatal. It need not be the
+    // next response, because a Fetch for other partitions can succeed in between.
     if (error?.code === "TOO_LARGE") {
       if (nowMs < (tooLargeMs.get(key) ?? -Infinity) + context.settings.defaultApiTimeoutMs) {
         const advice = "Increase receiveMaxFrameBytes.";

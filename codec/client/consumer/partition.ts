@@ -257,7 +257,7 @@ export class AssignedPartition implements TopicPartition {
     if (pass === this.#pass && offset > this.commitFloor) this.commitFloor = offset;
   }
 
-  /** Disowns the delivered records and the committed offset, because their topic has been deleted. */
+  /** Aborts the records of a topic that has been replaced, and forgets its committed offset. */
   forgetTopic(reason: ClientError): void {
     const old = this.#controller;
     this.#controller = new AbortController();

@@ -189,8 +189,9 @@ export class Sender {
   }
 
   /**
-   * Sends one request to a broker, as soon as its connection can take it. For the partitions without a
-   * leader, it only checks that some broker still accepts the client, and could tell it of one.
+   * Sends one request to a broker, as soon as its connection can take it. Node -1 stands for the
+   * partitions without a leader. Nothing is sent for those, but their records fail if no broker accepts
+   * the login, because no new metadata can arrive then.
    */
   async #serve(nodeId: number): Promise<void> {
     const context = this.#context;

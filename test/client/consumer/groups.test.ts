@@ -350,7 +350,7 @@ describeGroups("a static member", (group) => {
 });
 
 describe("a classic group", () => {
-  scenario("gives no partition two owners during an upgrade to cooperative", async (t) => {
+  scenario("never assigns a partition twice during an upgrade to cooperative", async (t) => {
     const partitionAssignmentStrategy = ["cooperative-sticky", "range"] as const;
     const upgraded = await t.start({
       ...EAGER,

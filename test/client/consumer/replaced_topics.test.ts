@@ -64,7 +64,7 @@ describe("a topic that is deleted and created again", () => {
     expect(reader.records.filter(({ signal }) => signal.aborted)).toHaveLength(3);
   }, ONE_PARTITION);
 
-  scenario("is not read again by a member that has not heard of it", async (t) => {
+  scenario("is not read again by a member with stale metadata", async (t) => {
     const options = { ...EAGER, autoCommitIntervalMs: 50 };
     const [first, second] = [await t.start(options), await t.start(options)];
     await t.sleep(5_000);

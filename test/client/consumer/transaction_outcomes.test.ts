@@ -110,7 +110,7 @@ describe("the input of a transaction that commits", () => {
     expect([batch.records[0]!.offset, t.committed()]).toEqual([1n, 3]);
   }, ONE_PARTITION);
 
-  scenario("leaves a later batch valid if a second transaction refuses it", async (t) => {
+  scenario("leaves a later batch valid if it is passed to a second transaction", async (t) => {
     t.append(4);
     const { next, commit } = await connect(t);
     const [first, second] = [await next(), await next()];
