@@ -75,24 +75,43 @@ export {
 } from "./codec/protocol/wire/errors.ts";
 
 // Clients
-export * from "./codec/client/promises/mod.ts";
+export { ClientError, type ClientErrorReason } from "./codec/client/errors/client_error.ts";
+export type { Dial, Dialer, DialTarget, Duplex } from "./codec/client/dialers/dialer.ts";
+export type { TlsOptions } from "./codec/client/dialers/tls.ts";
+export { webSocketDialer, type WebSocketLike } from "./codec/client/dialers/web_socket_dialer.ts";
+export { workersDialer, type WorkersSocket } from "./codec/client/dialers/workers_dialer.ts";
+export { type ClientProperties, readClientProperties } from "./codec/client/properties/read.ts";
+export {
+  type BrokerClient,
+  type BrokerOptions,
+  connectBroker,
+} from "./codec/client/cluster_client/broker_client.ts";
+export type { AsyncDisposal, Client } from "./codec/client/cluster_client/client.ts";
+export type { Clock } from "./codec/client/driver/clock.ts";
+export {
+  type ClusterClient,
+  type ClusterClientEvent,
+  type ClusterClientOptions,
+  connectCluster,
+} from "./codec/client/cluster_client/cluster_client.ts";
+export type { CallOptions, ClientOptions } from "./codec/client/cluster_client/options.ts";
 export type { Route } from "./codec/client/cluster/inputs.ts";
 export type { ClusterNode, ClusterPartition, ClusterView } from "./codec/client/cluster/view.ts";
-export { callWithRetries, throwOnError } from "./codec/client/toolkit/response_errors.ts";
+export { callWithRetries, throwOnError } from "./codec/client/errors/response_errors.ts";
 export { findErrors, type ResponseError } from "./codec/protocol/response/find_errors.ts";
 
 // The producer and the consumer
-export type { CommonEvent } from "./codec/client/common/events.ts";
-export type { CloseOptions, CommonOptions } from "./codec/client/common/options.ts";
+export type { CommonEvent } from "./codec/client/context/events.ts";
+export type { CloseOptions, CommonOptions } from "./codec/client/context/options.ts";
 export { connectConsumer } from "./codec/client/consumer/consumer.ts";
 export type { ConsumerOptions, RebalanceListener } from "./codec/client/consumer/options.ts";
 export type * from "./codec/client/consumer/types.ts";
 export type { ProducerOptions } from "./codec/client/producer/options.ts";
 export { connectProducer } from "./codec/client/producer/producer.ts";
 export type * from "./codec/client/producer/types.ts";
-export type { Assignor } from "./codec/client/toolkit/assignors.ts";
-export type { TopicPartition } from "./codec/client/toolkit/group_by_leader.ts";
-export type { Partitioner } from "./codec/client/toolkit/partitioner.ts";
+export type { Assignor } from "./codec/client/consumer/assignors.ts";
+export type { TopicPartition } from "./codec/client/cluster/partitions.ts";
+export type { Partitioner } from "./codec/client/producer/partitioner.ts";
 
 // Connection and redirect rules
 export * from "./codec/client/connection/mod.ts";

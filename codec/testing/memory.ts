@@ -1,4 +1,4 @@
-import { ClientError } from "../client/client_error.ts";
+import { ClientError } from "../client/errors/client_error.ts";
 import type { Dial, Duplex } from "../client/dialers/dialer.ts";
 import { anArrayOf, validateOptions } from "../protocol/options/validate.ts";
 import type { FakeBroker } from "./fake_broker.ts";

@@ -1,4 +1,4 @@
-import { type Clock, DeadlineTimer, systemClock } from "../client/promises/clock.ts";
+import { type Clock, DeadlineTimer, systemClock } from "../client/driver/clock.ts";
 import { aFunction, anObject, type Checks, validateOptions } from "../protocol/options/validate.ts";
 import type { FakeSession } from "./fake_session.ts";
 import type { FakeAction } from "./faults.ts";

@@ -1,6 +1,6 @@
 // Lets a test write and read the records of a fake topic without a client.
 
-import { partitionForKey } from "../client/toolkit/partitioner.ts";
+import { partitionForKey } from "../client/producer/partitioner.ts";
 import {
   anInteger,
   aRecordOf,

@@ -1,4 +1,4 @@
-import type { Clock } from "../client/promises/clock.ts";
+import type { Clock } from "../client/driver/clock.ts";
 import { pendingScramProofs } from "../client/sasl/scram_proofs.ts";
 import { aFunction, aNumber, validateOptions } from "../protocol/options/validate.ts";
 

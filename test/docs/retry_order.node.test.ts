@@ -5,7 +5,7 @@ for (
   const file of [
     "docs/guide/client.md",
     "docs/guide/records.md",
-    "codec/client/toolkit/response_errors.ts",
+    "codec/client/errors/response_errors.ts",
   ]
 ) {
   it(`${file} warns that retries reorder calls`, () => {

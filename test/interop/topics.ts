@@ -1,7 +1,7 @@
 // Helpers for single-partition topics. They use API versions that identify topics by name.
 
 import { expect } from "vitest";
-import type { BrokerClient } from "../../codec/client/promises/mod.ts";
+import type { BrokerClient } from "kafka-wire";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
 import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";

@@ -11,7 +11,7 @@
 // has the same result.
 
 import type { Dial, Dialer, DialTarget } from "../../codec/client/dialers/dialer.ts";
-import type { Clock } from "../../codec/client/promises/clock.ts";
+import type { Clock } from "../../codec/client/driver/clock.ts";
 import { memoryDuplex } from "../../codec/testing/memory.ts";
 import { type FakeBroker, serve, VirtualClock } from "../../codec/testing/mod.ts";
 import { Random } from "./random.ts";

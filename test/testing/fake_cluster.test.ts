@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "../../codec/client/promises/mod.ts";
+import { connectBroker } from "kafka-wire";
 import { BrokerHeartbeat } from "../../codec/protocol/messages/broker-heartbeat.ts";
 import { BrokerRegistration } from "../../codec/protocol/messages/broker-registration.ts";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";

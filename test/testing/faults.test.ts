@@ -1,7 +1,7 @@
 // Checks how each kind of fault appears to a client.
 
 import { describe, expect, it } from "vitest";
-import { type BrokerClient, ClientError, connectBroker } from "../../codec/client/promises/mod.ts";
+import { type BrokerClient, ClientError, connectBroker } from "kafka-wire";
 import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ClientError, connectBroker } from "../../codec/client/promises/mod.ts";
+import { ClientError, connectBroker } from "kafka-wire";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, FakeCluster, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
 

@@ -1,7 +1,7 @@
 // Tests Produce, Fetch, ListOffsets and the partition log.
 
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "../../codec/client/promises/mod.ts";
+import { connectBroker } from "kafka-wire";
 import { Fetch, type FetchRequestInit } from "../../codec/protocol/messages/fetch.ts";
 import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";

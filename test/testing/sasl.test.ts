@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ClientError, connectBroker } from "../../codec/client/promises/mod.ts";
+import { ClientError, connectBroker } from "kafka-wire";
 import { encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";

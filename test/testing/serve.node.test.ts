@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import * as net from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { type BrokerClient, connectBroker } from "../../codec/client/promises/mod.ts";
+import { type BrokerClient, connectBroker } from "kafka-wire";
 import { socketDialer } from "../../codec/client/mod.ts";
 import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, type Fault, memoryDial, serve } from "../../codec/testing/mod.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "../../codec/client/promises/mod.ts";
+import { connectBroker } from "kafka-wire";
 import { Fetch, FetchServer } from "../../codec/protocol/messages/fetch.ts";
 import {
   Metadata,

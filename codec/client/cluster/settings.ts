@@ -24,7 +24,7 @@ import {
   validateProperties,
 } from "../machine/settings.ts";
 import type { Endpoint } from "../redirect/decision.ts";
-import type { SaslOptions } from "../sasl/options.ts";
+import type { SaslOptions } from "../connection/sasl_options.ts";
 import { parseBootstrapList } from "./bootstrap.ts";
 import type { ClusterOptions } from "./options.ts";
 

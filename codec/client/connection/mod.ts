@@ -11,8 +11,8 @@ export {
   type Tick,
   timerDelayMs,
 } from "../machine/machine.ts";
-export type { OAuthBearerOptions, PasswordOptions, SaslOptions } from "../sasl/options.ts";
-export type { SaslAuthenticator, SaslExchange } from "../sasl/authenticator.ts";
+export type { OAuthBearerOptions, PasswordOptions, SaslOptions } from "./sasl_options.ts";
+export type { SaslAuthenticator, SaslExchange } from "./sasl_authenticator.ts";
 export { createSendCommand, readResponse } from "./calls.ts";
 export { Connection } from "./connection.ts";
 export type {

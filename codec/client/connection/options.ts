@@ -1,5 +1,5 @@
 import type { RedirectInput, Redirector } from "../redirect/decision.ts";
-import type { SaslOptions } from "../sasl/options.ts";
+import type { SaslOptions } from "./sasl_options.ts";
 import type { AddressFamily } from "./effects.ts";
 
 /**

@@ -10,7 +10,7 @@ import {
 } from "../machine/settings.ts";
 import { NEEDS_PLATFORM, parseSecurityProperties } from "../properties/security.ts";
 import { parseRedirector } from "../redirect/parse.ts";
-import type { SaslOptions } from "../sasl/options.ts";
+import type { SaslOptions } from "./sasl_options.ts";
 import type { ConnectionOptions } from "./options.ts";
 import { CONNECTION_SETTINGS } from "./settings.ts";
 

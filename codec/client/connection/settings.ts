@@ -23,7 +23,7 @@ import {
   withDefault,
 } from "../machine/settings.ts";
 import { PURPOSES, type RedirectInput, type Redirector } from "../redirect/decision.ts";
-import { findSaslIssues, isAuthenticator, type PasswordOptions } from "../sasl/options.ts";
+import { findSaslIssues, isAuthenticator, type PasswordOptions } from "./sasl_options.ts";
 import type { ConnectionOptions, ConnectionSettings } from "./options.ts";
 
 type NodeOptions = "host" | "port" | "nodeId" | "clusterId" | "purpose" | "rack" | "pod";

@@ -1,6 +1,6 @@
-import type { ClientError } from "../client_error.ts";
-import { formatPartition } from "../common/errors.ts";
-import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import type { ClientError } from "../errors/client_error.ts";
+import { formatPartition } from "../errors/classify.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
 import { AssignedPartition } from "./partition.ts";
 
 /** The partitions that a consumer owns, and which partitions the application has paused. */

@@ -5,7 +5,7 @@ import { JoinGroup, type JoinGroupResponse } from "../../protocol/messages/join-
 import { LeaveGroup } from "../../protocol/messages/leave-group.ts";
 import { SyncGroup } from "../../protocol/messages/sync-group.ts";
 import { quote } from "../../protocol/wire/escape.ts";
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
 import {
@@ -13,9 +13,9 @@ import {
   formatPartition,
   hasErrorCode,
   isTransient,
-} from "../common/errors.ts";
+} from "../errors/classify.ts";
 import type { ConfigFollower } from "../dynamic_config/follow_config.ts";
-import { throwOnError } from "../toolkit/response_errors.ts";
+import { throwOnError } from "../errors/response_errors.ts";
 import {
   assignPartitions,
   decodeMembers,

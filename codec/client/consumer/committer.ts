@@ -2,7 +2,7 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { OffsetCommit } from "../../protocol/messages/offset-commit.ts";
 import { OffsetFetch } from "../../protocol/messages/offset-fetch.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import {
   addContext,
@@ -10,16 +10,16 @@ import {
   formatPartition,
   isTransient,
   toClientError,
-} from "../common/errors.ts";
-import { nestByTopic, toCommitTopics } from "../common/topics.ts";
+} from "../errors/classify.ts";
+import { nestByTopic, toCommitTopics } from "../context/topics.ts";
 import type {
   MemberIdentity,
   PartitionOffset,
   TransactionInput,
-} from "../common/transaction_input.ts";
+} from "../context/transaction_input.ts";
 import { settingError } from "../machine/settings.ts";
-import type { TopicPartition } from "../toolkit/group_by_leader.ts";
-import { findFailures } from "../toolkit/response_errors.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
+import { findFailures } from "../errors/response_errors.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
 import type { Turn } from "./delivery.ts";

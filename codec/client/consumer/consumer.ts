@@ -18,14 +18,14 @@ import {
   validateOptions,
 } from "../../protocol/options/validate.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
-import { Context } from "../common/context.ts";
-import { addContext, formatPartition } from "../common/errors.ts";
-import { type CloseOptions, resolveOptions, validateCloseOptions } from "../common/options.ts";
-import { transactionInputs } from "../common/transaction_input.ts";
+import { Context } from "../context/context.ts";
+import { addContext, formatPartition } from "../errors/classify.ts";
+import { type CloseOptions, resolveOptions, validateCloseOptions } from "../context/options.ts";
+import { transactionInputs } from "../context/transaction_input.ts";
 import { settingError } from "../machine/settings.ts";
-import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
 import { Assignment, listPartitions } from "./assignment.ts";
 import { ClassicMembership } from "./classic_membership.ts";
 import { Committer } from "./committer.ts";

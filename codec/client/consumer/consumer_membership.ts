@@ -2,9 +2,9 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { MemberEpoch } from "../../protocol/enums.ts";
 import { ConsumerGroupHeartbeat } from "../../protocol/messages/consumer-group-heartbeat.ts";
 import { randomUuid } from "../../protocol/uuids.ts";
-import { ClientError } from "../client_error.ts";
-import { createResponseError } from "../common/errors.ts";
-import { throwOnError } from "../toolkit/response_errors.ts";
+import { ClientError } from "../errors/client_error.ts";
+import { createResponseError } from "../errors/classify.ts";
+import { throwOnError } from "../errors/response_errors.ts";
 import { flattenPartitions } from "./group_leader.ts";
 import { isIdentityError, Membership, type MembershipParts } from "./membership.ts";
 

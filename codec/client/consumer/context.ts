@@ -1,4 +1,4 @@
-import type { Context } from "../common/context.ts";
+import type { Context } from "../context/context.ts";
 import type { ConsumerSettings } from "./options.ts";
 import type { ConsumerEvent } from "./types.ts";
 

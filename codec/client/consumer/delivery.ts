@@ -1,5 +1,5 @@
 import { DecodeError } from "../../protocol/wire/mod.ts";
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
 import { describeReadError } from "./leader_requests.ts";

@@ -9,17 +9,17 @@ import {
 import { groupBy } from "../../protocol/group_by.ts";
 import type { JoinGroupResponse } from "../../protocol/messages/join-group.ts";
 import { DecodeError } from "../../protocol/wire/mod.ts";
-import { formatPartition } from "../common/errors.ts";
-import { nestByTopic } from "../common/topics.ts";
+import { formatPartition } from "../errors/classify.ts";
+import { nestByTopic } from "../context/topics.ts";
 import {
   type Assignor,
   assignRange,
   assignRoundRobin,
   type GroupMember,
   type MemberAssignment,
-} from "../toolkit/assignors.ts";
-import type { TopicPartition } from "../toolkit/group_by_leader.ts";
-import { assignSticky } from "../toolkit/sticky_assignor.ts";
+} from "./assignors.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
+import { assignSticky } from "./sticky_assignor.ts";
 import type { ConsumerSettings } from "./options.ts";
 
 /** An assignor with the name under which it is offered in JoinGroup. */

@@ -7,7 +7,7 @@ import { ListOffsets } from "../../protocol/messages/list-offsets.ts";
 import { OffsetForLeaderEpoch } from "../../protocol/messages/offset-for-leader-epoch.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import {
   addContext,
@@ -15,9 +15,9 @@ import {
   describePartition,
   formatPartition,
   toClientError,
-} from "../common/errors.ts";
-import { nestByTopic } from "../common/topics.ts";
-import { groupByLeader, type TopicPartition } from "../toolkit/group_by_leader.ts";
+} from "../errors/classify.ts";
+import { nestByTopic } from "../context/topics.ts";
+import { groupByLeader, type TopicPartition } from "../cluster/partitions.ts";
 import type { ConsumerContext } from "./context.ts";
 import type { AssignedPartition, EpochOffset } from "./partition.ts";
 

@@ -1,8 +1,8 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
-import { addContext, hasErrorCode, isTransient, toClientError } from "../common/errors.ts";
-import type { CommitAuthority, MemberIdentity } from "../common/transaction_input.ts";
+import { addContext, hasErrorCode, isTransient, toClientError } from "../errors/classify.ts";
+import type { CommitAuthority, MemberIdentity } from "../context/transaction_input.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
 import type { Delivery } from "./delivery.ts";

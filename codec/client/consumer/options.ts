@@ -14,10 +14,10 @@ import {
 import type { Codec, Decompress } from "../../protocol/records/batch.ts";
 import { codecFunctions } from "../../protocol/records/options.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
-import type { CommonOptions, CommonSettings, OwnSettings } from "../common/options.ts";
+import type { CommonOptions, CommonSettings, OwnSettings } from "../context/options.ts";
 import { anId, setting, settingError, withDefault } from "../machine/settings.ts";
-import type { Assignor } from "../toolkit/assignors.ts";
-import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import type { Assignor } from "./assignors.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
 import type { Consumer, Position } from "./types.ts";
 
 /** Is called when the assignment changes, and is awaited. If it throws, so does the loop. */

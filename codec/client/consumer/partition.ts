@@ -5,10 +5,10 @@
 // A partition has at most one record or batch in progress. `finishedOffset` is where that starts, or
 // else `position`, so it never passes a record that the application has not finished.
 
-import type { ClientError } from "../client_error.ts";
-import { formatPartition } from "../common/errors.ts";
-import type { PartitionOffset } from "../common/transaction_input.ts";
-import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import type { ClientError } from "../errors/client_error.ts";
+import { formatPartition } from "../errors/classify.ts";
+import type { PartitionOffset } from "../context/transaction_input.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
 import { FetchBuffer } from "./fetch_buffer.ts";
 import type { FetchedRecord, Pass } from "./record.ts";
 import type { Position } from "./types.ts";

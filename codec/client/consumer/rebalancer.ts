@@ -1,6 +1,6 @@
-import { ClientError } from "../client_error.ts";
-import { formatPartition } from "../common/errors.ts";
-import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import { ClientError } from "../errors/client_error.ts";
+import { formatPartition } from "../errors/classify.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
 import { type Assignment, listPartitions } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
 import type { Delivery } from "./delivery.ts";

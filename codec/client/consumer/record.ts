@@ -1,6 +1,6 @@
 import type { LogRecord } from "../../protocol/records/batch.ts";
-import { formatPartition } from "../common/errors.ts";
-import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import { formatPartition } from "../errors/classify.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
 import type { ConsumerRecord } from "./types.ts";
 
 /**

@@ -1,10 +1,10 @@
 // The consumer's public interface.
 
-import type { ClientError } from "../client_error.ts";
-import type { CommonEvent } from "../common/events.ts";
-import type { CloseOptions } from "../common/options.ts";
-import type { AsyncDisposal } from "../promises/client.ts";
-import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import type { ClientError } from "../errors/client_error.ts";
+import type { CommonEvent } from "../context/events.ts";
+import type { CloseOptions } from "../context/options.ts";
+import type { AsyncDisposal } from "../cluster_client/client.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
 
 /** A consumed record. Its bytes are views of a whole response, so copy those that you keep. */
 export interface ConsumerRecord extends TopicPartition {

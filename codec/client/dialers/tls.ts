@@ -10,7 +10,7 @@ import {
   oneOf,
 } from "../../protocol/options/validate.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 
 /** TLS settings for Node, Bun and Deno. Certificates and keys are PEM, as text or as bytes. */
 export interface TlsOptions {

@@ -1,4 +1,4 @@
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 import { bracketIPv6 } from "../machine/address.ts";
 import { abortable } from "./abortable.ts";
 import type { Dialer, DialTarget, Duplex } from "./dialer.ts";

@@ -1,4 +1,4 @@
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 import { bracketIPv6, formatAddress } from "../machine/address.ts";
 import { abortable } from "./abortable.ts";
 import type { Dialer, Duplex } from "./dialer.ts";

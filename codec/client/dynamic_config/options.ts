@@ -16,8 +16,8 @@ import {
   type SettingsTable,
   withDefault,
 } from "../machine/settings.ts";
-import { aClock, type Clock, createClientClock } from "../promises/clock.ts";
-import { randomSeed } from "../promises/options.ts";
+import { aClock, type Clock, createClientClock } from "../driver/clock.ts";
+import { randomSeed } from "../cluster_client/options.ts";
 import { CLIENT_RESOURCE_TYPE } from "./keys.ts";
 
 /** The options of {@linkcode followConfig}. Times are in milliseconds. */

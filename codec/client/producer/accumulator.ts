@@ -3,7 +3,7 @@ import { Metadata } from "../../protocol/messages/metadata.ts";
 import { estimateBatchSize } from "../../protocol/records/batch_builder.ts";
 import { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
 import {
   addContext,
@@ -11,12 +11,12 @@ import {
   describePartition,
   isTransient,
   toClientError,
-} from "../common/errors.ts";
+} from "../errors/classify.ts";
 import { RECEIPT_BYTES } from "./batch.ts";
 import { BatchSizeLimit } from "./batch_size.ts";
 import type { ProducerContext } from "./context.ts";
 import { PartitionQueue, type QueueOwner } from "./partition_queue.ts";
-import { TopicPartitioner } from "./partitioner.ts";
+import { TopicPartitioner } from "./topic_partitioner.ts";
 import type { ProducerEpochs } from "./producer_id.ts";
 import {
   copyRecord,

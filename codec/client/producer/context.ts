@@ -1,4 +1,4 @@
-import type { Context } from "../common/context.ts";
+import type { Context } from "../context/context.ts";
 import type { ProducerSettings } from "./options.ts";
 import type { ProducerEvent } from "./types.ts";
 

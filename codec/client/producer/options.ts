@@ -8,9 +8,9 @@ import {
 } from "../../protocol/options/validate.ts";
 import type { Codec, Compress } from "../../protocol/records/batch.ts";
 import { codecFunctions } from "../../protocol/records/options.ts";
-import type { CommonOptions, CommonSettings, OwnSettings } from "../common/options.ts";
+import type { CommonOptions, CommonSettings, OwnSettings } from "../context/options.ts";
 import { anId, setting } from "../machine/settings.ts";
-import type { Partitioner } from "../toolkit/partitioner.ts";
+import type { Partitioner } from "./partitioner.ts";
 
 /** The options of `connectProducer`: the Java producer's properties in camel case. */
 export interface ProducerOptions extends CommonOptions {

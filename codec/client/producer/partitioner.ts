@@ -1,103 +1,68 @@
 import { isBytes } from "../../protocol/wire/mod.ts";
-import type { Random } from "../machine/random.ts";
-import { partitionForKey } from "../toolkit/partitioner.ts";
-import { SMALL_BATCH_SIZE } from "./batch_size.ts";
-import type { ProducerSettings } from "./options.ts";
-import type { PartitionQueue } from "./partition_queue.ts";
-import { createRecordError, type OutgoingRecord } from "./record.ts";
-
-/** Records without a key avoid a partition whose oldest batch has been due for this long. */
-const STALLED_MS = 1_000;
-/** The bytes that a record takes in a batch besides its key, value and headers, at least. */
-const MIN_RECORD_SIZE = 7;
 
 /**
- * Chooses the partitions of one topic's records. A key decides alone, whatever the state of its
- * partition. Other records stick to one partition for `batchSize` bytes, and then move to a random
- * one, preferring those with short queues (KIP-794).
+ * Chooses the partition of a record from its serialized key and value. It returns a partition, or a
+ * list if any of several will do. The producer then applies sticky partitioning among those.
+ *
+ * `partitionCount` includes the topic's partitions that have no leader.
  */
-export class TopicPartitioner {
-  readonly #settings: ProducerSettings;
-  readonly #random: Random;
-  #sticky: PartitionQueue | undefined;
-  #stickyBytes = 0;
+export type Partitioner = (
+  record: {
+    readonly topic: string;
+    readonly key: Uint8Array | null;
+    readonly value: Uint8Array | null;
+  },
+  partitionCount: number,
+) => number | readonly number[];
 
-  constructor(settings: ProducerSettings, random: Random) {
-    this.#settings = settings;
-    this.#random = random;
+/**
+ * Returns the partition that the Java producer chooses for a record with this key, as Kafka's
+ * `BuiltInPartitioner.partitionForKey` does. A record without a key may go to any partition.
+ *
+ * librdkafka hashes keys differently unless it has the setting `partitioner=murmur2_random`.
+ *
+ * @param key The serialized key.
+ * @param partitionCount The number of partitions of the topic, including those without a leader.
+ * @throws {TypeError} If `key` is not a `Uint8Array`.
+ * @throws {RangeError} If `partitionCount` is not a positive integer.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { partitionForKey } from "kafka-wire/client";
+ *
+ * assert.equal(partitionForKey(new TextEncoder().encode("foobar"), 12), 6);
+ * ```
+ */
+export function partitionForKey(key: Uint8Array, partitionCount: number): number {
+  // The key may be sensitive, so report only its type.
+  if (!isBytes(key)) {
+    const found = key === null ? "null" : typeof key;
+    throw new TypeError(`Invalid key: expected a Uint8Array, found ${found}`);
   }
-
-  /** @throws {ClientError} If the partition does not exist, or the `partitioner` option throws. */
-  choose(record: OutgoingRecord, queues: readonly PartitionQueue[], nowMs: number): PartitionQueue {
-    const choice = record.partition ?? this.#callPartitioner(record, queues.length);
-    if (choice !== null && !Array.isArray(choice)) return getQueue(queues, choice, record);
-
-    let sticky = this.#sticky;
-    const maxBytes = this.#settings.batchSize ?? SMALL_BATCH_SIZE;
-    const canStay = sticky && sticky === queues[sticky.partition] &&
-      this.#stickyBytes < maxBytes && this.#isAvailable(sticky, nowMs) &&
-      (choice === null || choice.includes(sticky.partition));
-    if (!sticky || !canStay) {
-      if (choice?.length === 0) {
-        throw createRecordError(record, "the partitioner returned no partition");
-      }
-      const candidates = choice?.map((partition) => getQueue(queues, partition, record));
-      sticky = this.#sticky = this.#draw(candidates ?? queues, nowMs);
-      this.#stickyBytes = 0;
-    }
-    this.#stickyBytes += (record.value?.length ?? 0) + MIN_RECORD_SIZE;
-    return sticky;
+  if (!Number.isInteger(partitionCount) || partitionCount < 1) {
+    throw new RangeError(
+      `Cannot choose among ${partitionCount} partitions. Check that the topic exists and that ` +
+        "the client has its metadata.",
+    );
   }
-
-  /** Returns a partition, a list of them, or `null` for any. */
-  #callPartitioner(record: OutgoingRecord, count: number): number | readonly number[] | null {
-    const { partitioner } = this.#settings;
-    const { topic, key, value } = record;
-    if (!partitioner) return key && partitionForKey(key, count);
-    let choice: number | readonly number[];
-    try {
-      choice = partitioner({ topic, key, value }, count) ?? NaN;
-    } catch (error) {
-      throw createRecordError(
-        record,
-        "the partitioner threw the cause of this error",
-        undefined,
-        error,
-      );
-    }
-    // Copying them would fail half-way, and damage the batch of other records.
-    if ((key && !isBytes(key)) || (value && !isBytes(value))) {
-      throw createRecordError(record, "the partitioner has transferred the key or the value");
-    }
-    return choice;
-  }
-
-  #isAvailable({ leaderId, batches }: PartitionQueue, nowMs: number): boolean {
-    const dueMs = (batches[0]?.createdMs ?? nowMs) + (this.#settings.lingerMs ?? 0);
-    return leaderId >= 0 && nowMs < dueMs + STALLED_MS;
-  }
-
-  #draw(queues: readonly PartitionQueue[], nowMs: number): PartitionQueue {
-    const candidates = [
-      queues.filter((queue) => this.#isAvailable(queue, nowMs)),
-      queues.filter(({ leaderId }) => leaderId >= 0),
-      queues,
-    ].find(({ length }) => length > 0)!;
-    const longest = candidates.reduce((max, { batches }) => Math.max(max, batches.length), 0);
-    const weigh = ({ batches }: PartitionQueue) => longest + 1 - batches.length;
-    let rest = this.#random.draw() * candidates.reduce((sum, queue) => sum + weigh(queue), 0);
-    return candidates.find((queue) => (rest -= weigh(queue)) < 0)!;
-  }
+  return (murmur2(key) & 0x7fff_ffff) % partitionCount; // Kafka's Utils.toPositive
 }
 
-function getQueue(
-  queues: readonly PartitionQueue[],
-  partition: unknown,
-  record: OutgoingRecord,
-): PartitionQueue {
-  const queue = Number.isInteger(partition) && queues[partition as number];
-  if (queue) return queue;
-  const found = typeof partition === "number" ? partition : `a value of type ${typeof partition}`;
-  const origin = record.partition === undefined ? `the partitioner returned ${found}, but ` : "";
-  throw createRecordError(record, `${origin}the partitions are 0 to ${queues.length - 1}`);
+const MURMUR_SEED = 0x9747_b28c;
+const MURMUR_MULTIPLIER = 0x5bd1_e995;
+
+/** Returns the signed 32-bit MurmurHash2 of a key, as Kafka's `Utils.murmur2` does. */
+export function murmur2(key: Uint8Array): number {
+  const { length } = key;
+  const tailStart = length & ~3;
+  let hash = MURMUR_SEED ^ length;
+  for (let i = 0; i < tailStart; i += 4) {
+    const input = key[i]! | key[i + 1]! << 8 | key[i + 2]! << 16 | key[i + 3]! << 24;
+    const word = Math.imul(input, MURMUR_MULTIPLIER);
+    hash = Math.imul(hash, MURMUR_MULTIPLIER) ^ Math.imul(word ^ word >>> 24, MURMUR_MULTIPLIER);
+  }
+  for (let i = tailStart; i < length; i++) hash ^= key[i]! << 8 * (i - tailStart);
+  if (length > tailStart) hash = Math.imul(hash, MURMUR_MULTIPLIER);
+  hash = Math.imul(hash ^ hash >>> 13, MURMUR_MULTIPLIER);
+  return hash ^ hash >>> 15;
 }

@@ -1,4 +1,4 @@
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 
 /** A producer ID with one of its epochs. Each epoch has its own sequence numbers (KIP-98). */
 export interface ProducerId {

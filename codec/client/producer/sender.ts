@@ -1,17 +1,17 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { Produce, type ProduceResponse } from "../../protocol/messages/produce.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 import {
   createResponseError,
   formatPartition,
   isTransient,
   toClientError,
-} from "../common/errors.ts";
-import { nestByTopic } from "../common/topics.ts";
-import { coalesce } from "../common/coalesce.ts";
-import { DeadlineTimer } from "../promises/clock.ts";
-import { getGraceMs } from "../promises/driver.ts";
+} from "../errors/classify.ts";
+import { nestByTopic } from "../context/topics.ts";
+import { coalesce } from "../context/coalesce.ts";
+import { DeadlineTimer } from "../driver/clock.ts";
+import { getGraceMs } from "../driver/driver.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { Acknowledgement, Compression, ProducerBatch } from "./batch.ts";
 import type { ProducerContext } from "./context.ts";

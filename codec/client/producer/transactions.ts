@@ -1,14 +1,14 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 import {
   addContext,
   describePartition,
   formatPartition,
   hasErrorCode,
   toClientError,
-} from "../common/errors.ts";
-import type { TransactionInput, TransactionOutcome } from "../common/transaction_input.ts";
+} from "../errors/classify.ts";
+import type { TransactionInput, TransactionOutcome } from "../context/transaction_input.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { ProducerContext } from "./context.ts";
 import type { TransactionCoordinator } from "./coordinator.ts";

@@ -1,9 +1,9 @@
 // The producer's public interface.
 
-import type { CommonEvent } from "../common/events.ts";
-import type { CloseOptions } from "../common/options.ts";
+import type { CommonEvent } from "../context/events.ts";
+import type { CloseOptions } from "../context/options.ts";
 import type { ConsumerBatch } from "../consumer/types.ts";
-import type { AsyncDisposal } from "../promises/client.ts";
+import type { AsyncDisposal } from "../cluster_client/client.ts";
 
 /** A key, a value or a header value. A string is encoded as UTF-8. */
 export type RecordData = string | Uint8Array | null;

@@ -1,7 +1,7 @@
 // Converts the properties of a producer and a consumer. As in Kafka, a client is not affected by the
 // properties of another kind of client, so their problems are returned instead of thrown.
 
-import { COMMON_SETTINGS } from "../common/options.ts";
+import { COMMON_SETTINGS } from "../context/options.ts";
 import { CONSUMER_SETTINGS } from "../consumer/options.ts";
 import {
   getProperty,

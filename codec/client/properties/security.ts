@@ -8,7 +8,7 @@ import { invalidOption, oneOf } from "../../protocol/options/validate.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import type { TlsOptions } from "../dialers/tls.ts";
 import { getProperty, type Properties, settingError } from "../machine/settings.ts";
-import type { SaslOptions } from "../sasl/options.ts";
+import type { SaslOptions } from "../connection/sasl_options.ts";
 import { parseJaasConfig } from "./jaas.ts";
 
 /** The options that security properties convert to. */

@@ -1,7 +1,11 @@
-import { ClientError } from "../client_error.ts";
+import { ClientError } from "../errors/client_error.ts";
 import { getMessage } from "../machine/failure.ts";
-import type { SaslExchange } from "./authenticator.ts";
-import { isAuthenticator, type OAuthBearerOptions, type SaslOptions } from "./options.ts";
+import type { SaslExchange } from "../connection/sasl_authenticator.ts";
+import {
+  isAuthenticator,
+  type OAuthBearerOptions,
+  type SaslOptions,
+} from "../connection/sasl_options.ts";
 import { startScram } from "./scram.ts";
 
 /** Starts an exchange for any mechanism but PLAIN, which `Connection` implements itself. */

@@ -1,8 +1,8 @@
 import { formatBase64, parseBase64 } from "../../protocol/wire/base64.ts";
 import type { Bytes } from "../../protocol/wire/mod.ts";
-import { ClientError } from "../client_error.ts";
-import type { SaslExchange } from "./authenticator.ts";
-import type { PasswordOptions } from "./options.ts";
+import { ClientError } from "../errors/client_error.ts";
+import type { SaslExchange } from "../connection/sasl_authenticator.ts";
+import type { PasswordOptions } from "../connection/sasl_options.ts";
 import { computeScramProofs, encodeUtf8 } from "./scram_proofs.ts";
 
 /** The minimum of RFC 7677, section 4. */

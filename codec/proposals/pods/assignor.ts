@@ -1,5 +1,5 @@
-import type { Assignor, GroupMember } from "../../client/toolkit/assignors.ts";
-import { assignAmong } from "../../client/toolkit/sticky_assignor.ts";
+import type { Assignor, GroupMember } from "../../client/consumer/assignors.ts";
+import { assignAmong } from "../../client/consumer/sticky_assignor.ts";
 import { type CanaryOptions, isCanary, validateCanaryOptions } from "./canary.ts";
 
 /**

@@ -1,4 +1,4 @@
-import { type Partitioner, partitionForKey } from "../../client/toolkit/partitioner.ts";
+import { type Partitioner, partitionForKey } from "../../client/producer/partitioner.ts";
 import { type CanaryOptions, isCanary, validateCanaryOptions } from "./canary.ts";
 import { MAX_PARTITIONS } from "./cluster.ts";
 

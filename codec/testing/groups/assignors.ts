@@ -1,6 +1,6 @@
 // The server-side assignors of KIP-848 groups.
 
-import { assignRange } from "../../client/toolkit/assignors.ts";
+import { assignRange } from "../../client/consumer/assignors.ts";
 import type { WorkBudget } from "./work_budget.ts";
 
 /** What a group needs to know about a topic of the cluster. */

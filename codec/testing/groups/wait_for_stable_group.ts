@@ -1,4 +1,4 @@
-import { type Clock, systemClock } from "../../client/promises/clock.ts";
+import { type Clock, systemClock } from "../../client/driver/clock.ts";
 import {
   anInteger,
   anObject,

@@ -6,7 +6,7 @@
 // ApiVersions request is discarded, because a SASL listener accepts only one before the client's own
 // login.
 
-import { ClientError } from "../../client/client_error.ts";
+import { ClientError } from "../../client/errors/client_error.ts";
 import { Connection } from "../../client/connection/connection.ts";
 import type { ConnectionEvent } from "../../client/connection/effects.ts";
 import { FAILURE_POLICIES } from "../../client/connection/failure.ts";
@@ -15,11 +15,11 @@ import { CONNECTION_OPTIONS } from "../../client/connection/settings.ts";
 import type { Dialer, DialTarget, Duplex } from "../../client/dialers/dialer.ts";
 import { pushDuplex, type PushEvents } from "../../client/dialers/push_duplex.ts";
 import { formatAddress } from "../../client/machine/address.ts";
-import type { BrokerOptions } from "../../client/promises/broker_client.ts";
-import { Driver } from "../../client/promises/driver.ts";
-import { type Failure, rejectOperation } from "../../client/promises/errors.ts";
-import { Operation } from "../../client/promises/operation.ts";
-import { type ClientConfig, configure } from "../../client/promises/options.ts";
+import type { BrokerOptions } from "../../client/cluster_client/broker_client.ts";
+import { Driver } from "../../client/driver/driver.ts";
+import { type Failure, rejectOperation } from "../../client/errors/advice.ts";
+import { Operation } from "../../client/cluster_client/operation.ts";
+import { type ClientConfig, configure } from "../../client/cluster_client/options.ts";
 import type { LinkSettings } from "./options.ts";
 
 /** A broker as its cluster advertises it. */

@@ -1,4 +1,4 @@
-import type { BrokerOptions } from "../../client/promises/broker_client.ts";
+import type { BrokerOptions } from "../../client/cluster_client/broker_client.ts";
 import { MAX_PORT } from "../../client/redirect/host.ts";
 import {
   aFunction,

@@ -4,7 +4,7 @@
 // accepted it. So messages keep their order, and a slow side slows the other. A write that fails is
 // ignored: the loop that reads from that side ends the connection, after the messages that are left.
 
-import { ClientError } from "../../client/client_error.ts";
+import { ClientError } from "../../client/errors/client_error.ts";
 import { tlsAlertFailure } from "../../client/connection/failure.ts";
 import type { Duplex } from "../../client/dialers/dialer.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";

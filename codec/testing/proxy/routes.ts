@@ -1,4 +1,4 @@
-import { ClientError } from "../../client/client_error.ts";
+import { ClientError } from "../../client/errors/client_error.ts";
 import type { DialTarget } from "../../client/dialers/dialer.ts";
 import type { Endpoint } from "../../client/redirect/decision.ts";
 import { MAX_PORT } from "../../client/redirect/host.ts";

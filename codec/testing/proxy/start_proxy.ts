@@ -1,10 +1,10 @@
-import { ClientError } from "../../client/client_error.ts";
+import { ClientError } from "../../client/errors/client_error.ts";
 import { parseBootstrapList } from "../../client/cluster/bootstrap.ts";
 import type { Duplex } from "../../client/dialers/dialer.ts";
 import { toDuplex } from "../../client/dialers/socket_dialer.ts";
 import { formatAddress } from "../../client/machine/address.ts";
-import { type AsyncDisposal, makeDisposable } from "../../client/promises/client.ts";
-import { selectOptions } from "../../client/promises/options.ts";
+import { type AsyncDisposal, makeDisposable } from "../../client/cluster_client/client.ts";
+import { selectOptions } from "../../client/cluster_client/options.ts";
 import type { Endpoint } from "../../client/redirect/decision.ts";
 import type { AcceptedSocket } from "../../platform/tcp_server.ts";
 import { invalidOption, throwOnErrors, validateOptions } from "../../protocol/options/validate.ts";

@@ -1,4 +1,4 @@
-import type { Clock } from "../../client/promises/clock.ts";
+import type { Clock } from "../../client/driver/clock.ts";
 
 const SLICE_MS = 5;
 

@@ -1,5 +1,5 @@
-import { type AsyncDisposal, makeDisposable } from "../../client/promises/client.ts";
-import { systemClock } from "../../client/promises/clock.ts";
+import { type AsyncDisposal, makeDisposable } from "../../client/cluster_client/client.ts";
+import { systemClock } from "../../client/driver/clock.ts";
 import { type AcceptedSocket, createTlsAcceptor } from "../../platform/tcp_server.ts";
 import {
   aFunction,

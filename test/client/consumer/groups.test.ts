@@ -6,7 +6,7 @@ import {
 } from "../../../codec/protocol/consumer/consumer_protocol.ts";
 import { JoinGroupServer } from "../../../codec/protocol/messages/join-group.ts";
 import { SyncGroupServer } from "../../../codec/protocol/messages/sync-group.ts";
-import type { Assignor } from "../../../codec/client/toolkit/assignors.ts";
+import type { Assignor } from "../../../codec/client/consumer/assignors.ts";
 import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
 import {
   COOPERATIVE,

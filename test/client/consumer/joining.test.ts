@@ -1,7 +1,7 @@
 // What a member tells its coordinator, and what it does with the responses.
 
 import { describe, expect } from "vitest";
-import type { Assignor } from "../../../codec/client/toolkit/assignors.ts";
+import type { Assignor } from "../../../codec/client/consumer/assignors.ts";
 import {
   decodeSubscription,
   encodeSubscription,

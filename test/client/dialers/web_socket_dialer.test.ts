@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "../../../codec/client/promises/mod.ts";
+import { connectBroker } from "kafka-wire";
 import type { DialTarget } from "../../../codec/client/dialers/dialer.ts";
 import { BUFFER_BYTES } from "../../../codec/client/dialers/push_duplex.ts";
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "../../../codec/client/promises/mod.ts";
+import { connectBroker } from "kafka-wire";
 import type { DialTarget } from "../../../codec/client/dialers/dialer.ts";
 import { memoryDuplex } from "../../../codec/testing/memory.ts";
 import { workersDialer, type WorkersSocket } from "../../../codec/client/dialers/workers_dialer.ts";

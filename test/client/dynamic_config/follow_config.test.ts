@@ -5,7 +5,7 @@ import {
   followConfig,
   type FollowConfigOptions,
 } from "../../../codec/client/dynamic_config/mod.ts";
-import { type BrokerClient, connectBroker } from "../../../codec/client/promises/mod.ts";
+import { type BrokerClient, connectBroker } from "kafka-wire";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { DescribeConfigsServer } from "../../../codec/protocol/messages/describe-configs.ts";
 import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
@@ -17,7 +17,7 @@ import {
   memoryDial,
   VirtualClock,
 } from "../../../codec/testing/mod.ts";
-import { ClusterWorld } from "../promises/kit.ts";
+import { ClusterWorld } from "../cluster_client/kit.ts";
 import { MANAGED, type Role, SESSION, STATIC } from "./harness.ts";
 
 const MAX_AGE_MS = 300_000;

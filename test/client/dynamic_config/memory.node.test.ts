@@ -3,7 +3,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, it } from "vitest";
 import { followConfig } from "../../../codec/client/dynamic_config/mod.ts";
-import { EventHub } from "../../../codec/client/promises/event_hub.ts";
+import { EventHub } from "../../../codec/client/driver/event_hub.ts";
 
 it("followConfig does not keep the response in the client's last event", async () => {
   setFlagsFromString("--expose-gc");

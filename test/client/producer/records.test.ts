@@ -1,7 +1,7 @@
 // The bytes of records on their way to the log, and the limits on them.
 
 import { describe, expect, it } from "vitest";
-import { partitionForKey } from "../../../codec/client/toolkit/partitioner.ts";
+import { partitionForKey } from "../../../codec/client/producer/partitioner.ts";
 import type { ProducerRecord } from "../../../mod.ts";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 import { decompressors } from "../../protocol/records/decompressors.ts";

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { type CaptureEvent, decodeCapture } from "../../../codec/capture/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { readRepoFile } from "../../support/read_file.ts";
-import type { SaslExchange } from "../../../codec/client/sasl/authenticator.ts";
+import type { SaslExchange } from "../../../codec/client/connection/sasl_authenticator.ts";
 import { startScram } from "../../../codec/client/sasl/scram.ts";
 import { encode, respond } from "./exchanges.ts";
 

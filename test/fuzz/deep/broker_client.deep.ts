@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { simulateAll } from "../../client/promises/simulation.ts";
+import { simulateAll } from "../../client/cluster_client/simulation.ts";
 import { Progress } from "../../support/progress.ts";
 
 const SEEDS = 10_000;

@@ -1,4 +1,4 @@
-import type { ClusterClient, ClusterClientEvent } from "../../../codec/client/promises/mod.ts";
+import type { ClusterClient, ClusterClientEvent } from "kafka-wire";
 
 /** Records a client's events. */
 export class EventLog {

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import type { ClusterClient } from "../../../codec/client/promises/mod.ts";
+import type { ClusterClient } from "kafka-wire";
 import { OffsetCommit } from "../../../codec/protocol/messages/offset-commit.ts";
 import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
 import type { Topic } from "./producer.ts";

@@ -1,7 +1,7 @@
 // A minimal producer on top of ClusterClient, with optional idempotence.
 
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ClusterClient } from "../../../codec/client/promises/mod.ts";
+import type { ClusterClient } from "kafka-wire";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { InitProducerId } from "../../../codec/protocol/messages/init-producer-id.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";

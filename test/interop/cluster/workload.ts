@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ClusterClient } from "../../../codec/client/promises/mod.ts";
+import type { ClusterClient } from "kafka-wire";
 import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
 import { openBatch, readBatches } from "../../../codec/protocol/records/mod.ts";
 import { findTopic, Producer, type Topic } from "./producer.ts";

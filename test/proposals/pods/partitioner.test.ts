@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { canaryPartitioner, isCanary } from "../../../codec/proposals/pods/mod.ts";
-import { murmur2 } from "../../../codec/client/toolkit/partitioner.ts";
+import { murmur2 } from "../../../codec/client/producer/partitioner.ts";
 import { fromHex } from "../../support/hex.ts";
 import { readKafkaVectors } from "./kafka_vectors.ts";
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { ADVICE } from "../../../codec/client/promises/errors.ts";
+import { ADVICE } from "../../../codec/client/errors/advice.ts";
 import { describeError, PHRASES } from "../../../codec/tools/cli/client/errors.ts";
 
 describe("The CLI's wording of the library's errors", () => {

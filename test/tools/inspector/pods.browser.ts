@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
-import { connectBroker } from "../../../codec/client/promises/mod.ts";
+import { connectBroker } from "kafka-wire";
 import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
 import { FakeBroker, FakeController, memoryDial } from "../../../codec/testing/mod.ts";
 import { type BrokerResponse, captureResponses, metadataTopic, node } from "../cli/pod_fixtures.ts";

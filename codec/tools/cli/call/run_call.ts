@@ -1,7 +1,7 @@
 import { formatString } from "../../../analysis/text/strings.ts";
 import { hasResponse } from "../../../client/connection/calls.ts";
 import { SOFTWARE } from "../../../client/connection/version_negotiator.ts";
-import { findFailures } from "../../../client/toolkit/response_errors.ts";
+import { findFailures } from "../../../client/errors/response_errors.ts";
 import { connectCluster, type Route } from "../../../../mod.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { findShape } from "../../../protocol/catalog/shapes.ts";

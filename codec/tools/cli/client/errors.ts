@@ -1,11 +1,11 @@
 // Rewords the library's errors for a shell user, who has flags and properties instead of options.
 
-import { ClientError, type ClientErrorReason } from "../../../client/client_error.ts";
+import { ClientError, type ClientErrorReason } from "../../../client/errors/client_error.ts";
 import { CLUSTER_SETTINGS } from "../../../client/cluster/settings.ts";
 import { CONSUMER_SETTINGS } from "../../../client/consumer/options.ts";
 import type { Setting } from "../../../client/machine/settings.ts";
 import { PRODUCER_SETTINGS } from "../../../client/producer/options.ts";
-import { ADVICE } from "../../../client/promises/errors.ts";
+import { ADVICE } from "../../../client/errors/advice.ts";
 import { OptionsError } from "../../../protocol/options/options_error.ts";
 import { DecodeError, EncodeError } from "../../../protocol/wire/mod.ts";
 import { CliError, describeBug, ExitStatus } from "../errors.ts";

@@ -1,5 +1,5 @@
-import { formatPartition } from "../../../client/common/errors.ts";
-import { COMMON_SETTINGS } from "../../../client/common/options.ts";
+import { formatPartition } from "../../../client/errors/classify.ts";
+import { COMMON_SETTINGS } from "../../../client/context/options.ts";
 import { connectConsumer } from "../../../client/consumer/consumer.ts";
 import {
   CONSUMER_SETTINGS,

@@ -1,5 +1,5 @@
 import { formatCount } from "../../../capture/format.ts";
-import { COMMON_SETTINGS } from "../../../client/common/options.ts";
+import { COMMON_SETTINGS } from "../../../client/context/options.ts";
 import { applyDefaults } from "../../../client/machine/settings.ts";
 import {
   PRODUCER_SETTINGS,

@@ -10,7 +10,7 @@ import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import { type WebSocket, WebSocketServer } from "ws";
 import { formatEndpoint } from "../../../capture/format.ts";
-import { ClientError } from "../../../client/client_error.ts";
+import { ClientError } from "../../../client/errors/client_error.ts";
 import type { Duplex } from "../../../client/dialers/dialer.ts";
 import { pushDuplex } from "../../../client/dialers/push_duplex.ts";
 import { MAX_MESSAGE_BYTES } from "../../../client/dialers/web_socket_dialer.ts";

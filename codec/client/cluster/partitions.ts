@@ -1,0 +1,73 @@
+import { groupBy } from "../../protocol/group_by.ts";
+import type { Route } from "./inputs.ts";
+import type { ClusterView } from "./view.ts";
+
+/** A partition of a topic. */
+export interface TopicPartition {
+  /** The name of the topic. */
+  readonly topic: string;
+  /** The partition index, starting at 0. */
+  readonly partition: number;
+}
+
+/** The partitions that can share one request, because they have the same leader. */
+export interface LeaderGroup<Partition> {
+  /** The node ID of the leader, or -1 for the partitions whose leader is not known. */
+  readonly leaderId: number;
+  /**
+   * The route to the leader of the first partition. Unlike a route to `leaderId`, it does not keep
+   * a call waiting for a broker that has failed. If only some of the partitions have moved, those
+   * on another broker fail with `NOT_LEADER_OR_FOLLOWER`. Group them again.
+   */
+  readonly route: Route;
+  /** The partitions by topic, in the shape of the `topics` of a Fetch request. */
+  readonly topics: readonly {
+    /** The name of the topic. */
+    readonly topic: string;
+    /** The objects that were passed for this topic and leader, in their original order. */
+    readonly partitions: readonly Partition[];
+  }[];
+}
+
+/**
+ * Groups partitions by their leader and then by topic, for requests such as Produce, Fetch and
+ * ListOffsets. Every partition is in exactly one group.
+ *
+ * @param view The metadata, from `client.view()`.
+ * @param partitions Objects with a `topic`, a `partition` and any other properties.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { connectCluster } from "kafka-wire";
+ * import { groupByLeader } from "kafka-wire/client";
+ * import { FakeCluster, memoryDial } from "kafka-wire/testing";
+ *
+ * const cluster = new FakeCluster({ brokers: 2 });
+ * cluster.createTopic({ name: "orders", assignments: [[1], [2], [1]] });
+ * const { brokers, bootstrapServers } = cluster;
+ * const client = await connectCluster({ dialer: memoryDial(brokers), bootstrapServers, topics: ["orders"] });
+ *
+ * const partitions = [0, 1, 2].map((partition) => ({ topic: "orders", partition }));
+ * const [first] = groupByLeader(client.view(), partitions);
+ * assert.equal(first?.leaderId, 1);
+ * assert.deepEqual(first.topics, [{ topic: "orders", partitions: [partitions[0], partitions[2]] }]);
+ * await client.close();
+ * ```
+ */
+export function groupByLeader<Partition extends TopicPartition>(
+  view: Pick<ClusterView, "partitionsOf">,
+  partitions: Iterable<Partition>,
+): LeaderGroup<Partition>[] {
+  const topicsByLeader = new Map<number, { topic: string; partitions: Partition[] }[]>();
+  for (const [topic, ofTopic] of groupBy(partitions, ({ topic }) => topic)) {
+    const leaderIds = new Map(view.partitionsOf(topic).map((it) => [it.partition, it.leaderId]));
+    for (const [leaderId, led] of groupBy(ofTopic, (it) => leaderIds.get(it.partition) ?? -1)) {
+      if (!topicsByLeader.has(leaderId)) topicsByLeader.set(leaderId, []);
+      topicsByLeader.get(leaderId)!.push({ topic, partitions: led });
+    }
+  }
+  return Array.from(topicsByLeader, ([leaderId, topics]) => {
+    const { topic, partition } = topics[0]!.partitions[0]!;
+    return { leaderId, route: { leader: topic, partition }, topics };
+  });
+}

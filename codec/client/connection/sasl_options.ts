@@ -1,0 +1,97 @@
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import {
+  aBoolean,
+  aFunction,
+  anObject,
+  anyValue,
+  type Check,
+  type Checks,
+  findOptionIssues,
+  invalidOption,
+  required,
+} from "../../protocol/options/validate.ts";
+import type { SaslAuthenticator } from "./sasl_authenticator.ts";
+
+/** How a client authenticates with SASL: a built-in mechanism and its credentials, or your own. */
+export type SaslOptions = PasswordOptions | OAuthBearerOptions | SaslAuthenticator;
+
+/**
+ * Credentials for PLAIN (RFC 4616), which sends the password itself, or for SCRAM (RFC 5802, RFC
+ * 7677). As in Kafka, they are encoded as UTF-8 without SASLprep.
+ */
+export interface PasswordOptions {
+  /** The name of the mechanism. */
+  readonly mechanism: "PLAIN" | "SCRAM-SHA-256" | "SCRAM-SHA-512";
+  /** The user name, or the ID of a delegation token. */
+  readonly username: string;
+  /** The password, or the HMAC of a delegation token in base64. */
+  readonly password: string;
+  /** For SCRAM, whether the credentials are a delegation token (`tokenauth`, KIP-48). */
+  readonly delegationToken?: boolean;
+}
+
+/** The settings of OAUTHBEARER (RFC 7628, KIP-255), which authenticates with a bearer token. */
+export interface OAuthBearerOptions {
+  /** The name of the mechanism. */
+  readonly mechanism: "OAUTHBEARER";
+  /**
+   * Returns an access token. It is called for every new connection and every re-authentication, so
+   * cache the token if it is expensive to get, and replace it well before it expires.
+   *
+   * If it throws, the connection fails with `TOKEN_UNAVAILABLE` and is retried with backoff. If it
+   * is still pending at `socketConnectionSetupTimeoutMs`, the connection fails with `SETUP_TIMEOUT`
+   * and `signal` aborts.
+   */
+  readonly token: (signal: AbortSignal) => string | Promise<string>;
+  /** SASL extensions to send with the token (KIP-342), such as Confluent's `logicalCluster`. */
+  readonly extensions?: { readonly [name: string]: string };
+}
+
+/** PLAIN separates its fields with NUL characters, and SCRAM forbids them. */
+const aCredential: Check = {
+  expected: "a non-empty string without NUL characters",
+  test: (value) => typeof value === "string" && value !== "" && !value.includes("\0"),
+  required: true,
+  secret: true,
+};
+
+/** The grammar of RFC 7628, section 3.1, which reserves `auth` for the token. */
+const anExtensionMap: Check = {
+  expected: 'an object whose names are letters other than "auth" and whose values are ASCII text',
+  test: (value) =>
+    anObject().test(value) &&
+    Object.entries(value as object).every(([name, text]) =>
+      /^[A-Za-z]+$/.test(name) && name !== "auth" &&
+      typeof text === "string" && /^[ -~\t\r\n]+$/.test(text)
+    ),
+  secret: true,
+};
+
+const MECHANISMS = /* @__PURE__ */ (() => {
+  const mechanism = anyValue;
+  const plain = { mechanism, username: aCredential, password: aCredential };
+  const scram: Checks<PasswordOptions> = { ...plain, delegationToken: aBoolean };
+  const token = { ...required(aFunction), secret: true };
+  const oauth: Checks<OAuthBearerOptions> = { mechanism, token, extensions: anExtensionMap };
+  return new Map<unknown, { readonly [name: string]: Check }>([
+    ["PLAIN", plain],
+    ["SCRAM-SHA-256", scram],
+    ["SCRAM-SHA-512", scram],
+    ["OAUTHBEARER", oauth],
+  ]);
+})();
+
+/** Returns whether `sasl` implements its mechanism itself. */
+export function isAuthenticator(sasl: object): sasl is SaslAuthenticator {
+  return aFunction.test((sasl as SaslAuthenticator).start);
+}
+
+/** Returns the issues of an object that was passed as the `sasl` option. */
+export function findSaslIssues(sasl: { readonly mechanism: string }): OptionIssue[] {
+  if (isAuthenticator(sasl)) return [];
+  const checks = MECHANISMS.get(sasl.mechanism);
+  if (checks) return findOptionIssues(sasl, checks, "sasl");
+  const names = [...MECHANISMS.keys()].map((name) => `"${name}"`).join(", ");
+  const expected = `one of ${names} (another mechanism needs a start() method)`;
+  return [invalidOption("sasl.mechanism", expected, sasl.mechanism)];
+}

@@ -1,0 +1,34 @@
+import { groupBy } from "../../protocol/group_by.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
+import type { PartitionOffset } from "./transaction_input.ts";
+
+/** Nests a list of partitions under their topics, as every request does. */
+export function nestByTopic<Item extends TopicPartition, Partition, Topic>(
+  items: Iterable<Item>,
+  toPartition: (item: Item) => Partition,
+  toTopic: (name: string, partitions: Partition[], first: Item) => Topic,
+): Topic[] {
+  return Array.from(
+    groupBy(items, ({ topic }) => topic),
+    ([name, ofTopic]) => toTopic(name, ofTopic.map(toPartition), ofTopic[0]!),
+  );
+}
+
+/** Returns the `topics` of an OffsetCommit or TxnOffsetCommit request. */
+export function toCommitTopics(offsets: Iterable<PartitionOffset>): {
+  name: string;
+  topicId: string | undefined;
+  partitions: {
+    partitionIndex: number;
+    committedOffset: bigint;
+    committedLeaderEpoch: number;
+    committedMetadata: string;
+  }[];
+}[] {
+  return nestByTopic(offsets, ({ partition, offset, leaderEpoch }) => ({
+    partitionIndex: partition,
+    committedOffset: offset,
+    committedLeaderEpoch: leaderEpoch,
+    committedMetadata: "",
+  }), (name, partitions, { topicId }) => ({ name, topicId, partitions }));
+}

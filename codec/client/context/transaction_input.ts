@@ -1,0 +1,61 @@
+// What a transaction needs from the consumer of its input. Neither client imports the other, so that
+// a bundle can contain only one of them.
+
+import type { TopicPartition } from "../cluster/partitions.ts";
+
+/** Identifies a group member to the coordinator, which rejects the commits of former members. */
+export interface MemberIdentity {
+  readonly groupId: string;
+  readonly memberId: string;
+  readonly generationIdOrMemberEpoch: number;
+  readonly groupInstanceId: string | null;
+}
+
+/** The offset to commit for a partition: that of the next record to read. */
+export interface PartitionOffset extends TopicPartition {
+  readonly offset: bigint;
+  /** The leader epoch of the previous record, or -1. With it, the next reader detects truncation. */
+  readonly leaderEpoch: number;
+  /** The topic that was read. The name may belong to another by the time that a request is sent. */
+  readonly topicId?: string | undefined;
+}
+
+/** A consumer's membership in its group. */
+export interface CommitAuthority {
+  /**
+   * Calls `commit` until it succeeds, with the member's current identity and a timeout for its call.
+   * It is repeated after a transient error, and if a rebalance has changed the identity meanwhile.
+   */
+  commitAsMember(
+    commit: (member: MemberIdentity, timeoutMs: number) => Promise<unknown>,
+    deadlineMs: number,
+  ): Promise<void>;
+}
+
+export type TransactionOutcome = "committed" | "aborted" | "unknown";
+
+/** A consumed batch that can be the input of a transaction. */
+export interface TransactionInput {
+  readonly group: CommitAuthority;
+  readonly offset: PartitionOffset;
+  /** Until `end`, only the transaction that has these inputs can commit later batches. */
+  begin(inputs: readonly TransactionInput[]): void;
+  /**
+   * Refreshes stale metadata, so that `checkCurrent` notices a topic that was deleted and created
+   * again. One call covers the `offsets` of all inputs from the same consumer.
+   */
+  confirmTopics(offsets: readonly PartitionOffset[]): Promise<void>;
+  /**
+   * @throws {ClientError} If the partition is no longer assigned, the batch will be delivered again,
+   *   or an earlier one is in another transaction.
+   */
+  checkCurrent(): void;
+  /**
+   * After a commit, the partition moves on. After an abort, it goes back to the batch's first record.
+   * If the outcome is unknown, it fetches the committed offset.
+   */
+  end(outcome: TransactionOutcome): void;
+}
+
+/** The inputs by their `ConsumerBatch`. Only a consumer with a group adds its batches. */
+export const transactionInputs: WeakMap<object, TransactionInput> = /* @__PURE__ */ new WeakMap();

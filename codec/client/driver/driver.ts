@@ -1,0 +1,236 @@
+import { isBytes } from "../../protocol/wire/mod.ts";
+import { ClientError } from "../errors/client_error.ts";
+import type { ConnectionAction, ConnectionState } from "../connection/effects.ts";
+import { getMessage } from "../machine/failure.ts";
+import type { CommandResult, Machine } from "../machine/machine.ts";
+import { startExchange } from "../sasl/mechanisms.ts";
+import { DeadlineTimer } from "./clock.ts";
+import type { ClientConfig } from "../cluster_client/options.ts";
+import { type ActionOf, type Report, Transport } from "./transport.ts";
+
+/** The fields of a `Connection` or `Cluster` event that the driver reads. */
+export interface MachineEvent {
+  readonly type: string;
+  readonly seq: number;
+  /** Identifies one of a cluster's connections. */
+  readonly connection?: string | undefined;
+  readonly to?: ConnectionState;
+}
+
+type Action = ConnectionAction & { readonly connection?: string };
+
+/** How long `waitForTransports` waits before it destroys sockets that have not closed. */
+const LINGER_MS = 1000;
+
+/** The grace period for a deadline is as long as the deadline was missed by, within these limits. */
+const MIN_GRACE_MS = 5;
+const MAX_GRACE_MS = 1000;
+/** Without a limit, nothing would ever time out in a process that is always busy. */
+const MAX_GRACE_RENEWALS = 3;
+
+const ACTION_TYPES: { readonly [Type in ConnectionAction["type"]]: true } = {
+  redirect: true,
+  resolve: true,
+  open: true,
+  secure: true,
+  evaluateChallenge: true,
+  write: true,
+  close: true,
+  abort: true,
+};
+
+const STATES_WITHOUT_TRANSPORT: readonly ConnectionState[] = ["idle", "backoff", "closed"];
+
+/** Performs the I/O of a `Connection` or `Cluster` machine and runs its timer. */
+export class Driver<Input, Event extends MachineEvent> {
+  readonly #machine: Machine<Input, Event | Action>;
+  readonly #config: ClientConfig;
+  readonly #timer: DeadlineTimer;
+  readonly #onEvent: (event: Event) => void;
+  readonly #afterInput: () => void;
+  /** The transport of each connection's current attempt. */
+  readonly #transports = new Map<string | undefined, Transport>();
+  readonly #closingTransports = new Map<Transport, Promise<void>>();
+  #wakeMs = Infinity;
+  #deadlineMs = Infinity;
+  #graceEndMs = -Infinity;
+  #graceRenewals = 0;
+  #isBusy = false;
+
+  /**
+   * @param onEvent Receives every event of the machine, in order.
+   * @param afterInput Called when all effects of a report or a timer tick have been handled.
+   */
+  constructor(
+    machine: Machine<Input, Event | Action>,
+    config: ClientConfig,
+    onEvent: (event: Event) => void,
+    afterInput: () => void,
+  ) {
+    this.#machine = machine;
+    this.#config = config;
+    this.#timer = new DeadlineTimer(config.clock, () => {
+      this.handle({ type: "tick" } as Input);
+      afterInput();
+    });
+    this.#onEvent = onEvent;
+    this.#afterInput = afterInput;
+  }
+
+  /** Whether the machine is running, which application code can observe from its callbacks. */
+  get isBusy(): boolean {
+    return this.#isBusy;
+  }
+
+  /** Until when timeouts are postponed. */
+  get graceEndMs(): number {
+    return this.#graceEndMs;
+  }
+
+  checkNotBusy(): void {
+    if (!this.#isBusy) return;
+    throw new Error(
+      "Cannot use a client from inside its own encoder, decoder or redirector. " +
+        "Defer the call with queueMicrotask().",
+    );
+  }
+
+  /** Passes an input to the machine, performs the resulting effects and resets the timer. */
+  handle(input: Input): CommandResult {
+    this.checkNotBusy();
+    let result: CommandResult;
+    this.#isBusy = true;
+    try {
+      const nowMs = this.#config.clock.nowMs();
+      if (nowMs > this.#deadlineMs) this.#postponeTimeouts(nowMs);
+      result = this.#machine.handle(input, nowMs);
+    } finally {
+      this.#isBusy = false;
+    }
+    for (let effect; (effect = this.#machine.poll()) !== undefined;) {
+      if (ACTION_TYPES[effect.type as Action["type"]]) this.#perform(effect as Action);
+      else this.#handleEvent(effect as Event);
+    }
+    this.wakeBy(this.#wakeMs);
+    return result;
+  }
+
+  /**
+   * A missed deadline means that the process was not running: it was busy, stopped in a debugger or
+   * frozen by its platform. Runtimes fire timers before they read sockets, so what a timeout waits
+   * for may have happened long ago. Each deadline gets one grace period to find out, unless the
+   * process is paused again before that has ended, as a short serverless invocation is.
+   */
+  #postponeTimeouts(nowMs: number): void {
+    if (this.#deadlineMs > this.#graceEndMs) this.#graceRenewals = 0;
+    else if (nowMs <= this.#graceEndMs + MAX_GRACE_MS) return;
+    else if (++this.#graceRenewals > MAX_GRACE_RENEWALS) return;
+    const delayMs = getGraceMs(nowMs - this.#deadlineMs);
+    this.#graceEndMs = nowMs + delayMs;
+    this.#machine.handle({ type: "postponeTimeouts", delayMs } as Input, nowMs);
+  }
+
+  /** Makes the timer fire no later than `wakeMs`, even if the machine does not need it. */
+  wakeBy(wakeMs: number): void {
+    this.#wakeMs = wakeMs;
+    this.#deadlineMs = Math.min(this.#machine.deadlineMs ?? Infinity, wakeMs);
+    this.#timer.set(this.#deadlineMs);
+  }
+
+  /** Waits for the transports that are closing, and aborts those that take too long. */
+  async waitForTransports(): Promise<void> {
+    let cancel = () => {};
+    const timeout = new Promise<void>((resolve) => {
+      cancel = this.#config.clock.schedule(LINGER_MS, resolve);
+    });
+    await Promise.race([Promise.all(this.#closingTransports.values()), timeout]);
+    cancel();
+    for (const transport of this.#closingTransports.keys()) transport.abort();
+  }
+
+  #handleEvent(event: Event): void {
+    // The machine emits no `abort` for a DNS lookup or for a socket that the peer has closed.
+    if (event.type === "stateChanged" && STATES_WITHOUT_TRANSPORT.includes(event.to!)) {
+      this.#endTransport(event.connection, "abort");
+    }
+    this.#onEvent(event);
+  }
+
+  #perform(action: Action): void {
+    switch (action.type) {
+      case "redirect":
+        return void this.#redirect(action);
+      case "evaluateChallenge":
+        return void this.#evaluateChallenge(action);
+      case "resolve":
+        return void this.#getTransport(action).resolve(action);
+      case "open":
+        return void this.#getTransport(action).open(action);
+      case "secure":
+        return void this.#getTransport(action).secure(action);
+      case "write":
+        return this.#getTransport(action).write(action);
+      case "close":
+      case "abort":
+        if (this.#transports.get(action.connection)?.attempt !== action.attempt) return;
+        return this.#endTransport(action.connection, action.type);
+    }
+  }
+
+  #report({ connection, attempt }: Action, report: Report): void {
+    this.handle({ ...report, attempt, ...(connection && { connection }) } as Input);
+    this.#afterInput();
+  }
+
+  async #redirect(action: Action & ActionOf<"redirect">): Promise<void> {
+    let report: Report;
+    try {
+      report = { type: "redirected", decision: await action.decision };
+    } catch (error) {
+      report = { type: "redirectFailed", message: getMessage(error) };
+    }
+    this.#report(action, report);
+  }
+
+  async #evaluateChallenge(action: Action & ActionOf<"evaluateChallenge">): Promise<void> {
+    const { round, challenge } = action;
+    const transport = this.#getTransport(action);
+    let report: Report;
+    try {
+      if (round === 0) transport.saslExchange = startExchange(this.#config.sasl!, transport.signal);
+      const { token, done } = await transport.saslExchange!.respond(challenge);
+      if (!isBytes(token)) {
+        throw new ClientError("The SASL token must be a Uint8Array.", { reason: "AUTH_FAILED" });
+      }
+      report = { type: "saslToken", round, token, ...(done && { done: true }) };
+    } catch (error) {
+      // Before the first token, the broker has no part in the failure, and retrying locks no account.
+      const isFinal = error instanceof ClientError && error.reason === "AUTH_FAILED";
+      const retriable = round === 0 && !isFinal;
+      report = { type: "saslFailed", round, message: getMessage(error), retriable };
+    }
+    this.#report(action, report);
+  }
+
+  #getTransport(action: Action): Transport {
+    let transport = this.#transports.get(action.connection);
+    if (!transport) {
+      const onReport = (report: Report) => this.#report(action, report);
+      transport = new Transport(this.#config.dialer, onReport, action.attempt);
+      this.#transports.set(action.connection, transport);
+    }
+    return transport;
+  }
+
+  #endTransport(connection: string | undefined, method: "close" | "abort"): void {
+    const transport = this.#transports.get(connection);
+    if (!transport) return;
+    this.#transports.delete(connection);
+    const closing = transport[method]().then(() => void this.#closingTransports.delete(transport));
+    this.#closingTransports.set(transport, closing);
+  }
+}
+
+export function getGraceMs(latenessMs: number): number {
+  return Math.min(Math.max(latenessMs, MIN_GRACE_MS), MAX_GRACE_MS);
+}

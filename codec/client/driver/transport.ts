@@ -1,0 +1,251 @@
+import { isBytes } from "../../protocol/wire/mod.ts";
+import type { ConnectionAction, TlsNames } from "../connection/effects.ts";
+import type { ConnectionReport } from "../connection/inputs.ts";
+import type { Dialer, Duplex } from "../dialers/dialer.ts";
+import { type DirectWrite, findDirectWrite, readDirectly } from "../dialers/push_duplex.ts";
+import type { SaslExchange } from "../connection/sasl_authenticator.ts";
+
+/** A report without its `attempt` field, which the driver adds. */
+export type Report = ConnectionReport extends infer R
+  ? R extends { readonly attempt: number } ? Omit<R, "attempt"> : never
+  : never;
+
+export type ActionOf<Type> = Extract<ConnectionAction, { readonly type: Type }>;
+
+/**
+ * The codes with which runtimes report a disconnect during a TLS handshake. A plaintext listener
+ * disconnects when it receives TLS, so the machine needs to know that this is what happened.
+ */
+const PEER_CLOSED_CODES = ["ECONNRESET", "EPIPE", "ConnectionReset", "UnexpectedEof", "CLOSED"];
+
+const TLS_IGNORED =
+  "the tls option is set, but the dialer has ignored the tls property of its target. " +
+  "Start TLS with those names, or give the dialer the secure method of socketDialer()";
+
+/**
+ * The socket of one connection attempt. It reports nothing after `close` or `abort`, and tolerates a
+ * dialer that throws or returns anything.
+ */
+export class Transport {
+  readonly attempt: number;
+  saslExchange: SaslExchange | undefined;
+  readonly #dialer: Dialer;
+  readonly #onReport: (report: Report) => void;
+  readonly #controller = new AbortController();
+  #duplex: Duplex | undefined;
+  #reader: ReadableStreamDefaultReader<Uint8Array> | undefined;
+  #writer: WritableStreamDefaultWriter<Uint8Array> | undefined;
+  #write: DirectWrite | undefined;
+  #usesTlsUpgrade = false;
+  #hasEnded = false;
+
+  constructor(dialer: Dialer, onReport: (report: Report) => void, attempt: number) {
+    this.attempt = attempt;
+    this.#dialer = dialer;
+    this.#onReport = onReport;
+  }
+
+  /** Aborts when the attempt has ended. */
+  get signal(): AbortSignal {
+    return this.#controller.signal;
+  }
+
+  async resolve({ host, family }: ActionOf<"resolve">): Promise<void> {
+    const report = await this.#callDialer(
+      (signal) => this.#dialer.resolve!(host, family, signal),
+      (addresses) =>
+        Array.isArray(addresses) && addresses.every((address) => typeof address === "string")
+          ? { type: "resolved", addresses }
+          : { type: "resolveFailed", code: "NOT_ADDRESSES" },
+      ({ code }) => ({ type: "resolveFailed", code }),
+    );
+    this.#report(report);
+  }
+
+  async open({ host, address, port, tls }: ActionOf<"open">): Promise<void> {
+    const remote = `${address ?? host}:${port}`;
+    // A dialer that never looks at `tls` would send credentials unencrypted, and nobody would notice.
+    let hasIgnoredTls = tls !== undefined;
+    const target = !tls ? { host, address, port } : {
+      host,
+      address,
+      port,
+      get tls() {
+        hasIgnoredTls = false;
+        return tls;
+      },
+    };
+    const report = await this.#callDialer(
+      (signal) => this.#dialer.open(target, signal),
+      (duplex) => {
+        if (!this.#adopt(duplex)) return notADuplex("open");
+        if (hasIgnoredTls) {
+          return { type: "unsupported", code: "NOT_ENCRYPTED", message: TLS_IGNORED };
+        }
+        return { type: "opened", remote, ...(tls && { secured: true }) };
+      },
+      ({ code }) => ({ type: "openFailed", code }),
+    );
+    this.#report(report);
+    // Reporting may have called `secure`, which needs the streams untouched.
+    if (report.type === "opened" && !this.#usesTlsUpgrade) this.#read();
+  }
+
+  async secure({ serverName, verifyName }: TlsNames): Promise<void> {
+    this.#usesTlsUpgrade = true;
+    const report = await this.#callDialer(
+      (signal) => this.#dialer.secure!(this.#duplex!, { serverName, verifyName }, signal),
+      (duplex) => this.#adopt(duplex) ? { type: "secured" } : notADuplex("secure"),
+      ({ code, isUntrusted }) =>
+        PEER_CLOSED_CODES.includes(code)
+          ? { type: "peerClosed", code }
+          : { type: "secureFailed", code, authentication: isUntrusted },
+    );
+    this.#report(report);
+    if (report.type === "secured") this.#read();
+  }
+
+  write({ writeSeq, bytes }: ActionOf<"write">): void {
+    try {
+      this.#write ??= this.#startWriting();
+      this.#write(bytes, (error) => {
+        if (error) this.#reportClosed(error);
+        else this.#report({ type: "flushed", writeSeq });
+      });
+    } catch (error) {
+      this.#reportClosed(error); // Other code has locked the stream, or the socket threw.
+    }
+  }
+
+  #startWriting(): DirectWrite {
+    const { writable } = this.#duplex!;
+    const writer = this.#writer = writable.getWriter();
+    const onError = (error: unknown) => this.#reportClosed(error);
+    writer.closed.catch(onError);
+    return findDirectWrite(writable) ??
+      ((bytes, done) => writer.write(bytes).then(() => done(), onError));
+  }
+
+  /** Flushes pending writes and then closes. Never rejects. */
+  async close(): Promise<void> {
+    this.#hasEnded = true;
+    await ignoreErrors(() => this.#writer?.close());
+    await this.abort();
+  }
+
+  /** Cancels whatever is in progress and releases the socket. Never rejects. */
+  async abort(): Promise<void> {
+    this.#hasEnded = true;
+    const reason = new Error("The connection attempt has ended.");
+    this.#controller.abort(reason);
+    await Promise.all([
+      ignoreErrors(() => this.#writer?.abort(reason)),
+      ignoreErrors(() => this.#reader?.cancel(reason)),
+      this.#duplex && release(this.#duplex),
+    ]);
+  }
+
+  /** Returns the report for one step of the dialer, whether it succeeds, rejects or throws. */
+  async #callDialer<T>(
+    step: (signal: AbortSignal) => Promise<T>,
+    onSuccess: (value: T) => Report,
+    onError: (error: ErrorInfo) => Report,
+  ): Promise<Report> {
+    try {
+      return onSuccess(await step(this.#controller.signal));
+    } catch (error) {
+      const info = inspectError(error);
+      const { code, unsupported: message } = info;
+      return message === undefined ? onError(info) : { type: "unsupported", code, message };
+    }
+  }
+
+  /** Takes ownership of the dialer's streams. Returns `false` if they are missing or locked. */
+  #adopt(duplex: Duplex): boolean {
+    const isUsable = duplex?.readable?.locked === false && duplex.writable?.locked === false;
+    if (this.#hasEnded || !isUsable) release(duplex);
+    if (isUsable) this.#duplex = duplex;
+    return isUsable;
+  }
+
+  async #read(): Promise<void> {
+    if (this.#hasEnded) return;
+    try {
+      const { readable } = this.#duplex!;
+      const reader = this.#reader = readable.getReader();
+      readDirectly(readable, (bytes) => this.#receive(bytes));
+      for (let next; !(next = await reader.read()).done;) {
+        if (!isBytes(next.value)) return this.#report({ type: "peerClosed", code: "NOT_BYTES" });
+        this.#receive(next.value);
+      }
+      this.#reportClosed();
+    } catch (error) {
+      this.#reportClosed(error);
+    }
+  }
+
+  #receive(bytes: Uint8Array): void {
+    try {
+      this.#report({ type: "received", bytes });
+    } catch (error) {
+      this.#reportClosed(error); // An error in a socket's event listener would end the process.
+    }
+  }
+
+  #reportClosed(error?: unknown): void {
+    const details = error !== undefined && { code: inspectError(error).code };
+    this.#report({ type: "peerClosed", ...details });
+  }
+
+  #report(report: Report): void {
+    if (!this.#hasEnded) this.#onReport(report);
+  }
+}
+
+function notADuplex(method: string): Report {
+  const message =
+    `the dialer's ${method}() must return { readable, writable } streams that are not locked`;
+  return { type: "unsupported", code: "NOT_A_DUPLEX", message };
+}
+
+const released = /* @__PURE__ */ new WeakSet<Duplex>();
+
+/** Closes a duplex at most once. A locked stream has to be closed through its reader or writer. */
+async function release(duplex: Duplex): Promise<void> {
+  if (Object(duplex) !== duplex || released.has(duplex)) return;
+  released.add(duplex);
+  await Promise.all([
+    ignoreErrors(() => duplex.readable.cancel()),
+    ignoreErrors(() => duplex.writable.abort()),
+    ignoreErrors(() => duplex.close?.()),
+  ]);
+}
+
+async function ignoreErrors(cleanUp: () => unknown): Promise<void> {
+  try {
+    await cleanUp();
+  } catch {
+    // The connection is being discarded, so the error is ignored.
+  }
+}
+
+interface ErrorInfo {
+  readonly code: string;
+  readonly isUntrusted: boolean;
+  /** Why the dialer can never succeed, if it says so. */
+  readonly unsupported?: string | undefined;
+}
+
+/** Reads any thrown value without throwing. It skips foreign messages, which could contain a secret. */
+function inspectError(error: unknown): ErrorInfo {
+  try {
+    const { code, name, reason, message } = Object(error);
+    return {
+      code: [code, name].find((text) => text && typeof text === "string") ?? "UNKNOWN",
+      isUntrusted: reason === "TLS_IDENTITY",
+      unsupported: reason === "DIALER_UNSUPPORTED" ? String(message) : undefined,
+    };
+  } catch {
+    return { code: "UNKNOWN", isUntrusted: false };
+  }
+}

@@ -1,0 +1,126 @@
+import type { ResponseError } from "../../protocol/response/find_errors.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
+import type { Route } from "../cluster/inputs.ts";
+import type { ConnectionPhase, RequestFailureReason } from "../connection/effects.ts";
+import type { Endpoint } from "../redirect/decision.ts";
+
+/**
+ * Why a client could not connect or a call got no response: the `FailureReason` of a connection, or
+ * one of the following.
+ *
+ * | Reason | Meaning |
+ * | --- | --- |
+ * | `CALL_TIMEOUT` | The timeout of a call, a metadata refresh or `connectCluster` expired. |
+ * | `CONNECTION_LOST` | The request was in flight when something else ended its connection. |
+ * | `OUTCOME_UNKNOWN` | The request may have been applied, and it is not marked `idempotent`. |
+ * | `RETRIES_EXHAUSTED` | No retries are left. |
+ * | `NODE_GONE` | The cluster has no node that matches the route. |
+ * | `ALL_NODES_DOWN` | Every bootstrap server failed in a retriable way. |
+ * | `QUEUE_FULL` | Too many calls or bytes are pending. |
+ * | `FRAME_TOO_LARGE` | The request, or a consumer's response, is larger than `receiveMaxFrameBytes`. |
+ * | `ERROR_RESPONSE` | The lookup of a topic or coordinator was rejected, or `throwOnError` or `callWithRetries` found an error code. |
+ * | `OTHER_REQUEST` | In a Cloudflare Worker, the client belongs to another request. |
+ * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. |
+ * | `CLOSED` | The client is closed. |
+ * | `INVALID_RECORD` | A record is malformed, or its partition cannot be chosen. |
+ * | `RECORD_TOO_LARGE` | A record exceeds `maxRequestSize` or `bufferMemory`. |
+ * | `DELIVERY_TIMEOUT` | A record was not acknowledged within `deliveryTimeoutMs`. |
+ * | `TRANSACTION_ABORTED` | The transaction has failed, timed out or ended. |
+ * | `PRODUCER_FENCED` | The transactional producer is no longer usable, usually because another has its ID. |
+ * | `NOT_ASSIGNED` | The consumer no longer owns the partition, or has moved back to before the record. |
+ * | `NO_OFFSET` | A partition has no valid position, and the consumer may not reset it. |
+ * | `CORRUPT_BATCH` | A fetched batch is damaged. `offset` is where the consumer has stopped. |
+ * | `UNSUPPORTED_BATCH` | A fetched batch needs a decompressor that is missing, is too large to decode, or has had its buffer transferred. |
+ * | `UNSUPPORTED_VERSION` | The broker is too old for an option of the producer or the consumer. |
+ */
+export type ClientErrorReason =
+  | RequestFailureReason
+  | "CALL_TIMEOUT"
+  | "OUTCOME_UNKNOWN"
+  | "RETRIES_EXHAUSTED"
+  | "NODE_GONE"
+  | "ALL_NODES_DOWN"
+  | "QUEUE_FULL"
+  | "FRAME_TOO_LARGE"
+  | "ERROR_RESPONSE"
+  | "OTHER_REQUEST"
+  | "ABORTED"
+  | "CLOSED"
+  | "INVALID_RECORD"
+  | "RECORD_TOO_LARGE"
+  | "DELIVERY_TIMEOUT"
+  | "TRANSACTION_ABORTED"
+  | "PRODUCER_FENCED"
+  | "NOT_ASSIGNED"
+  | "NO_OFFSET"
+  | "CORRUPT_BATCH"
+  | "UNSUPPORTED_BATCH"
+  | "UNSUPPORTED_VERSION";
+
+/**
+ * Thrown when a client cannot connect or authenticate, when a call gets no response, or when a
+ * producer or a consumer fails.
+ *
+ * It contains names, addresses and codes but no credentials or message contents, and control
+ * characters in its message are escaped, so it is safe to log. `client.call` does not throw the
+ * error codes inside a response, but `throwOnError` does. That error also quotes the broker's
+ * explanation, which can repeat an invalid value from the request.
+ *
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { ClientError, connectBroker } from "kafka-wire";
+ *
+ * const dial = () => Promise.reject({ code: "ECONNREFUSED" });
+ * const error = await connectBroker({ dialer: dial, host: "localhost", port: 9092 }).catch((e) => e);
+ * assert.ok(error instanceof ClientError);
+ * assert.equal(error.reason, "CONNECT_REFUSED");
+ * assert.equal(error.sent, "no");
+ * ```
+ */
+export class ClientError extends Error {
+  /** Always `"ClientError"`. */
+  override readonly name: string = "ClientError";
+  /** The kind of failure, for programs to branch on. */
+  declare readonly reason: ClientErrorReason;
+  /** Whether a broker may have received the request. After `"no"` it is always safe to resend. */
+  readonly sent: "no" | "maybe" = "no";
+  /** For a broker client, what the connection was doing, such as `"tcp"` or `"sasl"`. */
+  declare readonly phase?: ConnectionPhase | undefined;
+  /** A more specific code from the runtime or this library, such as `ECONNREFUSED`. */
+  declare readonly code?: string | undefined;
+  /** The broker's address as it was configured or advertised. */
+  declare readonly advertised?: Endpoint | undefined;
+  /** The address that the client tried to connect to, after redirect rules. */
+  declare readonly dialled?: Endpoint | undefined;
+  /** The last connection failure, if that is not the `reason` itself. */
+  declare readonly lastFailure?: RequestFailureReason | undefined;
+  /** For a cluster client, the route of the call. */
+  declare readonly route?: Route | undefined;
+  /** For a cluster client, the node that the request was last sent to or meant for. */
+  declare readonly nodeId?: number | undefined;
+  /** The Kafka error code that explains the failure: of a response, a lookup or the login. */
+  declare readonly errorCode?: number | undefined;
+  /** For a producer or a consumer, the topic that the failure concerns. */
+  declare readonly topic?: string | undefined;
+  /** The partition of that topic. */
+  declare readonly partition?: number | undefined;
+  /** The offset in that partition. */
+  declare readonly offset?: bigint | undefined;
+  /** For `throwOnError` and `callWithRetries`, every error in the response. */
+  declare readonly errors?: readonly ResponseError[] | undefined;
+
+  /** Creates the error. `details` sets its properties, and `sent` defaults to `"no"`. */
+  constructor(
+    message: string,
+    details:
+      & Pick<ClientError, "reason">
+      & Partial<Omit<ClientError, "name" | "message" | "stack">>,
+  ) {
+    const { cause, ...properties } = details;
+    super(escapeControls(message), cause === undefined ? {} : { cause });
+    for (const [name, value] of Object.entries(properties)) {
+      if (value !== undefined) Object.assign(this, { [name]: value });
+    }
+  }
+}

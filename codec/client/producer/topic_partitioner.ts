@@ -1,0 +1,103 @@
+import { isBytes } from "../../protocol/wire/mod.ts";
+import type { Random } from "../machine/random.ts";
+import { partitionForKey } from "./partitioner.ts";
+import { SMALL_BATCH_SIZE } from "./batch_size.ts";
+import type { ProducerSettings } from "./options.ts";
+import type { PartitionQueue } from "./partition_queue.ts";
+import { createRecordError, type OutgoingRecord } from "./record.ts";
+
+/** Records without a key avoid a partition whose oldest batch has been due for this long. */
+const STALLED_MS = 1_000;
+/** The bytes that a record takes in a batch besides its key, value and headers, at least. */
+const MIN_RECORD_SIZE = 7;
+
+/**
+ * Chooses the partitions of one topic's records. A key decides alone, whatever the state of its
+ * partition. Other records stick to one partition for `batchSize` bytes, and then move to a random
+ * one, preferring those with short queues (KIP-794).
+ */
+export class TopicPartitioner {
+  readonly #settings: ProducerSettings;
+  readonly #random: Random;
+  #sticky: PartitionQueue | undefined;
+  #stickyBytes = 0;
+
+  constructor(settings: ProducerSettings, random: Random) {
+    this.#settings = settings;
+    this.#random = random;
+  }
+
+  /** @throws {ClientError} If the partition does not exist, or the `partitioner` option throws. */
+  choose(record: OutgoingRecord, queues: readonly PartitionQueue[], nowMs: number): PartitionQueue {
+    const choice = record.partition ?? this.#callPartitioner(record, queues.length);
+    if (choice !== null && !Array.isArray(choice)) return getQueue(queues, choice, record);
+
+    let sticky = this.#sticky;
+    const maxBytes = this.#settings.batchSize ?? SMALL_BATCH_SIZE;
+    const canStay = sticky && sticky === queues[sticky.partition] &&
+      this.#stickyBytes < maxBytes && this.#isAvailable(sticky, nowMs) &&
+      (choice === null || choice.includes(sticky.partition));
+    if (!sticky || !canStay) {
+      if (choice?.length === 0) {
+        throw createRecordError(record, "the partitioner returned no partition");
+      }
+      const candidates = choice?.map((partition) => getQueue(queues, partition, record));
+      sticky = this.#sticky = this.#draw(candidates ?? queues, nowMs);
+      this.#stickyBytes = 0;
+    }
+    this.#stickyBytes += (record.value?.length ?? 0) + MIN_RECORD_SIZE;
+    return sticky;
+  }
+
+  /** Returns a partition, a list of them, or `null` for any. */
+  #callPartitioner(record: OutgoingRecord, count: number): number | readonly number[] | null {
+    const { partitioner } = this.#settings;
+    const { topic, key, value } = record;
+    if (!partitioner) return key && partitionForKey(key, count);
+    let choice: number | readonly number[];
+    try {
+      choice = partitioner({ topic, key, value }, count) ?? NaN;
+    } catch (error) {
+      throw createRecordError(
+        record,
+        "the partitioner threw the cause of this error",
+        undefined,
+        error,
+      );
+    }
+    // Copying them would fail half-way, and damage the batch of other records.
+    if ((key && !isBytes(key)) || (value && !isBytes(value))) {
+      throw createRecordError(record, "the partitioner has transferred the key or the value");
+    }
+    return choice;
+  }
+
+  #isAvailable({ leaderId, batches }: PartitionQueue, nowMs: number): boolean {
+    const dueMs = (batches[0]?.createdMs ?? nowMs) + (this.#settings.lingerMs ?? 0);
+    return leaderId >= 0 && nowMs < dueMs + STALLED_MS;
+  }
+
+  #draw(queues: readonly PartitionQueue[], nowMs: number): PartitionQueue {
+    const candidates = [
+      queues.filter((queue) => this.#isAvailable(queue, nowMs)),
+      queues.filter(({ leaderId }) => leaderId >= 0),
+      queues,
+    ].find(({ length }) => length > 0)!;
+    const longest = candidates.reduce((max, { batches }) => Math.max(max, batches.length), 0);
+    const weigh = ({ batches }: PartitionQueue) => longest + 1 - batches.length;
+    let rest = this.#random.draw() * candidates.reduce((sum, queue) => sum + weigh(queue), 0);
+    return candidates.find((queue) => (rest -= weigh(queue)) < 0)!;
+  }
+}
+
+function getQueue(
+  queues: readonly PartitionQueue[],
+  partition: unknown,
+  record: OutgoingRecord,
+): PartitionQueue {
+  const queue = Number.isInteger(partition) && queues[partition as number];
+  if (queue) return queue;
+  const found = typeof partition === "number" ? partition : `a value of type ${typeof partition}`;
+  const origin = record.partition === undefined ? `the partitioner returned ${found}, but ` : "";
+  throw createRecordError(record, `${origin}the partitions are 0 to ${queues.length - 1}`);
+}

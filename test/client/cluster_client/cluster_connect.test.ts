@@ -1,0 +1,201 @@
+import { describe, expect, it } from "vitest";
+import type { ClusterClientOptions } from "../../../codec/client/cluster_client/cluster_client.ts";
+import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
+import type { FakeNodeOptions } from "../../../codec/testing/mod.ts";
+import { ClusterWorld, expectNothingLeft, getRejection, SERVERS, track } from "./kit.ts";
+
+const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
+
+/** Returns a cluster in which the given nodes have a permanent fault. */
+function faulty(kind: "refuse" | "blackHole" | "hangUp", ...nodeIds: number[]): ClusterWorld {
+  const world = new ClusterWorld();
+  for (const id of nodeIds) world.broker(id).injectFault({ kind, times: Infinity });
+  return world;
+}
+
+describe("connectCluster", () => {
+  it("loads the nodes and the topics of its option from one bootstrap server", async () => {
+    for (
+      const [options, topics] of [[{}, []], [{ topics: ["orders"] }, ["orders"]], [
+        { topics: null },
+        ["orders"],
+      ]] as const
+    ) {
+      const world = await new ClusterWorld().begin(options);
+      expect(world.client.view()).toMatchObject({
+        clusterId: world.cluster.clusterId,
+        generation: 1,
+        topics,
+      });
+      expect([world.client.view().nodes.length, world.dialled.length]).toEqual([3, 1]);
+      await world.end();
+    }
+  });
+
+  for (
+    const [fault, delayMs] of [
+      [{ kind: "refuse" }, 0],
+      [{ kind: "blackHole" }, 2_000],
+      [{ kind: "silence", api: "Metadata" }, 3_000],
+    ] as const
+  ) {
+    it(`tries the next bootstrap server ${delayMs} ms after a "${fault.kind}" fault, and each only once`, async () => {
+      let allFailures = 0;
+      for (const seed of [1, 2, 3, 4]) {
+        const world = new ClusterWorld();
+        for (const id of [1, 3]) world.broker(id).injectFault(fault);
+        await world.begin({
+          seed,
+          connectTimeoutMs: 2_000,
+          requestTimeoutMs: 3_000,
+          retryBackoffMaxMs: 100,
+        });
+        const failures = world.dialled.length - 1;
+        allFailures += failures;
+        expect(world.clock.nowMs()).toBeGreaterThanOrEqual(delayMs * failures);
+        expect(world.clock.nowMs()).toBeLessThanOrEqual((delayMs + 120) * failures);
+        expect(new Set(world.dialled).size).toBe(failures + 1);
+        await world.end();
+      }
+      expect(allFailures).toBeGreaterThan(0);
+    });
+  }
+});
+
+describe("connectCluster when the bootstrap servers fail", () => {
+  it("rejects with the failure of each server", async () => {
+    const world = faulty("refuse", 1, 3);
+    world.broker(2).injectFault({ kind: "blackHole" });
+    const connecting = world.connecting({ connectTimeoutMs: 2_000 });
+    const details = await world.failure(connecting);
+    const [host, port] = world.dialled.at(-1)!.split(":");
+    const last = { host, port: Number(port) };
+    expect(details).toEqual({
+      reason: "ALL_NODES_DOWN",
+      sent: "no",
+      ...(host === "b2"
+        ? { lastFailure: "CONNECT_TIMEOUT" }
+        : { lastFailure: "CONNECT_REFUSED", code: "ECONNREFUSED" }),
+      advertised: last,
+      dialled: last,
+    });
+    const message = String(await getRejection(connecting));
+    for (const address of SERVERS.split(", ")) expect(message).toContain(address);
+    expectNothingLeft(world);
+  });
+
+  it("lists at most ten servers in the error", async () => {
+    const bootstrapServers = Array.from({ length: 30 }, (_, i) => `h${i}:9092`);
+    const world = new ClusterWorld();
+    const message = String(await getRejection(world.run(world.connecting({ bootstrapServers }))));
+    expect(new Set(message.match(/h\d+:9092/g)).size).toBe(10);
+    expect(message).toContain("and 20 more");
+    expectNothingLeft(world);
+  });
+
+  it("keeps trying with retryConnect", async () => {
+    const world = new ClusterWorld();
+    const repaired = world.brokers.map((broker) =>
+      broker.injectFault({ kind: "refuse", times: Infinity })
+    );
+    const connecting = track(world.connecting({ retryConnect: true }));
+    await world.clock.advance(20_000);
+    expect(connecting.state).toBe("pending");
+    expect(world.dialled.length).toBeGreaterThan(20);
+    expect(world.dialled.length).toBeLessThan(3 * 60); // reconnect.backoff.max.ms is 1000
+    for (const repair of repaired) repair();
+    await world.clock.advance(1_500);
+    expect(connecting.state).toBe("resolved");
+    await world.run(connecting.value!.close());
+    expectNothingLeft(world);
+  });
+
+  it("rejects after defaultApiTimeoutMs, with or without retryConnect", async () => {
+    for (const retryConnect of [true, false]) {
+      const world = new ClusterWorld();
+      for (const broker of world.brokers) {
+        broker.injectFault({ kind: "silence", api: "Metadata", times: Infinity });
+      }
+      const failure = await world.failure(
+        world.connecting({ defaultApiTimeoutMs: 12_345, retryConnect }),
+      );
+      expect(world.clock.nowMs()).toBeCloseTo(12_345, -2);
+      expect(failure).toEqual({
+        reason: "CALL_TIMEOUT",
+        sent: "no",
+      });
+      expectNothingLeft(world);
+    }
+  });
+
+  it("lists the servers' failures after a timeout too", async () => {
+    const world = faulty("refuse", 1, 2, 3);
+    const message = String(
+      await getRejection(world.run(
+        world.connecting({ retryConnect: true, defaultApiTimeoutMs: 500 }),
+      )),
+    );
+    expect(message).toContain("no response within 500 ms");
+    expect(new Set(message.match(/b\d:909\d/g)).size).toBe(3);
+    expectNothingLeft(world);
+  });
+});
+
+describe("connectCluster with SASL", () => {
+  const SASL = { tls: false } as const;
+
+  function withSasl(...nodes: FakeNodeOptions[]): ClusterWorld {
+    return new ClusterWorld({ sasl: { users: { alice: "secret" } } }, nodes);
+  }
+
+  function plain(password: string): Partial<ClusterClientOptions> {
+    return { ...SASL, sasl: { mechanism: "PLAIN", username: "alice", password } };
+  }
+
+  it("rejects if every server rejects the credentials, even with retryConnect", async () => {
+    for (const retryConnect of [false, true]) {
+      const world = withSasl({}, {}, {});
+      const failure = await world.failure(world.connecting({ ...plain("wrong"), retryConnect }));
+      expect(world.clock.nowMs()).toBeLessThan(2_000);
+      expect(failure).toMatchObject({ reason: "AUTH_FAILED", errorCode: 58 });
+      expect(JSON.stringify(failure)).not.toMatch(/wrong|secret/);
+      expect(world.dialled.length).toBe(3);
+      expectNothingLeft(world);
+    }
+  });
+
+  it("keeps retrying while one server has a retriable failure", async () => {
+    const world = withSasl({}, {}, { sasl: { users: { alice: "wrong" } } });
+    const repair = world.broker(3).injectFault({ kind: "refuse", times: Infinity });
+    const connecting = track(world.connecting({ ...plain("wrong"), retryConnect: true }));
+    await world.clock.advance(5_000);
+    expect(connecting.state).toBe("pending");
+    repair();
+    await world.clock.advance(2_000);
+    expect(connecting.state).toBe("resolved");
+    await world.run(connecting.value!.close());
+    expectNothingLeft(world);
+  });
+
+  it("starts a separate exchange of one authenticator for each connection", async () => {
+    const token = new Uint8Array(1);
+    const twoRounds = () => {
+      let round = 0;
+      return () => round++ === 0 ? { token } : { principal: "alice", token };
+    };
+    const world = new ClusterWorld({ sasl: { mechanisms: { TWO: twoRounds } } });
+    const exchanges: { rounds: number }[] = [];
+    const start = () => {
+      const state = { rounds: 0 };
+      exchanges.push(state);
+      return { respond: () => Promise.resolve({ token, done: ++state.rounds === 3 }) };
+    };
+    const { client } = await world.begin({ ...SASL, sasl: { mechanism: "TWO", start } });
+    const calls = [1, 2, 3].map((node) =>
+      client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node } })
+    );
+    await world.run(Promise.all(calls));
+    expect(exchanges).toEqual(world.dialled.map(() => ({ rounds: 3 })));
+    await world.end();
+  });
+});

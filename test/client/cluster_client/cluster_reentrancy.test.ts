@@ -1,0 +1,116 @@
+import { describe, expect, it } from "vitest";
+import type { ClusterClient } from "../../../codec/client/cluster_client/cluster_client.ts";
+import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
+import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
+import type { Api } from "../../../codec/protocol/wire/mod.ts";
+import { ClusterWorld, getRejection, track } from "./kit.ts";
+
+const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
+const REENTRANCY_ERROR =
+  "Error: Cannot use a client from inside its own encoder, decoder or redirector. Defer the call with queueMicrotask().";
+
+const METHODS: Record<string, (client: ClusterClient) => unknown> = {
+  call: (client) => client.call(Metadata, { topics: [] }),
+  refreshMetadata: (client) => client.refreshMetadata(),
+  useTopics: (client) => client.useTopics(null),
+  setRedirector: (client) => client.setRedirector(() => null),
+  close: (client) => client.close(),
+};
+
+/** Returns the result or the error as text. */
+async function settle(act: () => unknown): Promise<string> {
+  try {
+    return `${await act()}`;
+  } catch (error) {
+    return `${error}`;
+  }
+}
+
+/** Returns an API that runs hooks before it encodes and decodes. */
+function withHooks(
+  before: { encoding?(): void; decoding?(): void },
+): Api<typeof DESCRIBE_CLUSTER, unknown> {
+  return {
+    ...DescribeCluster,
+    encodeRequest(message, version) {
+      before.encoding?.();
+      return DescribeCluster.encodeRequest(message, version);
+    },
+    decodeResponse(body, version) {
+      before.decoding?.();
+      return DescribeCluster.decodeResponse(body, version);
+    },
+  };
+}
+
+for (const [method, act] of Object.entries(METHODS)) {
+  describe(`an encoder, decoder or redirector that calls ClusterClient.${method}`, () => {
+    it("gets an error and leaves the client working", async () => {
+      const world = new ClusterWorld();
+      const outcomes: Promise<string>[] = [];
+      const reenter = () => void outcomes.push(settle(() => act(world.client)));
+      let isOn = false;
+      await world.begin({
+        redirector: () => {
+          if (isOn) reenter();
+          return null;
+        },
+      });
+      isOn = true;
+      const api = withHooks({ encoding: reenter, decoding: reenter });
+      await world.run(world.client.call(api, DESCRIBE_CLUSTER, { route: { node: 2 } }));
+      await world.run(world.client.call(api, DESCRIBE_CLUSTER, { route: { node: 3 } }));
+      expect(outcomes.length).toBeGreaterThanOrEqual(5);
+      expect(new Set(await Promise.all(outcomes))).toEqual(new Set([REENTRANCY_ERROR]));
+      isOn = false;
+      await world.run(world.client.call(Metadata, { topics: [] }));
+      await world.end();
+    });
+  });
+}
+
+describe("a custom encoder on a ClusterClient", () => {
+  it("fails only its own call if it throws", async () => {
+    const world = await new ClusterWorld().begin();
+    const { client } = world;
+    const api = withHooks({ encoding: () => client.useTopics(null) });
+    const route = { node: 2 };
+    const [own, other] = await Promise.all([
+      getRejection(world.run(client.call(api, DESCRIBE_CLUSTER, { route }))),
+      world.run(client.call(Metadata, { topics: [] }, { route })),
+    ]);
+    expect(`${own}`).toBe(REENTRANCY_ERROR);
+    expect(other.brokers.length).toBe(3);
+    await world.end();
+  });
+
+  it("can abort its call before the request is sent", async () => {
+    const world = await new ClusterWorld().begin();
+    const controller = new AbortController();
+    const { signal } = controller;
+    const api = withHooks({ encoding: () => controller.abort(new Error("enough")) });
+    const call = track(world.client.call(api, DESCRIBE_CLUSTER, { signal }));
+    await world.clock.advance(0);
+    expect(call.error).toMatchObject({ reason: "ABORTED", sent: "no" });
+    expect([1, 2, 3].flatMap((id) => world.requests(id))).not.toContain("DescribeCluster");
+    await world.end();
+  });
+
+  it("runs once for a request that is retried with the same version", async () => {
+    const world = await new ClusterWorld().begin();
+    world.broker(2).injectFault({ kind: "close", api: "DescribeCluster" });
+    const versions: number[] = [];
+    const api: Api<typeof DESCRIBE_CLUSTER, unknown> = {
+      ...DescribeCluster,
+      encodeRequest(message, version) {
+        versions.push(version);
+        return DescribeCluster.encodeRequest(message, version);
+      },
+    };
+    await world.run(
+      world.client.call(api, DESCRIBE_CLUSTER, { route: { node: 2 }, idempotent: true }),
+    );
+    expect(versions).toEqual([2]);
+    await world.end();
+  });
+});

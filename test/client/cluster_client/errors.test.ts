@@ -1,0 +1,68 @@
+import { describe, expect, it } from "vitest";
+import { ClientError } from "../../../codec/client/errors/client_error.ts";
+import { type Failure, rejectOperation } from "../../../codec/client/errors/advice.ts";
+import { Operation } from "../../../codec/client/cluster_client/operation.ts";
+import { connected, connecting, Echo, flush, getRejection } from "./kit.ts";
+
+async function getMessage(failure: Failure): Promise<string> {
+  const operation = new Operation(0, "connect");
+  rejectOperation(operation, failure);
+  return (await getRejection(operation.promise) as Error).message;
+}
+
+describe("ClientError", () => {
+  it("has only the properties that are known", () => {
+    const error = new ClientError("Closed.", { reason: "CLOSED", nodeId: undefined });
+    expect({ ...error }).toEqual({ name: "ClientError", reason: "CLOSED", sent: "no" });
+    expect(["nodeId" in error, "cause" in error]).toEqual([false, false]);
+  });
+
+  it("states the operation, the reason, the address and a remedy for a failed connect", async () => {
+    const attempt = await connecting({ dialer: () => Promise.reject({ code: "ECONNREFUSED" }) });
+    const { message } = attempt.connecting.error as Error;
+    expect(message).toMatch(/^Cannot connect \(CONNECT_REFUSED\): .*b1\.internal:9092/);
+    expect(message).toMatch(/\. Check that the broker is running and listens on this address\.$/);
+  });
+
+  it("states whether the request of a failed call was sent", async () => {
+    const { client, clock } = await connected({ maxInFlightRequestsPerConnection: 1 });
+    const errors = ["a", "b"].map((text) =>
+      getRejection(client.call(Echo, text, { timeoutMs: 100 }))
+    );
+    await clock.advance(100);
+    expect((await Promise.all(errors)).map(String)).toEqual(
+      ["The broker may have received the request.", "The request was not sent."].map((sent) =>
+        "ClientError: Cannot call Echo (CALL_TIMEOUT): broker b1.internal:9092: " +
+        `no response within 100 ms. ${sent} Check the broker, or increase the timeout.`
+      ),
+    );
+    await client.close();
+  });
+
+  it("includes the last connection failure when a queued call times out", async () => {
+    const { client, network, clock } = await connected();
+    network.socket.close("ECONNRESET");
+    await flush();
+    const error = getRejection(client.call(Echo, "a", { timeoutMs: 10 }));
+    await clock.advance(10);
+    expect(String(await error)).toMatch(/within 10 ms\. Last connection failure: .*b1\.internal/);
+    await client.close();
+  });
+
+  for (
+    const [failure, advice] of [
+      [{ reason: "CALL_TIMEOUT", lastFailure: "AUTH_FAILED" }, " Check the credentials."],
+      [{ reason: "ABORTED", lastFailure: "AUTH_FAILED" }, ""],
+      [{ reason: "CALL_TIMEOUT", errorCode: 5 }, " Check the state of the cluster."],
+      [{ reason: "ERROR_RESPONSE", errorCode: 29 }, " Check the ACLs"],
+      [{ reason: "ALL_NODES_DOWN", lastFailure: "PEER_CLOSED" }, " Check that the port is a Kafka"],
+      [{ reason: "CALL_TIMEOUT", route: { pod: "p" } }, " Check the name of the pod"],
+    ] as const
+  ) {
+    it(`suggests the remedy for the cause of ${JSON.stringify(failure)}`, async () => {
+      const message = await getMessage({ ...failure, why: "failed." });
+      expect(message).toContain(`Cannot connect (${failure.reason}): failed.${advice}`);
+      expect(message.endsWith("failed.")).toBe(advice === "");
+    });
+  }
+});

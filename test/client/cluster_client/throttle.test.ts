@@ -1,0 +1,115 @@
+import { describe, expect, it } from "vitest";
+import type { ConnectionEvent } from "../../../codec/client/connection/mod.ts";
+import type { BrokerOptions } from "../../../codec/client/cluster_client/broker_client.ts";
+import type { Api } from "../../../codec/protocol/wire/mod.ts";
+import { collect, connected, Echo, end, flush, track } from "./kit.ts";
+
+/** An API whose response text is its throttle time, from version 3. */
+const Throttled: Api<string, { text: string; throttleTimeMs: number }> = {
+  ...Echo,
+  name: "Throttled",
+  throttlesFrom: 3,
+  decodeResponse: (body, version) => {
+    const text = Echo.decodeResponse(body, version);
+    return { text, throttleTimeMs: Number(text) };
+  },
+};
+
+function throttled(events: readonly ConnectionEvent[]): unknown[] {
+  return events.filter(({ type }) => type === "throttled");
+}
+
+describe("a throttled BrokerClient (KIP-219)", () => {
+  const options: Partial<BrokerOptions> = { maxInFlightRequestsPerConnection: 3 };
+
+  it("delays requests and then sends them in order", async () => {
+    const world = await connected(options);
+    const { client, clock } = world;
+    const { socket } = world.network;
+    const events = collect(client);
+    const first = track(client.call(Throttled, "250"));
+    await flush();
+    socket.release(1);
+    await flush();
+    expect(first.value).toEqual({ text: "250", throttleTimeMs: 250 });
+    expect(throttled(events)).toEqual([
+      { type: "throttled", seq: expect.any(Number), untilMs: clock.nowMs() + 250 },
+    ]);
+    const calls = ["a", "b"].map((text) => track(client.call(Echo, text)));
+    await clock.advance(249);
+    expect(socket.bodies).toEqual(["250"]);
+    await clock.advance(1); // Exactly when the throttle ends (tulios/kafkajs #1532)
+    expect(socket.bodies).toEqual(["250", "a", "b"]);
+    socket.release(1);
+    socket.release(1);
+    await flush();
+    expect(calls.map(({ value }) => value)).toEqual(["a", "b"]);
+    await end(world);
+  });
+
+  it("extends the request timeout by the throttle time, but not a call's timeoutMs", async () => {
+    const { client, clock, network } = await connected({ ...options, requestTimeoutMs: 1000 });
+    const first = client.call(Throttled, "5000");
+    const inFlight = track(client.call(Echo, "in flight"));
+    await flush();
+    network.socket.release(1);
+    await first;
+    const waiting = track(client.call(Echo, "waiting", { timeoutMs: 1000 }));
+    await clock.advance(999);
+    expect([inFlight.state, waiting.state]).toEqual(["pending", "pending"]);
+    await clock.advance(1);
+    expect([inFlight.state, waiting.state]).toEqual(["pending", "rejected"]);
+    await clock.advance(4999);
+    expect(inFlight.state).toBe("pending"); // KAFKA-16083
+    network.socket.release(1);
+    await flush();
+    expect(inFlight.value).toBe("in flight");
+    await client.close();
+  });
+
+  it("ignores throttle times that are invalid or come from older versions", async () => {
+    const { client, network, clock } = await connected(options);
+    const events = collect(client);
+    const cases = [["100", 2], ["0", 4], ["-5", 4], ["NaN", 4], ["Infinity", 4]] as const;
+    for (const [text, version] of cases) {
+      const call = client.call(Throttled, text, { version });
+      await flush();
+      network.socket.release(1);
+      expect((await call).text).toBe(text);
+    }
+    await clock.advance(0);
+    expect(events.map(({ type }) => type)).toEqual(cases.map(() => "response"));
+    await client.close();
+  });
+
+  it("honours the throttle time in the response to an aborted call", async () => {
+    const { client, network } = await connected(options);
+    const events = collect(client);
+    const controller = new AbortController();
+    const call = track(client.call(Throttled, "77", { signal: controller.signal }));
+    await flush();
+    controller.abort();
+    network.socket.release(1);
+    await flush();
+    expect(call.state).toBe("rejected");
+    expect(throttled(events).length).toBe(1);
+    await client.close();
+  });
+
+  it("stays throttled across a reconnect", async () => {
+    const { client, network, clock } = await connected(options);
+    const call = client.call(Throttled, "1000");
+    await flush();
+    network.socket.release(1);
+    await call;
+    network.socket.close();
+    const next = track(client.call(Echo, "next"));
+    await clock.advance(999);
+    expect(network.sockets.length).toBe(2);
+    expect(network.socket.bodies).toEqual([]);
+    await clock.advance(1);
+    expect(network.socket.bodies).toEqual(["next"]);
+    expect(next.state).toBe("pending");
+    await client.close();
+  });
+});
