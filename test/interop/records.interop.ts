@@ -101,22 +101,6 @@ describe("kafka-dump-log", () => {
         .toEqual(records.map(({ value }) => value && new TextDecoder().decode(value)));
     });
   }
-
-  for (const magic of [0, 1] as const) {
-    for (const codec of ["none", "gzip", "snappy", "lz4"] as const) {
-      it(`reads magic ${magic} message sets from encodeBatch with compression ${codec}`, async () => {
-        const records = createRecords(codec).map(({ headers: _, ...record }) => ({
-          ...record,
-          timestamp: magic === 0 ? -1n : record.timestamp,
-        }));
-        const segment = await encodeBatch({ magic, codec, records });
-        const { batchLines, recordLines } = await dumpLog(`v${magic}-${codec}`, segment);
-        expect(new Set(getColumn(batchLines, "isvalid"))).toEqual(new Set(["true"]));
-        expect(new Set(getColumn(batchLines, "magic"))).toEqual(new Set([`${magic}`]));
-        expect(getColumn(recordLines, "offset")).toEqual(range(0n, 50).map(String));
-      });
-    }
-  }
 });
 
 describe("a real broker", () => {

@@ -16,6 +16,7 @@ import {
 import { FakeBroker, FakeCluster, memoryDial } from "../../codec/testing/mod.ts";
 import { PartitionLog } from "../../codec/testing/partition_log.ts";
 import { toHex } from "../support/hex.ts";
+import { encodeLegacyMessage } from "../support/legacy_message.ts";
 import { Random } from "../support/random.ts";
 import { call, send } from "./requests.ts";
 
@@ -141,12 +142,8 @@ describe("FakeBroker Produce", () => {
     ["empty records", new Uint8Array(0), 87],
     ["two batches", Uint8Array.of(...createBatch(["a"]), ...createBatch(["b"])), 87],
     ["a truncated batch", createBatch(["a"]).slice(0, -1), 87],
-    ["a batch of magic 1", createBatch(["a"], { magic: 1 }), 87],
-    [
-      "a batch of magic 0",
-      encodePlainBatch({ magic: 0, records: [{ timestamp: -1n, value: text("a") }] }),
-      87,
-    ],
+    ["a batch of magic 1", encodeLegacyMessage(1, text("a")), 87],
+    ["a batch of magic 0", encodeLegacyMessage(0, text("a")), 87],
     [
       "a batch with a CRC mismatch",
       createBatch(["a"]).map((byte, i) => i === 60 ? byte ^ 1 : byte),

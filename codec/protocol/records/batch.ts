@@ -114,7 +114,7 @@ export interface LogRecord {
 
 /** A record to encode. A decoded {@linkcode LogRecord} is accepted too. */
 export interface RecordInit {
-  /** The timestamp in epoch milliseconds, or -1 for no timestamp. Magic 0 requires -1. */
+  /** The timestamp in epoch milliseconds, or -1 for no timestamp. */
   readonly timestamp: bigint;
   /** With `"logAppend"`, the timestamp to store in the record. Defaults to `timestamp`. */
   readonly createTimestamp?: bigint;
@@ -122,7 +122,7 @@ export interface RecordInit {
   readonly key?: Uint8Array | null;
   /** The record value. Defaults to `null`, a tombstone. */
   readonly value?: Uint8Array | null;
-  /** The headers, which require magic 2. Empty by default. */
+  /** The headers. Empty by default. */
   readonly headers?: readonly RecordHeader[];
   /** Must increase from record to record. Defaults to the previous offset + 1, or `baseOffset`. */
   readonly offset?: bigint;
@@ -130,8 +130,6 @@ export interface RecordInit {
 
 /** A batch to encode. To encode a decoded batch again, pass `{ ...batch, records }`. */
 export interface BatchInit {
-  /** The message format version. Defaults to 2. Versions 0 and 1 produce a legacy message set. */
-  readonly magic?: 0 | 1 | 2;
   /** The offset of the first record. Defaults to 0; the broker assigns the real offsets. */
   readonly baseOffset?: bigint;
   /** Defaults to the offset of the last record. It is higher if compaction removed records. */
@@ -140,7 +138,7 @@ export interface BatchInit {
   readonly partitionLeaderEpoch?: number;
   /** The compression type. Defaults to `"none"`. */
   readonly codec?: Codec | "none";
-  /** Defaults to `"create"`, or to `"none"` for magic 0. */
+  /** Defaults to `"create"`. `"none"`, which only magic 0 has, is rejected. */
   readonly timestampType?: Batch["timestampType"];
   /** Whether the batch is part of a transaction. Defaults to `false`. */
   readonly isTransactional?: boolean;
@@ -158,6 +156,6 @@ export interface BatchInit {
   readonly producerEpoch?: number;
   /** The sequence number of the first record. Defaults to -1. */
   readonly baseSequence?: number;
-  /** The records. A magic 2 batch may be empty. */
+  /** The records. A batch may be empty. */
   readonly records: readonly RecordInit[];
 }

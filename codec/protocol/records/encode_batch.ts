@@ -1,5 +1,5 @@
 import { validateOptions } from "../options/validate.ts";
-import { type Bytes, EncodeError, isBytes, runEncode, type Writer } from "../wire/mod.ts";
+import { type Bytes, EncodeError, isBytes, runEncode } from "../wire/mod.ts";
 import { byteCount } from "../wire/writer.ts";
 import type { BatchInit, Codec, Compress } from "./batch.ts";
 import { compressGzip } from "./compression/gzip.ts";
@@ -8,8 +8,7 @@ import { findNativeCompressor, ZSTD_RUNTIMES } from "./compression/native.ts";
 import { compressSnappy } from "./compression/snappy.ts";
 import { V2_HEADER_SIZE } from "./layout.ts";
 import { codecFunctions } from "./options.ts";
-import { fieldError, finishBatch, writeBatch } from "./write_batch.ts";
-import { finishWrapper, writeEmptyWrapper, writeMessageSet } from "./write_legacy.ts";
+import { finishBatch, writeBatch } from "./write_batch.ts";
 
 const BUILT_IN: { readonly [codec in Codec]?: Compress } = {
   gzip: compressGzip,
@@ -18,9 +17,9 @@ const BUILT_IN: { readonly [codec in Codec]?: Compress } = {
 };
 
 /**
- * Encodes a record batch or, for magic 0 and 1, a legacy message set.
+ * Encodes a record batch of magic 2.
  *
- * @throws {EncodeError} If a value is invalid for the magic, or the codec has no compressor.
+ * @throws {EncodeError} If a value is invalid, or the codec has no compressor.
  * @throws {OptionsError} If an option is unknown or invalid.
  * @throws {TypeError} If a compressor does not return a `Uint8Array`.
  * @example
@@ -39,8 +38,8 @@ export async function encodeBatch(init: BatchInit, options?: {
 }): Promise<Bytes> {
   if (options !== undefined) validateOptions(options, { compressors: codecFunctions });
   const plain = encodeUncompressed(init);
-  const { codec = "none", magic = 2, records } = init;
-  if (codec === "none" || magic === 2 && records.length === 0) return finish(plain, init);
+  const { codec = "none", records } = init;
+  if (codec === "none" || records.length === 0) return finishBatch(plain);
 
   const compress = findCompressor(codec, options?.compressors);
   if (compress === undefined) {
@@ -50,12 +49,9 @@ export async function encodeBatch(init: BatchInit, options?: {
   }
   // The header is taken first. While the compressor runs, the caller may change `init`, and the
   // compressor may transfer the buffer of `plain` to a worker.
-  const header = magic === 2
-    ? plain.slice(0, V2_HEADER_SIZE)
-    : encode(init, (w) => writeEmptyWrapper(w, init, magic));
-  const payload = magic === 2 ? plain.subarray(V2_HEADER_SIZE) : plain;
-  const batch = await appendCompressed(header, payload, codec, compress);
-  return magic === 2 ? finishBatch(batch) : finishWrapper(batch, header.length);
+  const header = plain.slice(0, V2_HEADER_SIZE);
+  const payload = plain.subarray(V2_HEADER_SIZE);
+  return finishBatch(await appendCompressed(header, payload, codec, compress));
 }
 
 /** Returns the caller's compressor for a codec, or else the runtime's, or else the built-in one. */
@@ -87,11 +83,11 @@ export async function appendCompressed(
  * Encodes an uncompressed batch. Unlike {@linkcode encodeBatch}, it is synchronous and does not add
  * the compression codecs to a bundle.
  *
- * @throws {EncodeError} If a value is invalid for the magic, or `codec` is not `"none"`.
+ * @throws {EncodeError} If a value is invalid, or `codec` is not `"none"`.
  */
 export function encodePlainBatch(init: BatchInit): Bytes {
   const plain = encodeUncompressed(init);
-  if ((init.codec ?? "none") === "none") return finish(plain, init);
+  if ((init.codec ?? "none") === "none") return finishBatch(plain);
   throw new EncodeError(
     "Batch",
     ["codec"],
@@ -99,22 +95,7 @@ export function encodePlainBatch(init: BatchInit): Bytes {
   );
 }
 
-/** Encodes the batch as it is before compression, or the message set that goes into a wrapper. */
+/** Encodes the batch as it is before compression, without its length and checksum. */
 function encodeUncompressed(init: BatchInit): Bytes {
-  const magic = init?.magic ?? 2; // If `init` is not an object, the encoder reports it.
-  if (magic === 2) return encode(init, writeBatch);
-  return encode(init, (w) => {
-    w.at("magic");
-    if (magic !== 0 && magic !== 1) throw fieldError(w, "the magic must be 0, 1 or 2");
-    writeMessageSet(w, init, magic);
-  });
-}
-
-/** Adds the length and checksum of magic 2. The messages of a legacy set have theirs already. */
-function finish(plain: Bytes, init: BatchInit): Bytes {
-  return (init.magic ?? 2) === 2 ? finishBatch(plain) : plain;
-}
-
-function encode(init: BatchInit, write: (w: Writer, init: BatchInit) => void): Bytes {
-  return runEncode("Batch", 0, 0, write, init, 0);
+  return runEncode("Batch", 0, 0, writeBatch, init, 0);
 }

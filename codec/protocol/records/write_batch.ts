@@ -31,7 +31,7 @@ const MAX_DELTA = 2_147_483_647n;
 export function writeBatch(w: Writer, init: BatchInit): void {
   const { baseOffset = 0n, partitionLeaderEpoch = -1, deleteHorizonMs = null } = init;
   const { producerId = -1n, producerEpoch = -1, baseSequence = -1 } = init;
-  const resolved = resolveRecords(w, init, baseOffset);
+  const resolved = resolveRecords(w, init);
   const baseTimestamp = deleteHorizonMs ?? init.baseTimestamp ?? resolved[0]?.createTimestamp ??
     -1n;
   writeInt64(w, "baseOffset", baseOffset);
@@ -188,17 +188,11 @@ function putLength(w: Writer, start: number, width: number): void {
   w.position = end;
 }
 
-// The rest of this file is shared with the writer of legacy message sets.
-
 /** A record with its defaults applied. Each property of the caller's object is read only once. */
-export type ResolvedRecord = Required<RecordInit>;
+type ResolvedRecord = Required<RecordInit>;
 
-/** Validates the records of a batch and assigns their offsets, starting at `minOffset` or above. */
-export function resolveRecords(
-  w: Writer,
-  init: BatchInit,
-  minOffset: bigint,
-): readonly ResolvedRecord[] {
+/** Validates the records of a batch and assigns their offsets. */
+function resolveRecords(w: Writer, init: BatchInit): readonly ResolvedRecord[] {
   const { baseOffset = 0n, records } = init;
   checkInt64(w, "baseOffset", baseOffset);
   w.at("records");
@@ -207,7 +201,7 @@ export function resolveRecords(
   const resolved: ResolvedRecord[] = [];
   for (let i = 0; i < records.length; i++) {
     const entry = resolveRecord(w, i, records[i], next, init.timestampType === "logAppend");
-    if (entry.offset < (i === 0 ? minOffset : next)) {
+    if (entry.offset < next) {
       w.down(i);
       w.at("offset");
       throw fieldError(w, i === 0 ? "the offset is below baseOffset" : "offsets must increase");
@@ -236,12 +230,12 @@ function resolveRecord(
 }
 
 /** Returns an error for the writer's current field. */
-export function fieldError(w: Writer, problem: string): EncodeError {
+function fieldError(w: Writer, problem: string): EncodeError {
   return new EncodeError("Batch", [...w.path], problem);
 }
 
 /** Returns the length of `x`. Throws if it is a subclass that reports a different one. */
-export function checkLength(w: Writer, key: Key, x: Uint8Array): number {
+function checkLength(w: Writer, key: Key, x: Uint8Array): number {
   w.at(key);
   const { length } = x;
   if (length !== byteCount(x)) throw fieldError(w, "the Uint8Array misreports its length");
@@ -255,15 +249,15 @@ function checkInt64(w: Writer, key: Key, x: unknown): void {
 }
 
 /** Returns the attribute bits of the compression type. */
-export function encodeCodec(w: Writer, { codec = "none" }: BatchInit): number {
+function encodeCodec(w: Writer, { codec = "none" }: BatchInit): number {
   const id = CODECS.indexOf(codec);
   w.at("codec");
   if (id < 0) throw fieldError(w, 'the codec must be "none", "gzip", "snappy", "lz4" or "zstd"');
   return id;
 }
 
-/** Returns the attribute bit of the timestamp type, which exists since magic 1. */
-export function encodeTimestampType(w: Writer, { timestampType = "create" }: BatchInit): number {
+/** Returns the attribute bit of the timestamp type. */
+function encodeTimestampType(w: Writer, { timestampType = "create" }: BatchInit): number {
   w.at("timestampType");
   if (timestampType === "logAppend") return LOG_APPEND_TIME;
   if (timestampType === "create") return 0;
@@ -271,7 +265,7 @@ export function encodeTimestampType(w: Writer, { timestampType = "create" }: Bat
 }
 
 /** Returns `maxTimestamp` if it is set, or else the largest record timestamp, or -1. */
-export function getMaxTimestamp(
+function getMaxTimestamp(
   { maxTimestamp }: BatchInit,
   resolved: readonly ResolvedRecord[],
 ): bigint {

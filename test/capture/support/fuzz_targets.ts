@@ -30,6 +30,7 @@ import {
   timeAt,
 } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
+import { encodeLegacyMessage } from "../../support/legacy_message.ts";
 import type { Random } from "../../support/random.ts";
 import { Segments } from "../../support/segments.ts";
 import { mutateBytes, mutateText } from "./corruption.ts";
@@ -114,7 +115,7 @@ const topicRecord = encodeMetadataRecord(TopicRecordCodec, { name: "t", topicId:
 const logs: readonly Uint8Array[] = [
   concat(createBatch("a", "b"), createBatch("c")),
   encodePlainBatch({ records: [{ timestamp: 1n, value: topicRecord }] }),
-  concat(encodePlainBatch({ magic: 1, records: [{ timestamp: 1n, value: ascii("old") }] })),
+  encodeLegacyMessage(1, ascii("old")),
 ];
 
 const texts: readonly string[] = formatAsTexts(metadataRequest(3));

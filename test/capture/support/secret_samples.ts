@@ -34,6 +34,7 @@ import type { Registry } from "../../../codec/protocol/wire/mod.ts";
 import { leaks, SECRET } from "../../fuzz/hostile/secrets.ts";
 import { ascii, concat } from "../../support/capture_writer.ts";
 import { fromHex } from "../../support/hex.ts";
+import { encodeLegacyMessage } from "../../support/legacy_message.ts";
 import { getMessageVersion } from "../../support/plan.ts";
 import { createFullMessage, createMinimalMessage } from "../../support/values.ts";
 import { getClientApi, getCodec, getServerApi } from "../../support/vectors.ts";
@@ -227,15 +228,14 @@ function tokenSamples(secret: string): Sample[] {
 /** Returns Produce requests with compressed, control and legacy batches. */
 async function batchSamples(secret: string): Promise<Sample[]> {
   const records = [createSecretRecord(secret)];
-  const old = [{ timestamp: 1n, key: ascii(secret), value: ascii(secret) }];
   const batches = [
     ["gzip", await encodeBatch({ codec: "gzip", records })],
     ["snappy", await encodeBatch({ codec: "snappy", records })],
     ["lz4", await encodeBatch({ codec: "lz4", records })],
     ["zstd", await encodeBatch({ codec: "zstd", records }, { compressors: { zstd: (x) => x } })],
     ["control", encodePlainBatch({ isControl: true, records })],
-    ["magic 1", encodePlainBatch({ magic: 1, records: old })],
-    ["magic 0", encodePlainBatch({ magic: 0, records: [{ ...old[0]!, timestamp: -1n }] })],
+    ["magic 1", encodeLegacyMessage(1, ascii(secret), { key: ascii(secret) })],
+    ["magic 0", encodeLegacyMessage(0, ascii(secret), { key: ascii(secret) })],
   ] as const;
   return batches.map(([name, batch]) => ({
     name: `Produce, ${name}`,

@@ -7,6 +7,7 @@ import { ListOffsets } from "../../../codec/protocol/messages/list-offsets.ts";
 import { OffsetForLeaderEpoch } from "../../../codec/protocol/messages/offset-for-leader-epoch.ts";
 import { Produce } from "../../../codec/protocol/messages/produce.ts";
 import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
+import { encodeLegacyMessage } from "../../support/legacy_message.ts";
 import { storedZstd } from "../stored_zstd.ts";
 import { listVersions, type Scenarios } from "./side.ts";
 import { createBatch, FIRST_TIMESTAMP, Topic } from "./helpers/topic.ts";
@@ -76,7 +77,7 @@ export const recordScenarios: Scenarios = {
         new Uint8Array(0),
         twoBatches,
         createBatch().subarray(0, 65),
-        createBatch(1, { magic: 1 }),
+        encodeLegacyMessage(1, Uint8Array.of(0)),
         createBatch(1, { baseOffset: 5n }),
         createBatch(1, { lastOffset: 5n }),
         createBatch(1, { isControl: true }),

@@ -4,8 +4,6 @@ import {
   type BatchInit,
   encodeBatch,
   encodePlainBatch,
-  openBatch,
-  readBatches,
   readRecords,
   type RecordInit,
 } from "../../../codec/protocol/records/mod.ts";
@@ -109,22 +107,6 @@ describe("encodePlainBatch()", () => {
       [],
     ]);
   });
-  it("writes one message per record for magic 0 and 1", () => {
-    for (const magic of [0, 1] as const) {
-      const timestamp = magic === 0 ? -1n : T;
-      const records = [{ timestamp, key: Uint8Array.of(7) }, {
-        timestamp,
-        value: Uint8Array.of(8),
-      }];
-      const batches = [...readBatches(encodePlainBatch({ magic, baseOffset: 40n, records }))];
-      expect(batches.flatMap((batch) => readRecords(batch))).toEqual([
-        { offset: 40n, timestamp, sequence: -1, key: Uint8Array.of(7), value: null, headers: [] },
-        { offset: 41n, timestamp, sequence: -1, key: null, value: Uint8Array.of(8), headers: [] },
-      ]);
-      expect(batches.map((batch) => batch.magic)).toEqual([magic, magic]);
-    }
-    expect(encodePlainBatch({ magic: 1, records: [] }).length).toBe(0);
-  });
   it("does not overwrite an earlier result when it encodes again", () => {
     const first = encodePlainBatch({ records: one });
     const copy = first.slice();
@@ -135,23 +117,10 @@ describe("encodePlainBatch()", () => {
 });
 
 describe("encodePlainBatch() rejects", () => {
-  const legacy = { magic: 1, records: one } as const;
-  const old = { magic: 0, records: [{ timestamp: -1n }] } as const;
-  const key = { timestamp: T, headers: [{ key: "a", value: null }] };
   for (
     const [what, init, message] of [
       ["a missing batch", null, "Batch: expected Batch, found null"],
       ["a batch without records", {}, "Batch.records: expected array, found undefined"],
-      [
-        "an unknown magic",
-        { magic: 3, records: one },
-        "Batch.magic: the magic must be 0, 1 or 2",
-      ],
-      [
-        "a magic that is a string",
-        { magic: "2", records: one },
-        "Batch.magic: the magic must be 0, 1 or 2",
-      ],
       [
         "a compression codec",
         { codec: "gzip", records: one },
@@ -287,56 +256,6 @@ describe("encodePlainBatch() rejects", () => {
       ["a header key that is not valid Unicode", {
         records: [{ timestamp: T, headers: [{ key: "\ud800", value: null }] }],
       }, "Batch.records[0].headers[0].key: expected string, found string with a lone surrogate"],
-      [
-        "headers before magic 2",
-        { magic: 1, records: [key] },
-        "Batch.records[0].headers: a non-default value requires magic 2",
-      ],
-      [
-        "timestamps in magic 0",
-        { magic: 0, records: one },
-        "Batch.records[0].timestamp: a non-default value requires magic 1 or 2",
-      ],
-      [
-        "an append time in magic 0",
-        { ...old, timestampType: "logAppend" },
-        "Batch.timestampType: a non-default value requires magic 1 or 2",
-      ],
-      [
-        "a largest timestamp in magic 0",
-        { ...old, maxTimestamp: 1n },
-        "Batch.maxTimestamp: a non-default value requires magic 1 or 2",
-      ],
-      [
-        "zstd before magic 2",
-        { ...legacy, codec: "zstd" },
-        "Batch.codec: zstd requires magic 2",
-      ],
-      [
-        "a lastOffset past the last legacy message",
-        { ...legacy, lastOffset: 1n },
-        "Batch.lastOffset: a non-default value requires magic 2",
-      ],
-      [
-        "a key in magic 1 that is a string",
-        { magic: 1, records: [{ timestamp: T, key: "secret" }] },
-        "Batch.records[0].key: expected Uint8Array, found string",
-      ],
-      ...Object.entries({
-        partitionLeaderEpoch: 0,
-        producerId: 0n,
-        producerEpoch: 0,
-        baseSequence: 0,
-        deleteHorizonMs: 0n,
-        isTransactional: true,
-        isControl: true,
-      }).map(([name, value]) =>
-        [
-          `${name} before magic 2`,
-          { ...legacy, [name]: value },
-          `Batch.${name}: a non-default value requires magic 2`,
-        ] as const
-      ),
     ] as const
   ) {
     it(what, async () => {
@@ -350,17 +269,14 @@ describe("encodePlainBatch() rejects", () => {
 
 describe("encodeBatch()", () => {
   it("ignores changes to its input after it has returned a promise", async () => {
-    for (const magic of [0, 1, 2] as const) {
-      const timestamp = magic === 0 ? -1n : T;
-      const value = new Uint8Array(100);
-      const records = [{ timestamp, value }, { timestamp, value }];
-      const init = { magic, codec: "lz4", records } as const;
-      const expected = await encodeBatch(init);
-      const pending = encodeBatch(init);
-      records.pop();
-      value.fill(1);
-      expect(toHex(await pending), `magic ${magic}`).toBe(toHex(expected));
-    }
+    const value = new Uint8Array(100);
+    const records = [{ timestamp: T, value }, { timestamp: T, value }];
+    const init = { codec: "lz4", records } as const;
+    const expected = await encodeBatch(init);
+    const pending = encodeBatch(init);
+    records.pop();
+    value.fill(1);
+    expect(toHex(await pending)).toBe(toHex(expected));
   });
 
   it("lets a compressor transfer its input", async () => {
@@ -387,15 +303,13 @@ describe("encodeBatch()", () => {
       'EncodeError: Cannot encode Batch.codec: no compressor for "zstd". Use Node.js 22.15 or later, Deno or Bun, or pass one in the `compressors` option.',
     );
   });
-  for (const magic of [1, 2] as const) {
+  it("rejects a compressor that does not return bytes", async () => {
     for (const found of [undefined, "text", [1, 2], new ArrayBuffer(2)]) {
-      it(`rejects a compressor that returns ${typeof found} instead of bytes (magic ${magic})`, async () => {
-        const compressors = { gzip: () => found as never };
-        expect(await settled(encodeBatch({ magic, codec: "gzip", records: one }, { compressors })))
-          .toEqual(new TypeError("The gzip compressor must return a Uint8Array"));
-      });
+      const compressors = { gzip: () => found as never };
+      expect(await settled(encodeBatch({ codec: "gzip", records: one }, { compressors })))
+        .toEqual(new TypeError("The gzip compressor must return a Uint8Array"));
     }
-  }
+  });
   it("passes all records to the compressor and stores its output unchanged", async () => {
     const given: string[] = [];
     const zstd = (bytes: Uint8Array) => {
@@ -415,38 +329,5 @@ describe("encodeBatch()", () => {
       count: 0,
       codec: "none",
     });
-  });
-  it("writes a legacy wrapper with the last offset and the largest timestamp", async () => {
-    const records = [{ timestamp: T + 9n, offset: 100n }, { timestamp: T, offset: 107n }];
-    const sets: Uint8Array[] = [];
-    const gzip = (set: Uint8Array) => (sets.push(set), set);
-    const init = { codec: "gzip", records } as const;
-    const v1 = readSingleBatch(await encodeBatch({ ...init, magic: 1 }, { compressors: { gzip } }));
-    expect(v1).toMatchObject({ baseOffset: 107n, maxTimestamp: T + 9n, codec: "gzip" });
-    const old = records.map(({ offset }) => ({ offset, timestamp: -1n }));
-    const v0 = readSingleBatch(
-      await encodeBatch({ ...init, magic: 0, records: old }, { compressors: { gzip } }),
-    );
-    expect(v0).toMatchObject({ baseOffset: 107n, maxTimestamp: -1n, codec: "gzip" });
-    expect(sets.map((set) => [...readBatches(set)].map(({ baseOffset }) => baseOffset)))
-      .toEqual([[0n, 7n], [100n, 107n]]);
-  });
-  it("writes the log append time into a wrapper and its inner messages", async () => {
-    const gzip = (set: Uint8Array) => set;
-    const init = { magic: 1, codec: "gzip", timestampType: "logAppend", records: one } as const;
-    const batch = readSingleBatch(
-      await encodeBatch({ ...init, maxTimestamp: 7n }, { compressors: { gzip } }),
-    );
-    expect(batch).toMatchObject({ timestampType: "logAppend", maxTimestamp: 7n });
-    expect(readSingleBatch(batch.block).timestampType).toBe("logAppend");
-    expect((await openBatch(batch, { decompressors: { gzip } }))[0]!.timestamp).toBe(7n);
-  });
-  it("rejects an empty compressed message set", async () => {
-    for (const magic of [0, 1] as const) {
-      const init = { magic, codec: "gzip", records: [] } as const;
-      expect(String(await settled(encodeBatch(init)))).toBe(
-        "EncodeError: Cannot encode Batch.records: a compressed message set needs at least one record",
-      );
-    }
   });
 });

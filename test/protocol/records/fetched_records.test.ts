@@ -6,6 +6,7 @@ import {
   type FetchedPartition,
   readFetchedRecords,
 } from "../../../codec/protocol/records/mod.ts";
+import { V1_GZIP } from "./reference_batches.ts";
 
 function toRecords(offsets: readonly number[]) {
   return offsets.map((offset) => ({ offset: BigInt(offset), timestamp: 0n }));
@@ -39,13 +40,15 @@ async function read(partition: FetchedPartition, fetchOffset: number) {
 }
 
 describe("readFetchedRecords", () => {
-  for (const magic of [1, 2] as const) {
-    it(`skips the start of a compressed batch of magic ${magic}`, async () => {
-      const init = { magic, codec: "lz4", baseOffset: 5n, records: toRecords([5, 6, 7]) } as const;
-      expect(await read({ records: await encodeBatch(init) }, 6))
-        .toEqual({ offsets: [6, 7], next: 8 });
-    });
-  }
+  it("skips the start of a compressed batch", async () => {
+    const init = { codec: "lz4", baseOffset: 5n, records: toRecords([5, 6, 7]) } as const;
+    expect(await read({ records: await encodeBatch(init) }, 6))
+      .toEqual({ offsets: [6, 7], next: 8 });
+  });
+
+  it("skips the start of a compressed message set of magic 1", async () => {
+    expect(await read({ records: V1_GZIP }, 101)).toEqual({ offsets: [101, 102], next: 103 });
+  });
 
   it("stays at the fetch offset if there is nothing after it", async () => {
     for (const records of [null, new Uint8Array(0), batch([1, 2])]) {

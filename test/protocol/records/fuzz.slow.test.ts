@@ -111,20 +111,18 @@ it("encodeBatch() round-trips random batches", async () => {
 });
 
 function randomInit(random: Random): BatchInit {
-  const magic = random.one([0, 1, 2, 2] as const);
   const codec = random.one(["none", "gzip", "snappy", "lz4"] as const);
   const span = () =>
     random.chance(20) ? null : random.bytes(random.below(random.one([3, 70, 300])));
   const header = () => ({ key: random.one(["", "a", "trace", "ü"]), value: span() });
-  const n = random.below(20) + (magic < 2 ? 1 : 0);
+  const n = random.below(20);
   const records = Array.from({ length: n }, (): RecordInit => ({
-    timestamp: magic === 0 ? -1n : BigInt(random.uint32()) * 1_000n,
+    timestamp: BigInt(random.uint32()) * 1_000n,
     key: span(),
     value: span(),
-    headers: magic < 2 ? [] : Array.from({ length: random.below(4) }, header),
+    headers: Array.from({ length: random.below(4) }, header),
   }));
   const baseOffset = BigInt(random.uint32());
-  if (magic < 2) return { magic, codec, baseOffset, records };
   return {
     codec,
     baseOffset,

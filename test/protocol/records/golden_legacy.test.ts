@@ -1,14 +1,9 @@
 // Message sets of magic 0 and 1 that Kafka's own classes wrote.
 
 import { describe, expect, it } from "vitest";
-import {
-  encodePlainBatch,
-  type LogRecord,
-  openBatch,
-  readBatches,
-} from "../../../codec/protocol/records/mod.ts";
+import { type LogRecord, openBatch, readBatches } from "../../../codec/protocol/records/mod.ts";
 import { goldenLines } from "../../support/golden.ts";
-import { fromHex, toHex } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 
 interface Line {
   readonly magic: 0 | 1;
@@ -48,26 +43,6 @@ describe("readBatches() and openBatch() read the golden message set", () => {
       expect(records.map(({ timestamp }) => timestamp)).toEqual(
         line.records.map((_, i) => getTimestamp(line, i)),
       );
-    });
-  }
-});
-
-describe("encodePlainBatch() writes the same bytes as Kafka for", () => {
-  for (const line of lines.filter(({ codec }) => codec === "none")) {
-    it(getName(line), () => {
-      const records = line.records.map(([key, value], i) => ({
-        timestamp: getTimestamp(line, i),
-        key: key === null ? null : new TextEncoder().encode(key),
-        value: value === null ? null : new TextEncoder().encode(value),
-      }));
-      const { magic, baseOffset, timestampType } = line;
-      const written = encodePlainBatch({
-        magic,
-        baseOffset: BigInt(baseOffset),
-        records,
-        ...timestampType === "LogAppendTime" ? { timestampType: "logAppend" } : {},
-      });
-      expect(toHex(written)).toBe(line.hex);
     });
   }
 });

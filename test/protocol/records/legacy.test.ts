@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "vitest";
 import {
-  encodePlainBatch,
   type LogRecord,
   openBatch,
   type OpenBatchOptions,
@@ -19,6 +18,7 @@ import {
   readSingleBatch,
   referenceBatches,
   settled,
+  V1_GZIP,
   withChecksum,
 } from "./reference_batches.ts";
 
@@ -33,12 +33,6 @@ const V1_APPENDED = fromHex(
 const V0_GZIP = fromHex(
   "000000000000000c0000004fd76bd6cf0001ffffffff000000411f8b0800000000000203636000032e2016b0937e7f" +
     "8881e13f1000794c89061029066e909ca7ccfd10243943a81c0f48ee8268df3b243923001fce397b54000000",
-);
-/** b0, b1 and b2 at offsets 100 to 102, with inner offsets 0 to 2. */
-const V1_GZIP = fromHex(
-  "000000000000006600000067c592f9d701010000018bcfe56802ffffffff000000511f8b0800000000000203636080" +
-    "03a928963651462083b1fbfcd30c900853b601884c3280aa00494a853d4ad90457c50856650856650855c50452e57c" +
-    "d2391aae8a09acca08acca08002362dcb472000000",
 );
 const T = 1_700_000_000_000n;
 
@@ -342,13 +336,6 @@ describe("openBatch() with a compressed message set", () => {
     expect(await reasonAt({ budget: 3 * (152 + 256) })).toBe(3);
     expect(await reasonAt({ budget: 3 * (152 + 256) - 1 })).toBe("limit-memory");
   });
-});
-
-it("encodePlainBatch() reproduces the bytes of magic 0 and 1 messages", () => {
-  for (const bytes of [V0, V1, V1_APPENDED]) {
-    const batch = readSingleBatch(bytes);
-    expect(toHex(encodePlainBatch({ ...batch, records: readRecords(batch) }))).toBe(toHex(bytes));
-  }
 });
 
 /** Returns 35-byte messages of magic 1 at these offsets. */

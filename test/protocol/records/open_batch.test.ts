@@ -205,23 +205,21 @@ describe("openBatch()", () => {
 
 describe("openBatch() and encodeBatch()", () => {
   for (const codec of ["gzip", "snappy", "lz4"] as const) {
-    for (const magic of [0, 1, 2] as const) {
-      it(`round-trip ${codec} with magic ${magic}`, async () => {
-        const records = Array.from({ length: 40 }, (_, i): LogRecord => ({
-          offset: 1_000n + BigInt(i),
-          timestamp: magic === 0 ? -1n : 1_700_000_000_000n + BigInt(i % 7),
-          sequence: -1,
-          key: i % 3 === 0 ? null : new Uint8Array(i).fill(i),
-          value: i % 5 === 0 ? null : new Uint8Array(100).fill(i),
-          headers: [],
-        }));
-        const bytes = await encodeBatch({ magic, codec, records, baseOffset: 1_000n });
-        const batch = readSingleBatch(bytes);
-        expect(batch).toMatchObject({ magic, codec, lastOffset: 1_039n });
-        expect(batch.block.length).toBeLessThan(2_500);
-        expect(await openBatch(batch, { decompressors })).toEqual(records);
-      });
-    }
+    it(`round-trip ${codec}`, async () => {
+      const records = Array.from({ length: 40 }, (_, i): LogRecord => ({
+        offset: 1_000n + BigInt(i),
+        timestamp: 1_700_000_000_000n + BigInt(i % 7),
+        sequence: -1,
+        key: i % 3 === 0 ? null : new Uint8Array(i).fill(i),
+        value: i % 5 === 0 ? null : new Uint8Array(100).fill(i),
+        headers: [],
+      }));
+      const bytes = await encodeBatch({ codec, records, baseOffset: 1_000n });
+      const batch = readSingleBatch(bytes);
+      expect(batch).toMatchObject({ codec, lastOffset: 1_039n });
+      expect(batch.block.length).toBeLessThan(2_500);
+      expect(await openBatch(batch, { decompressors })).toEqual(records);
+    });
     it(`report every truncation of a ${codec} block as corrupt`, async () => {
       const records = [{ timestamp: 0n, value: new Uint8Array(300).fill(7) }, { timestamp: 0n }];
       const batch = readSingleBatch(await encodeBatch({ codec, records }));

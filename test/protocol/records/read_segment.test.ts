@@ -11,6 +11,7 @@ import { createRegistry } from "../../../codec/protocol/wire/mod.ts";
 import { concat } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
 import { withoutBuiltins } from "../../support/builtins.ts";
+import { encodeLegacyMessage } from "../../support/legacy_message.ts";
 import { logFile } from "./files.ts";
 import {
   batchAt,
@@ -236,13 +237,7 @@ describe("readSegment() still reads the intact batches of a log with", () => {
   it("a flipped bit in a message of magic 0 or 1", async () => {
     for (const magic of [0, 1] as const) {
       const value = new Uint8Array(20);
-      const sets = [0, 1, 2, 3].map((i) =>
-        encodePlainBatch({
-          magic,
-          baseOffset: BigInt(i),
-          records: [{ timestamp: magic === 0 ? -1n : 5n, value }],
-        })
-      );
+      const sets = [0n, 1n, 2n, 3n].map((offset) => encodeLegacyMessage(magic, value, { offset }));
       const log = concat(...sets);
       const { length } = sets[0]!;
       for (let bit = 64; bit < length * 8; bit++) {

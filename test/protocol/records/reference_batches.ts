@@ -36,6 +36,13 @@ export const referenceBatches = {
   ),
 };
 
+/** A message set of magic 1: b0, b1 and b2 at offsets 100 to 102, with inner offsets 0 to 2. */
+export const V1_GZIP = fromHex(
+  "000000000000006600000067c592f9d701010000018bcfe56802ffffffff000000511f8b0800000000000203636080" +
+    "03a928963651462083b1fbfcd30c900853b601884c3280aa00494a853d4ad90457c50856650856650855c50452e57c" +
+    "d2391aae8a09acca08acca08002362dcb472000000",
+);
+
 /** Returns a copy with `hex` written at `offset`. */
 export function patch(bytes: Uint8Array, offset: number, hex: string): Uint8Array {
   const copy = bytes.slice();

@@ -20,24 +20,21 @@ describe("A batch with log append time", () => {
     expect(encodePlainBatch({ ...batch!, records })).toEqual(bytes);
   });
 
-  for (const magic of [1, 2] as const) {
-    it(`keeps the producer's timestamps when compressed with magic ${magic}`, async () => {
-      const bytes = await encodeBatch({
-        magic,
-        codec: "lz4",
-        timestampType: "logAppend",
-        maxTimestamp: 900n,
-        records: [{ timestamp: 5n }, { timestamp: 7n }],
-      });
-      const [batch] = readBatches(bytes);
-      const records = await openBatch(batch!);
-      expect(records).toMatchObject([
-        { timestamp: 900n, createTimestamp: 5n },
-        { timestamp: 900n, createTimestamp: 7n },
-      ]);
-      expect(await encodeBatch({ ...batch!, records })).toEqual(bytes);
+  it("keeps the producer's timestamps when compressed", async () => {
+    const bytes = await encodeBatch({
+      codec: "lz4",
+      timestampType: "logAppend",
+      maxTimestamp: 900n,
+      records: [{ timestamp: 5n }, { timestamp: 7n }],
     });
-  }
+    const [batch] = readBatches(bytes);
+    const records = await openBatch(batch!);
+    expect(records).toMatchObject([
+      { timestamp: 900n, createTimestamp: 5n },
+      { timestamp: 900n, createTimestamp: 7n },
+    ]);
+    expect(await encodeBatch({ ...batch!, records })).toEqual(bytes);
+  });
 });
 
 describe("A Uint8Array that overstates its length", () => {
@@ -58,11 +55,6 @@ describe("A Uint8Array that overstates its length", () => {
         .toThrow(/Cannot encode Batch.*length/);
     });
   }
-
-  it("is rejected as the value of a legacy message", () => {
-    expect(() => encodePlainBatch({ magic: 1, records: [{ timestamp: 1n, value: bytes }] }))
-      .toThrow(/Cannot encode Batch.*length/);
-  });
 
   it("is rejected as the result of a compressor", async () => {
     const init = { codec: "zstd", records: [{ timestamp: 1n }] } as const;
