@@ -1,14 +1,14 @@
 // Each of the four proposals changes what a running producer and consumer send.
 
 import { describe, expect, it } from "vitest";
-import { toClientOptions } from "../../codec/client/properties/read.ts";
-import { canaryAssignor, canaryPartitioner } from "../../codec/proposals/pods/mod.ts";
+import type { Consumer, Producer } from "kafka-wire";
+import { canaryAssignor, canaryPartitioner } from "kafka-wire/pods";
 import {
   ClientConfigStore,
   enableClientConfigs,
   type FakeClusterOptions,
-} from "../../codec/testing/mod.ts";
-import type { Consumer, Producer } from "../../mod.ts";
+} from "kafka-wire/testing";
+import { toClientOptions } from "../../codec/client/properties/read.ts";
 import { Deployment } from "../support/deployment.ts";
 
 const POLL_MS = 1_000;

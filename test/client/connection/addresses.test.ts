@@ -1,10 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { ConnectionOptions } from "../../../codec/client/connection/mod.ts";
-import {
-  parseRedirector,
-  type RedirectDecision,
-  type RedirectInput,
-} from "../../../codec/client/redirect/mod.ts";
+import { parseRedirector, type RedirectDecision, type RedirectInput } from "kafka-wire";
+import type { ConnectionOptions } from "kafka-wire/client";
 import {
   dial,
   effectTypes,

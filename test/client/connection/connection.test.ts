@@ -1,11 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { createSendCommand, readResponse } from "../../../codec/client/connection/mod.ts";
-import {
-  DescribeCluster,
-  DescribeClusterServer,
-} from "../../../codec/protocol/messages/describe-cluster.ts";
-import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
-import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
+import { createSendCommand, readResponse } from "kafka-wire/client";
+import { DescribeCluster, DescribeClusterServer } from "kafka-wire/messages/describe-cluster";
+import { Metadata } from "kafka-wire/messages/metadata";
+import { OffsetFetch } from "kafka-wire/messages/offset-fetch";
 import { effectTypes, Harness, readyConnection } from "../../support/connection_harness.ts";
 
 describe("Connection", () => {

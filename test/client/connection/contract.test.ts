@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import fc from "fast-check";
-import { Connection, type ConnectionInput } from "../../../codec/client/connection/mod.ts";
-import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
+import { parseRedirector } from "kafka-wire";
+import { Connection, type ConnectionInput } from "kafka-wire/client";
 import {
   concat,
   Harness,

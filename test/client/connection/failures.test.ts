@@ -1,10 +1,6 @@
 import { describe, expect, it } from "vitest";
-import {
-  type ConnectionPhase,
-  type FailureReason,
-  isRetriable,
-} from "../../../codec/client/connection/mod.ts";
-import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
+import { parseRedirector } from "kafka-wire";
+import { type ConnectionPhase, type FailureReason, isRetriable } from "kafka-wire/client";
 import {
   dial,
   Harness,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ConnectionEffect } from "../../../codec/client/connection/mod.ts";
+import type { ConnectionEffect } from "kafka-wire/client";
 import {
   concat,
   dial,

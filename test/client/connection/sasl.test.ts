@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { VersionTable } from "../../../codec/client/connection/mod.ts";
-import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
-import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
-import { SaslHandshakeServer } from "../../../codec/protocol/messages/sasl-handshake.ts";
+import type { VersionTable } from "kafka-wire/client";
+import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
+import { SaslAuthenticateServer } from "kafka-wire/messages/sasl-authenticate";
+import { SaslHandshakeServer } from "kafka-wire/messages/sasl-handshake";
 import { fromHex } from "../../support/hex.ts";
 import {
   BROKER_VERSIONS,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { timerDelayMs } from "../../../codec/client/connection/mod.ts";
+import { timerDelayMs } from "kafka-wire/client";
 import {
   dial,
   effectTypes,

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { parseRedirector, type RedirectTarget } from "../../../codec/client/redirect/mod.ts";
-import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import { OptionsError, parseRedirector, type RedirectTarget } from "kafka-wire";
 import {
   dial,
   effectTypes,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
+import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import {
   BROKER_VERSIONS,
   dial,

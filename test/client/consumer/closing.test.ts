@@ -1,7 +1,7 @@
 // The time limits of close() and maxPollIntervalMs, and what a consumer reports when it stops.
 
 import { describe, expect } from "vitest";
-import { ErrorCode } from "../../../mod.ts";
+import { ErrorCode } from "kafka-wire";
 import {
   describeGroups,
   EAGER,

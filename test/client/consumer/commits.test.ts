@@ -1,6 +1,6 @@
 import { describe, expect } from "vitest";
-import { OffsetCommitServer } from "../../../codec/protocol/messages/offset-commit.ts";
-import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
+import { type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
 import { EAGER, MANUAL, P0, P1, range, type Reader, type Scenario, scenario } from "./harness.ts";
 
 const { COORDINATOR_LOAD_IN_PROGRESS, TOPIC_AUTHORIZATION_FAILED } = ErrorCode;

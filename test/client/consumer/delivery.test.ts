@@ -1,8 +1,8 @@
 import { describe, expect } from "vitest";
+import { type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { encodeBatch, encodePlainBatch } from "kafka-wire/records";
 import { decompressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
-import { encodeBatch, encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
-import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
 import { EAGER, encodeOffsets, hang, P0, P1, range, type Scenario, scenario } from "./harness.ts";
 
 /** Writes each value as a compressed batch, and returns a reader that takes 1 s to decompress one. */

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { encodeBatch, encodePlainBatch } from "kafka-wire/records";
 import { FetchBuffer } from "../../../codec/client/consumer/fetch_buffer.ts";
 import { AssignedPartition } from "../../../codec/client/consumer/partition.ts";
 import type { FetchedRecord } from "../../../codec/client/consumer/record.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
-import { encodeBatch, encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import { encodeOffsets, P0, range } from "./harness.ts";
 
 const { pass } = new AssignedPartition(P0);

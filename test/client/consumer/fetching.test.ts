@@ -1,14 +1,14 @@
 import { describe, expect } from "vitest";
+import { ApiKey, type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
+import { FetchServer } from "kafka-wire/messages/fetch";
+import { ListOffsetsServer } from "kafka-wire/messages/list-offsets";
+import { MetadataServer } from "kafka-wire/messages/metadata";
+import { OffsetForLeaderEpochServer } from "kafka-wire/messages/offset-for-leader-epoch";
+import { encodeBatch, encodePlainBatch } from "kafka-wire/records";
 import { decompressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
-import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
-import { FetchServer } from "../../../codec/protocol/messages/fetch.ts";
-import { ListOffsetsServer } from "../../../codec/protocol/messages/list-offsets.ts";
-import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
-import { OffsetForLeaderEpochServer } from "../../../codec/protocol/messages/offset-for-leader-epoch.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
-import { encodeBatch, encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
-import { ApiKey, type ConsumerOptions, ErrorCode } from "../../../mod.ts";
 import {
   EAGER,
   encodeOffsets,

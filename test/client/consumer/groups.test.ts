@@ -1,13 +1,9 @@
 import { describe, expect } from "vitest";
+import { type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { type Assignor, decodeAssignment, encodeSubscription } from "kafka-wire/client";
+import { JoinGroupServer } from "kafka-wire/messages/join-group";
+import { SyncGroupServer } from "kafka-wire/messages/sync-group";
 import { assignPartitions, toProtocol } from "../../../codec/client/consumer/group_leader.ts";
-import {
-  decodeAssignment,
-  encodeSubscription,
-} from "../../../codec/protocol/consumer/consumer_protocol.ts";
-import { JoinGroupServer } from "../../../codec/protocol/messages/join-group.ts";
-import { SyncGroupServer } from "../../../codec/protocol/messages/sync-group.ts";
-import type { Assignor } from "../../../codec/client/consumer/assignors.ts";
-import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
 import {
   COOPERATIVE,
   describeGroups,

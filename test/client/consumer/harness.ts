@@ -1,17 +1,17 @@
 // Runs consumers against a fake cluster in virtual time, and records what they do.
 
 import { describe, expect, it } from "vitest";
-import { ConsumerGroupHeartbeatServer } from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";
-import { type BatchInit, encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
-import type { ServerApi } from "../../../codec/protocol/wire/mod.ts";
-import type { FakeClusterOptions } from "../../../codec/testing/mod.ts";
 import {
   type Consumer,
   type ConsumerEvent,
   type ConsumerOptions,
   type ConsumerRecord,
   ErrorCode,
-} from "../../../mod.ts";
+} from "kafka-wire";
+import { ConsumerGroupHeartbeatServer } from "kafka-wire/messages/consumer-group-heartbeat";
+import { type BatchInit, encodePlainBatch } from "kafka-wire/records";
+import type { ServerApi } from "kafka-wire/runtime";
+import type { FakeClusterOptions } from "kafka-wire/testing";
 import { Deployment } from "../../support/deployment.ts";
 import type { Network } from "../../support/network.ts";
 

@@ -1,18 +1,13 @@
 // What a member tells its coordinator, and what it does with the responses.
 
 import { describe, expect } from "vitest";
-import type { Assignor } from "../../../codec/client/consumer/assignors.ts";
-import {
-  decodeSubscription,
-  encodeSubscription,
-} from "../../../codec/protocol/consumer/consumer_protocol.ts";
-import { ConsumerGroupHeartbeatServer } from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";
-import { JoinGroupServer } from "../../../codec/protocol/messages/join-group.ts";
-import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
-import { OffsetCommitServer } from "../../../codec/protocol/messages/offset-commit.ts";
-import { randomUuid } from "../../../codec/protocol/uuids.ts";
-import { ClientConfigStore, enableClientConfigs } from "../../../codec/testing/mod.ts";
-import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
+import { type ConsumerOptions, ErrorCode, randomUuid } from "kafka-wire";
+import { type Assignor, decodeSubscription, encodeSubscription } from "kafka-wire/client";
+import { ConsumerGroupHeartbeatServer } from "kafka-wire/messages/consumer-group-heartbeat";
+import { JoinGroupServer } from "kafka-wire/messages/join-group";
+import { MetadataServer } from "kafka-wire/messages/metadata";
+import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
+import { ClientConfigStore, enableClientConfigs } from "kafka-wire/testing";
 import {
   COOPERATIVE,
   describeGroups,

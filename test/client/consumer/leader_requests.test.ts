@@ -1,7 +1,7 @@
 import { describe, expect } from "vitest";
-import { FetchServer } from "../../../codec/protocol/messages/fetch.ts";
-import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
-import { ErrorCode } from "../../../mod.ts";
+import { ErrorCode } from "kafka-wire";
+import { FetchServer } from "kafka-wire/messages/fetch";
+import { MetadataServer } from "kafka-wire/messages/metadata";
 import {
   EAGER,
   encodeOffsets,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
-import { OffsetCommitServer } from "../../../codec/protocol/messages/offset-commit.ts";
-import { ApiKey, connectConsumer, type ConsumerOptions, ErrorCode } from "../../../mod.ts";
+import { ApiKey, connectConsumer, type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { MetadataServer } from "kafka-wire/messages/metadata";
+import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
 import { MAX_VERSIONS, RELEASES } from "../../fixtures/old_brokers.ts";
 import {
   COOPERATIVE,

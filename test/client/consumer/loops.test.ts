@@ -1,6 +1,6 @@
 import { describe, expect } from "vitest";
-import { OffsetCommitServer } from "../../../codec/protocol/messages/offset-commit.ts";
-import { type ConsumerRecord, ErrorCode } from "../../../mod.ts";
+import { type ConsumerRecord, ErrorCode } from "kafka-wire";
+import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
 import { describeGroups, EAGER, hang, MANUAL, P0, P1, range, scenario } from "./harness.ts";
 
 function failAt(failing: bigint): (record: ConsumerRecord) => void {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ConsumerOptions } from "../../../mod.ts";
+import type { ConsumerOptions } from "kafka-wire";
 import { Deployment } from "../../support/deployment.ts";
 import type { Network } from "../../support/network.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect } from "vitest";
-import { ErrorCode } from "../../../mod.ts";
+import { ErrorCode } from "kafka-wire";
 import {
   EAGER,
   MANUAL,

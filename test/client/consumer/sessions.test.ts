@@ -1,8 +1,8 @@
 // Heartbeats, the time for which they let a member deliver records, and its identity in commits.
 
 import { describe, expect } from "vitest";
-import { ConsumerGroupHeartbeatServer } from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";
-import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
+import { type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { ConsumerGroupHeartbeatServer } from "kafka-wire/messages/consumer-group-heartbeat";
 import {
   COOPERATIVE,
   describeGroups,

@@ -1,9 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  assignSticky,
-  type GroupMember,
-  type MemberAssignment,
-} from "../../../codec/client/mod.ts";
+import { assignSticky, type GroupMember, type MemberAssignment } from "kafka-wire/client";
 import { fromHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 

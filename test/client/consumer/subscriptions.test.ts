@@ -1,6 +1,6 @@
 import { describe, expect } from "vitest";
-import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
-import { ErrorCode } from "../../../mod.ts";
+import { ErrorCode } from "kafka-wire";
+import { MetadataServer } from "kafka-wire/messages/metadata";
 import { EAGER, P0, P1, type Reader, type Scenario, scenario, TWO_TOPICS } from "./harness.ts";
 
 const UNKNOWN = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;

@@ -1,5 +1,5 @@
 import { describe, expect } from "vitest";
-import type { ConsumerBatch, ConsumerOptions, Producer } from "../../../mod.ts";
+import type { ConsumerBatch, ConsumerOptions, Producer } from "kafka-wire";
 import { EAGER, MANUAL, obscureOutcome, P0, range, type Scenario, scenario } from "./harness.ts";
 
 const TOPICS = { topics: [{ name: "orders" }, { name: "invoices" }] };

@@ -1,5 +1,5 @@
 import { describe, expect } from "vitest";
-import { type ConsumerBatch, type ConsumerOptions, ErrorCode } from "../../../mod.ts";
+import { type ConsumerBatch, type ConsumerOptions, ErrorCode } from "kafka-wire";
 import {
   EAGER,
   obscureOutcome,

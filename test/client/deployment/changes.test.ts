@@ -1,10 +1,10 @@
 // What a running client does when its login is rejected, or its cluster is replaced.
 
 import { describe, expect, it } from "vitest";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
-import { FakeCluster, type FakeClusterOptions, memoryDial } from "../../../codec/testing/mod.ts";
-import { type Consumer, type Dialer, type Duplex, ErrorCode } from "../../../mod.ts";
+import { type Consumer, type Dialer, type Duplex, ErrorCode } from "kafka-wire";
+import { ListGroups } from "kafka-wire/messages/list-groups";
+import { SaslAuthenticateServer } from "kafka-wire/messages/sasl-authenticate";
+import { FakeCluster, type FakeClusterOptions, memoryDial } from "kafka-wire/testing";
 import { BOTH_CLIENTS, Deployment, getError } from "./kit.ts";
 
 const SASL = { sasl: { users: { app: "secret" } } };

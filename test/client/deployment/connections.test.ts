@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { Produce, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
-import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
-import { memoryDial } from "../../../codec/testing/mod.ts";
-import { type Dial, Metadata, webSocketDialer } from "../../../mod.ts";
+import { type Dial, Metadata, webSocketDialer } from "kafka-wire";
+import { ListGroups } from "kafka-wire/messages/list-groups";
+import { Produce, ProduceServer } from "kafka-wire/messages/produce";
+import { encodePlainBatch } from "kafka-wire/records";
+import { memoryDial } from "kafka-wire/testing";
 import { BOTH_CLIENTS, Deployment, getError } from "./kit.ts";
 
 function createProduce(acks: number, bytes: number) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { FakeCluster, memoryDial } from "../../../codec/testing/mod.ts";
-import { connectCluster, connectProducer } from "../../../mod.ts";
+import { connectCluster, connectProducer } from "kafka-wire";
+import { ListGroups } from "kafka-wire/messages/list-groups";
+import { FakeCluster, memoryDial } from "kafka-wire/testing";
 
 // Deno's type check maps this name to the portable test functions, which have no fake timers.
 const VITEST: string = "vitest";

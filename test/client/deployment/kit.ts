@@ -1,10 +1,4 @@
 import {
-  FakeCluster,
-  type FakeClusterOptions,
-  memoryDial,
-  VirtualClock,
-} from "../../../codec/testing/mod.ts";
-import {
   type BrokerOptions,
   ClientError,
   type ClusterClientOptions,
@@ -14,7 +8,8 @@ import {
   connectProducer,
   type ConsumerOptions,
   type ProducerOptions,
-} from "../../../mod.ts";
+} from "kafka-wire";
+import { FakeCluster, type FakeClusterOptions, memoryDial, VirtualClock } from "kafka-wire/testing";
 
 /** A fake cluster in virtual time, used only through the public API, as an application would. */
 export class Deployment {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
-import { ErrorCode } from "../../../mod.ts";
+import { ErrorCode } from "kafka-wire";
+import { ListGroups } from "kafka-wire/messages/list-groups";
+import { SaslAuthenticateServer } from "kafka-wire/messages/sasl-authenticate";
 import { BOTH_CLIENTS, Deployment, getError, listStrings } from "./kit.ts";
 
 const PASSWORD = "hunter2-secret";

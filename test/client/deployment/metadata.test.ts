@@ -1,17 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
-import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinator.ts";
-import { DeleteTopics } from "../../../codec/protocol/messages/delete-topics.ts";
-import { ListOffsets } from "../../../codec/protocol/messages/list-offsets.ts";
-import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
-import { memoryDial } from "../../../codec/testing/mod.ts";
 import {
   connectCluster,
   DescribeCluster,
   ErrorCode,
   MetadataServer,
   throwOnError,
-} from "../../../mod.ts";
+} from "kafka-wire";
+import { DeleteTopics } from "kafka-wire/messages/delete-topics";
+import { Fetch } from "kafka-wire/messages/fetch";
+import { FindCoordinator } from "kafka-wire/messages/find-coordinator";
+import { ListOffsets } from "kafka-wire/messages/list-offsets";
+import { OffsetFetch } from "kafka-wire/messages/offset-fetch";
+import { memoryDial } from "kafka-wire/testing";
 import { BOTH_CLIENTS, Deployment, getError, LIST_OFFSETS, TO_LEADER } from "./kit.ts";
 
 describe("cached metadata", () => {

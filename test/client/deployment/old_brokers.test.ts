@@ -1,5 +1,14 @@
 import { describe, expect, it } from "vitest";
 import {
+  ApiKey,
+  type CallOptions,
+  EncodeError,
+  ErrorCode,
+  IsolationLevel,
+  OffsetSpec,
+  throwOnError,
+} from "kafka-wire";
+import {
   CreateTopics,
   DeleteTopics,
   DescribeCluster,
@@ -13,18 +22,9 @@ import {
   OffsetFetch,
   Produce,
   SyncGroup,
-} from "../../../codec/protocol/catalog/mod.ts";
-import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
-import type { Api } from "../../../codec/protocol/wire/mod.ts";
-import {
-  ApiKey,
-  type CallOptions,
-  EncodeError,
-  ErrorCode,
-  IsolationLevel,
-  OffsetSpec,
-  throwOnError,
-} from "../../../mod.ts";
+} from "kafka-wire/messages";
+import { encodeBatch } from "kafka-wire/records";
+import type { Api } from "kafka-wire/runtime";
 import { MAX_VERSIONS, RELEASES } from "../../fixtures/old_brokers.ts";
 import { BOTH_CLIENTS, Deployment, LIST_OFFSETS, TO_LEADER } from "./kit.ts";
 

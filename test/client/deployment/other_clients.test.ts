@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { decodeAssignment } from "../../../codec/client/mod.ts";
-import { JoinGroup } from "../../../codec/protocol/messages/join-group.ts";
-import { SyncGroup } from "../../../codec/protocol/messages/sync-group.ts";
+import { decodeAssignment } from "kafka-wire/client";
+import { JoinGroup } from "kafka-wire/messages/join-group";
+import { SyncGroup } from "kafka-wire/messages/sync-group";
 import { fromHex } from "../../support/hex.ts";
 import { Deployment } from "./kit.ts";
 

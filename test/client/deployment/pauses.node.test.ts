@@ -3,11 +3,11 @@
 import process from "node:process";
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { socketDialer } from "../../../codec/client/mod.ts";
-import { followConfig } from "../../../codec/client/dynamic_config/mod.ts";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { type RunningCluster, startCluster } from "../../../codec/testing/mod.ts";
-import { connectBroker, connectCluster, type Dialer } from "../../../mod.ts";
+import { connectBroker, connectCluster, type Dialer } from "kafka-wire";
+import { socketDialer } from "kafka-wire/client";
+import { followConfig } from "kafka-wire/dynamic-config";
+import { ListGroups } from "kafka-wire/messages/list-groups";
+import { type RunningCluster, startCluster } from "kafka-wire/testing";
 import { getError } from "./kit.ts";
 
 async function start() {

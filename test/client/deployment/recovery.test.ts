@@ -1,11 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { ListOffsets } from "../../../codec/protocol/messages/list-offsets.ts";
-import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
-import { Produce } from "../../../codec/protocol/messages/produce.ts";
-import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
-import { memoryDial } from "../../../codec/testing/mod.ts";
 import {
   callWithRetries,
   type Dialer,
@@ -14,7 +7,14 @@ import {
   type MetadataResponseInit,
   MetadataServer,
   throwOnError,
-} from "../../../mod.ts";
+} from "kafka-wire";
+import { Fetch } from "kafka-wire/messages/fetch";
+import { ListGroups } from "kafka-wire/messages/list-groups";
+import { ListOffsets } from "kafka-wire/messages/list-offsets";
+import { OffsetFetch } from "kafka-wire/messages/offset-fetch";
+import { Produce } from "kafka-wire/messages/produce";
+import { encodePlainBatch } from "kafka-wire/records";
+import { memoryDial } from "kafka-wire/testing";
 import { BOTH_CLIENTS, Deployment, getError, LIST_OFFSETS, TO_LEADER } from "./kit.ts";
 
 const topics = [{ name: "t", assignments: [[1, 2]] }];

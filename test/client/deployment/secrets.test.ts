@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { parseClusterProperties } from "../../../codec/client/mod.ts";
-import { Connection } from "../../../mod.ts";
+import { Connection } from "kafka-wire";
+import { parseClusterProperties } from "kafka-wire/client";
 import { Deployment, listStrings } from "./kit.ts";
 
 it("a Connection has no property that leads to the password", () => {

@@ -1,9 +1,13 @@
 // Runs a dialer against the servers of loopback.ts and reports what happens. Works on any runtime.
 
-import { ClientError } from "../../../codec/client/errors/client_error.ts";
-import type { Dialer, Duplex } from "../../../codec/client/dialers/dialer.ts";
-import { type BrokerOptions, connectBroker } from "kafka-wire";
-import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
+import {
+  type BrokerOptions,
+  ClientError,
+  connectBroker,
+  type Dialer,
+  type Duplex,
+  parseRedirector,
+} from "kafka-wire";
 
 export const MB = 1 << 20;
 

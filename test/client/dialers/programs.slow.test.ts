@@ -3,7 +3,7 @@
 import { createServer, type Socket } from "node:net";
 import { createServer as createTlsServer } from "node:tls";
 import { expect, it } from "vitest";
-import { FakeBroker, serve } from "../../../codec/testing/mod.ts";
+import { FakeBroker, serve } from "kafka-wire/testing";
 import { listen, readPem } from "./loopback.ts";
 import { DENO, run, runDeno, runNode } from "./run.ts";
 

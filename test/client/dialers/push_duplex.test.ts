@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Duplex } from "../../../codec/client/dialers/dialer.ts";
+import type { Duplex } from "kafka-wire";
 import {
   BUFFER_BYTES,
   findDirectWrite,

@@ -3,8 +3,8 @@ import { Socket } from "node:net";
 import { mock } from "node:test";
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
-import { socketDialer } from "../../../codec/client/mod.ts";
-import { connectBroker, connectCluster } from "../../../mod.ts";
+import { connectBroker, connectCluster } from "kafka-wire";
+import { socketDialer } from "kafka-wire/client";
 import { readPem, startServers } from "./loopback.ts";
 import { failed, getFailure, LOCALHOST, MB, Probe, untrusted } from "./probe.ts";
 

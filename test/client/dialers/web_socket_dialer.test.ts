@@ -1,11 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "kafka-wire";
-import type { DialTarget } from "../../../codec/client/dialers/dialer.ts";
+import { connectBroker, type DialTarget, webSocketDialer, type WebSocketLike } from "kafka-wire";
 import { BUFFER_BYTES } from "../../../codec/client/dialers/push_duplex.ts";
-import {
-  webSocketDialer,
-  type WebSocketLike,
-} from "../../../codec/client/dialers/web_socket_dialer.ts";
 import { failed, getFailure, getMessage, readText, sleep } from "./probe.ts";
 
 type Listener = ((event: never) => unknown) | null;

@@ -1,8 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "kafka-wire";
-import type { DialTarget } from "../../../codec/client/dialers/dialer.ts";
+import { connectBroker, type DialTarget, workersDialer, type WorkersSocket } from "kafka-wire";
 import { memoryDuplex } from "../../../codec/testing/memory.ts";
-import { workersDialer, type WorkersSocket } from "../../../codec/client/dialers/workers_dialer.ts";
 import { failed, getFailure, getMessage, roundTrip } from "./probe.ts";
 
 /** An in-memory `cloudflare:sockets` whose sockets echo once the test has opened them. */

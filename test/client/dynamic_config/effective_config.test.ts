@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { StaticConfig } from "../../../codec/client/dynamic_config/mod.ts";
+import type { StaticConfig } from "kafka-wire/dynamic-config";
 import {
   ACKS_0,
   applied,

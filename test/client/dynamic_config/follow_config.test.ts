@@ -1,22 +1,20 @@
 import { describe, expect, it } from "vitest";
+import { type BrokerClient, connectBroker, ErrorCode, OptionsError } from "kafka-wire";
 import {
   type ConfigFollower,
   type DynamicConfigEvent,
   followConfig,
   type FollowConfigOptions,
-} from "../../../codec/client/dynamic_config/mod.ts";
-import { type BrokerClient, connectBroker } from "kafka-wire";
-import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
-import { DescribeConfigsServer } from "../../../codec/protocol/messages/describe-configs.ts";
-import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
-import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
+} from "kafka-wire/dynamic-config";
+import { DescribeConfigsServer } from "kafka-wire/messages/describe-configs";
+import { IncrementalAlterConfigs } from "kafka-wire/messages/incremental-alter-configs";
 import {
   ClientConfigStore,
   enableClientConfigs,
   FakeBroker,
   memoryDial,
   VirtualClock,
-} from "../../../codec/testing/mod.ts";
+} from "kafka-wire/testing";
 import { ClusterWorld } from "../cluster_client/kit.ts";
 import { MANAGED, type Role, SESSION, STATIC } from "./harness.ts";
 

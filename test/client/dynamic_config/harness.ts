@@ -1,10 +1,10 @@
 // Passes responses to an `EffectiveConfig`, and builds the events that tests expect.
 
+import type { StaticConfig } from "kafka-wire/dynamic-config";
 import {
   type ConfigEntry,
   EffectiveConfig,
 } from "../../../codec/client/dynamic_config/effective_config.ts";
-import type { StaticConfig } from "../../../codec/client/dynamic_config/mod.ts";
 
 export type Role = "producer" | "consumer";
 export type Values = Readonly<Record<string, string | number | null>>;

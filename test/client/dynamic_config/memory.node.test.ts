@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, it } from "vitest";
-import { followConfig } from "../../../codec/client/dynamic_config/mod.ts";
+import { followConfig } from "kafka-wire/dynamic-config";
 import { EventHub } from "../../../codec/client/driver/event_hub.ts";
 
 it("followConfig does not keep the response in the client's last event", async () => {

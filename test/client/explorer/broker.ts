@@ -1,11 +1,10 @@
 // The broker's side of an exploration: valid and invalid responses to each request.
 
-import type { VersionTable } from "../../../codec/client/connection/effects.ts";
-import { ApiKey, ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
-import { encodeResponseFrame, peekRequestFrame } from "../../../codec/protocol/frame/mod.ts";
-import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
-import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
-import { SaslHandshakeServer } from "../../../codec/protocol/messages/sasl-handshake.ts";
+import { ApiKey, encodeResponseFrame, ErrorCode, peekRequestFrame } from "kafka-wire";
+import type { VersionTable } from "kafka-wire/client";
+import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
+import { SaslAuthenticateServer } from "kafka-wire/messages/sasl-authenticate";
+import { SaslHandshakeServer } from "kafka-wire/messages/sasl-handshake";
 import { responseFrame } from "../../support/connection_harness.ts";
 
 /** The API of the application's requests. The connection never decodes their bodies. */

@@ -1,10 +1,8 @@
 // Lists what the application, the driver and the broker can do in each state, including invalid
 // inputs.
 
-import type { ConnectionInput, ConnectionReport } from "../../../codec/client/connection/inputs.ts";
-import type { ConnectionOptions } from "../../../codec/client/connection/options.ts";
-import type { RedirectDecision } from "../../../codec/client/redirect/decision.ts";
-import { ApiKey } from "../../../codec/protocol/catalog/constants.ts";
+import { ApiKey, type RedirectDecision } from "kafka-wire";
+import type { ConnectionInput, ConnectionOptions, ConnectionReport } from "kafka-wire/client";
 import { concat, responseFrame } from "../../support/connection_harness.ts";
 import { type Delivery, liveAttempts, type Observed } from "./observer.ts";
 import {

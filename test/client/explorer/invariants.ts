@@ -1,18 +1,18 @@
 // The properties that are checked on every transition. docs/reference/invariants.md lists them.
 
-import type {
-  CommandResult,
-  Connection,
-  ConnectionEffect,
-  ConnectionInput,
-  ConnectionReport,
-  ConnectionState,
-  FailureReason,
-} from "../../../codec/client/connection/mod.ts";
-import { isRetriable } from "../../../codec/client/connection/mod.ts";
+import { ApiKey } from "kafka-wire";
+import {
+  type CommandResult,
+  type Connection,
+  type ConnectionEffect,
+  type ConnectionInput,
+  type ConnectionReport,
+  type ConnectionState,
+  type FailureReason,
+  isRetriable,
+} from "kafka-wire/client";
 import type { ResolvedOptions } from "../../../codec/client/connection/settings.ts";
 import { exponentialBackoff } from "../../../codec/client/machine/backoff.ts";
-import { ApiKey } from "../../../codec/protocol/catalog/constants.ts";
 import { listTimers } from "../../support/machine_state.ts";
 import { APPLICATION_API, BROKER_VERSIONS, readFrame, responseBody } from "./broker.ts";
 import { EXTREMES } from "./fixed_random.ts";

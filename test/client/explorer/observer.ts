@@ -1,18 +1,16 @@
 // Tracks a connection from its inputs and effects alone, as an independent check on the machine.
 
+import { ApiKey } from "kafka-wire";
 import type {
+  CommandResult,
   ConnectionEffect,
-  ConnectionState,
-} from "../../../codec/client/connection/effects.ts";
-import type {
   ConnectionInput,
   ConnectionReport,
-  InputOf,
+  ConnectionState,
   SendCommand,
-} from "../../../codec/client/connection/inputs.ts";
+} from "kafka-wire/client";
+import type { InputOf } from "../../../codec/client/connection/inputs.ts";
 import type { ResolvedOptions } from "../../../codec/client/connection/settings.ts";
-import type { CommandResult } from "../../../codec/client/machine/machine.ts";
-import { ApiKey } from "../../../codec/protocol/catalog/constants.ts";
 import { type Frame, readFrame } from "./broker.ts";
 
 export interface AcceptedRequest {

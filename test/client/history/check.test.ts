@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { ErrorCode } from "kafka-wire";
 import { checkHistory } from "./check.ts";
 import type { Failure, Group, Observation } from "./history.ts";
 

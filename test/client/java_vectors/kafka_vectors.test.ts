@@ -1,9 +1,9 @@
 // Compares the building blocks with what Kafka's classes computed. See README.md.
 
 import { describe, expect, it } from "vitest";
-import { assignRange, assignRoundRobin, type GroupMember } from "../../../codec/client/mod.ts";
+import { toKafkaUuid, toStandardUuid, toUuidBytes } from "kafka-wire";
+import { assignRange, assignRoundRobin, type GroupMember } from "kafka-wire/client";
 import * as enums from "../../../codec/protocol/enums.ts";
-import { toKafkaUuid, toStandardUuid, toUuidBytes } from "../../../mod.ts";
 import { fromHex } from "../../support/hex.ts";
 import { readRepoFile } from "../../support/read_file.ts";
 

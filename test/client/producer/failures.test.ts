@@ -1,10 +1,10 @@
 // Order, duplicates and `sent` when requests fail. With `batchSize: 0`, each record is a batch.
 
 import { describe, expect, it } from "vitest";
-import { BufferPool } from "../../../codec/protocol/records/buffer_pool.ts";
+import { ErrorCode } from "kafka-wire";
+import { InitProducerIdServer } from "kafka-wire/messages/init-producer-id";
 import { ProducerBatch } from "../../../codec/client/producer/batch.ts";
-import { InitProducerIdServer } from "../../../codec/protocol/messages/init-producer-id.ts";
-import { ErrorCode } from "../../../mod.ts";
+import { BufferPool } from "../../../codec/protocol/records/buffer_pool.ts";
 import {
   catchError,
   type ErrorName,

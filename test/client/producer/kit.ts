@@ -1,9 +1,6 @@
 // A producer on a fake cluster in virtual time, and ways to observe and disturb it.
 
 import { expect } from "vitest";
-import { type ProduceRequest, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
-import { type Batch, readBatches } from "../../../codec/protocol/records/mod.ts";
-import type { FakeBroker, FakeClusterOptions } from "../../../codec/testing/mod.ts";
 import {
   ApiKey,
   ClientError,
@@ -12,7 +9,10 @@ import {
   type ProducerOptions,
   type ProducerRecord,
   type RecordMetadata,
-} from "../../../mod.ts";
+} from "kafka-wire";
+import { type ProduceRequest, ProduceServer } from "kafka-wire/messages/produce";
+import { type Batch, readBatches } from "kafka-wire/records";
+import type { FakeBroker, FakeClusterOptions } from "kafka-wire/testing";
 import { MAX_VERSIONS, RELEASES } from "../../fixtures/old_brokers.ts";
 import { Deployment } from "../../support/deployment.ts";
 import type { Network, SeenRequest } from "../../support/network.ts";

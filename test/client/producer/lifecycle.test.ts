@@ -1,8 +1,8 @@
 // A producer's defaults, its events, and the limits of connecting and closing.
 
 import { describe, expect, it } from "vitest";
-import { InitProducerIdServer } from "../../../codec/protocol/messages/init-producer-id.ts";
-import { ErrorCode, type ProducerEvent } from "../../../mod.ts";
+import { ErrorCode, type ProducerEvent } from "kafka-wire";
+import { InitProducerIdServer } from "kafka-wire/messages/init-producer-id";
 import { catchError, placeOn, range, type Setup, summarize, withProducer } from "./kit.ts";
 
 function recordEvents(t: Setup): ProducerEvent[] {

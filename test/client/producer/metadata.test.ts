@@ -1,14 +1,14 @@
 // What the producer does with metadata that is late, stale, unusual or denied.
 
 import { describe, expect, it } from "vitest";
+import { ErrorCode } from "kafka-wire";
 import {
   type MetadataRequest,
   type MetadataResponseInit,
   MetadataServer,
-} from "../../../codec/protocol/messages/metadata.ts";
+} from "kafka-wire/messages/metadata";
+import { FakeCluster } from "kafka-wire/testing";
 import { compressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
-import { FakeCluster } from "../../../codec/testing/mod.ts";
-import { ErrorCode } from "../../../mod.ts";
 import {
   catchError,
   findPartitions,

@@ -1,8 +1,8 @@
 // The bytes of records on their way to the log, and the limits on them.
 
 import { describe, expect, it } from "vitest";
-import { partitionForKey } from "../../../codec/client/producer/partitioner.ts";
-import type { ProducerRecord } from "../../../mod.ts";
+import type { ProducerRecord } from "kafka-wire";
+import { partitionForKey } from "kafka-wire/client";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 import { decompressors } from "../../protocol/records/decompressors.ts";
 import { catchError, ORDER, placeOn, range, withProducer } from "./kit.ts";

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { connectProducer, OptionsError } from "kafka-wire";
+import type { ProduceRequest } from "kafka-wire/messages/produce";
+import { readBatches } from "kafka-wire/records";
+import { FakeCluster, memoryDial } from "kafka-wire/testing";
 import { compressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
-import type { ProduceRequest } from "../../../codec/protocol/messages/produce.ts";
-import { readBatches } from "../../../codec/protocol/records/mod.ts";
-import { FakeCluster, memoryDial } from "../../../codec/testing/mod.ts";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 import { decompressors } from "../../protocol/records/decompressors.ts";
-import { connectProducer, OptionsError } from "../../../mod.ts";
 import { RELEASES } from "../../fixtures/old_brokers.ts";
 import {
   catchError,

@@ -1,8 +1,8 @@
 // Which batches are resent, when, and in which epoch, and what each response says about them.
 
 import { describe, expect, it } from "vitest";
-import { ProduceServer } from "../../../codec/protocol/messages/produce.ts";
-import { ErrorCode } from "../../../mod.ts";
+import { ErrorCode } from "kafka-wire";
+import { ProduceServer } from "kafka-wire/messages/produce";
 import {
   catchError,
   type ErrorName,

@@ -1,9 +1,6 @@
 // What a transaction sends to its coordinators, and what happens between one step and the next.
 
 import { describe, expect, it } from "vitest";
-import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
-import { AddPartitionsToTxnServer } from "../../../codec/protocol/messages/add-partitions-to-txn.ts";
-import type { TxnOffsetCommitRequest } from "../../../codec/protocol/messages/txn-offset-commit.ts";
 import {
   ApiKey,
   type Consumer,
@@ -12,7 +9,10 @@ import {
   ErrorCode,
   type Transaction,
   type TransactionOptions,
-} from "../../../mod.ts";
+} from "kafka-wire";
+import { AddPartitionsToTxnServer } from "kafka-wire/messages/add-partitions-to-txn";
+import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
+import type { TxnOffsetCommitRequest } from "kafka-wire/messages/txn-offset-commit";
 import {
   catchError,
   MISTAKE,

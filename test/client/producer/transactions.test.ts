@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { TxnOffsetCommitServer } from "../../../codec/protocol/messages/txn-offset-commit.ts";
 import {
   type ConsumerBatch,
   ErrorCode,
@@ -7,7 +6,8 @@ import {
   type Producer,
   type Transaction,
   type TransactionOptions,
-} from "../../../mod.ts";
+} from "kafka-wire";
+import { TxnOffsetCommitServer } from "kafka-wire/messages/txn-offset-commit";
 import { RELEASES } from "../../fixtures/old_brokers.ts";
 import {
   catchError,

@@ -1,7 +1,7 @@
 // Partitioners, compressors and getters that call the producer, change the record or never finish.
 
 import { describe, expect, it } from "vitest";
-import type { Producer } from "../../../mod.ts";
+import type { Producer } from "kafka-wire";
 import { catchError, type Outcome, placeOn, summarize, toOutcome, withProducer } from "./kit.ts";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 

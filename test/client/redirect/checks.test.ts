@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { parseRedirector } from "../../../codec/client/redirect/parse.ts";
+import { parseRedirector } from "kafka-wire";
 import { findIssues } from "./helpers.ts";
 
 /** Returns each issue as `code@rule`. */

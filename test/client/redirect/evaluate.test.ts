@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { explainRedirect, parseRedirector } from "../../../codec/client/redirect/mod.ts";
-import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import { explainRedirect, OptionsError, parseRedirector } from "kafka-wire";
 import { createInput, type Overrides } from "./helpers.ts";
 
 /** Applies rules to node 1 at b1.internal:9092, with some fields replaced. */

@@ -1,7 +1,5 @@
-import type { RedirectInput } from "../../../codec/client/redirect/decision.ts";
+import { type OptionIssue, OptionsError, parseRedirector, type RedirectInput } from "kafka-wire";
 import { describeHost } from "../../../codec/client/redirect/host.ts";
-import { parseRedirector } from "../../../codec/client/redirect/parse.ts";
-import { type OptionIssue, OptionsError } from "../../../codec/protocol/options/options_error.ts";
 
 export type Overrides = Partial<Omit<RedirectInput, "hostKind" | "canonicalHost">>;
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { RedirectRule } from "../../../codec/client/redirect/decision.ts";
-import { parseRedirector } from "../../../codec/client/redirect/parse.ts";
+import { parseRedirector, type RedirectRule } from "kafka-wire";
 import { findIssues } from "./helpers.ts";
 
 const WARNING_CODES = ["CIDR_HOST_BITS", "DUPLICATE_CANDIDATE", "COLLAPSE", "IDENTITY_MISMATCH"];

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { OptionsError } from "../../../codec/protocol/options/options_error.ts";
 import {
+  type OptionsError,
   parseRedirector,
   type RedirectInput,
   type RedirectRule,
   type RedirectRules,
-} from "../../../codec/client/redirect/mod.ts";
+} from "kafka-wire";
 import { createInput, words } from "./helpers.ts";
 
 const label = fc.constantFrom("a", "b", "ab", "kafka-1", "svc", "xsvc");

@@ -1,7 +1,6 @@
 // SCRAM exchanges from independent implementations.
 
-import type { SaslExchange } from "../../../codec/client/connection/sasl_authenticator.ts";
-import type { PasswordOptions } from "../../../codec/client/connection/sasl_options.ts";
+import type { PasswordOptions, SaslExchange } from "kafka-wire/client";
 
 export interface Exchange extends PasswordOptions {
   readonly source: string;

@@ -1,11 +1,11 @@
 // Replays SCRAM exchanges that were recorded between other clients and a Kafka 4.4.0 broker.
 
 import { describe, expect, it } from "vitest";
-import { type CaptureEvent, decodeCapture } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { readRepoFile } from "../../support/read_file.ts";
-import type { SaslExchange } from "../../../codec/client/connection/sasl_authenticator.ts";
+import { type CaptureEvent, decodeCapture } from "kafka-wire/capture";
+import type { SaslExchange } from "kafka-wire/client";
+import { registry } from "kafka-wire/messages";
 import { startScram } from "../../../codec/client/sasl/scram.ts";
+import { readRepoFile } from "../../support/read_file.ts";
 import { encode, respond } from "./exchanges.ts";
 
 const RECORDINGS: [file: string, client: string, successfulExchanges: number][] = [
