@@ -71,3 +71,16 @@ export function groupByLeader<Partition extends TopicPartition>(
     return { leaderId, route: { leader: topic, partition }, topics };
   });
 }
+
+/** Returns a partition as Kafka's tools print it: `orders-3`. It also serves as a map key. */
+export function formatPartition({ topic, partition }: TopicPartition): string {
+  return `${topic}-${partition}`;
+}
+
+/** Returns `topic "orders", partition 3` for a message, or only the topic. */
+export function describePartition(
+  { topic, partition }: { readonly topic: string; readonly partition?: number | undefined },
+): string {
+  const suffix = partition === undefined ? "" : `, partition ${partition}`;
+  return `topic ${JSON.stringify(topic)}${suffix}`;
+}

@@ -1,6 +1,5 @@
 import type { ClientError } from "../errors/client_error.ts";
-import { formatPartition } from "../errors/classify.ts";
-import type { TopicPartition } from "../cluster/partitions.ts";
+import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { AssignedPartition } from "./partition.ts";
 
 /** The partitions that a consumer owns, and which partitions the application has paused. */

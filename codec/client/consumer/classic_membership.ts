@@ -5,15 +5,11 @@ import { JoinGroup, type JoinGroupResponse } from "../../protocol/messages/join-
 import { LeaveGroup } from "../../protocol/messages/leave-group.ts";
 import { SyncGroup } from "../../protocol/messages/sync-group.ts";
 import { quote } from "../../protocol/wire/escape.ts";
-import { ClientError } from "../errors/client_error.ts";
+import { formatPartition } from "../cluster/partitions.ts";
+import { ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
-import {
-  createResponseError,
-  formatPartition,
-  hasErrorCode,
-  isTransient,
-} from "../errors/classify.ts";
+import { createResponseError } from "../errors/causes.ts";
 import type { ConfigFollower } from "../dynamic_config/follow_config.ts";
 import { throwOnError } from "../errors/response_errors.ts";
 import {

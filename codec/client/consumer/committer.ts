@@ -2,15 +2,9 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { OffsetCommit } from "../../protocol/messages/offset-commit.ts";
 import { OffsetFetch } from "../../protocol/messages/offset-fetch.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
-import { ClientError } from "../errors/client_error.ts";
+import { ClientError, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
-import {
-  addContext,
-  createResponseError,
-  formatPartition,
-  isTransient,
-  toClientError,
-} from "../errors/classify.ts";
+import { addContext, createResponseError, toClientError } from "../errors/causes.ts";
 import { nestByTopic, toCommitTopics } from "../context/topics.ts";
 import type {
   MemberIdentity,
@@ -18,7 +12,7 @@ import type {
   TransactionInput,
 } from "../context/transaction_input.ts";
 import { settingError } from "../machine/settings.ts";
-import type { TopicPartition } from "../cluster/partitions.ts";
+import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { findFailures } from "../errors/response_errors.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";

@@ -3,7 +3,7 @@ import { MemberEpoch } from "../../protocol/enums.ts";
 import { ConsumerGroupHeartbeat } from "../../protocol/messages/consumer-group-heartbeat.ts";
 import { randomUuid } from "../../protocol/uuids.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { createResponseError } from "../errors/classify.ts";
+import { createResponseError } from "../errors/causes.ts";
 import { throwOnError } from "../errors/response_errors.ts";
 import { flattenPartitions } from "./group_leader.ts";
 import { isIdentityError, Membership, type MembershipParts } from "./membership.ts";

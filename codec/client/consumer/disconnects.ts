@@ -1,5 +1,5 @@
 import type { ClientErrorReason } from "../errors/client_error.ts";
-import { addContext } from "../errors/classify.ts";
+import { addContext } from "../errors/causes.ts";
 import type { ConsumerContext } from "./context.ts";
 
 const CAUSES: readonly (ClientErrorReason | undefined)[] = [

@@ -9,7 +9,6 @@ import {
 import { groupBy } from "../../protocol/group_by.ts";
 import type { JoinGroupResponse } from "../../protocol/messages/join-group.ts";
 import { DecodeError } from "../../protocol/wire/mod.ts";
-import { formatPartition } from "../errors/classify.ts";
 import { nestByTopic } from "../context/topics.ts";
 import {
   type Assignor,
@@ -18,7 +17,7 @@ import {
   type GroupMember,
   type MemberAssignment,
 } from "./assignors.ts";
-import type { TopicPartition } from "../cluster/partitions.ts";
+import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { assignSticky } from "./sticky_assignor.ts";
 import type { ConsumerSettings } from "./options.ts";
 

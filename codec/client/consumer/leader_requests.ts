@@ -9,15 +9,14 @@ import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
+import { addContext, createResponseError, toClientError } from "../errors/causes.ts";
+import { nestByTopic } from "../context/topics.ts";
 import {
-  addContext,
-  createResponseError,
   describePartition,
   formatPartition,
-  toClientError,
-} from "../errors/classify.ts";
-import { nestByTopic } from "../context/topics.ts";
-import { groupByLeader, type TopicPartition } from "../cluster/partitions.ts";
+  groupByLeader,
+  type TopicPartition,
+} from "../cluster/partitions.ts";
 import type { ConsumerContext } from "./context.ts";
 import type { AssignedPartition, EpochOffset } from "./partition.ts";
 

@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ClientError } from "../errors/client_error.ts";
+import { ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
-import { addContext, hasErrorCode, isTransient, toClientError } from "../errors/classify.ts";
+import { addContext, toClientError } from "../errors/causes.ts";
 import type { CommitAuthority, MemberIdentity } from "../context/transaction_input.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";

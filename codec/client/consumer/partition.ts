@@ -6,9 +6,8 @@
 // else `position`, so it never passes a record that the application has not finished.
 
 import type { ClientError } from "../errors/client_error.ts";
-import { formatPartition } from "../errors/classify.ts";
 import type { PartitionOffset } from "../context/transaction_input.ts";
-import type { TopicPartition } from "../cluster/partitions.ts";
+import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { FetchBuffer } from "./fetch_buffer.ts";
 import type { FetchedRecord, Pass } from "./record.ts";
 import type { Position } from "./types.ts";

@@ -1,9 +1,8 @@
 // Decides where a partition continues: at first, after a lookup, and when its position has vanished.
 
 import { OffsetSpec } from "../../protocol/enums.ts";
-import { ClientError } from "../errors/client_error.ts";
-import { formatPartition, isTransient } from "../errors/classify.ts";
-import type { TopicPartition } from "../cluster/partitions.ts";
+import { ClientError, isTransient } from "../errors/client_error.ts";
+import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
 import { describeReadError, findEnds } from "./leader_requests.ts";

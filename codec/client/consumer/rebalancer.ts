@@ -1,6 +1,5 @@
 import { ClientError } from "../errors/client_error.ts";
-import { formatPartition } from "../errors/classify.ts";
-import type { TopicPartition } from "../cluster/partitions.ts";
+import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { type Assignment, listPartitions } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
 import type { Delivery } from "./delivery.ts";

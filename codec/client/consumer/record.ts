@@ -1,6 +1,5 @@
 import type { LogRecord } from "../../protocol/records/batch.ts";
-import { formatPartition } from "../errors/classify.ts";
-import type { TopicPartition } from "../cluster/partitions.ts";
+import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { ConsumerRecord } from "./types.ts";
 
 /**

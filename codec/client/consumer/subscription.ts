@@ -1,8 +1,8 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
-import { addContext, createResponseError, describePartition } from "../errors/classify.ts";
-import type { TopicPartition } from "../cluster/partitions.ts";
+import { addContext, createResponseError } from "../errors/causes.ts";
+import { describePartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { ConsumerContext } from "./context.ts";
 
 /** As in the Java consumer, patterns do not match these. */

@@ -1,7 +1,7 @@
 import { trackRequest } from "../../platform/workers.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ClientError } from "../errors/client_error.ts";
+import { ClientError, isTransient } from "../errors/client_error.ts";
 import { ORDERLY_DISCONNECTS } from "../cluster/cluster.ts";
 import type { Route } from "../cluster/inputs.ts";
 import type { ClusterView } from "../cluster/view.ts";
@@ -19,7 +19,7 @@ import { type ClusterClient, connectCluster } from "../cluster_client/cluster_cl
 import { ADVICE } from "../errors/advice.ts";
 import { EventHub } from "../driver/event_hub.ts";
 import { randomSeed } from "../cluster_client/options.ts";
-import { isTransient, toClientError } from "../errors/classify.ts";
+import { toClientError } from "../errors/causes.ts";
 import type { CommonEvent } from "./events.ts";
 import type { CommonSettings } from "./options.ts";
 

@@ -1,3 +1,5 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import type { ResponseError } from "../../protocol/response/find_errors.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import type { Route } from "../cluster/inputs.ts";
@@ -123,4 +125,28 @@ export class ClientError extends Error {
       if (value !== undefined) Object.assign(this, { [name]: value });
     }
   }
+}
+
+/** The reasons of a failed call that do not rule out success later. */
+const TRANSIENT_REASONS: readonly ClientErrorReason[] = [
+  "CALL_TIMEOUT",
+  "OUTCOME_UNKNOWN",
+  "RETRIES_EXHAUSTED",
+  "NODE_GONE",
+  "QUEUE_FULL",
+  "PROTOCOL_ERROR",
+];
+
+/** Returns whether the request that failed with `error` may succeed if it is sent again. */
+export function isTransient(error: unknown): error is ClientError {
+  if (!(error instanceof ClientError)) return false;
+  if (error.reason !== "ERROR_RESPONSE") return TRANSIENT_REASONS.includes(error.reason);
+  // Kafka does not mark the first as retriable, but a broker returns it when it is in trouble.
+  return error.errorCode === ErrorCode.UNKNOWN_SERVER_ERROR ||
+    findErrorCode(error.errorCode!)?.retriable === true;
+}
+
+/** Returns whether a broker has responded with one of these error codes. */
+export function hasErrorCode(error: unknown, ...codes: number[]): error is ClientError {
+  return error instanceof ClientError && codes.includes(error.errorCode!);
 }

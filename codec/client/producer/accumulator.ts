@@ -3,15 +3,10 @@ import { Metadata } from "../../protocol/messages/metadata.ts";
 import { estimateBatchSize } from "../../protocol/records/batch_builder.ts";
 import { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import { ClientError } from "../errors/client_error.ts";
+import { describePartition } from "../cluster/partitions.ts";
+import { ClientError, isTransient } from "../errors/client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
-import {
-  addContext,
-  createResponseError,
-  describePartition,
-  isTransient,
-  toClientError,
-} from "../errors/classify.ts";
+import { addContext, createResponseError, toClientError } from "../errors/causes.ts";
 import { RECEIPT_BYTES } from "./batch.ts";
 import { BatchSizeLimit } from "./batch_size.ts";
 import type { ProducerContext } from "./context.ts";

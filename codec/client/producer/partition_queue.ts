@@ -20,8 +20,9 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { SerializedRecord } from "../../protocol/records/batch_builder.ts";
 import type { BufferPool } from "../../protocol/records/buffer_pool.ts";
-import type { ClientError } from "../errors/client_error.ts";
-import { addContext, describePartition, hasErrorCode, isTransient } from "../errors/classify.ts";
+import { describePartition } from "../cluster/partitions.ts";
+import { type ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
+import { addContext } from "../errors/causes.ts";
 import { type Acknowledgement, ProducerBatch } from "./batch.ts";
 import type { BatchSizeLimit } from "./batch_size.ts";
 import { MAX_IN_FLIGHT_BATCHES } from "./options.ts";

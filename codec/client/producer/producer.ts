@@ -17,7 +17,7 @@ import { ZSTD_RUNTIMES } from "../../protocol/records/compression/native.ts";
 import { findCompressor } from "../../protocol/records/encode_batch.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { Context } from "../context/context.ts";
-import { addContext, toClientError } from "../errors/classify.ts";
+import { addContext, toClientError } from "../errors/causes.ts";
 import { type CloseOptions, resolveOptions, validateCloseOptions } from "../context/options.ts";
 import { type TransactionInput, transactionInputs } from "../context/transaction_input.ts";
 import { settingError } from "../machine/settings.ts";

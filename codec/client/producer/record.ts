@@ -4,9 +4,9 @@
 import type { SerializedRecord } from "../../protocol/records/batch_builder.ts";
 import { quote } from "../../protocol/wire/escape.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
+import { describePartition } from "../cluster/partitions.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
-import { describePartition } from "../errors/classify.ts";
 import type { StringEncoder } from "./string_encoder.ts";
 import type { ProducerRecord, RecordMetadata } from "./types.ts";
 

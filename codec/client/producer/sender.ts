@@ -1,13 +1,9 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { Produce, type ProduceResponse } from "../../protocol/messages/produce.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import { ClientError } from "../errors/client_error.ts";
-import {
-  createResponseError,
-  formatPartition,
-  isTransient,
-  toClientError,
-} from "../errors/classify.ts";
+import { formatPartition } from "../cluster/partitions.ts";
+import { ClientError, isTransient } from "../errors/client_error.ts";
+import { createResponseError, toClientError } from "../errors/causes.ts";
 import { nestByTopic } from "../context/topics.ts";
 import { coalesce } from "../context/coalesce.ts";
 import { DeadlineTimer } from "../driver/clock.ts";

@@ -1,13 +1,8 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
-import { ClientError } from "../errors/client_error.ts";
-import {
-  addContext,
-  describePartition,
-  formatPartition,
-  hasErrorCode,
-  toClientError,
-} from "../errors/classify.ts";
+import { describePartition, formatPartition } from "../cluster/partitions.ts";
+import { ClientError, hasErrorCode } from "../errors/client_error.ts";
+import { addContext, toClientError } from "../errors/causes.ts";
 import type { TransactionInput, TransactionOutcome } from "../context/transaction_input.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { ProducerContext } from "./context.ts";

@@ -1,7 +1,7 @@
 // The cluster, the client processes and the history of one run.
 
+import { isTransient } from "../../../codec/client/errors/client_error.ts";
 import { ClientError, type ConsumerOptions, type ProducerOptions } from "../../../mod.ts";
-import { isTransient } from "../../../codec/client/errors/classify.ts";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
 import { ConsumerGroupHeartbeatServer } from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";

@@ -1,4 +1,4 @@
-import { formatPartition } from "../../../client/errors/classify.ts";
+import { formatPartition } from "../../../client/cluster/partitions.ts";
 import { COMMON_SETTINGS } from "../../../client/context/options.ts";
 import { connectConsumer } from "../../../client/consumer/consumer.ts";
 import {

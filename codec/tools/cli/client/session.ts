@@ -1,7 +1,7 @@
 // Connects a producer or a consumer, and reports its events on standard error.
 
+import { formatPartition } from "../../../client/cluster/partitions.ts";
 import type { DynamicConfigEvent } from "../../../client/dynamic_config/events.ts";
-import { formatPartition } from "../../../client/errors/classify.ts";
 import type { ConsumerEvent } from "../../../client/consumer/types.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
