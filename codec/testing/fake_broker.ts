@@ -19,13 +19,13 @@ import {
   type FakeNode,
   type FakeTopicInit,
   StaticClusterState,
-} from "./cluster_state.ts";
+} from "./metadata/cluster_state.ts";
 import type { FakeConfigs } from "./configs/config_store.ts";
-import type { ReceivedRequest } from "./exchange.ts";
-import { BrokerSession, type FakeSession, type SessionHost } from "./fake_session.ts";
-import { type Fault, FaultQueue } from "./faults.ts";
-import { FEATURES } from "./features.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
+import type { ReceivedRequest } from "./session/exchange.ts";
+import { BrokerSession, type FakeSession, type SessionHost } from "./session/fake_session.ts";
+import { type Fault, FaultQueue } from "./faults/faults.ts";
+import { FEATURES } from "./metadata/features.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handlers/handler.ts";
 import { BROKER_HANDLERS } from "./handlers/mod.ts";
 import { aConfigRecord, type FakeNodeOptions, NODE_CHECKS } from "./node_options.ts";
 import { BROKER_GUARDS } from "./security/guards.ts";

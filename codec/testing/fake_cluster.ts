@@ -16,7 +16,7 @@ import {
   type FakeTopic,
   type FakeTopicInit,
   StaticClusterState,
-} from "./cluster_state.ts";
+} from "./metadata/cluster_state.ts";
 import type { ConfigStore } from "./configs/config_store.ts";
 import { encodePartitionChange } from "./controller/records.ts";
 import {
@@ -30,11 +30,16 @@ import {
   FakeController,
   type FakeControllerOptions,
 } from "./fake_controller.ts";
-import type { Fault } from "./faults.ts";
+import type { Fault } from "./faults/faults.ts";
 import { type StableGroupOptions, waitForStableGroup } from "./groups/wait_for_stable_group.ts";
-import { applyRetention, compactLog } from "./log_cleaner.ts";
+import { applyRetention, compactLog } from "./log/log_cleaner.ts";
 import { type FakeNodeOptions, pickOptions, validateNodeId } from "./node_options.ts";
-import { appendRecords, type FakeRecord, type FakeRecordInit, readTopic } from "./topic_records.ts";
+import {
+  appendRecords,
+  type FakeRecord,
+  type FakeRecordInit,
+  readTopic,
+} from "./log/topic_records.ts";
 
 /**
  * The options of a {@linkcode FakeCluster}. `sasl`, `versions`, `transactionVersion` and

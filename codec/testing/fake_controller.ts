@@ -20,7 +20,7 @@ import { TopicPlacer } from "./controller/topic_placer.ts";
 import { FakeBroker } from "./fake_broker.ts";
 import { BROKER_HANDLERS } from "./handlers/mod.ts";
 import { type FakeNodeOptions, NODE_CHECKS, pickOptions, validateNodeId } from "./node_options.ts";
-import type { PartitionLog } from "./partition_log.ts";
+import type { PartitionLog } from "./log/partition_log.ts";
 import { CONTROLLER_GUARDS } from "./security/guards.ts";
 
 /** The options of a {@linkcode FakeController}. */

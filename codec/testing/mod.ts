@@ -6,7 +6,6 @@
  * stop a broker and see leadership move. Connect a client with {@linkcode memoryDial}, and use a
  * {@linkcode VirtualClock} to test timeouts without waiting for them.
  * {@linkcode startCluster} puts a cluster on TCP ports, where any Kafka client can connect to it.
- * {@linkcode startProxy} injects faults between any client and a real cluster.
  *
  * @example
  * ```ts
@@ -25,31 +24,28 @@
  *
  * @module
  */
-export { ClientConfigStore } from "./client_config_store.ts";
-export { enableClientConfigs } from "./client_configs.ts";
-export type { ClusterState, FakeNode, FakeTopic, FakeTopicInit } from "./cluster_state.ts";
+export { ClientConfigStore } from "./configs/client_config_store.ts";
+export { enableClientConfigs } from "./configs/client_configs.ts";
+export type { ClusterState, FakeNode, FakeTopic, FakeTopicInit } from "./metadata/cluster_state.ts";
 export type { ConfigStore, FakeConfigs, FakeConfigValues } from "./configs/config_store.ts";
 export { FakeBroker, type FakeBrokerOptions } from "./fake_broker.ts";
 export { FakeBrokerError } from "./fake_broker_error.ts";
 export { FakeCluster, type FakeClusterOptions } from "./fake_cluster.ts";
 export { FakeController, type FakeControllerOptions } from "./fake_controller.ts";
-export type { FakeSession } from "./fake_session.ts";
-export type { FaultTarget } from "./fault_target.ts";
-export type { FakeAction, Fault } from "./faults.ts";
+export type { FakeSession } from "./session/fake_session.ts";
+export type { FaultTarget } from "./faults/fault_target.ts";
+export type { FakeAction, Fault } from "./faults/faults.ts";
 export type { CommittedOffset, OffsetStore } from "./groups/offset_store.ts";
 export type { StableGroupOptions } from "./groups/wait_for_stable_group.ts";
-export type { RequestContext } from "./handler.ts";
-export { memoryDial } from "./memory.ts";
+export type { RequestContext } from "./handlers/handler.ts";
+export { memoryDial } from "./network/memory.ts";
 export type { FakeNodeOptions } from "./node_options.ts";
-export type { PartitionLog } from "./partition_log.ts";
-export type { ProxyAction, ProxyExchange } from "./proxy/exchange.ts";
-export type { StartProxyOptions } from "./proxy/options.ts";
-export { type RunningProxy, startProxy } from "./proxy/start_proxy.ts";
-export { serve } from "./serve.ts";
+export type { PartitionLog } from "./log/partition_log.ts";
+export { serve } from "./network/serve.ts";
 export {
   type RunningCluster,
   startCluster,
   type StartClusterOptions,
-} from "./tcp/start_cluster.ts";
-export type { FakeRecord, FakeRecordInit } from "./topic_records.ts";
+} from "./network/start_cluster.ts";
+export type { FakeRecord, FakeRecordInit } from "./log/topic_records.ts";
 export { VirtualClock } from "./virtual_clock.ts";

@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { format } from "node:util";
 import * as library from "kafka-wire";
 import * as messages from "kafka-wire/messages";
+import * as proxy from "kafka-wire/proxy";
 import * as testing from "kafka-wire/testing";
 import kafkajs from "kafkajs";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -67,6 +68,7 @@ export class Section {
         connectConsumer: this.connectConsumer.bind(this),
       },
       "kafka-wire/messages": messages,
+      "kafka-wire/proxy": proxy,
       "kafka-wire/testing": testing,
       "kafkajs": kafkajs,
       "node:assert/strict": assert,

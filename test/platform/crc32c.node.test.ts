@@ -13,7 +13,7 @@ describe("the WebAssembly kernel", () => {
   });
 
   const encodeThreeBatches = `
-    import { encodePlainBatch } from "./codec/protocol/records/mod.ts";
+    import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
     const { Module } = WebAssembly;
     WebAssembly.Module = function (bytes) {
       console.log("compiled");
@@ -39,9 +39,9 @@ describe("the library", () => {
     const output = run(
       `
       export * as main from "./mod.ts";
-      export * as records from "./codec/protocol/records/mod.ts";
-      export * as capture from "./codec/capture/mod.ts";
-      export * as testing from "./codec/testing/mod.ts";
+      export * as records from "../../codec/protocol/records/mod.ts";
+      export * as capture from "../../codec/capture/mod.ts";
+      export * as testing from "../../codec/testing/mod.ts";
       console.log("imported");
     `,
       "process.getBuiltinModule = console.log;",
@@ -54,7 +54,7 @@ describe("without WebAssembly and eval", () => {
   it("messages and batches are written and read", () => {
     const output = run(
       `
-      import { encodeBatch, openBatch, readBatches } from "./codec/protocol/records/mod.ts";
+      import { encodeBatch, openBatch, readBatches } from "../../codec/protocol/records/mod.ts";
       import { decodeMetadataRequest, encodeMetadataRequest } from "./mod.ts";
       console.log(typeof WebAssembly, decodeMetadataRequest(encodeMetadataRequest({ topics: null }, 1), 1).topics);
       const value = Uint8Array.from({ length: 50_000 }, (_, i) => i * i >> 7);

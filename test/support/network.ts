@@ -12,7 +12,7 @@
 
 import type { Dial, Dialer, DialTarget } from "../../codec/client/dialers/dialer.ts";
 import type { Clock } from "../../codec/client/driver/clock.ts";
-import { memoryDuplex } from "../../codec/testing/memory.ts";
+import { memoryDuplex } from "../../codec/testing/network/memory.ts";
 import { type FakeBroker, serve, VirtualClock } from "../../codec/testing/mod.ts";
 import { Random } from "./random.ts";
 

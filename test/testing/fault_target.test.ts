@@ -3,7 +3,7 @@ import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
 import * as messages from "../../codec/protocol/catalog/mod.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import type { Api } from "../../codec/protocol/wire/mod.ts";
-import { GROUP_APIS, TOPIC_APIS } from "../../codec/testing/fault_target.ts";
+import { GROUP_APIS, TOPIC_APIS } from "../../codec/testing/faults/fault_target.ts";
 import { FakeCluster } from "../../codec/testing/mod.ts";
 import { GroupHarness } from "./groups/harness.ts";
 import { call } from "./requests.ts";

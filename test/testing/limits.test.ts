@@ -12,7 +12,7 @@ import { InitProducerId } from "../../codec/protocol/messages/init-producer-id.t
 import { NoOpRecordCodec } from "../../codec/protocol/messages/no-op-record.ts";
 import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_record.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import { createUuid } from "../../codec/testing/cluster_state.ts";
+import { createUuid } from "../../codec/testing/metadata/cluster_state.ts";
 import { FakeBroker, FakeBrokerError, FakeController } from "../../codec/testing/mod.ts";
 import { call, send } from "./requests.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { memoryDuplex } from "../../codec/testing/memory.ts";
+import { memoryDuplex } from "../../codec/testing/network/memory.ts";
 
 describe("memoryDuplex", () => {
   it("delivers bytes in both directions until the broker closes", async () => {

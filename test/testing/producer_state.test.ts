@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type Batch, encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import { parseBatch, PartitionLog } from "../../codec/testing/partition_log.ts";
+import { parseBatch, PartitionLog } from "../../codec/testing/log/partition_log.ts";
 
 const PRODUCER = { producerId: 7n, producerEpoch: 1 };
 const RECORD = { timestamp: 1n, value: new Uint8Array(1) };

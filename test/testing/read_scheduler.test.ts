@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { ReadScheduler } from "../../codec/testing/tcp/read_scheduler.ts";
+import { ReadScheduler } from "../../codec/testing/network/read_scheduler.ts";
 
 it("ReadScheduler returns to the event loop between slow reads, and keeps their order", () => {
   let nowMs = 0;

@@ -14,7 +14,7 @@ import {
   type RecordInit,
 } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker, FakeCluster, memoryDial } from "../../codec/testing/mod.ts";
-import { PartitionLog } from "../../codec/testing/partition_log.ts";
+import { PartitionLog } from "../../codec/testing/log/partition_log.ts";
 import { toHex } from "../support/hex.ts";
 import { encodeLegacyMessage } from "../support/legacy_message.ts";
 import { Random } from "../support/random.ts";

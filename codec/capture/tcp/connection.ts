@@ -28,12 +28,12 @@ import {
 /**
  * An open connection, or a closed one that is remembered so that its late packets are recognised.
  */
-export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwner {
-  older: TrackedConnection | undefined;
-  newer: TrackedConnection | undefined;
+export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOwner {
+  older: TcpConnectionState | undefined;
+  newer: TcpConnectionState | undefined;
   /** The description that is attached to every chunk. */
   readonly info: Mutable<TcpConnection>;
-  readonly streams: readonly [TcpStream<TrackedConnection>, TcpStream<TrackedConnection>];
+  readonly streams: readonly [TcpStream<TcpConnectionState>, TcpStream<TcpConnectionState>];
   /** The number of packets seen. */
   packets: number = 0;
   /** The capture time of the last packet. */
@@ -43,7 +43,7 @@ export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwne
   /** Present until anything but a SYN from side 0 is seen. */
   attempt: Attempt | undefined;
   readonly #context: ReassemblyContext;
-  readonly #onClose: (connection: TrackedConnection) => void;
+  readonly #onClose: (connection: TcpConnectionState) => void;
   /** The first FIN or RST. */
   #firstClose: { how: "fin" | "reset"; by: Side; t: CaptureTime | undefined } | undefined;
   /** The problem codes already reported. Each is reported once per connection. */
@@ -53,7 +53,7 @@ export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwne
     context: ReassemblyContext,
     number: number,
     { source, destination, key }: Flow,
-    onClose: (connection: TrackedConnection) => void,
+    onClose: (connection: TcpConnectionState) => void,
   ) {
     this.#onClose = onClose;
     this.#context = context;

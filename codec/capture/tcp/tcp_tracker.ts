@@ -3,11 +3,11 @@
 import { captureLimits, type DecoderLimits } from "../options.ts";
 import type { CaptureTime, CloseCause, Flow, Segment, TcpChunk, Unreachable } from "../packet.ts";
 import { createSkipCounters, type SkipCounters } from "../statistics.ts";
-import { TrackedConnection } from "./connection.ts";
+import { TcpConnectionState } from "./connection.ts";
 import { LruList } from "./lru_list.ts";
 import { ReassemblyContext, type TcpStream } from "./stream.ts";
 
-type Stream = TcpStream<TrackedConnection>;
+type Stream = TcpStream<TcpConnectionState>;
 
 /**
  * The number of closed connections that are remembered so that their late packets are recognised.
@@ -37,15 +37,15 @@ export class TcpTracker {
   readonly #context: ReassemblyContext;
   readonly #byFlow: Map<Flow, Stream> = new Map();
   readonly #byKey: Map<string, Stream> = new Map();
-  readonly #open = new LruList<TrackedConnection>();
-  readonly #closed = new LruList<TrackedConnection>();
-  readonly #onClose = (tracked: TrackedConnection): void => {
+  readonly #open = new LruList<TcpConnectionState>();
+  readonly #closed = new LruList<TcpConnectionState>();
+  readonly #onClose = (tracked: TcpConnectionState): void => {
     this.#open.remove(tracked);
     this.#closed.add(tracked);
     this.#attempts.delete(tracked);
   };
   /** The connections that began with a SYN. Those that got a response are removed lazily. */
-  readonly #attempts = new Set<TrackedConnection>();
+  readonly #attempts = new Set<TcpConnectionState>();
   /** The second of capture time in which the attempts were last checked. */
   #attemptsCheckedAt = -Infinity;
   #count = 0;
@@ -95,7 +95,7 @@ export class TcpTracker {
   }
 
   /** Expires old gaps, abandoned attempts and idle connections. */
-  #expire(current: TrackedConnection | undefined): void {
+  #expire(current: TcpConnectionState | undefined): void {
     const { now, limits: { idleMs }, waiting } = this.#context;
     if (!now) return;
     if (waiting.size > 0) {
@@ -106,7 +106,7 @@ export class TcpTracker {
     while (this.#closed.oldest?.isIdle(now, idleMs)) this.#forget(this.#closed.oldest);
   }
 
-  #expireAttempts(now: CaptureTime, current: TrackedConnection | undefined): void {
+  #expireAttempts(now: CaptureTime, current: TcpConnectionState | undefined): void {
     this.#attemptsCheckedAt = now.seconds;
     for (const tracked of this.#attempts) {
       if (!tracked.attempt) this.#attempts.delete(tracked);
@@ -141,7 +141,7 @@ export class TcpTracker {
     const old = this.#lookUp(flow);
     if (old) this.#closeAndForget(old.owner, "reused");
     this.#evict();
-    const tracked = new TrackedConnection(context, this.#count++, flow, this.#onClose);
+    const tracked = new TcpConnectionState(context, this.#count++, flow, this.#onClose);
     const { info: connection, streams: [first, second] } = tracked;
     this.#open.add(tracked);
     this.#byKey.set(second.key, second).set(first.key, first); // The two keys are equal if both endpoints are.
@@ -159,13 +159,13 @@ export class TcpTracker {
     }
   }
 
-  #closeAndForget(tracked: TrackedConnection, how: CloseCause): void {
+  #closeAndForget(tracked: TcpConnectionState, how: CloseCause): void {
     tracked.close(how);
     this.#forget(tracked);
   }
 
   /** Removes a closed connection. */
-  #forget(tracked: TrackedConnection): void {
+  #forget(tracked: TcpConnectionState): void {
     this.#closed.remove(tracked);
     for (const { key, flow } of tracked.streams) {
       this.#byKey.delete(key);

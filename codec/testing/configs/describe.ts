@@ -1,7 +1,7 @@
 // Reports configs with their sources and synonyms, as Kafka's `ConfigHelper` does.
 
 import { ConfigResourceType, ConfigSource, ConfigType } from "../../protocol/enums.ts";
-import type { FakeNode } from "../cluster_state.ts";
+import type { FakeNode } from "../metadata/cluster_state.ts";
 import type { ConfigStore, ConfigSynonym } from "./config_store.ts";
 import { findBrokerDefinition, formatValue, getDefinitions } from "./definitions.ts";
 

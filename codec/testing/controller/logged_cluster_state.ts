@@ -39,7 +39,7 @@ import {
   type FakeTopicInit,
   type PartitionChange,
   StaticClusterState,
-} from "../cluster_state.ts";
+} from "../metadata/cluster_state.ts";
 import { validateConfigs } from "../configs/config_store.ts";
 import { type LoggedRecord, MetadataLog } from "./metadata_log.ts";
 import {

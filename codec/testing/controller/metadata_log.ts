@@ -3,7 +3,7 @@ import { encodePlainBatch } from "../../protocol/records/encode_batch.ts";
 import { readMetadataFrame } from "../../protocol/records/metadata_record.ts";
 import { readBatches } from "../../protocol/records/read_batches.ts";
 import { readRecords } from "../../protocol/records/read_records.ts";
-import { PartitionLog } from "../partition_log.ts";
+import { PartitionLog } from "../log/partition_log.ts";
 
 /** Beyond this size, the older half of the log is deleted, as if it were in a snapshot. */
 const MAX_LOG_BYTES = 32 << 20;

@@ -1,9 +1,9 @@
 // Computes the leader and ISR changes when a broker leaves or returns.
 
 import type { PartitionChangeRecord } from "../../protocol/messages/partition-change-record.ts";
-import type { FakePartition } from "../cluster_state.ts";
-import { expandIsr, isUnderMinIsr } from "../isr.ts";
-import { advanceReassignment } from "../reassignment.ts";
+import type { FakePartition } from "../metadata/cluster_state.ts";
+import { expandIsr, isUnderMinIsr } from "../metadata/isr.ts";
+import { advanceReassignment } from "../metadata/reassignment.ts";
 import type { LoggedClusterState } from "./logged_cluster_state.ts";
 import { encodeBrokerChange, encodePartitionChange } from "./records.ts";
 import { isActive, type Registration } from "./registration.ts";

@@ -3,7 +3,7 @@ import { LeaderChangeMessageCodec } from "../../protocol/messages/leader-change-
 import { VotersRecordCodec } from "../../protocol/messages/voters-record.ts";
 import type { RecordInit } from "../../protocol/records/batch.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
-import type { FakeNode } from "../cluster_state.ts";
+import type { FakeNode } from "../metadata/cluster_state.ts";
 import type { LoggedClusterState } from "./logged_cluster_state.ts";
 import { encodeBootstrapRecords } from "./records.ts";
 

@@ -1,4 +1,4 @@
-import type { FakeNode } from "../cluster_state.ts";
+import type { FakeNode } from "../metadata/cluster_state.ts";
 
 /** The controller's view of a registered broker. */
 export interface Registration {

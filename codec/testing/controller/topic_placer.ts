@@ -12,8 +12,8 @@ import {
   createReplicationError,
   type FakeTopicInit,
   validateReplicationFactor,
-} from "../cluster_state.ts";
-import { validateReplicas } from "../reassignment.ts";
+} from "../metadata/cluster_state.ts";
+import { validateReplicas } from "../metadata/reassignment.ts";
 import { isActive, type Registrations } from "./registration.ts";
 
 type Assignments = readonly (readonly number[])[];

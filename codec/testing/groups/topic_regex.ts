@@ -35,7 +35,7 @@ export class TopicRegex {
   /** @throws {SyntaxError} If the pattern is invalid, too large, or uses unsupported RE2 syntax. */
   constructor(pattern: string) {
     if (pattern.length > MAX_PATTERN_LENGTH) throw new SyntaxError("expression too large");
-    const parser = new Parser(pattern);
+    const parser = new RegexParser(pattern);
     this.pattern = pattern;
     this.#start = parser.parse()(this.#end);
     this.#stateCount = parser.stateCount;
@@ -73,7 +73,7 @@ function findFinalStates(start: State, text: string, budget: WorkBudget): Set<St
   }
 }
 
-class Parser {
+class RegexParser {
   /** The remaining tokens, last first. */
   readonly #tokens: string[];
   readonly #flags: string;

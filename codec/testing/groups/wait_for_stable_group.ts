@@ -6,7 +6,7 @@ import {
   required,
   validateOptions,
 } from "../../protocol/options/validate.ts";
-import type { ClusterState } from "../cluster_state.ts";
+import type { ClusterState } from "../metadata/cluster_state.ts";
 import { FakeBrokerError } from "../fake_broker_error.ts";
 
 /** The options of `FakeCluster.waitForStableGroup()`. */

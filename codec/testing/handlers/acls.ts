@@ -12,8 +12,8 @@ import {
   DeleteAclsServer,
 } from "../../protocol/messages/delete-acls.ts";
 import { DescribeAclsServer } from "../../protocol/messages/describe-acls.ts";
-import type { ApiError } from "../cluster_state.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import type { ApiError } from "../metadata/cluster_state.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { CLUSTER_NAME, findAccess, parseIpv4Range } from "../security/access.ts";
 import { type Acl, validateCapacity } from "../security/security_store.ts";
 import { invalidRequest, SUCCESS } from "./shared.ts";

@@ -1,5 +1,5 @@
 import { AddOffsetsToTxnServer } from "../../protocol/messages/add-offsets-to-txn.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
 
 const FIRST_FENCED_VERSION = 2;

@@ -3,7 +3,7 @@ import {
   type AddPartitionsToTxnRequest,
   AddPartitionsToTxnServer,
 } from "../../protocol/messages/add-partitions-to-txn.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
 
 const FIRST_FENCED_VERSION = 2;

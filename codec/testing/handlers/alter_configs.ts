@@ -6,7 +6,7 @@ import { ConfigOperation, ConfigResourceType } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { AlterConfigsServer } from "../../protocol/messages/alter-configs.ts";
 import { IncrementalAlterConfigsServer } from "../../protocol/messages/incremental-alter-configs.ts";
-import type { ApiError } from "../cluster_state.ts";
+import type { ApiError } from "../metadata/cluster_state.ts";
 import { MIN_ISR } from "../configs/config_store.ts";
 import {
   findBrokerDefinition,
@@ -17,7 +17,7 @@ import {
   isResourceType,
   splitList,
 } from "../configs/definitions.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import {
   createError,
   invalidConfig,

@@ -1,7 +1,7 @@
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ApiVersionsServer } from "../../protocol/messages/api-versions.ts";
-import { ADVERTISED_FEATURES, TRANSACTION_VERSION } from "../features.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { ADVERTISED_FEATURES, TRANSACTION_VERSION } from "../metadata/features.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 
 const SOFTWARE_NAME_PATTERN = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 

@@ -10,8 +10,8 @@ import {
   type DescribeClientQuotasRequest,
   DescribeClientQuotasServer,
 } from "../../protocol/messages/describe-client-quotas.ts";
-import type { ApiError } from "../cluster_state.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import type { ApiError } from "../metadata/cluster_state.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { parseIpv4Range } from "../security/access.ts";
 import { type Quotas, validateCapacity } from "../security/security_store.ts";
 import { createError, invalidRequest, SUCCESS } from "./shared.ts";

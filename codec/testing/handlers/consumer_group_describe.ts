@@ -1,6 +1,6 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ConsumerGroupDescribeServer } from "../../protocol/messages/consumer-group-describe.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import {
   ALL_GROUP_OPERATIONS,
   createNotFoundMessage,

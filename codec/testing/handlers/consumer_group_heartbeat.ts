@@ -7,7 +7,7 @@ import {
 import { ConsumerGroup, createHeartbeatError } from "../groups/consumer_group.ts";
 import { CONSUMER_PROTOCOL_TYPE } from "../groups/group.ts";
 import { allowsMigration } from "../groups/group_coordinator.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { findAccess } from "../security/access.ts";
 import { createNotFoundMessage, findGroup, isConsumerProtocolEnabled } from "./shared_groups.ts";
 

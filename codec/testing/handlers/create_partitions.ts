@@ -4,8 +4,8 @@ import {
   type CreatePartitionsRequest,
   CreatePartitionsServer,
 } from "../../protocol/messages/create-partitions.ts";
-import type { ClusterState } from "../cluster_state.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import type { ClusterState } from "../metadata/cluster_state.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { DUPLICATE_TOPIC, MAX_PARTITIONS_PER_REQUEST, TOO_MANY_PARTITIONS } from "./shared.ts";
 
 export const createPartitionsHandler: ApiHandler = defineHandler(

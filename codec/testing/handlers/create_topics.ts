@@ -6,9 +6,9 @@ import {
   CreateTopicsServer,
 } from "../../protocol/messages/create-topics.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
-import type { ApiError, ClusterState, FakeTopicInit } from "../cluster_state.ts";
+import type { ApiError, ClusterState, FakeTopicInit } from "../metadata/cluster_state.ts";
 import { describeConfigs } from "../configs/describe.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { validateDynamicConfigs, validateRequestSize } from "./alter_configs.ts";
 import {
   DUPLICATE_TOPIC,

@@ -1,6 +1,6 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { DeleteGroupsServer } from "../../protocol/messages/delete-groups.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { findGroup } from "./shared_groups.ts";
 
 export const deleteGroupsHandler: ApiHandler = defineHandler(

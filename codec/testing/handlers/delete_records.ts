@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { DeleteRecordsServer } from "../../protocol/messages/delete-records.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
-import type { PartitionLog } from "../partition_log.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
+import type { PartitionLog } from "../log/partition_log.ts";
 import { findLeaderPartition } from "./shared.ts";
 
 const HIGH_WATERMARK = -1n;

@@ -5,8 +5,8 @@ import {
   DeleteTopicsServer,
 } from "../../protocol/messages/delete-topics.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
-import type { ApiError } from "../cluster_state.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import type { ApiError } from "../metadata/cluster_state.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { createError, invalidRequest, SUCCESS, UNKNOWN_TOPIC_MESSAGE } from "./shared.ts";
 
 const FIRST_DELETION_DISABLED_VERSION = 3;

@@ -4,7 +4,7 @@ import {
   type DescribeClusterResponseInit,
   DescribeClusterServer,
 } from "../../protocol/messages/describe-cluster.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { ALL_CLUSTER_OPERATIONS } from "./shared.ts";
 
 export const describeClusterHandler: ApiHandler = defineHandler(

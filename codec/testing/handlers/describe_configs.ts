@@ -4,10 +4,10 @@ import {
   type DescribeConfigsRequestResource,
   DescribeConfigsServer,
 } from "../../protocol/messages/describe-configs.ts";
-import type { ApiError } from "../cluster_state.ts";
+import type { ApiError } from "../metadata/cluster_state.ts";
 import { isResourceType } from "../configs/definitions.ts";
 import { describeConfigs } from "../configs/describe.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { INVALID_REQUEST_ERROR, invalidRequest, validateTopicName } from "./shared.ts";
 
 const { BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP, TOPIC } = ConfigResourceType;

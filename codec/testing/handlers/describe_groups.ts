@@ -1,6 +1,6 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { DescribeGroupsServer } from "../../protocol/messages/describe-groups.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { ALL_GROUP_OPERATIONS, createNotFoundMessage, findGroup } from "./shared_groups.ts";
 
 /** The first version that reports an unknown group as an error (KIP-1043). */

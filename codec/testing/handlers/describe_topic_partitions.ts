@@ -4,7 +4,7 @@ import {
   DescribeTopicPartitionsServer,
 } from "../../protocol/messages/describe-topic-partitions.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { ALL_TOPIC_OPERATIONS, validateTopicName } from "./shared.ts";
 
 /** Describes topics in the order of their names, a page of partitions at a time (KIP-966). */

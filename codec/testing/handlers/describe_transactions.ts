@@ -7,7 +7,7 @@ import { DescribeTransactionsServer } from "../../protocol/messages/describe-tra
 import { ListTransactionsServer } from "../../protocol/messages/list-transactions.ts";
 import { TopicRegex } from "../groups/topic_regex.ts";
 import { WorkBudget } from "../groups/work_budget.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { UNKNOWN_TOPIC_MESSAGE, validateTopicName } from "./shared.ts";
 import { expireProducers, validateTransactionalId } from "./transactions.ts";
 

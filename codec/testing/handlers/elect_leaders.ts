@@ -4,8 +4,8 @@ import {
   type ElectLeadersResponseInit,
   ElectLeadersServer,
 } from "../../protocol/messages/elect-leaders.ts";
-import type { ApiError, ClusterState, FakePartition } from "../cluster_state.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import type { ApiError, ClusterState, FakePartition } from "../metadata/cluster_state.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import {
   createError,
   invalidRequest,

@@ -1,5 +1,5 @@
 import { EndTxnServer } from "../../protocol/messages/end-txn.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
 
 const FIRST_FENCED_VERSION = 2;

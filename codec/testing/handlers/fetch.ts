@@ -6,9 +6,9 @@ import {
   type FetchResponsePartitionDataInit,
   FetchServer,
 } from "../../protocol/messages/fetch.ts";
-import type { FakePartition } from "../cluster_state.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
-import type { PartitionLog } from "../partition_log.ts";
+import type { FakePartition } from "../metadata/cluster_state.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
+import type { PartitionLog } from "../log/partition_log.ts";
 import {
   findEpochEnd,
   findLeaderPartition,

@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { CoordinatorType } from "../../protocol/enums.ts";
 import { FindCoordinatorServer } from "../../protocol/messages/find-coordinator.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { INVALID_REQUEST_ERROR } from "./shared.ts";
 
 /** The first version that looks up several keys at once (KIP-699). */

@@ -1,5 +1,5 @@
 import { HeartbeatServer } from "../../protocol/messages/heartbeat.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { findMemberGroup } from "./shared_groups.ts";
 
 export const heartbeatHandler: ApiHandler = defineHandler(HeartbeatServer, (request, context) => {

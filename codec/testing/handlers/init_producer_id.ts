@@ -3,8 +3,8 @@ import {
   type InitProducerIdRequest,
   InitProducerIdServer,
 } from "../../protocol/messages/init-producer-id.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
-import { fail, type ProducerResult } from "../transaction_coordinator.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
+import { fail, type ProducerResult } from "../transactions/transaction_coordinator.ts";
 import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
 
 const FIRST_FENCED_VERSION = 4;

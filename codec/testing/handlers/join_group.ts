@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { type JoinGroupResponseInit, JoinGroupServer } from "../../protocol/messages/join-group.ts";
 import { ClassicGroup, createJoinError } from "../groups/classic_group.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { awaitResponse, findGroup } from "./shared_groups.ts";
 
 /** The first version in which the protocol name can be null (KIP-559). */

@@ -1,6 +1,6 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { LeaveGroupServer } from "../../protocol/messages/leave-group.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { findMemberGroup } from "./shared_groups.ts";
 
 /** The first version that removes several members at once (KIP-345). */

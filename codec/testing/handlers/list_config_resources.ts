@@ -1,9 +1,9 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../../protocol/enums.ts";
 import { ListConfigResourcesServer } from "../../protocol/messages/list-config-resources.ts";
-import type { ClusterState } from "../cluster_state.ts";
+import type { ClusterState } from "../metadata/cluster_state.ts";
 import { isResourceType } from "../configs/definitions.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 
 /** Version 0 lists only client metrics. In version 1, no types means all types (KIP-1142). */
 export const listConfigResourcesHandler: ApiHandler = defineHandler(

@@ -1,6 +1,6 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ListGroupsServer } from "../../protocol/messages/list-groups.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { findGroup } from "./shared_groups.ts";
 
 export const listGroupsHandler: ApiHandler = defineHandler(ListGroupsServer, (request, context) => {

@@ -5,9 +5,9 @@ import {
   type ListOffsetsRequest,
   ListOffsetsServer,
 } from "../../protocol/messages/list-offsets.ts";
-import { BatchReader } from "../batch_codec.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
-import type { PartitionLog } from "../partition_log.ts";
+import { BatchDecoder } from "../log/batch_codec.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
+import type { PartitionLog } from "../log/partition_log.ts";
 import { findLeaderPartition } from "./shared.ts";
 
 const FIRST_LEADER_EPOCH_VERSION = 4;
@@ -27,7 +27,7 @@ const NOT_FOUND = { offset: -1n, timestamp: -1n };
 export const listOffsetsHandler: ApiHandler = defineHandler(
   ListOffsetsServer,
   (request, context) => {
-    const reader = new BatchReader();
+    const reader = new BatchDecoder();
     const topics = mergeTopics(request).map(({ name, partitions, isRepeated }) => ({
       name,
       partitions: partitions.map(({ partitionIndex, currentLeaderEpoch, timestamp }) => {
@@ -73,7 +73,7 @@ function findOffset(
   log: PartitionLog,
   timestamp: bigint,
   { replicaId, isolationLevel }: ListOffsetsRequest,
-  reader: BatchReader,
+  reader: BatchDecoder,
 ): { offset: bigint; timestamp: bigint } {
   const isReadCommitted = isolationLevel === IsolationLevel.READ_COMMITTED;
   const consumerEndOffset = isReadCommitted ? log.lastStableOffset : log.highWatermark;

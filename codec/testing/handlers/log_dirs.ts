@@ -4,8 +4,8 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { AlterReplicaLogDirsServer } from "../../protocol/messages/alter-replica-log-dirs.ts";
 import { DescribeLogDirsServer } from "../../protocol/messages/describe-log-dirs.ts";
-import type { FakePartition } from "../cluster_state.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import type { FakePartition } from "../metadata/cluster_state.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { selectPartitions } from "./shared.ts";
 
 /** The first version that has an error code for the whole request. */

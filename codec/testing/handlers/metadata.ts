@@ -5,8 +5,8 @@ import {
   MetadataServer,
 } from "../../protocol/messages/metadata.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
-import type { FakeTopic } from "../cluster_state.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import type { FakeTopic } from "../metadata/cluster_state.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { autoCreateTopic } from "./create_topics.ts";
 import {
   ALL_CLUSTER_OPERATIONS,

@@ -1,4 +1,4 @@
-import type { ApiHandler } from "../handler.ts";
+import type { ApiHandler } from "./handler.ts";
 import { createAclsHandler, deleteAclsHandler, describeAclsHandler } from "./acls.ts";
 import { addOffsetsToTxnHandler } from "./add_offsets_to_txn.ts";
 import { addPartitionsToTxnHandler } from "./add_partitions_to_txn.ts";

@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { OffsetDeleteServer } from "../../protocol/messages/offset-delete.ts";
 import { CONSUMER_PROTOCOL_TYPE } from "../groups/group.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { findGroup, groupResults } from "./shared_groups.ts";
 
 export const offsetDeleteHandler: ApiHandler = defineHandler(

@@ -6,7 +6,7 @@ import {
 } from "../../protocol/messages/offset-fetch.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { CommittedOffset } from "../groups/offset_store.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { findGroup, FIRST_OFFSET_TOPIC_ID_VERSION } from "./shared_groups.ts";
 
 /** The first version that has an error code for the whole group. */

@@ -1,5 +1,5 @@
 import { OffsetForLeaderEpochServer } from "../../protocol/messages/offset-for-leader-epoch.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { findEpochEnd, findLeaderPartition } from "./shared.ts";
 
 /** Consumers send this after a leader change, to check that the log was not truncated (KIP-320). */

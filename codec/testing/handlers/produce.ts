@@ -7,11 +7,11 @@ import {
   ProduceServer,
 } from "../../protocol/messages/produce.ts";
 import type { Batch } from "../../protocol/records/batch.ts";
-import { BATCH_LIMITS_MESSAGE, BatchReader } from "../batch_codec.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
-import { isUnderMinIsr } from "../isr.ts";
-import { validateBatch } from "../log_validator.ts";
-import { parseBatch } from "../partition_log.ts";
+import { BATCH_LIMITS_MESSAGE, BatchDecoder } from "../log/batch_codec.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
+import { isUnderMinIsr } from "../metadata/isr.ts";
+import { validateBatch } from "../log/log_validator.ts";
+import { parseBatch } from "../log/partition_log.ts";
 import { findLeaderPartition, FIRST_TOPIC_ID_VERSION, getLeaderEndpoints } from "./shared.ts";
 import { expireProducers, validateTransactionalWrite } from "./transactions.ts";
 
@@ -24,7 +24,7 @@ export const produceHandler: ApiHandler = defineHandler(
   ProduceServer,
   (request, context) => {
     const { acks, topicData } = request;
-    const limits = { reader: new BatchReader(), isFull: !context.cluster.hasFreeSpace() };
+    const limits = { reader: new BatchDecoder(), isFull: !context.cluster.hasFreeSpace() };
     const responses = topicData.map((topic) => ({
       name: topic.name,
       topicId: topic.topicId,
@@ -46,7 +46,7 @@ function append(
   { name, topicId }: ProduceRequestTopicProduceData,
   { index, records }: ProduceRequestPartitionProduceData,
   context: RequestContext,
-  { reader, isFull }: { reader: BatchReader; isFull: boolean },
+  { reader, isFull }: { reader: BatchDecoder; isFull: boolean },
 ): ProduceResponsePartitionProduceResponseInit {
   const { apiVersion } = context;
   const fail = (errorCode: number, logStartOffset = -1n) => ({

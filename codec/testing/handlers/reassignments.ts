@@ -7,16 +7,16 @@ import {
   AlterPartitionReassignmentsServer,
 } from "../../protocol/messages/alter-partition-reassignments.ts";
 import { ListPartitionReassignmentsServer } from "../../protocol/messages/list-partition-reassignments.ts";
-import type { ClusterState, FakePartition, FakeTopic } from "../cluster_state.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
-import { expandIsr } from "../isr.ts";
+import type { ClusterState, FakePartition, FakeTopic } from "../metadata/cluster_state.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
+import { expandIsr } from "../metadata/isr.ts";
 import {
   advanceReassignment,
   endReassignment,
   getTargetReplicas,
   isReassigning,
   validateReplicas,
-} from "../reassignment.ts";
+} from "../metadata/reassignment.ts";
 import {
   createError,
   MAX_PARTITIONS_PER_REQUEST,

@@ -3,8 +3,8 @@ import {
   type SaslAuthenticateResponseInit,
   SaslAuthenticateServer,
 } from "../../protocol/messages/sasl-authenticate.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
-import { FAILED_AUTHENTICATION_DELAY_MS } from "../sasl.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
+import { FAILED_AUTHENTICATION_DELAY_MS } from "../security/sasl.ts";
 
 const EMPTY = new Uint8Array(0);
 

@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { SaslHandshakeServer } from "../../protocol/messages/sasl-handshake.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
-import { FAILED_AUTHENTICATION_DELAY_MS } from "../sasl.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
+import { FAILED_AUTHENTICATION_DELAY_MS } from "../security/sasl.ts";
 
 export const saslHandshakeHandler: ApiHandler = defineHandler(
   SaslHandshakeServer,

@@ -7,8 +7,8 @@ import {
   AlterUserScramCredentialsServer,
 } from "../../protocol/messages/alter-user-scram-credentials.ts";
 import { DescribeUserScramCredentialsServer } from "../../protocol/messages/describe-user-scram-credentials.ts";
-import type { ApiError } from "../cluster_state.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import type { ApiError } from "../metadata/cluster_state.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { MIN_SCRAM_ITERATIONS, validateCapacity } from "../security/security_store.ts";
 import { createError, SUCCESS } from "./shared.ts";
 

@@ -8,10 +8,10 @@ import type {
   FakeNode,
   FakePartition,
   FakeTopic,
-} from "../cluster_state.ts";
+} from "../metadata/cluster_state.ts";
 import { truncate } from "../groups/group.ts";
-import type { RequestContext } from "../handler.ts";
-import { isUnderMinIsr } from "../isr.ts";
+import type { RequestContext } from "./handler.ts";
+import { isUnderMinIsr } from "../metadata/isr.ts";
 
 // The `authorizedOperations` bit fields of a broker without an authorizer (KIP-430).
 export const ALL_CLUSTER_OPERATIONS = 8096;

@@ -5,7 +5,7 @@ import { groupBy } from "../../protocol/group_by.ts";
 import type { Deferred } from "../groups/classic_group.ts";
 import { truncate } from "../groups/group.ts";
 import type { Group } from "../groups/group_coordinator.ts";
-import type { RequestContext } from "../handler.ts";
+import type { RequestContext } from "./handler.ts";
 
 /** The `authorizedOperations` of a group on a broker without an authorizer (KIP-430). */
 export const ALL_GROUP_OPERATIONS = 3400;

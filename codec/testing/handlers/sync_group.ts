@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { SyncGroupServer } from "../../protocol/messages/sync-group.ts";
 import { createSyncError } from "../groups/classic_group.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { awaitResponse, findMemberGroup } from "./shared_groups.ts";
 
 /** The first version that must specify the protocol type and name (KIP-559). */

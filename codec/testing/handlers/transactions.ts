@@ -2,9 +2,12 @@
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { CoordinatorType } from "../../protocol/enums.ts";
-import type { FakePartition } from "../cluster_state.ts";
-import type { RequestContext } from "../handler.ts";
-import type { Participant, TransactionalProducer } from "../transaction_coordinator.ts";
+import type { FakePartition } from "../metadata/cluster_state.ts";
+import type { RequestContext } from "./handler.ts";
+import type {
+  Participant,
+  TransactionalProducer,
+} from "../transactions/transaction_coordinator.ts";
 
 /** Returns an error code if the transactional ID is empty or another broker coordinates it. */
 export function validateTransactionalId(

@@ -1,5 +1,5 @@
 import { TxnOffsetCommitServer } from "../../protocol/messages/txn-offset-commit.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
 import { commitOffsets } from "./offset_commit.ts";
 import { validateTransactionalWrite } from "./transactions.ts";
 

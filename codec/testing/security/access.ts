@@ -7,7 +7,7 @@ import {
 } from "../../protocol/enums.ts";
 import { measure } from "../groups/group.ts";
 import { WorkBudget } from "../groups/work_budget.ts";
-import type { RequestContext } from "../handler.ts";
+import type { RequestContext } from "../handlers/handler.ts";
 import type { Acl } from "./security_store.ts";
 
 /** The name of the only resource of type CLUSTER. */

@@ -67,10 +67,10 @@ import { TxnOffsetCommitServer } from "../../protocol/messages/txn-offset-commit
 import { UnregisterBrokerServer } from "../../protocol/messages/unregister-broker.ts";
 import type { ServerApi } from "../../protocol/wire/api.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
-import type { ApiError } from "../cluster_state.ts";
+import type { ApiError } from "../metadata/cluster_state.ts";
 import { createJoinError } from "../groups/classic_group.ts";
 import { createHeartbeatError } from "../groups/consumer_group.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "../handlers/handler.ts";
 import { getTopicsToDelete } from "../handlers/delete_topics.ts";
 import { NO_TRANSACTION } from "../handlers/describe_transactions.ts";
 import { failElections } from "../handlers/elect_leaders.ts";

@@ -12,7 +12,7 @@ const SCRIPT = `
   import { setFlagsFromString } from "node:v8";
   import { runInNewContext } from "node:vm";
   import { parentPort } from "node:worker_threads";
-  import { dial, Harness, readyConnection } from "./test/support/connection_harness.ts";
+  import { dial, Harness, readyConnection } from "../../support/connection_harness.ts";
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc");
   const tick = { type: "tick" };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker, type DialTarget, workersDialer, type WorkersSocket } from "kafka-wire";
-import { memoryDuplex } from "../../../codec/testing/memory.ts";
+import { memoryDuplex } from "../../../codec/testing/network/memory.ts";
 import { failed, getFailure, getMessage, roundTrip } from "./probe.ts";
 
 /** An in-memory `cloudflare:sockets` whose sockets echo once the test has opened them. */

@@ -8,7 +8,7 @@ import { ConsumerGroupHeartbeatServer } from "../../../codec/protocol/messages/c
 import { InitProducerIdServer } from "../../../codec/protocol/messages/init-producer-id.ts";
 import { ABORT_TYPE, readControlType } from "../../../codec/protocol/records/control_record.ts";
 import { readBatches } from "../../../codec/protocol/records/read_batches.ts";
-import { BatchReader } from "../../../codec/testing/batch_codec.ts";
+import { BatchDecoder } from "../../../codec/testing/log/batch_codec.ts";
 import { BROKER_HANDLERS } from "../../../codec/testing/handlers/mod.ts";
 import { FakeCluster, type FakeTopic, VirtualClock } from "../../../codec/testing/mod.ts";
 import { Network } from "../../support/network.ts";
@@ -202,7 +202,7 @@ export class World {
     const open = new Map<bigint, LogRecord[]>();
     for (const batch of readBatches(log.read(0n))) {
       const { producerId, isTransactional } = batch;
-      const decoded = new BatchReader().read(batch).records;
+      const decoded = new BatchDecoder().read(batch).records;
       if (batch.isControl) {
         const isCommitted = readControlType(decoded[0]!) !== ABORT_TYPE;
         for (const record of open.get(producerId) ?? []) Object.assign(record, { isCommitted });

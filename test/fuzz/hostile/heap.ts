@@ -33,7 +33,7 @@ const SCRIPT = `
   import { setFlagsFromString } from "node:v8";
   import { runInNewContext } from "node:vm";
   import { parentPort } from "node:worker_threads";
-  import { findMessage } from "./codec/protocol/catalog/registry.ts";
+  import { findMessage } from "../../../codec/protocol/catalog/registry.ts";
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc");
   const usedBytes = () => {

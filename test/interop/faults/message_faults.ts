@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
 import { callWithRetries, type ClusterClient, connectCluster, ErrorCode } from "../../../mod.ts";
 import { CreateTopics, OffsetCommit, OffsetFetch } from "../../../codec/protocol/catalog/mod.ts";
-import { type ProxyAction, type ProxyExchange, startProxy } from "../../../codec/testing/mod.ts";
+import { type ProxyAction, type ProxyExchange, startProxy } from "../../../codec/proxy/mod.ts";
 import type { History, HistoryEvent } from "../../client/history/history.ts";
 import type { Cluster } from "../broker.ts";
 import { eventually } from "../eventually.ts";

@@ -22,7 +22,7 @@ import { startCluster, type StartClusterOptions } from "../../../codec/testing/m
 import { readPem } from "../../client/dialers/loopback.ts";
 import { eventually } from "../../interop/eventually.ts";
 import { findFreeEndpoint, Listener, Peer } from "../../support/sockets.ts";
-import { toFrame } from "../../testing/proxy/harness.ts";
+import { toFrame } from "../../proxy/harness.ts";
 import { runCli } from "./run_cli.ts";
 
 const PASSWORD = "top-secret";

@@ -8,7 +8,7 @@ import { MAX_MESSAGE_BYTES } from "../../../codec/client/dialers/web_socket_dial
 import { FakeBroker, memoryDial, startCluster } from "../../../codec/testing/mod.ts";
 import { startTunnel, type Tunnel } from "../../../codec/tools/cli/tunnel/server.ts";
 import { eventually } from "../../interop/eventually.ts";
-import { request, shortenTimers } from "../../testing/proxy/harness.ts";
+import { request, shortenTimers } from "../../proxy/harness.ts";
 import { readPem } from "../../client/dialers/loopback.ts";
 import { runCli } from "./run_cli.ts";
 import { listen } from "./socket_cluster.ts";

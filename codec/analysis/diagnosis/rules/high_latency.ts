@@ -41,7 +41,7 @@ interface Period {
   logSum: number;
 }
 
-class Series {
+class LatencySeries {
   readonly server: Server;
   readonly isReplicated: boolean;
   readonly apis = new Names();
@@ -74,7 +74,7 @@ class Series {
 }
 
 interface Slowness {
-  readonly series: Series;
+  readonly series: LatencySeries;
   readonly periods: readonly Period[];
   /** The words that compare it with what is usual. */
   readonly comparison: string;
@@ -82,7 +82,7 @@ interface Slowness {
 
 export class HighLatency implements Rule {
   readonly #observations: Observations;
-  readonly #series: Table<string, Series>;
+  readonly #series: Table<string, LatencySeries>;
   /** When each connection was last held up for a reason that is not latency. */
   readonly #readyAt = new WeakMap<Connection, number>();
 
@@ -102,7 +102,7 @@ export class HighLatency implements Rule {
     if (!isMeasured) return void this.#readyAt.set(connection, time + throttleSeconds);
     if (request.time < readyAt || time <= request.time || errors.length > 0) return;
     const key = `${server.name} ${isReplicated}`;
-    const series = this.#series.getOrAdd(key, () => new Series(server, isReplicated!));
+    const series = this.#series.getOrAdd(key, () => new LatencySeries(server, isReplicated!));
     series.apis.add(request.apiName);
     series.add(response, time - request.time);
   }
@@ -162,7 +162,7 @@ function needsFollowers({ apiKey, acks }: Request): boolean {
   return apiKey === ApiKey.Produce ? acks === -1 : apiKey === ApiKey.OffsetCommit;
 }
 
-function findSlowness(series: Series, all: readonly Series[]): Slowness | undefined {
+function findSlowness(series: LatencySeries, all: readonly LatencySeries[]): Slowness | undefined {
   const { periods, isReplicated } = series;
   const findSlowerThan = (usual: number) =>
     findLongestRun(periods, Math.max(usual * MIN_RATIO, usual + MIN_RISE_SECONDS));

@@ -4,7 +4,7 @@ import {
   type BrokerHeartbeatResponseInit,
   BrokerHeartbeatServer,
 } from "../../../protocol/messages/broker-heartbeat.ts";
-import { type ApiHandler, defineHandler } from "../../handler.ts";
+import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
 import type { LoggedClusterState } from "../logged_cluster_state.ts";
 import {
   createFenceRecords,

@@ -5,9 +5,9 @@ import {
 } from "../../../protocol/messages/broker-registration.ts";
 import { RegisterBrokerRecordCodec } from "../../../protocol/messages/register-broker-record.ts";
 import { encodeMetadataRecord } from "../../../protocol/records/metadata_record.ts";
-import { createUuid } from "../../cluster_state.ts";
-import { METADATA_VERSION } from "../../features.ts";
-import { type ApiHandler, defineHandler } from "../../handler.ts";
+import { createUuid } from "../../metadata/cluster_state.ts";
+import { METADATA_VERSION } from "../../metadata/features.ts";
+import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
 import type { LoggedClusterState } from "../logged_cluster_state.ts";
 import { createLeaveRecords } from "../partition_changes.ts";
 import type { Quorum } from "../quorum.ts";

@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { CreateTopicsServer } from "../../../protocol/messages/create-topics.ts";
 import { ZERO_UUID } from "../../../protocol/wire/uuid.ts";
-import { type ApiHandler, defineHandler } from "../../handler.ts";
+import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
 import type { Quorum } from "../quorum.ts";
 
 /** The active controller uses the broker's handler. A standby rejects every topic. */

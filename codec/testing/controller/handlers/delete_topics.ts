@@ -1,6 +1,6 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { DeleteTopicsServer } from "../../../protocol/messages/delete-topics.ts";
-import { type ApiHandler, defineHandler } from "../../handler.ts";
+import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
 import { getTopicsToDelete } from "../../handlers/delete_topics.ts";
 import type { Quorum } from "../quorum.ts";
 

@@ -1,6 +1,6 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { DescribeClusterServer } from "../../../protocol/messages/describe-cluster.ts";
-import { type ApiHandler, defineHandler } from "../../handler.ts";
+import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
 import { validateEndpointType } from "../../handlers/describe_cluster.ts";
 import { ALL_CLUSTER_OPERATIONS } from "../../handlers/shared.ts";
 import type { Quorum } from "../quorum.ts";

@@ -4,7 +4,7 @@ import {
   type DescribeQuorumResponseInit,
   DescribeQuorumServer,
 } from "../../../protocol/messages/describe-quorum.ts";
-import { type ApiHandler, defineHandler } from "../../handler.ts";
+import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
 import { UNKNOWN_TOPIC_MESSAGE } from "../../handlers/shared.ts";
 import { CONTROLLER_LISTENER, type Quorum } from "../quorum.ts";
 

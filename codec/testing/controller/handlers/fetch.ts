@@ -6,7 +6,7 @@ import {
   type FetchResponsePartitionDataInit,
   FetchServer,
 } from "../../../protocol/messages/fetch.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "../../handler.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "../../handlers/handler.ts";
 import type { MetadataLog } from "../metadata_log.ts";
 import type { Quorum } from "../quorum.ts";
 

@@ -1,4 +1,4 @@
-import type { ApiHandler } from "../../handler.ts";
+import type { ApiHandler } from "../../handlers/handler.ts";
 import type { Quorum } from "../quorum.ts";
 import { apiVersionsHandler } from "./api_versions.ts";
 import { brokerHeartbeatHandler } from "./broker_heartbeat.ts";

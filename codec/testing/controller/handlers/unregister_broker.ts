@@ -2,7 +2,7 @@ import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { UnregisterBrokerRecordCodec } from "../../../protocol/messages/unregister-broker-record.ts";
 import { UnregisterBrokerServer } from "../../../protocol/messages/unregister-broker.ts";
 import { encodeMetadataRecord } from "../../../protocol/records/metadata_record.ts";
-import { type ApiHandler, defineHandler } from "../../handler.ts";
+import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
 import { createLeaveRecords } from "../partition_changes.ts";
 import type { Quorum } from "../quorum.ts";
 

@@ -8,7 +8,7 @@ import {
   toClientOptions,
 } from "../../../client/properties/read.ts";
 import type { CanaryOptions } from "../../../proposals/pods/canary.ts";
-import { LINK_CHECKS, type LinkSettings } from "../../../testing/proxy/options.ts";
+import { LINK_CHECKS, type LinkSettings } from "../../../proxy/options.ts";
 import { type Arguments, describeUnknown, MAX_INT32 } from "../arguments.ts";
 import { rethrowAsCliError } from "./errors.ts";
 import { convertStore } from "./stores/convert.ts";

@@ -3,8 +3,9 @@ import { Diagnosis } from "../../../analysis/mod.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
 import { socketDialer } from "../../../client/dialers/socket_dialer.ts";
 import { MAX_PORT } from "../../../client/redirect/host.ts";
-import { FakeBrokerError, type RunningProxy, startProxy } from "../../../testing/mod.ts";
-import { skipRepeats } from "../../../testing/proxy/repeats.ts";
+import { ListenError } from "../../../platform/tcp_listeners.ts";
+import { type RunningProxy, startProxy } from "../../../proxy/mod.ts";
+import { skipRepeats } from "../../../proxy/repeats.ts";
 import type { Arguments } from "../arguments.ts";
 import { describeFailure, rethrowAsCliError } from "../client/errors.ts";
 import { EXPOSURE_WARNING, readLinkOptions } from "../client/options.ts";
@@ -57,7 +58,7 @@ export async function runProxy(args: Arguments, io: CliIo, output: Output): Prom
       onError: (error) => printError(describeFailure(error)),
     });
   } catch (error) {
-    if (!(error instanceof FakeBrokerError)) rethrowAsCliError(error);
+    if (!(error instanceof ListenError)) rethrowAsCliError(error);
     const isBusy = Object(error.cause).code === "EADDRINUSE";
     throw new CliError(error.message + (isBusy ? " Choose another with --port." : ""));
   }

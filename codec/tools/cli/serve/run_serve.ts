@@ -1,9 +1,10 @@
 import type { CaptureEvent } from "../../../capture/event.ts";
 import { formatCount } from "../../../capture/format.ts";
 import type { AcceptedSocket } from "../../../platform/tcp_server.ts";
+import { ListenError } from "../../../platform/tcp_listeners.ts";
 import { ClientConfigStore, enableClientConfigs, FakeBrokerError } from "../../../testing/mod.ts";
-import type { TrafficObserver } from "../../../testing/tcp/serve_socket.ts";
-import { startObservedCluster } from "../../../testing/tcp/start_cluster.ts";
+import type { TrafficObserver } from "../../../testing/network/serve_socket.ts";
+import { startObservedCluster } from "../../../testing/network/start_cluster.ts";
 import type { Arguments } from "../arguments.ts";
 import { isLoopback } from "../command.ts";
 import { CliError, describeBug, ExitStatus } from "../errors.ts";
@@ -42,7 +43,7 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
     if (args.has("log")) return follow(log, socket, ++connectionCount, (error) => fail(error));
   }).catch((error) => {
     if (error instanceof RangeError) throw args.usageError(error.message);
-    if (!(error instanceof FakeBrokerError)) throw error;
+    if (!(error instanceof ListenError || error instanceof FakeBrokerError)) throw error;
     const isBusy = Object(error.cause).code === "EADDRINUSE";
     const advice = " Each broker needs one port, starting at --port. Use --port 0 for free ports.";
     throw new CliError(error.message + (isBusy ? advice : ""));

@@ -18,9 +18,9 @@ import { formatAddress } from "../../../client/machine/address.ts";
 import type { Endpoint } from "../../../client/redirect/decision.ts";
 import { parseHost, splitHostPort } from "../../../client/redirect/host.ts";
 import { quote } from "../../../protocol/wire/escape.ts";
-import { BrokerLink } from "../../../testing/proxy/broker_link.ts";
-import type { LinkSettings } from "../../../testing/proxy/options.ts";
-import { LINGER_MS, Relay, type RelayOptions } from "../../../testing/proxy/relay.ts";
+import { BrokerLink } from "../../../proxy/broker_link.ts";
+import type { LinkSettings } from "../../../proxy/options.ts";
+import { LINGER_MS, Relay, type RelayOptions } from "../../../proxy/relay.ts";
 import { describeFailure } from "../client/errors.ts";
 
 interface TunnelOptions {

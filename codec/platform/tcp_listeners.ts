@@ -1,0 +1,89 @@
+import { type AcceptedSocket, createTcpServer, type TcpServer } from "./tcp_server.ts";
+
+const LISTEN_PROBLEMS: { readonly [code: string]: string } = {
+  EADDRINUSE: "the port is already in use",
+  EACCES: "permission denied",
+  EADDRNOTAVAIL: "the address does not belong to this machine",
+  ENOTFOUND: "the host name is unknown",
+};
+
+/** An address cannot be listened on. The `cause` is the runtime's error, if there is one. */
+export class ListenError extends Error {
+  override readonly name: string = "ListenError";
+}
+
+/** The host and port that a node listens on. */
+export interface Address {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** The listening sockets of a cluster, and the connections that they have accepted. */
+export class TcpListeners {
+  /** Receives each new connection, with the address that it arrived at. */
+  onConnection: (socket: AcceptedSocket, address: Address) => void = (socket) => socket.destroy();
+  readonly #servers = new Map<string, TcpServer>();
+  readonly #sockets = new Set<AcceptedSocket>();
+
+  /**
+   * Listens on an address, and returns it with the selected port in place of 0.
+   *
+   * @throws {ListenError} If the address cannot be used.
+   */
+  async open({ host, port }: Address): Promise<Address> {
+    const server = createTcpServer();
+    if (server === undefined) {
+      throw new ListenError(
+        "Cannot listen on a TCP port: this runtime has no node:net. Use Node.js 20.16, 22.3 or " +
+          "later, Deno or Bun. A fake cluster also runs without ports, with memoryDial().",
+      );
+    }
+    try {
+      // Without `exclusive`, the workers of a node:cluster would all get the same port.
+      await new Promise<void>((resolve, reject) => {
+        server.on("error", reject).listen({ host, port, exclusive: true }, resolve);
+      });
+    } catch (cause) {
+      const { code, message } = Object(cause);
+      const problem = LISTEN_PROBLEMS[code] ?? message;
+      throw new ListenError(`Cannot listen on ${host}:${port}: ${problem}.`, { cause });
+    }
+    const address = { host, port: server.address().port };
+    this.#servers.set(toKey(address), server);
+    server.on("connection", (socket) => {
+      this.#sockets.add(socket);
+      // A client may reset its connection at any time. "close" follows every error.
+      socket.on("error", () => {}).on("close", () => this.#sockets.delete(socket));
+      this.onConnection(socket, address);
+    });
+    return address;
+  }
+
+  /** Returns whether an address accepts connections. */
+  isOpen(address: Address): boolean {
+    return this.#servers.has(toKey(address));
+  }
+
+  /** Stops listening on all other addresses. Their connections stay open. */
+  keepOnly(addresses: readonly Address[]): void {
+    const keys = addresses.map(toKey);
+    for (const [key, server] of this.#servers) {
+      if (keys.includes(key)) continue;
+      server.close();
+      this.#servers.delete(key);
+    }
+  }
+
+  /** Releases all ports and ends all connections. */
+  async close(): Promise<void> {
+    this.keepOnly([]);
+    const closings = [...this.#sockets].map((socket) =>
+      new Promise((resolve) => socket.on("close", resolve).destroy())
+    );
+    await Promise.all(closings);
+  }
+}
+
+function toKey({ host, port }: Address): string {
+  return `${host}:${port}`;
+}

@@ -1,0 +1,240 @@
+// Opens a connection to a broker on behalf of another program.
+//
+// A `Connection` applies the redirect rules and timeouts, and performs DNS, TCP, TLS and the login,
+// exactly as it does for a client. But it never gets the socket, only a stand-in. It receives the
+// broker's bytes while it logs in, and its timers stop for the rest of the time. Without a login, its
+// ApiVersions request is discarded, because a SASL listener accepts only one before the client's own
+// login.
+
+import { ClientError } from "../client/errors/client_error.ts";
+import { Connection } from "../client/connection/connection.ts";
+import type { ConnectionEvent } from "../client/connection/effects.ts";
+import { FAILURE_POLICIES } from "../client/connection/failure.ts";
+import type { ConnectionInput } from "../client/connection/inputs.ts";
+import { CONNECTION_OPTIONS } from "../client/connection/settings.ts";
+import type { Dialer, DialTarget, Duplex } from "../client/dialers/dialer.ts";
+import { pushDuplex, type PushEvents } from "../client/dialers/push_duplex.ts";
+import { formatAddress } from "../client/machine/address.ts";
+import type { BrokerOptions } from "../client/cluster_client/broker_client.ts";
+import { Driver } from "../client/driver/driver.ts";
+import { type Failure, rejectOperation } from "../client/errors/advice.ts";
+import { Operation } from "../client/cluster_client/operation.ts";
+import { type ClientConfig, configure } from "../client/cluster_client/options.ts";
+import type { LinkSettings } from "./options.ts";
+
+/** A broker as its cluster advertises it. */
+export type LinkTarget = Pick<
+  BrokerOptions,
+  "host" | "port" | "nodeId" | "rack" | "pod" | "purpose"
+>;
+
+/** While a write is blocked, the client is not read, so its disconnect would go unnoticed. */
+const WRITE_TIMEOUT_MS = 300_000;
+
+/** Far from the IDs that a client uses. Wireshark decodes the wrong API if an ID is repeated. */
+const FIRST_LOGIN_CORRELATION_ID = 1_000_000_000;
+
+/** @throws {OptionsError} If a setting is unknown or invalid. */
+export function validateLinkSettings(settings: LinkSettings): void {
+  new BrokerLink({ ...settings, host: "localhost", port: 9092 }); // It does nothing until it is opened.
+}
+
+/** A byte stream to a broker, for the requests of another program. */
+export class BrokerLink {
+  readonly #connection: Connection;
+  readonly #config: ClientConfig;
+  readonly #driver: Driver<ConnectionInput, ConnectionEvent>;
+  readonly #address: string;
+  readonly #usesTlsUpgrade: boolean;
+  /** The hosts that did not resolve and the addresses that were dialled, to try each only once. */
+  readonly #tried = new Set<string>();
+  #lastFailure: Failure | undefined;
+  /** Present while the link is being opened or its login is being renewed. */
+  #setup: Operation | undefined;
+  #reader!: ReadableStreamDefaultReader<Uint8Array>;
+  #writer!: WritableStreamDefaultWriter<Uint8Array>;
+
+  /**
+   * @param checkAddress Throws to prevent a connection to an address.
+   * @throws {OptionsError} If an option is unknown or invalid.
+   */
+  constructor(options: LinkSettings & LinkTarget, checkAddress?: (target: DialTarget) => void) {
+    const settings = { ...options, connectionsMaxIdleMs: -1, reconnectBackoffMs: 0 };
+    const [connection, config] = configure(settings, {
+      machineClass: Connection,
+      machineOptions: Object.keys(CONNECTION_OPTIONS),
+    });
+    connection.skipToCorrelationId(FIRST_LOGIN_CORRELATION_ID);
+    this.#connection = connection;
+    this.#config = config;
+    this.#address = formatAddress(options);
+    this.#usesTlsUpgrade = Boolean(options.tls && config.dialer.secure);
+    const isSettingUp = () => this.#setup !== undefined;
+    this.#driver = new Driver<ConnectionInput, ConnectionEvent>(
+      {
+        handle: (input, nowMs) => connection.handle(input, nowMs),
+        poll: () => connection.poll(),
+        get deadlineMs() {
+          return isSettingUp() ? connection.deadlineMs : undefined;
+        },
+      },
+      { ...config, dialer: this.#wrapDialer(config.dialer, checkAddress) },
+      (event) => this.#handleEvent(event),
+      () => this.#finishSetupIfDone(),
+    );
+  }
+
+  /** Whether the link logs in itself. */
+  get hasLogin(): boolean {
+    return this.#config.sasl !== undefined;
+  }
+
+  /** Whether {@linkcode renewLogin} has to precede the next request (KIP-368). */
+  get isLoginDue(): boolean {
+    return this.hasLogin && this.#config.clock.nowMs() >= (this.#connection.deadlineMs ?? Infinity);
+  }
+
+  /**
+   * Connects and logs in. Like a client, it tries every address of the host.
+   *
+   * @throws {ClientError} If that fails, or the link is closed first.
+   */
+  open(): Promise<unknown> {
+    return this.#setUp("connect", { type: "connect" });
+  }
+
+  /**
+   * Logs in again. Call it only when all responses have been read, and write nothing meanwhile.
+   *
+   * @throws {ClientError} If that fails.
+   */
+  renewLogin(): Promise<unknown> {
+    return this.#setUp("renew the login", { type: "tick" });
+  }
+
+  /** Returns the next bytes from the broker. */
+  read(): Promise<ReadableStreamReadResult<Uint8Array>> {
+    return this.#reader.read();
+  }
+
+  /**
+   * Resolves when the socket has accepted the bytes, or has failed, which `read` reports.
+   *
+   * @throws {ClientError} If the broker has stopped reading.
+   */
+  write(bytes: Uint8Array): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      const timer = setTimeout(() => {
+        const message = `Closed a connection to ${this.#address}: the broker has not read a ` +
+          `request for ${WRITE_TIMEOUT_MS} ms.`;
+        reject(new ClientError(message, { reason: "REQUEST_TIMEOUT" }));
+      }, WRITE_TIMEOUT_MS);
+      this.#writer.write(bytes).then(resolve, resolve).then(() => clearTimeout(timer));
+    });
+  }
+
+  /** Ends the direction to the broker. Its responses can still be read. */
+  end(): void {
+    this.#writer.close().catch(() => {});
+  }
+
+  /** Releases the socket at once. It can be called at any time. */
+  close(): void {
+    this.#fail({ reason: "CLOSED", why: "the connection was closed" });
+    this.#driver.handle({ type: "close" });
+  }
+
+  #setUp(action: string, input: ConnectionInput): Promise<unknown> {
+    const setup = this.#setup = new Operation(0, action);
+    setup.onSettled(() => {
+      this.#setup = undefined;
+      this.#driver.wakeBy(Infinity);
+    });
+    if (!this.#driver.handle(input).ok) this.close();
+    return setup.promise;
+  }
+
+  #finishSetupIfDone(): void {
+    const { state, isOpen } = this.#connection.load(this.#config.clock.nowMs());
+    if (this.hasLogin ? isOpen : state === "negotiating") this.#setup?.resolve();
+  }
+
+  #handleEvent(event: ConnectionEvent): void {
+    if (event.type === "available" && this.#setup) this.#driver.handle({ type: "connect" });
+    if (event.type !== "disconnected") return;
+    const { reason, phase, detail: { message: why, ...details } } = event;
+    const failure = this.#lastFailure = { reason, phase, why, ...details };
+    const isRepeated = reason === "DNS_FAILED" && !this.#markTried(why);
+    // A renewal belongs to its socket, so no other address can help it.
+    const isFinal = phase === "ready" || FAILURE_POLICIES[reason].nextAddress === "never";
+    if (isRepeated || isFinal) this.#fail(failure);
+  }
+
+  /** Returns `false` if this has been tried before. */
+  #markTried(key: string): boolean {
+    return !this.#tried.has(key) && Boolean(this.#tried.add(key));
+  }
+
+  #fail(failure: Failure): void {
+    if (this.#setup) rejectOperation(this.#setup, failure);
+  }
+
+  #wrapDialer(dialer: Dialer, checkAddress?: (target: DialTarget) => void): Dialer {
+    return {
+      // A hosts file can list an address twice, which would look like the end of the list.
+      resolve: async (...query) => [...new Set(await dialer.resolve!(...query))],
+      open: async (target, signal) => {
+        if (!this.#markTried(`${target.address ?? target.host} ${target.port}`)) {
+          this.#fail(this.#lastFailure!);
+          throw new Error("Every address has been tried.");
+        }
+        checkAddress?.(target);
+        const socket = await dialer.open(target, signal);
+        return this.#usesTlsUpgrade || signal.aborted ? socket : this.#takeOver(socket);
+      },
+      secure: async (plain, names, signal) => {
+        const socket = await dialer.secure!(plain, names, signal);
+        return signal.aborted ? socket : this.#takeOver(socket);
+      },
+    };
+  }
+
+  /** Keeps the socket, and returns its stand-in. */
+  #takeOver(socket: Duplex): Duplex {
+    const reader = this.#reader = socket.readable.getReader();
+    const writer = this.#writer = socket.writable.getWriter();
+    return pushDuplex((login) => {
+      if (this.hasLogin) this.#reader = this.#divertLogins(reader, login).getReader();
+      return {
+        write: (bytes, done) => this.hasLogin && writer.write(bytes).then(done, done),
+        end: (done) => done(),
+        destroy() {
+          Promise.allSettled([writer.abort(), reader.cancel()]);
+          socket.close?.();
+        },
+      };
+    });
+  }
+
+  /** Returns the broker's bytes without those of logins. It reads ahead, so a login needs no reader. */
+  #divertLogins(
+    reader: ReadableStreamDefaultReader<Uint8Array>,
+    login: PushEvents,
+  ): ReadableStream<Uint8Array> {
+    return new ReadableStream({
+      pull: async (stream) => {
+        try {
+          for (let next; !(next = await reader.read()).done;) {
+            if (!this.#setup) return stream.enqueue(next.value);
+            login.receive(next.value);
+          }
+          login.end();
+          stream.close();
+        } catch (error) {
+          login.fail(error);
+          stream.error(error);
+        }
+      },
+    });
+  }
+}

@@ -1,0 +1,85 @@
+import type { BrokerOptions } from "../client/cluster_client/broker_client.ts";
+import { MAX_PORT } from "../client/redirect/host.ts";
+import {
+  aFunction,
+  anArrayOf,
+  anInteger,
+  anyValue,
+  aString,
+  type Checks,
+  either,
+  required,
+} from "../protocol/options/validate.ts";
+import type { ProxyAction, ProxyExchange } from "./exchange.ts";
+
+/**
+ * The options of {@linkcode startProxy}. Those that it shares with `connectBroker` apply to the
+ * connections to the brokers, and the result of `readClientProperties` can be spread into them.
+ * Without `sasl`, a client's own login is passed through.
+ */
+export interface StartProxyOptions extends
+  Pick<
+    BrokerOptions,
+    | "redirector"
+    | "tls"
+    | "sasl"
+    | "dialer"
+    | "clientId"
+    | "connectTimeoutMs"
+    | "socketConnectionSetupTimeoutMs"
+    | "addressFamily"
+    | "receiveMaxFrameBytes"
+  > {
+  /** The brokers that the proxy's bootstrap address leads to (`bootstrap.servers`). Required. */
+  readonly bootstrapServers?: string | readonly string[];
+  /**
+   * Receives each request and response, and can replace it, drop it or close its connection. To delay
+   * a message, return a promise. The later messages in that direction of its connection wait too. If
+   * the hook throws, the proxy closes that connection.
+   */
+  readonly intercept?: (exchange: ProxyExchange) => ProxyAction | Promise<ProxyAction>;
+  /**
+   * The address to listen on. Default `127.0.0.1`. The proxy does not authenticate clients, so anyone
+   * who can reach it can use the brokers with its credentials.
+   */
+  readonly host?: string;
+  /** The bootstrap port. The brokers get the next free ones. Default 0: any free ports. */
+  readonly port?: number;
+  /** The host that replaces those of the brokers in responses. Default: `host`. */
+  readonly advertisedHost?: string;
+  /**
+   * Receives the reason whenever the proxy closes a connection by itself: a `ClientError` if it cannot
+   * reach a broker or forward a message, or the error of the hook. By default, errors are printed with
+   * `console.error`, and `close()` rejects with the first error of the hook, which fails the test.
+   */
+  readonly onError?: (error: unknown) => void;
+}
+
+/** How to reach any broker of a cluster. */
+export type LinkSettings = Omit<
+  StartProxyOptions,
+  "bootstrapServers" | "intercept" | "host" | "port" | "advertisedHost" | "onError"
+>;
+
+/** A link validates these itself, as a client does. */
+export const LINK_CHECKS: Checks<LinkSettings> = {
+  redirector: anyValue,
+  tls: anyValue,
+  sasl: anyValue,
+  dialer: anyValue,
+  clientId: anyValue,
+  connectTimeoutMs: anyValue,
+  socketConnectionSetupTimeoutMs: anyValue,
+  addressFamily: anyValue,
+  receiveMaxFrameBytes: anyValue,
+};
+
+export const PROXY_CHECKS: Checks<StartProxyOptions> = /* @__PURE__ */ (() => ({
+  ...LINK_CHECKS,
+  bootstrapServers: required({ ...either(aString, anArrayOf(aString)), secret: true }),
+  intercept: aFunction,
+  host: aString,
+  port: anInteger(0, MAX_PORT),
+  advertisedHost: aString,
+  onError: aFunction,
+}))();

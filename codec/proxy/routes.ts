@@ -1,0 +1,154 @@
+import { ClientError } from "../client/errors/client_error.ts";
+import type { DialTarget } from "../client/dialers/dialer.ts";
+import type { Endpoint } from "../client/redirect/decision.ts";
+import { MAX_PORT } from "../client/redirect/host.ts";
+import type { AcceptedSocket } from "../platform/tcp_server.ts";
+import { TcpListeners } from "../platform/tcp_listeners.ts";
+import { type AdvertisedBroker, findAddressFields, removeUnknownAddresses } from "./addresses.ts";
+import type { LinkTarget } from "./broker_link.ts";
+import type { Message } from "./messages.ts";
+
+const MAX_BROKERS = 1_000;
+
+/** A port of the proxy, and the broker behind it. */
+interface Route {
+  readonly port: Promise<number>;
+  broker: AdvertisedBroker;
+}
+
+/** Where the proxy listens. */
+export interface ListenOptions {
+  readonly host: string;
+  readonly advertisedHost: string;
+  /** The bootstrap port. Brokers get the free ports after it, or any free ports if it is 0. */
+  readonly port: number;
+}
+
+/** The ports of a proxy: one for bootstrapping, and one for each broker that it has seen. */
+export class Routes {
+  readonly #listeners = new TcpListeners();
+  readonly #options: ListenOptions;
+  /** In the order in which they were last advertised. */
+  readonly #routes = new Map<string, Route>();
+  readonly #byPort = new Map<number, Route>();
+  readonly #bootstrapServers: readonly Endpoint[];
+  readonly #ownAddresses = new Set<string>();
+  #lastPort: number;
+  #opening: Promise<unknown> = Promise.resolve();
+  #isClosed = false;
+
+  /** @param accept Receives each connection, with the brokers that it can go to, in order. */
+  constructor(
+    options: ListenOptions,
+    bootstrapServers: readonly Endpoint[],
+    accept: (socket: AcceptedSocket, targets: readonly LinkTarget[]) => void,
+  ) {
+    this.#options = options;
+    this.#lastPort = options.port;
+    this.#bootstrapServers = bootstrapServers;
+    const servers = bootstrapServers.map((it) => ({ ...it, purpose: "bootstrap" } as const));
+    this.#listeners.onConnection = (socket, { port }) => {
+      this.#ownAddresses.add(toKey(socket.localAddress ?? "", port));
+      const route = this.#byPort.get(port);
+      accept(socket, route ? [route.broker] : [...servers]);
+      // A client that reconnects must not end up at the same frozen server again.
+      if (!route) servers.push(servers.shift()!);
+    };
+  }
+
+  /** Opens the bootstrap port, and returns it. */
+  openBootstrapPort(): Promise<number> {
+    return this.#listen(this.#options.port);
+  }
+
+  /** Replaces the addresses in a response with the proxy's, and returns whether it has changed. */
+  async rewriteAddresses({ header, body }: Message): Promise<boolean> {
+    const fields = findAddressFields({ header, body });
+    // In order of node ID, the brokers get the same ports after a restart of the proxy.
+    const known = fields.known.sort((a, b) => (a.broker.nodeId ?? 0) - (b.broker.nodeId ?? 0));
+    const keys = new Set(known.map(({ broker }) => toRouteKey(broker)));
+    if (keys.size > MAX_BROKERS) throw new Error(`It has more than ${MAX_BROKERS} addresses.`);
+    for (const key of keys) {
+      const route = this.#routes.get(key);
+      if (route && this.#routes.delete(key)) this.#routes.set(key, route);
+    }
+    const ports = await Promise.all(known.map(({ broker }) => this.#findPort(broker)));
+    known.forEach(({ struct }, i) => {
+      Object.assign(struct, { host: this.#options.advertisedHost, port: ports[i] });
+    });
+    return removeUnknownAddresses(fields, this.#listBrokers()) || known.length > 0;
+  }
+
+  /** Throws if a connection to the target would arrive at the proxy again. */
+  checkAddress({ host, address, port }: DialTarget): void {
+    if (!this.#ownAddresses.has(toKey(address ?? host, port))) return;
+    throw new ClientError(
+      "that is an address of the proxy itself. Let the proxy listen on another port, or add a " +
+        "redirect rule",
+      { reason: "DIALER_UNSUPPORTED" },
+    );
+  }
+
+  /** Releases all ports, and ends all connections of clients. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#opening;
+    await this.#listeners.close();
+  }
+
+  #listBrokers(): readonly Endpoint[] {
+    return [...this.#bootstrapServers, ...[...this.#routes.values()].map(({ broker }) => broker)];
+  }
+
+  #findPort(broker: AdvertisedBroker): Promise<number> {
+    const key = toRouteKey(broker);
+    const existing = this.#routes.get(key);
+    if (existing) {
+      existing.broker = { ...existing.broker, ...broker };
+      return existing.port;
+    }
+    // Brokers that restart at new addresses would use up the ports, so the oldest is passed on.
+    const [oldest] = this.#routes.size >= MAX_BROKERS ? this.#routes : [];
+    if (oldest) this.#routes.delete(oldest[0]);
+    const port = this.#opening.then(() => oldest?.[1].port ?? this.#openBrokerPort());
+    const route = { broker, port };
+    this.#opening = route.port.then(
+      (port) => this.#byPort.set(port, route),
+      () => this.#routes.delete(key),
+    );
+    this.#routes.set(key, route);
+    return route.port;
+  }
+
+  async #openBrokerPort(): Promise<number> {
+    if (this.#isClosed) throw new Error("The proxy is closed.");
+    while (this.#options.port !== 0 && this.#lastPort < MAX_PORT) {
+      const next = ++this.#lastPort;
+      // On the same machine, a broker that is down will need its port again.
+      if (this.#listBrokers().some(({ port }) => port === next)) continue;
+      try {
+        return await this.#listen(next);
+      } catch (error) {
+        if (Object(Object(error).cause).code !== "EADDRINUSE") throw error;
+      }
+    }
+    return await this.#listen(0);
+  }
+
+  async #listen(port: number): Promise<number> {
+    const address = await this.#listeners.open({ host: this.#options.host, port });
+    this.#ownAddresses.add(toKey(address.host, address.port));
+    return address.port;
+  }
+}
+
+/** The key has the node ID, because redirect rules can separate brokers with the same address. */
+function toRouteKey({ nodeId, host, port }: AdvertisedBroker): string {
+  return `${nodeId} ${host} ${port}`;
+}
+
+/** A server on all addresses also receives the connections to the loopback address. */
+function toKey(host: string, port: number): string {
+  const isLoopback = ["localhost", "0.0.0.0", "::"].includes(host);
+  return `${isLoopback ? "127.0.0.1" : host.replace(/^::ffff:/, "")} ${port}`;
+}

@@ -1,0 +1,183 @@
+import { ClientError } from "../client/errors/client_error.ts";
+import { parseBootstrapList } from "../client/cluster/bootstrap.ts";
+import type { Duplex } from "../client/dialers/dialer.ts";
+import { toDuplex } from "../client/dialers/socket_dialer.ts";
+import { formatAddress } from "../client/machine/address.ts";
+import { type AsyncDisposal, makeDisposable } from "../client/cluster_client/client.ts";
+import { selectOptions } from "../client/cluster_client/options.ts";
+import type { Endpoint } from "../client/redirect/decision.ts";
+import type { AcceptedSocket } from "../platform/tcp_server.ts";
+import { invalidOption, throwOnErrors, validateOptions } from "../protocol/options/validate.ts";
+import { BrokerLink, type LinkTarget, validateLinkSettings } from "./broker_link.ts";
+import { type LinkSettings, PROXY_CHECKS, type StartProxyOptions } from "./options.ts";
+import { Relay } from "./relay.ts";
+import { skipRepeats } from "./repeats.ts";
+import { type ListenOptions, Routes } from "./routes.ts";
+
+/** A proxy that is listening. */
+export interface RunningProxy extends AsyncDisposal {
+  /** The proxy's address, to pass to clients in place of the cluster's. */
+  readonly bootstrapServers: string;
+  /**
+   * Ends all connections and releases the ports.
+   *
+   * @throws The first error of `onError`, or without that option, of the `intercept` hook.
+   */
+  close(): Promise<void>;
+}
+
+/** With the limits of each connection, this bounds the memory use. */
+const MAX_CONNECTIONS = 1_000;
+
+/**
+ * Starts a proxy in front of a Kafka cluster, for tests and debugging. It opens a loopback port for
+ * each broker and rewrites the addresses in all responses, so that any client stays behind it.
+ *
+ * ApiVersions is limited to the versions that the proxy can read. Apart from that and the addresses,
+ * the messages that `intercept` does not change are forwarded byte for byte.
+ *
+ * @throws {OptionsError} If an option is unknown or invalid.
+ * @throws {Error} If the port is in use, the host is not an address of this machine, or the
+ *   runtime cannot listen on TCP ports, as in a browser.
+ * @example
+ * ```ts ignore
+ * import { startProxy } from "kafka-wire/proxy";
+ *
+ * // The broker writes the first batch, but the producer never learns of it.
+ * let produced = 0;
+ * await using proxy = await startProxy({
+ *   bootstrapServers: "localhost:9092",
+ *   intercept({ api, direction }) {
+ *     if (api === "Produce" && direction === "response" && ++produced === 1) return "close";
+ *   },
+ * });
+ * await publishOrder(proxy.bootstrapServers);
+ * ```
+ */
+export async function startProxy(options: StartProxyOptions): Promise<RunningProxy> {
+  const selected = selectOptions(options, PROXY_CHECKS);
+  validateOptions(selected, PROXY_CHECKS);
+  const { bootstrapServers, host = "127.0.0.1", port = 0, advertisedHost = host, ...rest } =
+    selected;
+  const { addresses, issues } = parseBootstrapList(bootstrapServers!, "bootstrapServers");
+  throwOnErrors(issues);
+  if (["", "0.0.0.0", "::"].includes(advertisedHost)) {
+    const expected = "a name or address of this machine that clients can connect to";
+    throwOnErrors([invalidOption("advertisedHost", expected, advertisedHost)]);
+  }
+  const proxy = new Proxy({ host, port, advertisedHost }, addresses, rest);
+  return makeDisposable({
+    bootstrapServers: formatAddress({ host: advertisedHost, port: await proxy.listen() }),
+    close: () => proxy.close(),
+  });
+}
+
+class Proxy {
+  readonly #routes: Routes;
+  readonly #settings: LinkSettings;
+  readonly #intercept: StartProxyOptions["intercept"];
+  readonly #onError: StartProxyOptions["onError"];
+  readonly #print = skipRepeats((error) => console.error("kafka-wire proxy:", error));
+  readonly #links = new Set<BrokerLink>();
+  readonly #relays = new Set<Relay>();
+  /** The first error of the hook or of `onError`, until `close` has thrown it. */
+  #hookError: { readonly error: unknown } | undefined;
+  #connectionCount = 0;
+  #isClosed = false;
+
+  constructor(
+    listen: ListenOptions,
+    servers: readonly Endpoint[],
+    { intercept, onError, ...settings }:
+      & LinkSettings
+      & Pick<StartProxyOptions, "intercept" | "onError">,
+  ) {
+    validateLinkSettings(settings);
+    this.#settings = settings;
+    this.#intercept = intercept;
+    this.#routes = new Routes(listen, servers, (socket, targets) => this.#serve(socket, targets));
+    this.#onError = onError;
+  }
+
+  listen(): Promise<number> {
+    return this.#routes.openBootstrapPort();
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const relay of this.#relays) relay.stop();
+    for (const link of this.#links) link.close();
+    await this.#routes.close();
+    const hookError = this.#hookError;
+    this.#hookError = undefined;
+    if (hookError) throw hookError.error;
+  }
+
+  #report(error: unknown): void {
+    if (this.#isClosed) return;
+    if (!this.#onError) return this.#print(error instanceof ClientError ? error.message : error);
+    try {
+      this.#onError(error);
+    } catch (error) {
+      this.#hookError ??= { error };
+    }
+  }
+
+  async #serve(socket: AcceptedSocket, targets: readonly LinkTarget[]): Promise<void> {
+    const connection = ++this.#connectionCount;
+    socket.allowHalfOpen = true; // A client may stop sending, and still wait for its responses.
+    const client = toDuplex(socket);
+    let relay: Relay | undefined;
+    // A relay does not read while the hook holds a request, so it would not notice a disconnect.
+    const disconnected = new Promise((resolve) => socket.on("end", resolve).on("close", resolve));
+    try {
+      for (const target of targets) {
+        const link = this.#createLink(target);
+        try {
+          const isOpen = await link.open().then(() => true, (error) => this.#report(error));
+          if (!isOpen || this.#isClosed) continue;
+          this.#relays.add(relay = this.#createRelay(client, link, target, connection));
+          disconnected.then(() => relay!.linger());
+          return await relay.run();
+        } finally {
+          link.close();
+          this.#links.delete(link);
+        }
+      }
+    } catch (error) {
+      this.#report(error);
+    } finally {
+      if (relay) this.#relays.delete(relay);
+      socket.destroy();
+    }
+  }
+
+  #createLink(target: LinkTarget): BrokerLink {
+    if (this.#isClosed || this.#links.size >= MAX_CONNECTIONS) {
+      const message = `Rejected a connection, because ${MAX_CONNECTIONS} are open.`;
+      throw new ClientError(message, { reason: "QUEUE_FULL" });
+    }
+    const link = new BrokerLink(
+      { ...this.#settings, ...target },
+      (address) => this.#routes.checkAddress(address),
+    );
+    this.#links.add(link);
+    return link;
+  }
+
+  #createRelay(client: Duplex, link: BrokerLink, target: LinkTarget, connection: number): Relay {
+    const { nodeId = null } = target;
+    const intercept = this.#intercept;
+    const onError = (error: unknown) => {
+      if (!this.#onError) this.#hookError ??= { error };
+      this.#report(error);
+    };
+    const address = formatAddress(target);
+    return new Relay(client, link, {
+      brokerName: nodeId === null ? address : `node ${nodeId} (${address})`,
+      maxFrameBytes: this.#settings.receiveMaxFrameBytes,
+      interception: intercept && { intercept, onError, connection, nodeId },
+      rewriteAddresses: (response) => this.#routes.rewriteAddresses(response),
+    });
+  }
+}

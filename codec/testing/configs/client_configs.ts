@@ -1,0 +1,72 @@
+import { CLIENT_RESOURCE_TYPE } from "../../client/dynamic_config/keys.ts";
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { DescribeConfigsServer } from "../../protocol/messages/describe-configs.ts";
+import { IncrementalAlterConfigsServer } from "../../protocol/messages/incremental-alter-configs.ts";
+import { ListConfigResourcesServer } from "../../protocol/messages/list-config-resources.ts";
+import { anInteger, anObject, validateOptions } from "../../protocol/options/validate.ts";
+import { ClientConfigStore } from "./client_config_store.ts";
+import type { FakeBroker } from "../fake_broker.ts";
+
+/**
+ * Adds dynamic client configuration (KIP-649) to a fake broker's ListConfigResources,
+ * DescribeConfigs and IncrementalAlterConfigs. No released broker supports this proposal.
+ *
+ * @param options `store` holds the configs; pass the same one to several brokers to share them.
+ * `resourceType` is the resource type of client configs (default 9).
+ * @returns The store, in which the test can set configs.
+ * @throws {OptionsError} If an option is unknown or invalid.
+ * @example
+ * ```ts
+ * import { enableClientConfigs, FakeBroker } from "kafka-wire/testing";
+ *
+ * const store = enableClientConfigs(new FakeBroker());
+ * store.put("checkout", "acks", "all"); // Applies to the client ID "checkout".
+ * ```
+ */
+export function enableClientConfigs(
+  broker: FakeBroker,
+  options: { readonly store?: ClientConfigStore; readonly resourceType?: number } = {},
+): ClientConfigStore {
+  validateOptions(options, { store: anObject(), resourceType: anInteger(-128, 127) });
+  const { store = new ClientConfigStore(), resourceType = CLIENT_RESOURCE_TYPE } = options;
+  const isClient = (resource: { resourceType: number }) => resource.resourceType === resourceType;
+
+  broker.on(ListConfigResourcesServer, (request, context) => {
+    const { resourceTypes } = request;
+    const listsAll = resourceTypes.length === 0 && context.apiVersion > 0;
+    if (!listsAll && !resourceTypes.includes(resourceType)) return context.next(request);
+    const otherTypes = resourceTypes.filter((type) => type !== resourceType);
+    const others = listsAll || otherTypes.length > 0
+      ? context.next({ ...request, resourceTypes: otherTypes })!
+      : { throttleTimeMs: 0, errorCode: ErrorCode.NONE, configResources: [] };
+    if (others.errorCode !== ErrorCode.NONE) return others;
+    const clients = store.listClientIds().map((resourceName) => ({ resourceType, resourceName }));
+    return { ...others, configResources: [...others.configResources, ...clients] };
+  });
+  // These handlers pass other resources to the previous handler and keep the results in order.
+  broker.on(DescribeConfigsServer, (request, context) => {
+    const { resources, includeSynonyms } = request;
+    const response = context.next({
+      ...request,
+      resources: resources.filter((r) => !isClient(r)),
+    })!;
+    const others = response.results.values();
+    const results = resources.map((resource) =>
+      isClient(resource) ? store.describe(resource, { includeSynonyms }) : others.next().value!
+    );
+    return { ...response, results };
+  });
+  broker.on(IncrementalAlterConfigsServer, (request, context) => {
+    const { resources, validateOnly } = request;
+    const response = context.next({
+      ...request,
+      resources: resources.filter((r) => !isClient(r)),
+    })!;
+    const others = response.responses.values();
+    const responses = resources.map((resource) =>
+      isClient(resource) ? store.alter(resource, { validateOnly }) : others.next().value!
+    );
+    return { ...response, responses };
+  });
+  return store;
+}

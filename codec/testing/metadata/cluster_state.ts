@@ -1,0 +1,507 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ConfigResourceType, ConfigSource, CoordinatorType } from "../../protocol/enums.ts";
+import { readBatches } from "../../protocol/records/read_batches.ts";
+import { randomUuid } from "../../protocol/uuids.ts";
+import { formatUuid } from "../../protocol/wire/uuid.ts";
+import { ChangeNotifier } from "../session/change_notifier.ts";
+import { ConfigStore, type FakeConfigs } from "../configs/config_store.ts";
+import { FaultQueue } from "../faults/faults.ts";
+import { GroupCoordinator } from "../groups/group_coordinator.ts";
+import { OffsetStore } from "../groups/offset_store.ts";
+import { applyRetention } from "../log/log_cleaner.ts";
+import { PartitionLog } from "../log/partition_log.ts";
+import { SecurityStore } from "../security/security_store.ts";
+import { FakeTransactionCoordinator } from "../transactions/transaction_coordinator.ts";
+
+const DEFAULT_MAX_LOG_BYTES = 256 << 20;
+/** Keeps clients from filling the memory with topics, which Metadata alone can create. */
+const MAX_PARTITIONS = 50_000;
+const REPLICA_LISTS = [
+  "replicas",
+  "isr",
+  "addingReplicas",
+  "removingReplicas",
+  "eligibleLeaderReplicas",
+  "lastKnownElr",
+] as const;
+
+/** A broker as the cluster's metadata describes it. Tests can modify it at any time. */
+export interface FakeNode {
+  /** The `node.id`. */
+  readonly nodeId: number;
+  /** The advertised host. */
+  host: string;
+  /** The advertised port. */
+  port: number;
+  /** The rack, or `null`. */
+  rack: string | null;
+  /** The pod (KIP-1095), or `null`. */
+  pod: string | null;
+  /** Whether the broker is fenced. Metadata responses omit fenced brokers. */
+  isFenced: boolean;
+}
+
+/** A topic of a fake cluster. */
+export interface FakeTopic {
+  /** The topic name. */
+  readonly name: string;
+  /** The topic ID, in Kafka's base64 form. */
+  readonly topicId: string;
+  /** Whether this is an internal topic such as `__consumer_offsets`. */
+  readonly isInternal: boolean;
+  /**
+   * The partitions, in index order. Tests can modify their leaders and replicas.
+   *
+   * In a cluster without a controller, replicas are assigned when this property is first read, so
+   * a topic can be declared before its brokers.
+   */
+  readonly partitions: readonly {
+    /** The partition index. */
+    readonly index: number;
+    /** The records, which all replicas share. */
+    readonly log: PartitionLog;
+    /** The node ID of the leader, or -1. */
+    leaderId: number;
+    /** The leader epoch. */
+    leaderEpoch: number;
+    /** The node IDs of the replicas. */
+    replicas: readonly number[];
+    /** The node IDs of the in-sync replicas. */
+    isr: readonly number[];
+    /** The replicas that an ongoing reassignment adds. They are also in `replicas`. */
+    addingReplicas: readonly number[];
+    /** The replicas that an ongoing reassignment removes. They are still in `replicas`. */
+    removingReplicas: readonly number[];
+    /** The replicas that can become leader when the ISR is empty (the ELR of KIP-966). */
+    eligibleLeaderReplicas: readonly number[];
+    /** Former members of the ELR, which may have lost unflushed records. */
+    lastKnownElr: readonly number[];
+    /**
+     * The directories that AlterReplicaLogDirs has chosen, keyed by node ID.
+     *
+     * @internal
+     */
+    readonly logDirs: Map<number, string>;
+    /**
+     * Where the log ended when each replica last left the ISR, keyed by node ID.
+     *
+     * @internal
+     */
+    readonly replicaEndOffsets: Map<number, bigint>;
+  }[];
+}
+
+export type FakePartition = FakeTopic["partitions"][number];
+
+/** The fields of a partition to replace. Setting `leader` also increments the leader epoch. */
+export type PartitionChange =
+  & { leader?: number }
+  & {
+    [Field in typeof REPLICA_LISTS[number]]?: FakePartition[Field] | null;
+  };
+
+/** Describes a topic to create. */
+export interface FakeTopicInit {
+  /** The topic name. */
+  readonly name: string;
+  /** The number of partitions. Default 1. */
+  readonly partitions?: number;
+  /** The number of replicas of each partition. Default 1. */
+  readonly replicationFactor?: number;
+  /** The replicas of each partition, leader first. Overrides `partitions` and `replicationFactor`. */
+  readonly assignments?: readonly (readonly number[])[];
+  /** The topic ID, in Kafka's base64 form. Default: a generated ID. */
+  readonly topicId?: string;
+  /** Whether this is an internal topic. Default `false`. */
+  readonly isInternal?: boolean;
+  /** Topic-level configs. */
+  readonly configs?: FakeConfigs;
+}
+
+/** The nodes, topics and configs that the brokers of one cluster share. */
+export interface ClusterState {
+  /** The cluster ID. */
+  readonly clusterId: string;
+  /** All brokers, including fenced ones, keyed by node ID. */
+  readonly nodes: Map<number, FakeNode>;
+  /** The brokers that are not fenced, sorted by node ID. */
+  readonly liveNodes: readonly FakeNode[];
+  /** The topics, in order of creation. */
+  readonly topics: readonly FakeTopic[];
+  /** The configs of topics, brokers and other resources. */
+  readonly configs: ConfigStore;
+  /** The committed offsets of consumer groups. */
+  readonly offsets: OffsetStore;
+  /**
+   * The consumer groups.
+   *
+   * @internal
+   */
+  readonly groups: GroupCoordinator;
+  /**
+   * The brokers that were chosen as coordinators, keyed by group ID or transactional ID.
+   *
+   * @internal
+   */
+  readonly coordinatorIds: Map<string, number>;
+  /**
+   * Wakes the requests that are waiting.
+   *
+   * @internal
+   */
+  readonly changes: ChangeNotifier;
+  /**
+   * The faults that apply to whichever node receives the request.
+   *
+   * @internal
+   */
+  readonly faults: FaultQueue;
+  /**
+   * The producer IDs and transactions.
+   *
+   * @internal
+   */
+  readonly transactions: FakeTransactionCoordinator;
+  /**
+   * The ACLs, client quotas and SCRAM credentials.
+   *
+   * @internal
+   */
+  readonly security: SecurityStore;
+  /** The limit on the memory for the records of all topics, in bytes. */
+  maxLogBytes: number;
+  /** The node ID that brokers report as the controller. Default: the lowest live ID, or -1. */
+  controllerId: number;
+  /** Returns the topic with this name. */
+  topic(name: string): FakeTopic | undefined;
+  /**
+   * Returns the topic whose name differs from this one at most in `.` and `_`. Kafka cannot have both.
+   *
+   * @internal
+   */
+  findCollidingTopic(name: string): FakeTopic | undefined;
+  /** Returns the topic with this ID. */
+  topicById(topicId: string): FakeTopic | undefined;
+  /**
+   * Adds a node to the metadata without starting a broker, replacing any node with the same ID. In
+   * a cluster with a controller, the node is listed only after it has registered.
+   */
+  addNode(init: Pick<FakeNode, "nodeId"> & Partial<FakeNode>): FakeNode;
+  /**
+   * Creates a topic.
+   *
+   * @throws {RangeError} If the topic exists, or the controller cannot place its replicas.
+   * @throws {OptionsError} If a config is unknown or invalid.
+   */
+  createTopic(init: FakeTopicInit): FakeTopic;
+  /**
+   * Adds the partitions that `init` describes to an existing topic, or returns why it cannot.
+   *
+   * @internal
+   */
+  addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined;
+  /**
+   * Changes the leader or the replicas of a partition.
+   *
+   * @internal
+   */
+  changePartition(topic: FakeTopic, partition: FakePartition, change: PartitionChange): void;
+  /** Deletes a topic with its records, configs and offsets. Returns `false` if it does not exist. */
+  deleteTopic(name: string): boolean;
+  /**
+   * Returns whether the records are within `maxLogBytes`. If not, it first applies retention.
+   *
+   * @internal
+   */
+  hasFreeSpace(): boolean;
+  /** Returns the error that CreateTopics reports if the topic's replicas cannot be placed. */
+  validatePlacement(init: FakeTopicInit): { errorCode: number; errorMessage: string } | undefined;
+  /**
+   * Returns the live broker that coordinates a group ID or transactional ID.
+   *
+   * @param keyType 0 for a group, which is the default, or 1 for a transactional ID.
+   */
+  findCoordinator(key: string, keyType?: number): FakeNode | undefined;
+}
+
+export type FakeNodeInit = Parameters<ClusterState["addNode"]>[0];
+
+/** An error as a response reports it. */
+export interface ApiError {
+  readonly errorCode: number;
+  readonly errorMessage: string;
+}
+
+/** The options that decide the IDs of a cluster and its topics. */
+export type ClusterIdentity = { readonly clusterId?: string; readonly seed?: number };
+
+/** The state of a cluster without a controller. Leaders change only when a test changes them. */
+export class StaticClusterState implements ClusterState {
+  readonly clusterId: string;
+  readonly nodes: Map<number, FakeNode> = new Map();
+  readonly configs: ConfigStore = new ConfigStore();
+  readonly offsets: OffsetStore = new OffsetStore();
+  readonly groups: GroupCoordinator = new GroupCoordinator(
+    this.offsets,
+    this.configs,
+    (groupId) => this.findCoordinator(groupId)?.nodeId,
+  );
+  readonly coordinatorIds: Map<string, number> = new Map();
+  readonly changes: ChangeNotifier = new ChangeNotifier();
+  readonly faults: FaultQueue = new FaultQueue();
+  readonly transactions: FakeTransactionCoordinator = new FakeTransactionCoordinator(this.offsets);
+  readonly security: SecurityStore = new SecurityStore();
+  maxLogBytes: number = DEFAULT_MAX_LOG_BYTES;
+  protected partitionCount = 0;
+  /** Keyed by the result of `normalizeTopicName()`. */
+  readonly #topics = new Map<string, FakeTopic>();
+  readonly #topicsById = new Map<string, FakeTopic>();
+  readonly #idPrefix: string;
+  #controllerId: number | undefined;
+  #generatedTopicIds = 0;
+  /** An upper bound on the size of all logs. It is recomputed when it exceeds `maxLogBytes`. */
+  #maxStoredBytes = 0;
+
+  constructor({ clusterId, seed }: ClusterIdentity = {}) {
+    // Clients tell a cluster or a topic from its successor only by the ID.
+    this.#idPrefix = seed?.toString(36) ?? randomUuid().slice(0, 12);
+    this.clusterId = clusterId ?? createUuid(this.#idPrefix, 0);
+  }
+
+  get controllerId(): number {
+    return this.#controllerId ?? this.liveNodes[0]?.nodeId ?? -1;
+  }
+
+  set controllerId(nodeId: number) {
+    this.#controllerId = nodeId;
+  }
+
+  get liveNodes(): readonly FakeNode[] {
+    return [...this.nodes.values()]
+      .filter(({ isFenced }) => !isFenced)
+      .sort((a, b) => a.nodeId - b.nodeId);
+  }
+
+  get topics(): readonly FakeTopic[] {
+    return [...this.#topics.values()];
+  }
+
+  topic(name: string): FakeTopic | undefined {
+    const topic = this.findCollidingTopic(name);
+    return topic?.name === name ? topic : undefined;
+  }
+
+  findCollidingTopic(name: string): FakeTopic | undefined {
+    return this.#topics.get(normalizeTopicName(name));
+  }
+
+  topicById(topicId: string): FakeTopic | undefined {
+    return this.#topicsById.get(topicId);
+  }
+
+  addNode(init: FakeNodeInit): FakeNode {
+    const node = createNode(init);
+    this.nodes.set(node.nodeId, node);
+    return node;
+  }
+
+  createTopic(init: FakeTopicInit): FakeTopic {
+    const { name, topicId = this.nextTopicId(), isInternal = false, configs = {} } = init;
+    this.checkTopicIsNew(name);
+    this.configs.set(ConfigResourceType.TOPIC, name, configs);
+    this.partitionCount += countPartitions(init);
+    let partitions: FakePartition[] | undefined;
+    const getPartitions = () =>
+      partitions ??= this.#assignReplicas(init).map((ids, i) => this.createPartition(ids, i));
+    const topic: FakeTopic = {
+      name,
+      topicId,
+      isInternal,
+      get partitions() {
+        return getPartitions();
+      },
+    };
+    this.#topics.set(normalizeTopicName(name), topic);
+    this.#topicsById.set(topicId, topic);
+    return topic;
+  }
+
+  addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined {
+    const error = this.validatePlacement(init);
+    if (error || validateOnly) return error;
+    const partitions = this.topic(init.name)!.partitions as FakePartition[];
+    for (const replicas of this.#assignReplicas(init, partitions.length)) {
+      partitions.push(this.createPartition(replicas, partitions.length));
+      this.partitionCount++;
+    }
+    this.changes.notify();
+    return undefined;
+  }
+
+  changePartition(_topic: FakeTopic, partition: FakePartition, change: PartitionChange): void {
+    applyPartitionChange(partition, change);
+    this.changes.notify();
+  }
+
+  deleteTopic(name: string): boolean {
+    const topic = this.topic(name);
+    if (!topic) return false;
+    this.configs.delete(ConfigResourceType.TOPIC, name);
+    this.offsets.deleteTopic(name);
+    this.changes.notify();
+    this.partitionCount -= topic.partitions.length;
+    this.#topicsById.delete(topic.topicId);
+    return this.#topics.delete(normalizeTopicName(name));
+  }
+
+  hasFreeSpace(): boolean {
+    if (this.#maxStoredBytes < this.maxLogBytes) return true;
+    this.#maxStoredBytes = 0;
+    for (const { name, partitions } of this.topics) {
+      for (const { log } of partitions) {
+        applyRetention(log, this.configs.topic(name), Date.now());
+        log.producers.forgetBefore(log.startOffset);
+        this.#maxStoredBytes += log.sizeBytes;
+      }
+    }
+    return this.#maxStoredBytes < this.maxLogBytes;
+  }
+
+  validatePlacement(init: FakeTopicInit): ApiError | undefined {
+    const { assignments, replicationFactor = 1 } = init;
+    const replicaCount = assignments?.[0]?.length ?? replicationFactor;
+    return this.validateCapacity(init) ??
+      validateReplicationFactor(replicaCount, this.liveNodes.length);
+  }
+
+  findCoordinator(key: string, keyType?: number): FakeNode | undefined {
+    let hash = 0; // Java's String.hashCode(), as in Kafka.
+    for (let i = 0; i < key.length; i++) hash = Math.imul(hash, 31) + key.charCodeAt(i) | 0;
+    // Fenced brokers are counted, so that a failure moves only the keys of the failed broker.
+    const nodes = [...this.nodes.values()].sort((a, b) => a.nodeId - b.nodeId);
+    const chosen = this.nodes.get(this.coordinatorIds.get(key) ?? -1);
+    // Kafka's defaults need three brokers, so the configs of its internal topics apply only if set.
+    const getConfig = (name: string, unset: number) => {
+      const { source, value } = this.configs.getBrokerSynonyms(name, nodes[0]?.nodeId)[0]!;
+      return source === ConfigSource.DEFAULT_CONFIG ? unset : Number(value);
+    };
+    const isTransaction = keyType === CoordinatorType.TRANSACTION;
+    const prefix = isTransaction ? "transaction.state.log" : "offsets.topic";
+    const factor = getConfig(`${prefix}.replication.factor`, nodes.length);
+    const minIsr = isTransaction ? Math.min(factor, getConfig(`${prefix}.min.isr`, 1)) : 1;
+    const first = (hash & 0x7fffffff) % nodes.length;
+    const isr = [...new Set([...chosen ? [chosen] : [], ...nodes.slice(first), ...nodes])]
+      .slice(0, factor)
+      .filter(({ isFenced }) => !isFenced);
+    return factor <= nodes.length && isr.length >= minIsr ? isr[0] : undefined;
+  }
+
+  protected createPartition(replicas: readonly number[], index: number): FakePartition {
+    const log: PartitionLog = new PartitionLog((addedBytes) => {
+      this.#maxStoredBytes += addedBytes;
+      this.changes.notify(log);
+    });
+    return {
+      index,
+      log,
+      leaderId: replicas[0] ?? -1,
+      leaderEpoch: 0,
+      replicas,
+      isr: replicas,
+      addingReplicas: [],
+      removingReplicas: [],
+      eligibleLeaderReplicas: [],
+      lastKnownElr: [],
+      logDirs: new Map(),
+      replicaEndOffsets: new Map(),
+    };
+  }
+
+  protected validateCapacity(init: FakeTopicInit): ApiError | undefined {
+    if (this.partitionCount + countPartitions(init) <= MAX_PARTITIONS) return undefined;
+    const errorMessage = `The fake cluster is limited to ${MAX_PARTITIONS} partitions.`;
+    return { errorCode: ErrorCode.POLICY_VIOLATION, errorMessage };
+  }
+
+  protected nextTopicId(): string {
+    return createUuid(this.#idPrefix, ++this.#generatedTopicIds);
+  }
+
+  protected checkTopicIsNew(name: string): void {
+    const other = this.findCollidingTopic(name);
+    if (!other) return;
+    const reason = other.name === name ? "it already exists" : `it collides with "${other.name}"`;
+    throw new RangeError(`Cannot create topic "${name}": ${reason}.`);
+  }
+
+  /** Assigns replicas round-robin, unless the topic has manual assignments. */
+  #assignReplicas(init: FakeTopicInit, start = 0): readonly (readonly number[])[] {
+    const { assignments, partitions = 1, replicationFactor = 1 } = init;
+    const ids = this.liveNodes.map(({ nodeId }) => nodeId);
+    const length = Math.min(replicationFactor, ids.length);
+    return assignments ?? Array.from(
+      { length: partitions },
+      (_, index) => Array.from({ length }, (_, i) => ids[(start + index + i) % ids.length]!),
+    );
+  }
+}
+
+function countPartitions({ assignments, partitions = 1 }: FakeTopicInit): number {
+  return assignments?.length ?? partitions;
+}
+
+function normalizeTopicName(name: string): string {
+  return name.replaceAll(".", "_");
+}
+
+export function applyPartitionChange(partition: FakePartition, change: PartitionChange): void {
+  const { isr, eligibleLeaderReplicas, lastKnownElr, log, replicaEndOffsets } = partition;
+  for (const id of change.isr ? isr : []) replicaEndOffsets.set(id, log.endOffset);
+  for (const field of REPLICA_LISTS) partition[field] = change[field] ?? partition[field];
+  const { leader } = change;
+  if (leader === undefined) return;
+  partition.leaderId = leader;
+  partition.leaderEpoch++;
+  if (isr.length > 0 || leader < 0 || lastKnownElr.includes(leader)) return;
+  // A leader from outside the ISR loses the records that it has not copied. If it is eligible, no
+  // marker among them was acknowledged. Kafka would write those again, so the fake keeps the log.
+  const endOffset = replicaEndOffsets.get(leader) ?? 0n;
+  const lacksMarker = eligibleLeaderReplicas.includes(leader) &&
+    [...readBatches(log.read(endOffset))].some(({ isControl }) => isControl);
+  if (!lacksMarker) log.truncate(endOffset);
+  for (const [id, end] of replicaEndOffsets) {
+    if (end > log.endOffset) replicaEndOffsets.set(id, log.endOffset);
+  }
+}
+
+export function createNode(init: FakeNodeInit): FakeNode {
+  const { nodeId, host = "localhost", port = 9092, rack = null, pod = null } = init;
+  return { nodeId, host, port, rack, pod, isFenced: init.isFenced ?? false };
+}
+
+/** Returns a deterministic UUID made of a prefix of up to 12 bytes and a number. */
+export function createUuid(prefix: string, number: number): string {
+  const bytes = new Uint8Array(16);
+  bytes.set(new TextEncoder().encode(prefix));
+  new DataView(bytes.buffer).setInt32(12, number);
+  return formatUuid(bytes, 0);
+}
+
+export function validateReplicationFactor(
+  replicationFactor: number,
+  brokerCount: number,
+): ApiError | undefined {
+  if (replicationFactor >= 1 && replicationFactor <= brokerCount) return undefined;
+  return createReplicationError(
+    replicationFactor,
+    `The target replication factor of ${replicationFactor} cannot be reached because only ` +
+      `${brokerCount} broker(s) are registered.`,
+  );
+}
+
+export function createReplicationError(replicationFactor: number, reason: string): ApiError {
+  return {
+    errorCode: ErrorCode.INVALID_REPLICATION_FACTOR,
+    errorMessage: `Unable to replicate the partition ${replicationFactor} time(s): ${reason}`,
+  };
+}
