@@ -37,6 +37,18 @@ export class Deployment {
     return new Promise((resolve) => this.clock.schedule(ms, resolve));
   }
 
+  /** Returns the virtual time that passes until a promise resolves. */
+  async measure(promise: Promise<unknown>): Promise<number> {
+    const startMs = this.clock.nowMs();
+    await promise;
+    return this.clock.nowMs() - startMs;
+  }
+
+  /** Makes the next of three brokers the leader of `orders-0`. */
+  moveLeader(): void {
+    this.cluster.setLeader("orders", 0, this.cluster.findLeader("orders", 0) % 3 + 1);
+  }
+
   /** Runs a scenario while virtual time advances, and then closes the clients. */
   async run(scenario: (deployment: this) => Promise<void>): Promise<void> {
     await this.clock.run(scenario(this), 24 * 3_600_000);

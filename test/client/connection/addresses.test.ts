@@ -135,9 +135,8 @@ describe("Connection retarget command", () => {
   it("clears the addresses, failure counts, throttle and backoff when the host changes", () => {
     const conn = failOpen(dial(new Harness()));
     conn.step({ type: "throttle", throttleMs: 500 });
-    expect(effectTypes(conn.step({ type: "retarget", host: "b9.internal", port: 9093 }))).toBe(
-      "backoff>idle",
-    );
+    expect(effectTypes(conn.step({ type: "retarget", host: "b9.internal", port: 9093 })))
+      .toBe("backoff>idle");
     expect(conn.machine.deadlineMs).toBeUndefined();
     dial(conn, ["10.0.0.9"]);
     expect(conn.last("resolve").host).toBe("b9.internal");
@@ -151,9 +150,8 @@ describe("Connection retarget command", () => {
   });
   it("treats a change of port as a new address", () => {
     const conn = failOpen(dial(new Harness()));
-    expect(effectTypes(conn.step({ type: "retarget", host: "b1.internal", port: 9_999 }))).toBe(
-      "backoff>idle",
-    );
+    expect(effectTypes(conn.step({ type: "retarget", host: "b1.internal", port: 9_999 })))
+      .toBe("backoff>idle");
     failOpen(dial(conn, ["10.0.0.1"]));
     expect(conn.last("open").port).toBe(9_999);
     expect(conn.last("disconnected").failedAttempts).toBe(1);
@@ -167,9 +165,8 @@ describe("Connection retarget command", () => {
   it("passes a new rack and pod to the redirector without ending the backoff", () => {
     const inputs: RedirectInput[] = [];
     const conn = failOpen(dial(new Harness({ redirector: (input) => (inputs.push(input), null) })));
-    expect(
-      conn.step({ type: "retarget", host: "b1.internal", port: 9092, rack: "r2", pod: "p2" }),
-    ).toEqual([]);
+    expect(conn.step({ type: "retarget", host: "b1.internal", port: 9092, rack: "r2", pod: "p2" }))
+      .toEqual([]);
     expect(conn.state).toBe("backoff");
     dial(conn);
     expect(inputs.at(-1)).toMatchObject({ rack: "r2", pod: "p2", generation: 1, setupFailures: 1 });
@@ -195,16 +192,11 @@ describe("Connection with a redirector", () => {
       new Harness({ redirector, tls: true }),
       ["10.0.0.1"],
     );
-    expect(conn.last("open")).toMatchObject({
-      host: "b1.internal",
-      address: "127.0.0.1",
-      port: 9093,
-    });
+    expect(conn.last("open"))
+      .toMatchObject({ host: "b1.internal", address: "127.0.0.1", port: 9093 });
     conn.opened();
-    expect(conn.last("secure")).toMatchObject({
-      serverName: "b1.internal",
-      verifyName: "b1.internal",
-    });
+    expect(conn.last("secure"))
+      .toMatchObject({ serverName: "b1.internal", verifyName: "b1.internal" });
   });
   it("skips addresses that a rule rejects, and fails with REDIRECT_REJECTED if none is left", () => {
     const redirector = parseRedirector('10.0.0.0/8 & stage:address => reject "inside"');
@@ -224,10 +216,8 @@ describe("Connection with a redirector", () => {
     const conn = dial(new Harness({ redirector, host: "10.0.0.7" }));
     expect(dialledAddresses(conn)).toEqual([]);
     expect(conn.last("redirectDecided").target).toBeNull();
-    expect(conn.last("disconnected")).toMatchObject({
-      reason: "REDIRECT_REJECTED",
-      phase: "redirect",
-    });
+    expect(conn.last("disconnected"))
+      .toMatchObject({ reason: "REDIRECT_REJECTED", phase: "redirect" });
   });
   it("bases the port of a stage:address rule on the redirected port", () => {
     const rules = "b1.internal => gw:19092; 10.0.0.0/8 & stage:address => 127.0.0.1";
@@ -241,9 +231,8 @@ describe("Connection with a redirector", () => {
   });
   it("applies the rules only once, so two hosts can be swapped", () => {
     const redirector = parseRedirector("b1.internal => b2.internal; b2.internal => b1.internal");
-    expect(dial(new Harness({ redirector }), ["10.0.0.2"]).last("resolve").host).toBe(
-      "b2.internal",
-    );
+    expect(dial(new Harness({ redirector }), ["10.0.0.2"]).last("resolve").host)
+      .toBe("b2.internal");
     const other = dial(new Harness({ redirector, host: "b2.internal" }), ["10.0.0.1"]);
     expect(other.last("resolve").host).toBe("b1.internal");
   });
@@ -362,10 +351,8 @@ describe("Connection with a redirector", () => {
     for (const decision of [null, undefined]) {
       const conn = redirecting();
       conn.report("redirected", { decision });
-      expect(conn.last("redirectDecided")).toMatchObject({
-        decision: { type: "keep" },
-        target: { host: "b1.internal", port: 9092 },
-      });
+      expect(conn.last("redirectDecided"))
+        .toMatchObject({ decision: { type: "keep" }, target: { host: "b1.internal", port: 9092 } });
     }
     const host = redirecting();
     host.report("redirected", { decision: TO("gw.internal") });
@@ -377,9 +364,7 @@ describe("Connection with a redirector", () => {
   it("neither resolves nor opens anything if a rule rejects the address", () => {
     const conn = dial(new Harness({ redirector: parseRedirector('* => reject "not here"') }));
     expect(effectTypes(conn.effects))
-      .toBe(
-        "idle>redirecting redirectDecided redirecting>backoff disconnected hint",
-      );
+      .toBe("idle>redirecting redirectDecided redirecting>backoff disconnected hint");
     expect(conn.last("redirectDecided")).toMatchObject({ rule: 0, target: null, verifyName: null });
     expect(conn.last("disconnected").detail.message).toContain("not here");
   });

@@ -48,13 +48,8 @@ describe("Connection", () => {
       brokers: [],
     });
     if (response?.type !== "response") throw new Error("Expected a response event");
-    expect(response).toMatchObject({
-      id: 7,
-      apiKey: 60,
-      apiVersion: 2,
-      correlationId: 1,
-      latencyMs: 3,
-    });
+    expect(response)
+      .toMatchObject({ id: 7, apiKey: 60, apiVersion: 2, correlationId: 1, latencyMs: 3 });
     expect(readResponse(DescribeCluster, response).clusterId).toBe("c");
   });
 });

@@ -24,9 +24,8 @@ describe("Connection drain command", () => {
     });
   }
   it("closes at once if no request is in flight", () => {
-    expect(effectTypes(inFlight(0).step({ type: "drain" }))).toBe(
-      "close ready>closed drained closed",
-    );
+    expect(effectTypes(inFlight(0).step({ type: "drain" })))
+      .toBe("close ready>closed drained closed");
   });
   it("waits for the first command's timeout, or else for requestTimeoutMs", () => {
     const limits = [{ timeoutMs: 70 }, {}].map((fields) => {

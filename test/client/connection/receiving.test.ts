@@ -196,10 +196,8 @@ describe("Connection response matching", () => {
     conn.sendAndFlush(2);
     conn.respond(1, [0xff]);
     expectProtocolError(conn, "DECODE");
-    expect(conn.allOf("requestFailed").map(({ reason }) => reason)).toEqual([
-      "DECODE",
-      "CONNECTION_LOST",
-    ]);
+    expect(conn.allOf("requestFailed").map(({ reason }) => reason))
+      .toEqual(["DECODE", "CONNECTION_LOST"]);
   });
   it("reports DECODE with the detail of a fail command", () => {
     const conn = inFlight(3);

@@ -37,10 +37,8 @@ describe("Connection SASL handshake", () => {
     expect(authenticate.header).toMatchObject({ requestApiVersion: 2, correlationId: 2 });
     expect(authenticate.body.authBytes).toEqual(text("\0alice\0alice-secret"));
     expect(effectTypes(conn.replyToken())).toBe("write sasl>negotiating");
-    expect(conn.lastRequest(ApiVersionsServer).header).toMatchObject({
-      requestApiVersion: 3,
-      correlationId: 3,
-    });
+    expect(conn.lastRequest(ApiVersionsServer).header)
+      .toMatchObject({ requestApiVersion: 3, correlationId: 3 });
     expect(effectTypes(conn.replyVersions())).toBe("negotiating>ready ready");
   });
   it("accepts the SaslAuthenticate response of a Kafka 4.4 broker", () => {
@@ -51,12 +49,8 @@ describe("Connection SASL handshake", () => {
   });
   it("marks only the writes that contain tokens as secret", () => {
     const conn = plainConnection();
-    expect(conn.allOf("write").map(({ secret }) => secret)).toEqual([
-      undefined,
-      undefined,
-      true,
-      undefined,
-    ]);
+    expect(conn.allOf("write").map(({ secret }) => secret))
+      .toEqual([undefined, undefined, true, undefined]);
   });
   it("can retry ApiVersions at a lower version again after authenticating", () => {
     const conn = openConnection(PLAIN);
@@ -240,9 +234,8 @@ describe("Connection with an external SASL mechanism", () => {
       round: 0,
       challenge: null,
     }]);
-    expect(effectTypes(conn.report("saslToken", { round: 0, token: text("client-first") }))).toBe(
-      "write",
-    );
+    expect(effectTypes(conn.report("saslToken", { round: 0, token: text("client-first") })))
+      .toBe("write");
     expect(conn.lastRequest(SaslAuthenticateServer).body.authBytes).toEqual(text("client-first"));
     expect(withoutSeq(conn.replyToken({ authBytes: text("server-first") }))).toEqual([{
       type: "evaluateChallenge",
@@ -253,10 +246,8 @@ describe("Connection with an external SASL mechanism", () => {
     }]);
     conn.report("saslToken", { round: 1, token: text("client-final") });
     conn.replyToken({ authBytes: text("server-final") });
-    expect(conn.last("evaluateChallenge")).toMatchObject({
-      round: 2,
-      challenge: text("server-final"),
-    });
+    expect(conn.last("evaluateChallenge"))
+      .toMatchObject({ round: 2, challenge: text("server-final") });
     const effects = conn.report("saslToken", {
       round: 2,
       token: new Uint8Array(0),
@@ -319,13 +310,10 @@ describe("Connection with raw SASL tokens", () => {
     conn.report("saslToken", { round: 1, token: text("client-final") });
     expect(conn.last("write").bytes).toEqual(concat(int32(12), text("client-final")));
     conn.receive(int32(0));
-    expect(conn.last("evaluateChallenge")).toMatchObject({
-      round: 2,
-      challenge: new Uint8Array(0),
-    });
-    expect(effectTypes(conn.report("saslToken", { round: 2, token: text(""), done: true }))).toBe(
-      "write sasl>negotiating",
-    );
+    expect(conn.last("evaluateChallenge"))
+      .toMatchObject({ round: 2, challenge: new Uint8Array(0) });
+    expect(effectTypes(conn.report("saslToken", { round: 2, token: text(""), done: true })))
+      .toBe("write sasl>negotiating");
   });
   it("uses no correlation IDs for the tokens", () => {
     const conn = readyConnection(PLAIN, HANDSHAKE_V0);
@@ -415,9 +403,8 @@ describe("Connection reauthentication (KIP-368)", () => {
     expect(conn.tickAt(10_000)).toEqual([]);
     expect(conn.send(2)).toEqual({ ok: false, reason: "REAUTHENTICATING" });
     const effects = conn.respond(4);
-    expect(effectTypes(effects)).toBe(
-      "response close ready>idle disconnected resolve idle>resolving",
-    );
+    expect(effectTypes(effects))
+      .toBe("response close ready>idle disconnected resolve idle>resolving");
     expect(conn.last("disconnected")).toMatchObject({
       reason: "INVALIDATED",
       phase: "ready",

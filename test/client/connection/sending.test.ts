@@ -135,21 +135,15 @@ describe("Connection request encoding and tracking", () => {
     const conn = readyConnection({ clientId: "c1" });
     conn.send(1, { apiKey: 3, apiVersion: 1, body: new Uint8Array([7, 8]) });
     conn.pollAll();
-    expect([...conn.last("write").bytes]).toEqual([
-      ...[0, 0, 0, 14],
-      ...[0, 3, 0, 1, 0, 0, 0, 1, 0, 2, 0x63, 0x31],
-      ...[7, 8],
-    ]);
+    expect([...conn.last("write").bytes])
+      .toEqual([...[0, 0, 0, 14], ...[0, 3, 0, 1, 0, 0, 0, 1, 0, 2, 0x63, 0x31], ...[7, 8]]);
   });
   it("uses request header v2 and response header v1 for a flexible version", () => {
     const conn = readyConnection({ clientId: null });
     conn.send(1, { apiKey: 3, apiVersion: 12, flexible: true, body: new Uint8Array([7]) });
     conn.pollAll();
-    expect([...conn.last("write").bytes]).toEqual([
-      ...[0, 0, 0, 12],
-      ...[0, 3, 0, 12, 0, 0, 0, 1, 0xff, 0xff, 0],
-      ...[7],
-    ]);
+    expect([...conn.last("write").bytes])
+      .toEqual([...[0, 0, 0, 12], ...[0, 3, 0, 12, 0, 0, 0, 1, 0xff, 0xff, 0], ...[7]]);
     const [response] = conn.receive(responseFrame(1, [1, 9, 2, 5, 5, 42]));
     expect(response).toMatchObject({ type: "response", body: new Uint8Array([42]) });
   });
@@ -183,10 +177,8 @@ describe("Connection request encoding and tracking", () => {
       { ok: true, correlationId: -2_147_483_648 },
     ]);
     const negative = withCorrelationId(-1);
-    expect([1, 2].map((id) => negative.sendAndFlush(id))).toEqual([
-      { ok: true, correlationId: -1 },
-      { ok: true, correlationId: 0 },
-    ]);
+    expect([1, 2].map((id) => negative.sendAndFlush(id)))
+      .toEqual([{ ok: true, correlationId: -1 }, { ok: true, correlationId: 0 }]);
   });
   it("matches a negative correlation ID", () => {
     const conn = withCorrelationId(-5);

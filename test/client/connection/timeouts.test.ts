@@ -155,9 +155,8 @@ describe("Connection request timeout", () => {
     for (const timeoutMs of [0, -5]) {
       const conn = inFlight(0);
       expect(conn.send(1, { timeoutMs }).ok).toBe(true);
-      expect(effectTypes(conn.pollAll())).toBe(
-        "abort ready>backoff requestFailed disconnected hint",
-      );
+      expect(effectTypes(conn.pollAll()))
+        .toBe("abort ready>backoff requestFailed disconnected hint");
       expect(conn.last("requestFailed")).toMatchObject({ sent: "no", timedOut: true });
     }
   });
@@ -237,15 +236,12 @@ describe("Connection probe command", () => {
   it("fails after the connect timeout, or the request timeout if that is shorter", () => {
     expect(waitForFailure(probing())).toEqual(["PEER_IDLE_CLOSE", 5_000]);
     expect(waitForFailure(probing({ requestTimeoutMs: 70 }))).toEqual(["PEER_IDLE_CLOSE", 70]);
-    expect(waitForFailure(probing({ connectTimeoutMs: null }))).toEqual([
-      "PEER_IDLE_CLOSE",
-      30_000,
-    ]);
+    expect(waitForFailure(probing({ connectTimeoutMs: null })))
+      .toEqual(["PEER_IDLE_CLOSE", 30_000]);
   });
   it("does not delay a drain", () => {
-    expect(effectTypes(probing().step({ type: "drain" }))).toBe(
-      "close ready>closed drained closed",
-    );
+    expect(effectTypes(probing().step({ type: "drain" })))
+      .toBe("close ready>closed drained closed");
   });
 });
 

@@ -42,9 +42,8 @@ describe("Connection TLS", () => {
   });
   it("passes the TLS names with the open action to a with-open transport", () => {
     const conn = dial(new Harness({ ...TLS, transport: { tls: "with-open" } }));
-    expect(conn.last("open")).toMatchObject({
-      tls: { serverName: "b1.internal", verifyName: "b1.internal" },
-    });
+    expect(conn.last("open"))
+      .toMatchObject({ tls: { serverName: "b1.internal", verifyName: "b1.internal" } });
     expect(effectTypes(conn.opened({ secured: true }))).toBe("write tcp>negotiating");
   });
   it("reports a driver error if a with-open transport opens without TLS", () => {
@@ -57,9 +56,8 @@ describe("Connection TLS", () => {
     expect(effectTypes(conn.opened())).toBe("write tcp>negotiating");
   });
   it("accepts a secured socket for PLAINTEXT", () => {
-    expect(effectTypes(dial(new Harness()).opened({ secured: true }))).toBe(
-      "write tcp>negotiating",
-    );
+    expect(effectTypes(dial(new Harness()).opened({ secured: true })))
+      .toBe("write tcp>negotiating");
   });
   it("comes before SASL with SASL_SSL", () => {
     const conn = dial(new Harness({ ...SCRAM, tls: true }));
@@ -109,36 +107,24 @@ describe("Connection TLS", () => {
 
 describe("Connection TLS names", () => {
   it("default to the advertised host in canonical form", () => {
-    expect(namesFor("B1.Internal.")).toEqual({
-      serverName: "b1.internal",
-      verifyName: "b1.internal",
-    });
+    expect(namesFor("B1.Internal."))
+      .toEqual({ serverName: "b1.internal", verifyName: "b1.internal" });
   });
   it("follow the tls policy of a redirect", () => {
     const advertised = { serverName: "b1.internal", verifyName: "b1.internal" };
     expect(namesFor("b1.internal", "original")).toEqual(advertised);
-    expect(namesFor("b1.internal", "target")).toEqual({
-      serverName: "gw.example.com",
-      verifyName: "gw.example.com",
-    });
-    expect(namesFor("b1.internal", { serverName: "sni.example.com" })).toEqual({
-      serverName: "sni.example.com",
-      verifyName: "b1.internal",
-    });
-    expect(namesFor("b1.internal", { verifyName: "cert.example.com" })).toEqual({
-      serverName: "b1.internal",
-      verifyName: "cert.example.com",
-    });
+    expect(namesFor("b1.internal", "target"))
+      .toEqual({ serverName: "gw.example.com", verifyName: "gw.example.com" });
+    expect(namesFor("b1.internal", { serverName: "sni.example.com" }))
+      .toEqual({ serverName: "sni.example.com", verifyName: "b1.internal" });
+    expect(namesFor("b1.internal", { verifyName: "cert.example.com" }))
+      .toEqual({ serverName: "b1.internal", verifyName: "cert.example.com" });
   });
   it("omit SNI for an IP address but verify the certificate against it", () => {
     expect(namesFor("10.9.8.7")).toEqual({ serverName: null, verifyName: "10.9.8.7" });
     expect(namesFor("[FD00::0:1]")).toEqual({ serverName: null, verifyName: "fd00::1" });
-    expect(namesFor("b1.internal", { serverName: "b2.internal.", verifyName: "10.0.0.9" })).toEqual(
-      {
-        serverName: "b2.internal",
-        verifyName: "10.0.0.9",
-      },
-    );
+    expect(namesFor("b1.internal", { serverName: "b2.internal.", verifyName: "10.0.0.9" }))
+      .toEqual({ serverName: "b2.internal", verifyName: "10.0.0.9" });
   });
   it("are chosen separately for each candidate", () => {
     const conn = new Harness({
@@ -155,11 +141,8 @@ describe("Connection TLS names", () => {
     conn.report("openFailed", { code: "ECONNREFUSED" });
     dial(conn).opened();
     expect(conn.last("secure")).toMatchObject({ serverName: "gw.example.com" });
-    expect(conn.last("redirectDecided")).toMatchObject({
-      candidate: 1,
-      serverName: "gw.example.com",
-      verifyName: "gw.example.com",
-    });
+    expect(conn.last("redirectDecided"))
+      .toMatchObject({ candidate: 1, serverName: "gw.example.com", verifyName: "gw.example.com" });
   });
   it("cause an OptionsError if a rule needs them and the transport cannot set them", () => {
     const make = (rules: string, tlsNames: boolean) =>

@@ -19,12 +19,8 @@ function requestedVersion(conn: Harness): number {
 describe("Connection version negotiation", () => {
   it("sends ApiVersions v3 with the client's software name and version", () => {
     const { header, body } = openConnection({ clientId: "c1" }).lastRequest(ApiVersionsServer);
-    expect(header).toMatchObject({
-      requestApiKey: 18,
-      requestApiVersion: 3,
-      correlationId: 0,
-      clientId: "c1",
-    });
+    expect(header)
+      .toMatchObject({ requestApiKey: 18, requestApiVersion: 3, correlationId: 0, clientId: "c1" });
     expect(body).toMatchObject({
       clientSoftwareName: "kafka-wire",
       clientSoftwareVersion: "0.1.0",
@@ -94,12 +90,8 @@ describe("Connection version negotiation", () => {
     dial(conn).opened();
     conn.replyVersions({ 3: { min: 5, max: 9 } });
     expect(conn.last("ready").versions).toEqual({ 3: { min: 5, max: 9 } });
-    expect(conn.send(1, { apiVersion: 4 })).toEqual({
-      ok: false,
-      reason: "UNSUPPORTED_VERSION",
-      min: 5,
-      max: 9,
-    });
+    expect(conn.send(1, { apiVersion: 4 }))
+      .toEqual({ ok: false, reason: "UNSUPPORTED_VERSION", min: 5, max: 9 });
     expect(conn.send(1, { apiVersion: 5 }).ok).toBe(true);
   });
 });
@@ -119,10 +111,8 @@ describe("Connection cluster and node check (KIP-1242)", () => {
   for (const options of UNKNOWN) {
     it(`sends no IDs with only ${JSON.stringify(options)}`, () => {
       const conn = openConnection(options);
-      expect(conn.lastRequest(ApiVersionsServer).body).toMatchObject({
-        clusterId: null,
-        nodeId: -1,
-      });
+      expect(conn.lastRequest(ApiVersionsServer).body)
+        .toMatchObject({ clusterId: null, nodeId: -1 });
       conn.replyVersions();
       expect(conn.last("ready").identity.verified).toBe(false);
     });

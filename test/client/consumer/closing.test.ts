@@ -50,19 +50,16 @@ describe("close", () => {
     expect([reader.owned, reader.records[1]!.signal.aborted]).toEqual([[], true]);
   });
 
-  scenario(
-    "does not report an earlier loss, or records that were never to be committed",
-    async (t) => {
-      t.append(1);
-      for (const enableAutoCommit of [false, true]) {
-        const reader = await t.start({ ...RARE_COMMITS, enableAutoCommit });
-        await t.until(() => reader.records.length === 1);
-        t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
-        await t.until(() => reader.records.length === 2);
-        await expect(reader.consumer.close()).resolves.toBeUndefined();
-      }
-    },
-  );
+  scenario("reports no earlier loss, and no records that are never committed", async (t) => {
+    t.append(1);
+    for (const enableAutoCommit of [false, true]) {
+      const reader = await t.start({ ...RARE_COMMITS, enableAutoCommit });
+      await t.until(() => reader.records.length === 1);
+      t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+      await t.until(() => reader.records.length === 2);
+      await expect(reader.consumer.close()).resolves.toBeUndefined();
+    }
+  });
 
   scenario("leaves its error to a loop that continues afterwards", async (t) => {
     t.append(2);
@@ -243,23 +240,10 @@ describe("a request that ends its connection", () => {
     expect(await t.readAll({ partitions: [P0] })).toEqual([0]);
   });
 
-  scenario("because its response is too large fails at once", async (t) => {
+  scenario("because its response is too large fails at once, among idle partitions", async (t) => {
     t.append(1, 0, { bytes: 200_000 });
     const reader = await t.connect({ receiveMaxFrameBytes: 100_000 });
-    const failing = reader.read().catch((error) => error);
-    expect(await t.measure(failing)).toBeLessThan(1_000);
-    expect(await failing).toMatchObject({ reason: "FRAME_TOO_LARGE" });
-  });
-
-  scenario(
-    "because its response is too large fails although idle partitions succeed",
-    async (t) => {
-      t.append(1, 0, { bytes: 200_000 });
-      const reader = await t.connect({ receiveMaxFrameBytes: 100_000 });
-      const failing = reader.read().catch((error) => error);
-      expect(await Promise.race([failing, t.sleep(5_000)]))
-        .toMatchObject({ reason: "FRAME_TOO_LARGE" });
-    },
-    { brokers: 1, topics: [{ name: "orders", partitions: 6 }] },
-  );
+    await expect(Promise.race([reader.read(), t.sleep(1_000)]))
+      .rejects.toMatchObject({ reason: "FRAME_TOO_LARGE" });
+  }, { brokers: 1, topics: [{ name: "orders", partitions: 6 }] });
 });

@@ -1,7 +1,17 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
-import { EAGER, MANUAL, P0, P1, range, type Reader, type Scenario, scenario } from "./harness.ts";
+import {
+  EAGER,
+  MANUAL,
+  P0,
+  P1,
+  range,
+  type Reader,
+  type Scenario,
+  scenario,
+  TWO_TOPICS,
+} from "./harness.ts";
 
 const { COORDINATOR_LOAD_IN_PROGRESS, TOPIC_AUTHORIZATION_FAILED } = ErrorCode;
 
@@ -278,6 +288,14 @@ describe("automatic commits", () => {
     await t.until(() => t.committed() === 0, 200);
   });
 
+  scenario("are repeated after a late request has moved the group's offset back", async (t) => {
+    t.append(2);
+    await t.start(EAGER);
+    await t.sleep(6_000);
+    t.setCommitted(1);
+    await t.until(() => t.committed() === 2, 6_000);
+  });
+
   scenario("leave out a partition until onPartitionsAssigned has returned", async (t) => {
     t.append(5);
     const reader = await t.start({
@@ -342,7 +360,7 @@ describe("the committed offsets of a group", () => {
     await t.sleep(1_000);
     expect([reader.offsets(0), reader.offsets(1), reader.offsets(0, "refunds")])
       .toEqual([[1, 2, 3], [3], [0, 1, 2, 3]]);
-  }, { topics: [{ name: "orders", partitions: 2 }, { name: "refunds" }] });
+  }, TWO_TOPICS);
 
   for (const autoOffsetReset of ["latest", "none"] as const) {
     scenario(`include offset 0 with "${autoOffsetReset}"`, async (t) => {

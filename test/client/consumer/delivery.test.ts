@@ -1,22 +1,29 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { encodeBatch, encodePlainBatch } from "kafka-wire/records";
-import { decompressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
-import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
-import { EAGER, encodeOffsets, hang, P0, P1, range, type Scenario, scenario } from "./harness.ts";
+import {
+  EAGER,
+  encodeOffsets,
+  encodeRecords,
+  hang,
+  P0,
+  P1,
+  range,
+  type Scenario,
+  scenario,
+} from "./harness.ts";
 
-/** Writes each value as a compressed batch, and returns a reader that takes 1 s to decompress one. */
+/** Writes compressed batches, and returns a reader that takes 1 s to decompress one. */
 async function connectSlowly(t: Scenario, count: number, options?: ConsumerOptions) {
-  const producer = await t.connectProducer({ compressionType: "lz4" });
-  for (const i of range(0, count)) await producer.send({ ...P0, value: `${i}`.repeat(100) });
-  const lz4 = (block: Uint8Array) => t.sleep(1_000).then(() => decompressLz4(block));
+  for (const _ of range(0, count)) await appendCompressed(t);
+  const lz4 = () => t.sleep(1_000).then(() => encodeRecords([{ timestamp: 0n }]));
   return t.connect({ ...options, maxPollRecords: 1, decompressors: { lz4 } });
 }
 
 /** Appends a batch whose records are left to the consumer's decompressor. */
-async function appendCompressed(t: Scenario, partition = 0): Promise<void> {
+async function appendCompressed(t: Scenario): Promise<void> {
   const producer = await t.connectProducer({ compressionType: "lz4" });
-  await producer.send({ ...P0, partition, value: "x".repeat(100) });
+  await producer.send({ ...P0, value: "x".repeat(100) });
 }
 
 describe("a batch that is being decompressed", () => {
@@ -206,8 +213,8 @@ describe("the records of a log's batches", () => {
   scenario("are delivered although a header's key is not UTF-8", async (t) => {
     await appendCompressed(t);
     const headers = [{ key: "~", value: null }];
-    const bytes = encodePlainBatch({ records: [{ timestamp: 0n, headers }] });
-    const lz4 = () => bytes.subarray(V2_HEADER_SIZE).map((byte) => byte === 0x7e ? 0xff : byte);
+    const bytes = encodeRecords([{ timestamp: 0n, headers }]);
+    const lz4 = () => bytes.map((byte) => byte === 0x7e ? 0xff : byte);
     const reader = await t.connect({ until: "end", decompressors: { lz4 } });
     await reader.read();
     expect(reader.records[0]!.headers).toMatchObject([{ key: "\ufffd", value: null }]);
@@ -257,9 +264,9 @@ describe("decompression", () => {
   for (const [name, part] of Object.entries(parts)) {
     scenario(`stops at maxPartitionFetchBytes of ${name}`, async (t) => {
       for (const _ of range(0, 4)) await appendCompressed(t);
-      const bytes = encodePlainBatch({ records: [{ timestamp: 0n, ...part }] });
+      const bytes = encodeRecords([{ timestamp: 0n, ...part }]);
       let count = 0;
-      const lz4 = () => (count++, bytes.subarray(V2_HEADER_SIZE));
+      const lz4 = () => (count++, bytes);
       await t.start({ decompressors: { lz4 }, maxPartitionFetchBytes: 15_000 }, hang);
       await t.sleep(500);
       expect(count).toBe(2);
@@ -271,6 +278,12 @@ describe("decompression", () => {
     const reader = await t.connect({ decompressors: { lz4: () => Uint8Array.of(9) } });
     const error = { reason: "CORRUPT_BATCH", cause: { name: "DecodeError" } };
     await expect(reader.read()).rejects.toMatchObject(error);
+  });
+
+  scenario("that returns no bytes is not reported as corruption", async (t) => {
+    await appendCompressed(t);
+    const reader = await t.connect({ decompressors: { lz4: () => "text" as never } });
+    await expect(reader.read()).rejects.toMatchObject({ reason: "UNSUPPORTED_BATCH", ...P0 });
   });
 
   scenario("beyond the limit is not reported as corruption, which invites a skip", async (t) => {

@@ -5,18 +5,20 @@ import { FetchServer } from "kafka-wire/messages/fetch";
 import { ListOffsetsServer } from "kafka-wire/messages/list-offsets";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 import { OffsetForLeaderEpochServer } from "kafka-wire/messages/offset-for-leader-epoch";
-import { encodeBatch, encodePlainBatch } from "kafka-wire/records";
+import { encodeBatch } from "kafka-wire/records";
 import { decompressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
-import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
 import {
   EAGER,
   encodeOffsets,
+  encodeRecords,
   hang,
   ONE_BROKER,
+  ONE_PARTITION,
   P0,
   P1,
   range,
+  replaceTopic,
   type Scenario,
   scenario,
 } from "./harness.ts";
@@ -71,7 +73,7 @@ describe("a consumer without a group", () => {
       t.append(1);
       await t.sleep(1_000);
       expect(reader.offsets()).toEqual(range(first, 9));
-    }, { topics: [{ name: "orders" }] });
+    }, ONE_PARTITION);
   }
 
   scenario("reads only the listed partitions, up to their ends when it connected", async (t) => {
@@ -180,25 +182,22 @@ describe("a damaged batch", () => {
     expect(await t.readAll()).toEqual(range(0, length + 1));
   });
 
-  scenario(
-    "whose buffer a handler has transferred stops the loop, and is fetched again",
-    async (t) => {
-      t.append(3, 0, { bytes: 100 });
-      const reader = await t.connect(EAGER);
-      const reading = reader.read(({ value }) => {
-        structuredClone(value, { transfer: [value!.buffer as ArrayBuffer] });
-      });
-      await expect(Promise.race([reading, t.sleep(9_000)])).rejects.toThrow(
-        /offset 1.*Transfer a copy/,
-      );
-      await reader.consumer.commit();
-      expect(t.committed()).toBe(1);
-      reader.read();
-      await t.sleep(1_000);
-      expect(reader.offsets()).toEqual([0, 1, 2]);
-      expect(reader.records.slice(1).map(({ value }) => value!.length)).toEqual([100, 100]);
-    },
-  );
+  scenario("whose buffer a handler has transferred is fetched again", async (t) => {
+    t.append(3, 0, { bytes: 100 });
+    const reader = await t.connect(EAGER);
+    const reading = reader.read(({ value }) => {
+      structuredClone(value, { transfer: [value!.buffer as ArrayBuffer] });
+    });
+    await expect(Promise.race([reading, t.sleep(9_000)])).rejects.toThrow(
+      /offset 1.*Transfer a copy/,
+    );
+    await reader.consumer.commit();
+    expect(t.committed()).toBe(1);
+    reader.read();
+    await t.sleep(1_000);
+    expect(reader.offsets()).toEqual([0, 1, 2]);
+    expect(reader.records.slice(1).map(({ value }) => value!.length)).toEqual([100, 100]);
+  });
 
   const init = { baseOffset: 1n, records: [{ timestamp: 0n }] };
   const compressors = { snappy: () => Uint8Array.of(9, 9) };
@@ -367,22 +366,19 @@ describe("fetching", () => {
   });
 
   // https://github.com/confluentinc/confluent-kafka-javascript/issues/528
-  scenario(
-    "drops the buffer of a paused partition if it needs room, and loses nothing",
-    async (t) => {
-      t.append(200, 0, { bytes: 100 });
-      const reader = await t.start({ fetchMaxBytes: 10_000 }, (record) => {
-        if (record.partition === 0 && record.offset === 19n) reader.consumer.pause(record);
-      });
-      await t.sleep(1_000);
-      t.append(200, 1, { bytes: 100 });
-      await t.sleep(1_000);
-      expect([reader.offsets(0), reader.offsets(1)]).toEqual([range(0, 20), range(0, 200)]);
-      reader.consumer.resume(P0);
-      await t.sleep(1_000);
-      expect(reader.offsets(0)).toEqual(range(0, 200));
-    },
-  );
+  scenario("drops the buffer of a paused partition for room, and loses nothing", async (t) => {
+    t.append(200, 0, { bytes: 100 });
+    const reader = await t.start({ fetchMaxBytes: 10_000 }, (record) => {
+      if (record.partition === 0 && record.offset === 19n) reader.consumer.pause(record);
+    });
+    await t.sleep(1_000);
+    t.append(200, 1, { bytes: 100 });
+    await t.sleep(1_000);
+    expect([reader.offsets(0), reader.offsets(1)]).toEqual([range(0, 20), range(0, 200)]);
+    reader.consumer.resume(P0);
+    await t.sleep(1_000);
+    expect(reader.offsets(0)).toEqual(range(0, 200));
+  });
 
   // https://github.com/platformatic/kafka/pull/321
   scenario("uses no session, and ignores a partition that it has not requested", async (t) => {
@@ -447,38 +443,22 @@ describe("a position that is no longer in the log", () => {
     const reader = await t.connect({ partitions: [P0], from: "start", autoOffsetReset: "none" });
     const reading = reader.read();
     await t.until(() => reader.records.length === 2);
-    t.cluster.deleteTopic("orders");
-    t.cluster.createTopic({ name: "orders" });
-    t.append(5);
+    replaceTopic(t, 5);
     await expect(reading).rejects.toThrow(/"orders".*created again/);
     await expect(reader.read()).rejects.toMatchObject({ reason: "NO_OFFSET" });
   });
 
-  scenario("cannot be committed for a topic that was created again", async (t) => {
-    t.append(3);
-    const reader = await t.start({ ...EAGER, enableAutoCommit: false });
-    await t.until(() => reader.records.length === 3);
-    t.cluster.deleteTopic("orders");
-    t.cluster.createTopic({ name: "orders", partitions: 2 });
-    await t.until(() => reader.events("offsetReset").some((it) => Object(it).partition === 0));
-    await expect(reader.consumer.commit(reader.records[1])).rejects.toThrow(/no longer owns/);
-    expect(t.committed()).toBeUndefined();
-  });
-
   for (const end of [90, 120]) {
-    scenario(
-      `moves back to 90 if a new leader has diverged there and ends at ${end}`,
-      async (t) => {
-        t.append(100);
-        const reader = await t.start(EAGER);
-        await t.until(() => t.committed() === 100);
-        t.cluster.truncate("orders", 0, 90n);
-        t.append(end - 90);
-        await t.until(() => t.committed() === end);
-        expect(reader.events("truncated")).toMatchObject([{ ...P0, from: 100n, to: 90n }]);
-        expect(reader.offsets()).toEqual([...range(0, 100), ...range(90, end)]);
-      },
-    );
+    scenario(`moves back to where a new leader has diverged, if that ends at ${end}`, async (t) => {
+      t.append(100);
+      const reader = await t.start(EAGER);
+      await t.until(() => t.committed() === 100);
+      t.cluster.truncate("orders", 0, 90n);
+      t.append(end - 90);
+      await t.until(() => t.committed() === end);
+      expect(reader.events("truncated")).toMatchObject([{ ...P0, from: 100n, to: 90n }]);
+      expect(reader.offsets()).toEqual([...range(0, 100), ...range(90, end)]);
+    });
   }
 
   scenario("is detected by the next member, from the epoch of the commit", async (t) => {
@@ -639,23 +619,21 @@ describe('a reader with until: "end"', () => {
 
   for (const topic of ["orders", /^orders$/]) {
     for (const isCreatedAgain of [false, true]) {
-      scenario(
-        `throws if ${topic} is ${isCreatedAgain ? "replaced" : "deleted"} before its end`,
-        async (t) => {
-          t.append(10);
-          const reader = await t.connect({ topics: [topic], until: "end", ...ONE_BATCH_PER_FETCH });
-          const reading = reader.read(({ offset }) => {
-            if (offset === 0n) t.cluster.deleteTopic("orders");
-            if (offset === 0n && isCreatedAgain) {
-              t.cluster.createTopic({ name: "orders", partitions: 2 });
-            }
-          });
-          await expect(reading).rejects.toThrow(
-            /"orders", partition 0.*(UNKNOWN_TOPIC|created again)/,
-          );
-          expect(t.clock.nowMs()).toBeLessThan(10_000);
-        },
-      );
+      const change = isCreatedAgain ? "replaced" : "deleted";
+      scenario(`throws if ${topic} is ${change} before its end`, async (t) => {
+        t.append(10);
+        const reader = await t.connect({ topics: [topic], until: "end", ...ONE_BATCH_PER_FETCH });
+        const reading = reader.read(({ offset }) => {
+          if (offset === 0n) t.cluster.deleteTopic("orders");
+          if (offset === 0n && isCreatedAgain) {
+            t.cluster.createTopic({ name: "orders", partitions: 2 });
+          }
+        });
+        await expect(reading).rejects.toThrow(
+          /"orders", partition 0.*(UNKNOWN_TOPIC|created again)/,
+        );
+        expect(t.clock.nowMs()).toBeLessThan(10_000);
+      });
     }
   }
 });
@@ -664,8 +642,7 @@ describe("a listed partition", () => {
   scenario("makes the loop throw if its topic is created again without it", async (t) => {
     const reading = (await t.connect({ partitions: [P1] })).read();
     await t.sleep(1_000);
-    t.cluster.deleteTopic("orders");
-    t.cluster.createTopic({ name: "orders" });
+    replaceTopic(t, 0);
     await expect(reading).rejects.toThrow(/partition 1.*UNKNOWN_TOPIC_OR_PARTITION/);
   });
 });
@@ -685,9 +662,9 @@ describe("compressed batches", () => {
   scenario("of many headers are not decoded for all loops at once", async (t) => {
     const producer = await t.connectProducer({ compressionType: "lz4" });
     const headers = Array(100_000).fill({ key: "", value: null });
-    const large = encodePlainBatch({ records: [{ timestamp: 0n, headers }] });
+    const large = encodeRecords([{ timestamp: 0n, headers }]);
     for (const partition of range(0, 8)) await producer.send({ ...P0, partition, value: null });
-    const lz4 = () => large.subarray(V2_HEADER_SIZE);
+    const lz4 = () => large;
     const reader = await t.start({ decompressors: { lz4 } }, () => t.sleep(2_000), 8);
     await t.sleep(1_000);
     expect(reader.records.length).toBeLessThanOrEqual(4);
@@ -695,12 +672,10 @@ describe("compressed batches", () => {
   }, { topics: [{ name: "orders", partitions: 8 }] });
 
   scenario("above 64 MiB are readable with the option that the error names", async (t) => {
-    const bytes = encodePlainBatch({
-      records: [{ timestamp: 0n, value: new Uint8Array(65 << 20) }],
-    });
+    const bytes = encodeRecords([{ timestamp: 0n, value: new Uint8Array(65 << 20) }]);
     const producer = await t.connectProducer({ compressionType: "lz4" });
     await producer.send({ ...P0, value: "stands for the large record" });
-    const decompressors = { lz4: () => bytes.subarray(V2_HEADER_SIZE) };
+    const decompressors = { lz4: () => bytes };
     await expect(t.readAll({ decompressors })).rejects.toThrow(/increase fetchMaxBytes/);
     expect(await t.readAll({ decompressors, fetchMaxBytes: 70 << 20 })).toEqual([0]);
   });
@@ -758,14 +733,5 @@ describe("the lag", () => {
       break;
     }
     expect(t.committed()).toBe(2);
-  });
-});
-
-describe("a batch that the consumer cannot decompress", () => {
-  scenario("is not reported as corrupt if the decompressor is at fault", async (t) => {
-    const producer = await t.connectProducer({ compressionType: "lz4" });
-    await producer.send({ ...P0, value: "paid" });
-    const reader = await t.connect({ decompressors: { lz4: () => "text" as never } });
-    await expect(reader.read()).rejects.toMatchObject({ reason: "UNSUPPORTED_BATCH", ...P0 });
   });
 });

@@ -10,10 +10,13 @@ import {
   EAGER,
   hang,
   KIP_848,
+  LOADING,
+  ONE_PARTITION,
   P0,
   P1,
   range,
   type Reader,
+  replaceTopic,
   type Scenario,
   scenario,
   TWO_TOPICS,
@@ -200,26 +203,23 @@ describeGroups("a member", (group) => {
     expect([a.offsets(), b.offsets()]).toEqual([[0, 1, 2], [2, 3, 4]]);
   });
 
-  scenario(
-    "has a new member ID afterwards, which a late request to leave cannot remove",
-    async (t) => {
-      t.append(2);
-      const a = await t.start(
-        { ...group, maxPollIntervalMs: 4_000 },
-        () => a.records.length === 1 && t.sleep(20_000),
-      );
-      await t.sleep(1_000);
-      const api = group === KIP_848 ? "ConsumerGroupHeartbeat" : "Heartbeat";
-      await t.until(() => a.requests(api).length > 0 && a.requests(api).at(-1).memberId);
-      const oldId = a.requests(api).at(-1).memberId;
-      // The consumer cannot know whether its request has arrived.
-      const repair = t.fail("LeaveGroup", ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, Infinity);
-      await t.sleep(15_000);
-      repair();
-      await t.until(() => t.committed() === 2, 90_000);
-      expect(a.requests("OffsetCommit").at(-1).memberId).not.toBe(oldId);
-    },
-  );
+  scenario("has a new member ID afterwards, which a late leave cannot remove", async (t) => {
+    t.append(2);
+    const a = await t.start(
+      { ...group, maxPollIntervalMs: 4_000 },
+      () => a.records.length === 1 && t.sleep(20_000),
+    );
+    await t.sleep(1_000);
+    const api = group === KIP_848 ? "ConsumerGroupHeartbeat" : "Heartbeat";
+    await t.until(() => a.requests(api).length > 0 && a.requests(api).at(-1).memberId);
+    const oldId = a.requests(api).at(-1).memberId;
+    // The consumer cannot know whether its request has arrived.
+    const repair = t.fail("LeaveGroup", LOADING, Infinity);
+    await t.sleep(15_000);
+    repair();
+    await t.until(() => t.committed() === 2, 90_000);
+    expect(a.requests("OffsetCommit").at(-1).memberId).not.toBe(oldId);
+  });
 
   scenario("leaves while a listener takes longer than maxPollIntervalMs", async (t) => {
     const a = await t.start({ ...group, maxPollIntervalMs: 4_000, onPartitionsAssigned: hang });
@@ -423,29 +423,25 @@ describe("a classic group", () => {
   });
 
   // https://github.com/zendesk/ruby-kafka/issues/941
-  scenario(
-    "assigns withheld partitions although their owner lost them while it joined",
-    async (t) => {
-      const a = await t.start({ ...COOPERATIVE, sessionTimeoutMs: 6_000 });
-      await t.until(() => a.owned.length === 2);
-      // The rebalance waits for this member's session to expire.
-      const absent = await t.start({
-        ...COOPERATIVE,
-        topics: ["refunds"],
-        sessionTimeoutMs: 20_000,
-      });
-      await t.until(() => absent.owned.length > 0);
-      absent.isolate();
-      const joinCount = a.requests("JoinGroup").length;
-      const b = await t.start(COOPERATIVE);
-      await t.until(() => a.requests("JoinGroup").length > joinCount, 3_000);
-      const heal = t.fail("Heartbeat", ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, Infinity);
-      await t.until(() => a.events("lost").length === 1);
-      heal();
-      await untilShared(t, a, b, 60_000);
-    },
-    TWO_TOPICS,
-  );
+  scenario("assigns withheld partitions that their owner lost while it joined", async (t) => {
+    const a = await t.start({ ...COOPERATIVE, sessionTimeoutMs: 6_000 });
+    await t.until(() => a.owned.length === 2);
+    // The rebalance waits for this member's session to expire.
+    const absent = await t.start({
+      ...COOPERATIVE,
+      topics: ["refunds"],
+      sessionTimeoutMs: 20_000,
+    });
+    await t.until(() => absent.owned.length > 0);
+    absent.isolate();
+    const joinCount = a.requests("JoinGroup").length;
+    const b = await t.start(COOPERATIVE);
+    await t.until(() => a.requests("JoinGroup").length > joinCount, 3_000);
+    const heal = t.fail("Heartbeat", LOADING, Infinity);
+    await t.until(() => a.events("lost").length === 1);
+    heal();
+    await untilShared(t, a, b, 60_000);
+  }, TWO_TOPICS);
 
   scenario("joins again within a minute if the response to its JoinGroup is lost", async (t) => {
     const a = await t.connect(EAGER);
@@ -584,26 +580,23 @@ describe("a KIP-848 group", () => {
     expect([t.committed(), others, a.events("lost")]).toEqual([1, [], []]);
   }, TWO_TOPICS);
 
-  scenario(
-    "stops delivering at the rebalance timeout if a listener delays a revocation",
-    async (t) => {
-      const slowly = () => a.records.length > 0 && t.sleep(9_000);
-      const listeners = { onPartitionsAssigned: slowly, onPartitionsRevoked: slowly };
-      const options = { ...KIP_848, maxPollIntervalMs: 10_000, metadataMaxAgeMs: 500 };
-      const a: Reader = await t.start({ ...options, ...listeners });
-      t.append(1);
-      await t.until(() => a.records.length === 1);
-      t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
-      await t.until(() => a.owned.length === 3);
-      const b = await t.start(options);
-      await t.sleep(9_700);
-      a.network.held.add("ConsumerGroupHeartbeat");
-      await t.until(() => b.owned.length === 3, 5_000);
-      appendToBoth(t, 1);
-      await t.sleep(600);
-      expect(a.records).toHaveLength(1);
-    },
-  );
+  scenario("stops delivering at the rebalance timeout of a delayed revocation", async (t) => {
+    const slowly = () => a.records.length > 0 && t.sleep(9_000);
+    const listeners = { onPartitionsAssigned: slowly, onPartitionsRevoked: slowly };
+    const options = { ...KIP_848, maxPollIntervalMs: 10_000, metadataMaxAgeMs: 500 };
+    const a: Reader = await t.start({ ...options, ...listeners });
+    t.append(1);
+    await t.until(() => a.records.length === 1);
+    t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
+    await t.until(() => a.owned.length === 3);
+    const b = await t.start(options);
+    await t.sleep(9_700);
+    a.network.held.add("ConsumerGroupHeartbeat");
+    await t.until(() => b.owned.length === 3, 5_000);
+    appendToBoth(t, 1);
+    await t.sleep(600);
+    expect(a.records).toHaveLength(1);
+  });
 
   scenario("sends heartbeats at the coordinator's interval", async (t) => {
     const reader = await t.start({ ...KIP_848, groupRemoteAssignor: "range" });
@@ -647,26 +640,23 @@ describeGroups("a failure outside the loop", (group) => {
 
 describe("a KIP-848 member that closes", () => {
   for (let turns = 0; turns < 12; turns++) {
-    scenario(
-      `does not join again if a heartbeat ends ${turns} microtasks after its commit`,
-      async (t) => {
-        const reader = await t.start(KIP_848);
-        await t.until(() => t.committed() === 0);
-        reader.network.held.add("OffsetCommit");
-        const closing = reader.consumer.close();
-        await t.sleep(1_500);
-        const socket = reader.network.sockets.find(({ requests }) =>
-          requests.some(({ apiName }) => apiName === "OffsetCommit")
-        )!;
-        reader.network.held.clear();
-        socket.listener.latencyMs = 0;
-        socket.release(1);
-        for (let i = 0; i < turns; i++) await undefined;
-        socket.release();
-        await closing;
-        expect(reader.requests("ConsumerGroupHeartbeat").at(-1).memberEpoch).toBe(-1);
-      },
-    );
+    scenario(`stays away if a heartbeat ends ${turns} microtasks after its commit`, async (t) => {
+      const reader = await t.start(KIP_848);
+      await t.until(() => t.committed() === 0);
+      reader.network.held.add("OffsetCommit");
+      const closing = reader.consumer.close();
+      await t.sleep(1_500);
+      const socket = reader.network.sockets.find(({ requests }) =>
+        requests.some(({ apiName }) => apiName === "OffsetCommit")
+      )!;
+      reader.network.held.clear();
+      socket.listener.latencyMs = 0;
+      socket.release(1);
+      for (let i = 0; i < turns; i++) await undefined;
+      socket.release();
+      await closing;
+      expect(reader.requests("ConsumerGroupHeartbeat").at(-1).memberEpoch).toBe(-1);
+    });
   }
 });
 
@@ -677,26 +667,20 @@ describe("A member that has had no partitions since its topic was created again"
     // The first is the leader, which would refresh its metadata.
     const [, owner, idle] = [await start("z"), await start("a"), await start("b")];
     await t.sleep(5_000);
-    t.cluster.deleteTopic("orders");
-    t.cluster.createTopic({ name: "orders" });
-    t.append(3);
+    replaceTopic(t, 3);
     await t.until(() => t.committed() === 3);
     await owner.consumer.close();
     t.append(1);
     await t.until(() => idle.records.length > 0);
     expect(idle.offsets()).toEqual([3]);
-  }, { topics: [{ name: "orders" }] });
+  }, ONE_PARTITION);
 });
 
 describe("A KIP-848 member whose topic is created again", () => {
   scenario("reads the new topic only when the coordinator has assigned that", async (t) => {
     const reader = await t.start(KIP_848);
     await t.sleep(2_000);
-    const restore = t.fail(
-      "ConsumerGroupHeartbeat",
-      ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
-      Infinity,
-    );
+    const restore = t.fail("ConsumerGroupHeartbeat", LOADING, Infinity);
     t.cluster.deleteTopic("orders");
     t.cluster.createTopic({ name: "orders", partitions: 2 });
     t.append(1);

@@ -12,6 +12,7 @@ import { ConsumerGroupHeartbeatServer } from "kafka-wire/messages/consumer-group
 import { type BatchInit, encodePlainBatch } from "kafka-wire/records";
 import type { ServerApi } from "kafka-wire/runtime";
 import type { FakeClusterOptions } from "kafka-wire/testing";
+import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
 import { Deployment } from "../../support/deployment.ts";
 import type { Network } from "../../support/network.ts";
 
@@ -98,9 +99,7 @@ export class Scenario extends Deployment {
   constructor(options: FakeClusterOptions) {
     super({ topics: [{ name: "orders", partitions: 2 }], ...options });
     // The fake's own interval is so short that it makes long scenarios slow.
-    this.on(ConsumerGroupHeartbeatServer, (request, next) => (
-      { ...next(request)!, heartbeatIntervalMs: 1_000 }
-    ));
+    this.edit(ConsumerGroupHeartbeatServer, { heartbeatIntervalMs: 1_000 });
   }
 
   async connect(options: ConsumerOptions = {}): Promise<Reader> {
@@ -152,12 +151,13 @@ export class Scenario extends Deployment {
     }
   }
 
-  fail(api: string, errorCode: number, times = 1): () => void {
-    return this.cluster.injectFault({ kind: "error", api, errorCode, times });
+  /** Overrides fields in all responses to an API. */
+  edit<Req, Res>(api: ServerApi<Req, Res>, fields: Partial<NoInfer<Res>>): void {
+    this.on(api, (request, next) => ({ ...next(request)!, ...fields }));
   }
 
-  moveLeader(): void {
-    this.cluster.setLeader("orders", 0, this.cluster.findLeader("orders", 0) % 3 + 1);
+  fail(api: string, errorCode: number, times = 1): () => void {
+    return this.cluster.injectFault({ kind: "error", api, errorCode, times });
   }
 
   moveCoordinator(): void {
@@ -169,13 +169,6 @@ export class Scenario extends Deployment {
     const deadlineMs = this.clock.nowMs() + withinMs;
     while (!condition() && this.clock.nowMs() < deadlineMs) await this.sleep(withinMs / 100);
     expect(condition(), `${condition}`).toBeTruthy();
-  }
-
-  /** Returns how long a promise takes to resolve. */
-  async measure(promise: Promise<unknown>): Promise<number> {
-    const startMs = this.clock.nowMs();
-    await promise;
-    return this.clock.nowMs() - startMs;
   }
 
   override sleep(ms: number): Promise<void> {
@@ -223,6 +216,11 @@ export function range(start: number, end: number): number[] {
 export function encodeOffsets(offsets: number[], init?: Partial<BatchInit>): Uint8Array {
   const records = offsets.map((offset) => ({ offset: BigInt(offset), timestamp: 0n }));
   return encodePlainBatch({ baseOffset: records[0]?.offset ?? 0n, records, ...init });
+}
+
+/** Returns the records of a batch without its header, as a decompressor would. */
+export function encodeRecords(records: BatchInit["records"]): Uint8Array {
+  return encodePlainBatch({ records }).subarray(V2_HEADER_SIZE);
 }
 
 /** A handler that never finishes. */

@@ -102,21 +102,19 @@ describe("a cooperative member that joins again", () => {
     ["SyncGroup", "COORDINATOR_LOAD_IN_PROGRESS", { lost: 0, ids: 1, retrying: 1 }],
   ] as const;
   for (const [api, name, expected] of cases) {
-    scenario(
-      `${expected.lost ? "loses" : "keeps"} its partitions if ${api} has ${name}`,
-      async (t) => {
-        const reader = await join(t, { ...COOPERATIVE, sessionTimeoutMs: 6_000 });
-        t.fail(api, ErrorCode[name]);
-        await rebalance(t, reader);
-        await t.sleep(8_000);
-        expect({
-          lost: reader.events("lost").length,
-          ids: new Set(reader.requests("SyncGroup").map(({ memberId }) => memberId)).size,
-          retrying: reader.events("retrying").length,
-        }).toEqual(expected);
-        expect([reader.owned, reader.events("revoked")]).toEqual([[0, 1], []]);
-      },
-    );
+    const verb = expected.lost ? "loses" : "keeps";
+    scenario(`${verb} its partitions if ${api} has ${name}`, async (t) => {
+      const reader = await join(t, { ...COOPERATIVE, sessionTimeoutMs: 6_000 });
+      t.fail(api, ErrorCode[name]);
+      await rebalance(t, reader);
+      await t.sleep(8_000);
+      expect({
+        lost: reader.events("lost").length,
+        ids: new Set(reader.requests("SyncGroup").map(({ memberId }) => memberId)).size,
+        retrying: reader.events("retrying").length,
+      }).toEqual(expected);
+      expect([reader.owned, reader.events("revoked")]).toEqual([[0, 1], []]);
+    });
   }
 
   scenario("after a loss claims no partition and no generation", async (t) => {
@@ -164,9 +162,8 @@ describe("a cooperative member that joins again", () => {
       t.cluster.injectFault({ kind: "slow", api, delayMs: 6_000 });
       await rebalance(t, reader);
       await t.sleep(10_000);
-      expect([reader.owned, reader.events("assigned")]).toMatchObject([[], [{
-        partitions: [{}, {}],
-      }]]);
+      expect([reader.owned, reader.events("assigned")])
+        .toMatchObject([[], [{ partitions: [{}, {}] }]]);
     });
   }
 
@@ -299,12 +296,8 @@ describe("the leader of a classic group", () => {
 describe("a classic member whose metadata changes while it joins", () => {
   for (const api of ["JoinGroup", "SyncGroup"]) {
     scenario(`joins again if a topic appears during ${api}`, async (t) => {
-      t.cluster.injectFault({
-        kind: "slow",
-        api,
-        delayMs: 3_000,
-        times: api === "JoinGroup" ? 2 : 1,
-      });
+      const times = api === "JoinGroup" ? 2 : 1;
+      t.cluster.injectFault({ kind: "slow", api, delayMs: 3_000, times });
       const reader = await t.start({ ...COOPERATIVE, topics: [/^ord/], metadataMaxAgeMs: 500 });
       await t.sleep(api === "JoinGroup" ? 3_500 : 500);
       t.cluster.createTopic({ name: "orders-eu" });
@@ -397,14 +390,8 @@ describe("a KIP-848 member", () => {
 
   const HEARTBEAT = "ConsumerGroupHeartbeat";
 
-  function setInterval(t: Scenario, heartbeatIntervalMs: number): void {
-    t.on(ConsumerGroupHeartbeatServer, (request, next) => (
-      { ...next(request)!, heartbeatIntervalMs }
-    ));
-  }
-
   scenario("confirms a revocation and reports a new topic without waiting", async (t) => {
-    setInterval(t, 10_000);
+    t.edit(ConsumerGroupHeartbeatServer, { heartbeatIntervalMs: 10_000 });
     const options = { ...KIP_848, topics: [/^ord/], metadataMaxAgeMs: 1_000 };
     const a = await join(t, { ...options, maxPollIntervalMs: 70_000 });
     t.cluster.createTopic({ name: "orders-eu" });
@@ -420,9 +407,7 @@ describe("a KIP-848 member", () => {
 
   scenario("keeps its partitions if a response has no assignment or member ID", async (t) => {
     const reader = await join(t, KIP_848);
-    t.on(ConsumerGroupHeartbeatServer, (request, next) => (
-      { ...next(request)!, assignment: null, memberId: null }
-    ));
+    t.edit(ConsumerGroupHeartbeatServer, { assignment: null, memberId: null });
     await t.sleep(3_000);
     expect([reader.owned, reader.events("assigned").length]).toEqual([[0, 1], 1]);
   });
@@ -449,9 +434,7 @@ describe("a KIP-848 member", () => {
   scenario("keeps its partitions while their topic is missing from the metadata", async (t) => {
     const reader = await join(t, { ...KIP_848, metadataMaxAgeMs: 500 });
     const errorCode = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-    t.on(MetadataServer, (request, next) => (
-      { ...next(request)!, topics: [{ name: "orders", errorCode, partitions: [] }] }
-    ));
+    t.edit(MetadataServer, { topics: [{ name: "orders", errorCode, partitions: [] }] });
     await t.sleep(4_000);
     expect([reader.owned, reader.events("revoked")]).toEqual([[0, 1], []]);
   });
@@ -474,10 +457,8 @@ describe("a KIP-848 member", () => {
     t.moveLeader();
     await t.sleep(2_000);
     expect(reader.owned).toEqual([]);
-    expect(reader.requests(HEARTBEAT).at(-1)).toMatchObject({
-      memberEpoch: 0,
-      topicPartitions: [],
-    });
+    expect(reader.requests(HEARTBEAT).at(-1))
+      .toMatchObject({ memberEpoch: 0, topicPartitions: [] });
   });
 
   scenario("looks up an unknown topic ID, and reads its other topics meanwhile", async (t) => {
@@ -496,9 +477,7 @@ describe("a KIP-848 member", () => {
 
   scenario("claims a topic that it has to release until it has done so", async (t) => {
     const reader = await join(t, { ...KIP_848, onPartitionsRevoked: () => t.sleep(4_000) });
-    t.on(ConsumerGroupHeartbeatServer, (request, next) => (
-      { ...next(request)!, assignment: { topicPartitions: [] } }
-    ));
+    t.edit(ConsumerGroupHeartbeatServer, { assignment: { topicPartitions: [] } });
     await t.sleep(3_500);
     const { topicId } = t.cluster.topic("orders")!;
     expect(reader.requests(HEARTBEAT).at(-1).topicPartitions)

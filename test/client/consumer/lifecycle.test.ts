@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { ApiKey, connectConsumer, type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { connectConsumer, type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
-import { MAX_VERSIONS, RELEASES } from "../../fixtures/old_brokers.ts";
+import { RELEASES } from "../../fixtures/old_brokers.ts";
+import { runRelease } from "../producer/kit.ts";
 import {
   COOPERATIVE,
   describeGroups,
@@ -73,16 +74,6 @@ describe("connectConsumer", () => {
     await expect(t.connect({ topics: ["order"], retryConnect: true })).rejects.toThrow(/UNKNOWN/);
   });
 
-  scenario("rejects a denied topic", async (t) => {
-    denyTopics(t);
-    await expect(t.connect()).rejects.toThrow(/"orders".*TOPIC_AUTHORIZATION_FAILED/);
-  });
-
-  scenario("does not report a topic as missing if no broker has responded", async (t) => {
-    t.on(MetadataServer, (request, next) => request.topics?.length ? null : next(request));
-    await expect(t.connect()).rejects.toMatchObject({ reason: "CALL_TIMEOUT" });
-  });
-
   scenario("stops when its signal is aborted", async (t) => {
     const controller = new AbortController();
     t.sleep(500).then(() => controller.abort());
@@ -122,22 +113,19 @@ for (const [mode, group] of Object.entries(MODES)) {
     });
 
     for (const gapMs of [1, 20_000]) {
-      scenario(
-        `reads a topic from its start if it is created again after ${gapMs} ms`,
-        async (t) => {
-          t.append(2);
-          const reader = await t.start({ ...options, autoOffsetReset: "latest" });
-          t.append(1);
-          await t.until(() => reader.records.length === 1);
-          t.cluster.deleteTopic("orders");
-          await t.sleep(gapMs);
-          t.cluster.createTopic({ name: "orders", partitions: 2 });
-          t.append(5);
-          await t.sleep(20_000);
-          expect(reader.offsets()).toEqual([2, ...range(0, 5)]);
-          expect(t.committed()).toBe("groupId" in group ? 5 : undefined);
-        },
-      );
+      scenario(`reads a topic from its start if it returns after ${gapMs} ms`, async (t) => {
+        t.append(2);
+        const reader = await t.start({ ...options, autoOffsetReset: "latest" });
+        t.append(1);
+        await t.until(() => reader.records.length === 1);
+        t.cluster.deleteTopic("orders");
+        await t.sleep(gapMs);
+        t.cluster.createTopic({ name: "orders", partitions: 2 });
+        t.append(5);
+        await t.sleep(20_000);
+        expect(reader.offsets()).toEqual([2, ...range(0, 5)]);
+        expect(t.committed()).toBe("groupId" in group ? 5 : undefined);
+      });
     }
 
     scenario("reports a deleted topic, and continues with the others", async (t) => {
@@ -160,20 +148,17 @@ for (const [mode, group] of Object.entries(MODES)) {
       await expect(reading).rejects.toThrow(/"orders".*UNKNOWN_TOPIC/);
     });
 
-    scenario(
-      "does not take its topic to stay deleted while it cannot reach a broker",
-      async (t) => {
-        const reader = await t.start({ ...options, defaultApiTimeoutMs: 20_000 });
-        t.cluster.deleteTopic("orders");
-        await t.sleep(7_000);
-        reader.isolate();
-        t.cluster.createTopic({ name: "orders" });
-        t.append(1);
-        await t.sleep(25_000);
-        reader.network.heal();
-        await t.until(() => reader.records.length === 1, 60_000);
-      },
-    );
+    scenario("does not take its topic to stay deleted while it is cut off", async (t) => {
+      const reader = await t.start({ ...options, defaultApiTimeoutMs: 20_000 });
+      t.cluster.deleteTopic("orders");
+      await t.sleep(7_000);
+      reader.isolate();
+      t.cluster.createTopic({ name: "orders" });
+      t.append(1);
+      await t.sleep(25_000);
+      reader.network.heal();
+      await t.until(() => reader.records.length === 1, 60_000);
+    });
 
     scenario("throws from the loop when its topic is denied later", async (t) => {
       const reading = (await t.connect(options)).read();
@@ -422,13 +407,6 @@ describeGroups("close", (group) => {
 });
 
 for (const [i, release] of RELEASES.entries()) {
-  const versions = Object.fromEntries(
-    Object.keys(ApiKey).map((name) => {
-      const max = MAX_VERSIONS[name]?.[i] ?? null;
-      return [name, max === null ? null : { min: 0, max }];
-    }),
-  );
-
   describe(`a consumer of Kafka ${release}`, () => {
     for (const [mode, group] of Object.entries({ eager: EAGER, cooperative: COOPERATIVE })) {
       scenario(`reads, rebalances, commits and leaves (${mode})`, async (t) => {
@@ -443,7 +421,7 @@ for (const [i, release] of RELEASES.entries()) {
         await expectToHaveLeft(t, group);
         expect([...a.offsets(), ...b.offsets()].sort()).toEqual(range(0, 4));
         expect(await t.readAll({ from: new Date(0) })).toEqual(range(0, 4));
-      }, { versions });
+      }, runRelease(release));
     }
 
     scenario("rejects the options that the brokers cannot honour", async (t) => {
@@ -452,6 +430,6 @@ for (const [i, release] of RELEASES.entries()) {
       if (i === 0) return await expect(connecting).rejects.toThrow(/groupInstanceId.*Kafka 2\.3/);
       const reader = await connecting;
       await t.until(() => reader.owned.length === 2);
-    }, { versions });
+    }, runRelease(release));
   });
 }

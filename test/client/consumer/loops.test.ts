@@ -1,7 +1,17 @@
 import { describe, expect } from "vitest";
 import { type ConsumerRecord, ErrorCode } from "kafka-wire";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
-import { describeGroups, EAGER, hang, MANUAL, P0, P1, range, scenario } from "./harness.ts";
+import {
+  describeGroups,
+  EAGER,
+  hang,
+  LOADING,
+  MANUAL,
+  P0,
+  P1,
+  range,
+  scenario,
+} from "./harness.ts";
 
 function failAt(failing: bigint): (record: ConsumerRecord) => void {
   return ({ offset }) => {
@@ -321,7 +331,7 @@ describe("commit", () => {
     t.append(1);
     const { consumer, records } = await t.start({ ...MANUAL, defaultApiTimeoutMs: 10_000 });
     await t.until(() => records.length === 1);
-    t.sleep(12_000).then(t.fail("OffsetCommit", ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, Infinity));
+    t.sleep(12_000).then(t.fail("OffsetCommit", LOADING, Infinity));
     const first = consumer.commit().catch((error) => error);
     await t.sleep(5_000);
     await consumer.commit();

@@ -11,6 +11,7 @@ import {
   replaceTopic,
   type Scenario,
   scenario,
+  TWO_TOPICS,
 } from "./harness.ts";
 
 const LATEST: ConsumerOptions = {
@@ -39,7 +40,7 @@ describe("the first position without a group", () => {
     await reader.read();
     expect([reader.offsets(0), reader.offsets(1), reader.offsets(0, "refunds")])
       .toEqual([[1, 2, 3], [2, 3], [3]]);
-  }, { topics: [{ name: "orders", partitions: 2 }, { name: "refunds" }] });
+  }, TWO_TOPICS);
 
   scenario("is the end at the time of connecting, for a listed partition", async (t) => {
     t.append(2);
@@ -305,6 +306,18 @@ describe("a new leader that has lost records", () => {
     for (const _ of range(0, 3)) t.log().append(encodeOffsets([0]), 0);
     await t.sleep(3_000);
     expect(reader.offsets()).toEqual([0, 1, 2, 3, 2, 3, 2, 3, 4]);
+  }, ONE_PARTITION);
+
+  scenario("is detected again after a move to before the first fetched record", async (t) => {
+    t.append(4);
+    const reader = await t.start({ from: 3n });
+    for (const offset of [2n, 1n]) {
+      await t.sleep(3_000);
+      t.cluster.truncate("orders", 0, offset);
+    }
+    t.append(2);
+    await t.sleep(3_000);
+    expect(reader.offsets()).toEqual([3, 1, 2]);
   }, ONE_PARTITION);
 
   scenario("is not suspected after more than a hundred elections", async (t) => {

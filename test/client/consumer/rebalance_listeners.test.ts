@@ -37,20 +37,17 @@ function logCalls(t: Scenario, calls: string[], slow?: string): ConsumerOptions 
 }
 
 describeGroups("partitions that are lost", (group) => {
-  scenario(
-    "during onPartitionsAssigned deliver nothing until they are assigned again",
-    async (t) => {
-      t.append(1);
-      const calls: string[] = [];
-      const options = { ...group, ...logCalls(t, calls, "assigned") };
-      const reader = await t.start(options, () => calls.push("record"));
-      await t.until(() => calls.length === 1, 1_000);
-      await expel(t, reader, group);
-      expect(reader.owned).toEqual([]);
-      await t.until(() => calls.includes("record"));
-      expect(calls).toEqual(["assigned 2", "returned", "lost 2", "assigned 2", "record"]);
-    },
-  );
+  scenario("during onPartitionsAssigned deliver nothing until they return", async (t) => {
+    t.append(1);
+    const calls: string[] = [];
+    const options = { ...group, ...logCalls(t, calls, "assigned") };
+    const reader = await t.start(options, () => calls.push("record"));
+    await t.until(() => calls.length === 1, 1_000);
+    await expel(t, reader, group);
+    expect(reader.owned).toEqual([]);
+    await t.until(() => calls.includes("record"));
+    expect(calls).toEqual(["assigned 2", "returned", "lost 2", "assigned 2", "record"]);
+  });
 
   scenario("are not assigned again before onPartitionsLost has returned", async (t) => {
     const calls: string[] = [];
@@ -60,14 +57,8 @@ describeGroups("partitions that are lost", (group) => {
       await expel(t, reader, group);
     }
     await t.sleep(1_000);
-    expect(calls).toEqual([
-      "assigned 2",
-      "lost 2",
-      "returned",
-      "assigned 2",
-      "lost 2",
-      "assigned 2",
-    ]);
+    expect(calls)
+      .toEqual(["assigned 2", "lost 2", "returned", "assigned 2", "lost 2", "assigned 2"]);
   });
 
   for (const slow of ["a record", "onPartitionsRevoked", "the commit"]) {
@@ -86,9 +77,8 @@ describeGroups("partitions that are lost", (group) => {
       await t.sleep(3_100);
       await expel(t, reader, group);
       await t.until(() => calls.includes("lost 2"));
-      expect(calls.filter((it) => it.startsWith("revoked"))).toHaveLength(
-        Number(slow !== "a record"),
-      );
+      expect(calls.filter((it) => it.startsWith("revoked")))
+        .toHaveLength(Number(slow !== "a record"));
       expect([reader.events("revoked"), t.cluster.offsets.list("g")]).toEqual([[], []]);
     });
   }

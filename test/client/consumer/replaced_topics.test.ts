@@ -171,13 +171,8 @@ describe("a topic that is deleted and created again", () => {
 describe("a topic that is deleted", () => {
   scenario("does not make close() reject for records that cannot be committed", async (t) => {
     t.append(5);
-    const reader = await t.start({
-      ...EAGER,
-      autoCommitIntervalMs: 60_000,
-      heartbeatIntervalMs: 20_000,
-    }, (
-      { offset },
-    ) => offset === 4n && t.sleep(3_000));
+    const options = { ...EAGER, autoCommitIntervalMs: 60_000, heartbeatIntervalMs: 20_000 };
+    const reader = await t.start(options, ({ offset }) => offset === 4n && t.sleep(3_000));
     await t.until(() => reader.records.length === 5, 1_000);
     t.cluster.deleteTopic("orders");
     await expect(reader.consumer.close()).resolves.toBeUndefined();

@@ -59,26 +59,23 @@ describeGroups("a session", (group) => {
     expect(reader.events("lost")).toMatchObject([{ partitions: [P0, P1] }]);
   });
 
-  scenario(
-    "outlasts failed heartbeats, which are reported and repeated with backoff",
-    async (t) => {
-      const reader = await startMember(t, { ...timed, retryBackoffMaxMs: 2_000 });
-      const countRetries = async (ms: number) => {
-        const before = reader.events("retrying").length;
-        const repair = t.fail(heartbeat, LOADING, Infinity);
-        await untilRequest(reader, heartbeat);
-        await t.sleep(ms);
-        repair();
-        await t.sleep(3_000);
-        return reader.events("retrying").length - before;
-      };
-      expect(await countRetries(5_000)).toBeLessThan(10);
-      // The backoff starts again after a success.
-      expect(await countRetries(600)).toBeGreaterThan(2);
-      expect(reader.events("retrying")[0]).toMatchObject({ error: { errorCode: LOADING } });
-      expect([reader.events("lost"), reader.events("assigned").length]).toEqual([[], 1]);
-    },
-  );
+  scenario("outlasts failed heartbeats, which are reported and back off", async (t) => {
+    const reader = await startMember(t, { ...timed, retryBackoffMaxMs: 2_000 });
+    const countRetries = async (ms: number) => {
+      const before = reader.events("retrying").length;
+      const repair = t.fail(heartbeat, LOADING, Infinity);
+      await untilRequest(reader, heartbeat);
+      await t.sleep(ms);
+      repair();
+      await t.sleep(3_000);
+      return reader.events("retrying").length - before;
+    };
+    expect(await countRetries(5_000)).toBeLessThan(10);
+    // The backoff starts again after a success.
+    expect(await countRetries(600)).toBeGreaterThan(2);
+    expect(reader.events("retrying")[0]).toMatchObject({ error: { errorCode: LOADING } });
+    expect([reader.events("lost"), reader.events("assigned").length]).toEqual([[], 1]);
+  });
 
   scenario("that ends in failed heartbeats reports their error, and starts again", async (t) => {
     const reader = await startMember(t, timed);
@@ -105,10 +102,7 @@ describeGroups("a session", (group) => {
 
   const limits = {
     "a third of the session": [{}, sessionMs / 3],
-    "requestTimeoutMs": [
-      { requestTimeoutMs: 2_000 },
-      2_000,
-    ],
+    "requestTimeoutMs": [{ requestTimeoutMs: 2_000 }, 2_000],
   } as const;
   for (const [name, [options, limitMs]] of Object.entries(limits)) {
     scenario(`waits for a heartbeat's response for ${name}`, async (t) => {
@@ -121,42 +115,36 @@ describeGroups("a session", (group) => {
     });
   }
 
-  scenario(
-    "holds no record back if maxPollIntervalMs is below the heartbeat interval",
-    async (t) => {
-      const reader = await startMember(t, { ...group, maxPollIntervalMs: 600 });
-      for (const count of range(2, 12)) {
-        t.append(1);
-        await t.sleep(150);
-        expect(reader.records).toHaveLength(count);
-      }
-      expect(reader.requests(heartbeat).length).toBeLessThan(15);
-    },
-  );
+  scenario("holds no record back if heartbeats are rarer than maxPollIntervalMs", async (t) => {
+    const reader = await startMember(t, { ...group, maxPollIntervalMs: 600 });
+    for (const count of range(2, 12)) {
+      t.append(1);
+      await t.sleep(150);
+      expect(reader.records).toHaveLength(count);
+    }
+    expect(reader.requests(heartbeat).length).toBeLessThan(15);
+  });
 
   const removals = group === KIP_848
     ? ["FENCED_MEMBER_EPOCH", "UNKNOWN_MEMBER_ID", "GROUP_ID_NOT_FOUND"] as const
     : ["ILLEGAL_GENERATION", "UNKNOWN_MEMBER_ID"] as const;
   for (const name of removals) {
-    scenario(
-      `ends at once with ${name}, without a commit, and the member joins again`,
-      async (t) => {
-        const calls: string[] = [];
-        const reader = await startMember(t, {
-          ...group,
-          onPartitionsAssigned: () => calls.push("assigned"),
-          onPartitionsRevoked: () => calls.push("revoked"),
-          onPartitionsLost: () => calls.push("lost"),
-        });
-        t.fail(heartbeat, ErrorCode[name]);
-        await untilRequest(reader, heartbeat);
-        await t.sleep(50);
-        expect(calls).toEqual(["assigned", "lost", "assigned"]);
-        expect(reader.events("lost")).toMatchObject([{ error: { errorCode: ErrorCode[name] } }]);
-        await t.until(() => reader.records.length === 2, 2_000);
-        expect([reader.offsets(), reader.requests("OffsetCommit")]).toEqual([[0, 0], []]);
-      },
-    );
+    scenario(`ends at once with ${name}, without a commit, and starts again`, async (t) => {
+      const calls: string[] = [];
+      const reader = await startMember(t, {
+        ...group,
+        onPartitionsAssigned: () => calls.push("assigned"),
+        onPartitionsRevoked: () => calls.push("revoked"),
+        onPartitionsLost: () => calls.push("lost"),
+      });
+      t.fail(heartbeat, ErrorCode[name]);
+      await untilRequest(reader, heartbeat);
+      await t.sleep(50);
+      expect(calls).toEqual(["assigned", "lost", "assigned"]);
+      expect(reader.events("lost")).toMatchObject([{ error: { errorCode: ErrorCode[name] } }]);
+      await t.until(() => reader.records.length === 2, 2_000);
+      expect([reader.offsets(), reader.requests("OffsetCommit")]).toEqual([[0, 0], []]);
+    });
   }
 
   scenario("of a fenced instance ends the loop, without a commit", async (t) => {
@@ -246,19 +234,44 @@ describe("the session of a classic member", () => {
 });
 
 describe("the session of a KIP-848 member", () => {
-  function setInterval(t: Scenario, heartbeatIntervalMs: number): void {
-    t.on(ConsumerGroupHeartbeatServer, (request, next) => (
-      { ...next(request)!, heartbeatIntervalMs }
-    ));
-  }
-
   scenario("is taken to last three heartbeat intervals if those are long", async (t) => {
-    setInterval(t, 20_000);
+    t.edit(ConsumerGroupHeartbeatServer, { heartbeatIntervalMs: 20_000 });
     const reader = await startMember(t, KIP_848);
     await untilRequest(reader, "ConsumerGroupHeartbeat");
     t.fail("ConsumerGroupHeartbeat", LOADING, Infinity);
     await expectDeliveryToEnd(t, reader, t.clock.nowMs() + 60_000);
   });
+});
+
+describe("a member that the coordinator removes at the rebalance timeout", () => {
+  const losses: [string, ConsumerOptions, (t: Scenario, reader: Reader) => void][] = [
+    ["its JoinGroup is lost while its heartbeats succeed", COOPERATIVE, (t, { network }) => {
+      network.onRequest = ({ apiName, socket }) => {
+        if (apiName !== "Heartbeat") return;
+        network.onRequest = undefined;
+        t.sleep(1).then(() => socket.drop());
+      };
+    }],
+    ["the responses that revoke a partition are lost", KIP_848, (t, { network }) => {
+      network.held.add("ConsumerGroupHeartbeat");
+      network.onRequest = ({ apiName, socket }) => {
+        if (apiName === "ConsumerGroupHeartbeat") t.sleep(500).then(() => socket.cut());
+      };
+    }],
+  ];
+  for (const [loss, group, disturb] of losses) {
+    scenario(`stops delivering by then if ${loss}`, async (t) => {
+      const options = { ...group, maxPollIntervalMs: 10_000 };
+      const first = await t.start(options);
+      await t.sleep(1_000);
+      disturb(t, first);
+      const second = await t.start(options);
+      await t.until(() => second.owned.length > 0);
+      t.append(1, second.owned[0]);
+      await t.sleep(1_000);
+      expect(first.records).toEqual([]);
+    });
+  }
 });
 
 describe("a commit", () => {

@@ -162,9 +162,8 @@ describe("assignSticky", () => {
       const second = checkBalance(afterFirst, topics, label);
       for (const [i, { ownedPartitions }] of afterFirst.entries()) {
         const assigned = toNames(second[i]!.assignedPartitions);
-        expect(toNames(ownedPartitions).filter((name) => !assigned.includes(name)), label).toEqual(
-          [],
-        );
+        expect(toNames(ownedPartitions).filter((name) => !assigned.includes(name)), label)
+          .toEqual([]);
       }
       for (const result of [target, second]) {
         const settled = members.map((it, i) => ({

@@ -1,6 +1,15 @@
 import { describe, expect } from "vitest";
 import type { ConsumerBatch, ConsumerOptions, Producer } from "kafka-wire";
-import { EAGER, MANUAL, obscureOutcome, P0, range, type Scenario, scenario } from "./harness.ts";
+import {
+  EAGER,
+  MANUAL,
+  obscureOutcome,
+  P0,
+  range,
+  replaceTopic,
+  type Scenario,
+  scenario,
+} from "./harness.ts";
 
 const TOPICS = { topics: [{ name: "orders" }, { name: "invoices" }] };
 const REPLAYING: ConsumerOptions = {
@@ -77,9 +86,7 @@ describe("after a transaction with an unknown outcome, the consumer", () => {
       await expect(copy(producer, [batch])).rejects.toMatchObject({ sent: "maybe" });
       break;
     }
-    t.cluster.deleteTopic("orders");
-    t.cluster.createTopic({ name: "orders" });
-    t.append(6);
+    replaceTopic(t, 6);
     await t.sleep(3_000);
     reader.release();
     reader.read();

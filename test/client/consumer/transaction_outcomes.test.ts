@@ -73,15 +73,6 @@ describe("the input of a transaction that commits", () => {
     expect(owner.offsets()).toEqual([2, 3]);
   }, ONE_PARTITION);
 
-  scenario("is refused by a second transaction, and not delivered again", async (t) => {
-    t.append(4);
-    const { next, commit, readRest } = await connect(t);
-    const batch = await next();
-    await commit(batch);
-    await expect(commit(batch)).rejects.toThrow(/committed already/);
-    expect(await readRest()).toEqual([[2, 3]]);
-  }, ONE_PARTITION);
-
   scenario("is stored with the leader epoch of its last record", async (t) => {
     for (const _ of range(0, 3)) t.append(1), t.moveLeader();
     const { next, commit } = await connect(t);
@@ -110,7 +101,7 @@ describe("the input of a transaction that commits", () => {
     expect([batch.records[0]!.offset, t.committed()]).toEqual([1n, 3]);
   }, ONE_PARTITION);
 
-  scenario("leaves a later batch valid if it is passed to a second transaction", async (t) => {
+  scenario("is refused by a second transaction, which leaves a later batch valid", async (t) => {
     t.append(4);
     const { next, commit } = await connect(t);
     const [first, second] = [await next(), await next()];
@@ -221,17 +212,6 @@ describe("a transaction refuses a batch", () => {
     expect([t.committed(), await readRest()]).toEqual([4, [[4, 5]]]);
   }, ONE_PARTITION);
 
-  scenario("while another producer's transaction has an earlier one", async (t) => {
-    t.append(4);
-    const { next, abort, readRest } = await connect(t);
-    const other = await t.connectProducer({ transactionalId: "other" });
-    const [first, input] = [await next(), await next()];
-    await abort([first], async () => {
-      await expect(other.transaction(() => {}, { input })).rejects.toThrow(/an earlier batch/);
-    });
-    expect([t.committed(), await readRest()]).toEqual([undefined, [range(0, 4)]]);
-  }, ONE_PARTITION);
-
   scenario("but not because of a later batch, or one of another partition", async (t) => {
     t.append(4, 0);
     t.append(4, 1);
@@ -243,16 +223,6 @@ describe("a transaction refuses a batch", () => {
     await abort([first!], () => other.transaction(() => {}, { input: ofP1! }));
     expect([t.committed(0), t.committed(1), second!.partition]).toEqual([undefined, 4, 0]);
   });
-});
-
-describe("transactions that are started without waiting", () => {
-  scenario("commit consecutive batches", async (t) => {
-    t.append(6);
-    const { next, commit } = await connect(t);
-    const batches = [await next(), await next(), await next()];
-    await Promise.all(batches.map((batch) => commit(batch)));
-    expect(t.committed()).toBe(6);
-  }, ONE_PARTITION);
 });
 
 describe("the input of a transaction with an unknown outcome", () => {

@@ -104,9 +104,8 @@ for (const connect of BOTH_CLIENTS) {
     });
 
     it("reports only the dialer if it is null", async () => {
-      await expect(new Deployment()[connect]({ dialer: null as never })).rejects.toMatchObject({
-        issues: [{ setting: "dialer" }],
-      });
+      await expect(new Deployment()[connect]({ dialer: null as never }))
+        .rejects.toMatchObject({ issues: [{ setting: "dialer" }] });
     });
 
     it("blames a redirector that does not return in time", async () => {

@@ -36,10 +36,8 @@ for (const connect of BOTH_CLIENTS) {
       const error = await getError(
         site[connect]({ ...login("PLAIN", "wrong"), retryConnect: true }),
       );
-      expect(error).toMatchObject({
-        reason: "AUTH_FAILED",
-        errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED,
-      });
+      expect(error)
+        .toMatchObject({ reason: "AUTH_FAILED", errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED });
       expect(site.count("SaslAuthenticate")).toBe(1);
     });
 

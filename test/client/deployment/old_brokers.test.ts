@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import {
-  ApiKey,
   type CallOptions,
   EncodeError,
   ErrorCode,
@@ -26,6 +25,7 @@ import {
 import { encodeBatch } from "kafka-wire/records";
 import type { Api } from "kafka-wire/runtime";
 import { MAX_VERSIONS, RELEASES } from "../../fixtures/old_brokers.ts";
+import { runRelease } from "../producer/kit.ts";
 import { BOTH_CLIENTS, Deployment, LIST_OFFSETS, TO_LEADER } from "./kit.ts";
 
 type Release = typeof RELEASES[number];
@@ -44,13 +44,7 @@ const records = await encodeBatch({ records: [{ timestamp: 1n, value: Uint8Array
 
 /** Connects to a fake broker with the version ranges of a release. */
 async function connectTo(release: Release, connect: typeof BOTH_CLIENTS[number]) {
-  const versions = Object.fromEntries(
-    Object.keys(ApiKey).map((name) => {
-      const max = MAX_VERSIONS[name]?.[RELEASES.indexOf(release)] ?? null;
-      return [name, max === null ? null : { min: 0, max }];
-    }),
-  );
-  const site = new Deployment({ versions });
+  const site = new Deployment(runRelease(release));
   const client = await site[connect]();
   const call = async <Req, Res extends object>(
     api: Api<Req, Res>,
@@ -92,10 +86,8 @@ for (const connect of BOTH_CLIENTS) {
 
       it("joins a group, commits, reads the offset and leaves", async () => {
         const { site, call } = await connectTo(release, connect);
-        expect(await call(FindCoordinator, { key: "g" })).toMatchObject({
-          errorCode: 0,
-          nodeId: 1,
-        });
+        expect(await call(FindCoordinator, { key: "g" }))
+          .toMatchObject({ errorCode: 0, nodeId: 1 });
         const protocol = { protocolType: "test", protocolName: "p" };
         const protocols = [{ name: "p", metadata: new Uint8Array() }];
         const join = {
@@ -120,9 +112,8 @@ for (const connect of BOTH_CLIENTS) {
           { ...member, generationIdOrMemberEpoch: generationId, topics },
           TO_GROUP,
         );
-        expect(await call(OffsetFetch, { groupId: "g", topics: null }, TO_GROUP)).toMatchObject({
-          topics,
-        });
+        expect(await call(OffsetFetch, { groupId: "g", topics: null }, TO_GROUP))
+          .toMatchObject({ topics });
         expect(await call(LeaveGroup, member, TO_GROUP)).toMatchObject({ errorCode: 0 });
       });
 

@@ -22,10 +22,8 @@ describe("socketDialer", () => {
   });
 
   it("sends an SNI name for a host name but not for an IP address", () => {
-    expect(results.tls).toEqual([
-      { text: "secret", serverName: "localhost" },
-      { text: "secret", serverName: null },
-    ]);
+    expect(results.tls)
+      .toEqual([{ text: "secret", serverName: "localhost" }, { text: "secret", serverName: null }]);
   });
 
   it("sends an SNI name that differs from the name to verify", () => {

@@ -92,9 +92,8 @@ describe("webSocketDialer.open", () => {
   it("requires a wss: URL when the target needs TLS", async () => {
     const tls = { serverName: "b1.internal", verifyName: "b1.internal" };
     sockets = [];
-    expect(await getFailure(dialer.open({ ...target, tls }, signal))).toEqual(
-      failed("NOT_ENCRYPTED"),
-    );
+    expect(await getFailure(dialer.open({ ...target, tls }, signal)))
+      .toEqual(failed("NOT_ENCRYPTED"));
     expect(sockets).toEqual([]);
     const encrypted = webSocketDialer(TestSocket, () => "WSS://tunnel.example");
     const opening = encrypted.open({ ...target, tls }, signal);

@@ -143,9 +143,8 @@ describe("workersDialer.secure", () => {
   it("rejects an SNI name that differs from the name to verify", async () => {
     const { platform, dialer, duplex } = await opened();
     const two = { ...names, serverName: "router.example" };
-    expect(await getFailure(dialer.secure!(duplex, two, signal))).toEqual(
-      failed("TLS_NAMES_DIFFER"),
-    );
+    expect(await getFailure(dialer.secure!(duplex, two, signal)))
+      .toEqual(failed("TLS_NAMES_DIFFER"));
     expect(platform.sockets.length).toBe(1);
   });
 

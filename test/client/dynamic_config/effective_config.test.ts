@@ -81,10 +81,8 @@ describe("EffectiveConfig with a first response", () => {
 describe("EffectiveConfig keys", () => {
   it("applies acks only to producers and the timeouts only to consumers", () => {
     const all = { acks: 0, ...times(10_000, 1_000) };
-    expect(respondOnce("producer", all).events).toEqual([
-      applied(["acks", 1, 0, "client"]),
-      ACKS_0,
-    ]);
+    expect(respondOnce("producer", all).events)
+      .toEqual([applied(["acks", 1, 0, "client"]), ACKS_0]);
     expect(respondOnce("consumer", all).events).toEqual([
       applied([SESSION, 45_000, 10_000, "client"], [HEARTBEAT, 3_000, 1_000, "client"]),
       REJOIN,
@@ -124,11 +122,8 @@ describe("EffectiveConfig precedence", () => {
   });
   it("uses the default if the client ID's value is null", () => {
     const { events } = respondOnce("consumer", { [SESSION]: null }, times(20_000));
-    expect(events).toEqual([
-      ignored(SESSION, "null"),
-      applied([SESSION, 45_000, 20_000, "default"]),
-      REJOIN,
-    ]);
+    expect(events)
+      .toEqual([ignored(SESSION, "null"), applied([SESSION, 45_000, 20_000, "default"]), REJOIN]);
   });
   it("uses the first of two entries from the same source", () => {
     const harness = new Harness("consumer");
@@ -138,9 +133,8 @@ describe("EffectiveConfig precedence", () => {
   it("ignores entries whose source is not a client config", () => {
     for (const source of [-1, 0, 1, 4, 5, 6, 9, 127]) {
       const harness = new Harness("consumer");
-      expect(harness.respondEntries([entry(SESSION, source, "20000")])).toEqual(
-        [ignored(SESSION, "source")],
-      );
+      expect(harness.respondEntries([entry(SESSION, source, "20000")]))
+        .toEqual([ignored(SESSION, "source")]);
       expect(harness.effective).toEqual(times(45_000, 3_000));
     }
   });
@@ -168,9 +162,7 @@ describe("EffectiveConfig response evaluation", () => {
     expect(harness.respond({ "linger.ms": 6 })).toEqual([]);
     expect(harness.respond({ "linger.ms": 6, acks: null })).toEqual([ignored("acks", "null")]);
     expect(harness.respond({ acks: 0 })).toEqual([applied(["acks", 1, 0, "client"]), ACKS_0]);
-    expect(harness.respond({ acks: 0, "linger.ms": 6 })).toEqual([
-      ignored("linger.ms", "unknown"),
-    ]);
+    expect(harness.respond({ acks: 0, "linger.ms": 6 })).toEqual([ignored("linger.ms", "unknown")]);
   });
   it("reports at most 100 ignored keys and truncates names longer than 99 characters", () => {
     const many = Object.fromEntries(Array.from({ length: 5_000 }, (_, i) => [`key.${i}`, i]));
@@ -189,13 +181,8 @@ describe("EffectiveConfig response evaluation", () => {
     const harness = startActive("producer", { acks: "all" });
     expect(harness.respond({})).toEqual([applied(["acks", -1, 1, "static"])]);
     const consumer = startActive("consumer", times(10_000, 1_000));
-    expect(consumer.respond(times(10_000))).toEqual([
-      applied([HEARTBEAT, 1_000, 3_000, "static"]),
-    ]);
-    expect(consumer.respond({})).toEqual([
-      applied([SESSION, 10_000, 45_000, "static"]),
-      REJOIN,
-    ]);
+    expect(consumer.respond(times(10_000))).toEqual([applied([HEARTBEAT, 1_000, 3_000, "static"])]);
+    expect(consumer.respond({})).toEqual([applied([SESSION, 10_000, 45_000, "static"]), REJOIN]);
   });
   it("emits nothing for values that are already in effect", () => {
     expect(respondOnce("producer", { acks: 1 }).events).toEqual([]);
@@ -204,12 +191,10 @@ describe("EffectiveConfig response evaluation", () => {
     expect(respondOnce("producer", { acks: "all" }, {}, LOCKED).events).toEqual([]);
   });
   it("rejects both timeouts if one cannot be parsed", () => {
-    expect(respondOnce("consumer", times("10s", 1_000)).events).toEqual([
-      rejected("parse", "10s", 1_000),
-    ]);
-    expect(respondOnce("consumer", times(10_000, "")).events).toEqual([
-      rejected("parse", 10_000, ""),
-    ]);
+    expect(respondOnce("consumer", times("10s", 1_000)).events)
+      .toEqual([rejected("parse", "10s", 1_000)]);
+    expect(respondOnce("consumer", times(10_000, "")).events)
+      .toEqual([rejected("parse", 10_000, "")]);
     const long = respondOnce("consumer", times("9".repeat(500)));
     expect(long.events).toEqual([rejected("parse", `${"9".repeat(12)}…`, 3_000)]);
   });
@@ -245,9 +230,8 @@ describe("EffectiveConfig consumer timeouts", () => {
   it("applies the session timeout and heartbeat interval together or not at all", () => {
     const harness = startActive("consumer", times(10_000, 1_000));
     expect(harness.emitted("applied")).toHaveLength(1);
-    expect(harness.respond(times(500, 1_000))).toEqual(
-      [rejected("heartbeat-not-below-session", 500, 1_000)],
-    );
+    expect(harness.respond(times(500, 1_000)))
+      .toEqual([rejected("heartbeat-not-below-session", 500, 1_000)]);
     expect(harness.effective).toEqual(times(10_000, 1_000));
     expect(harness.respond(times(500, 499))).toEqual([
       applied([SESSION, 10_000, 500, "client"], [HEARTBEAT, 1_000, 499, "client"]),
@@ -336,9 +320,7 @@ describe("EffectiveConfig value parsing", () => {
   }
   it("parses -0 as 0", () => {
     const harness = startActive("consumer", times("10000", "-0"));
-    expect(harness.emitted("rejected")).toEqual([
-      rejected("heartbeat-not-positive", 10_000, 0),
-    ]);
+    expect(harness.emitted("rejected")).toEqual([rejected("heartbeat-not-positive", 10_000, 0)]);
   });
   it("treats different spellings of a value as equal", () => {
     const harness = startActive("producer", { acks: "all" });
@@ -399,10 +381,8 @@ describe("EffectiveConfig after INVALID_SESSION_TIMEOUT from JoinGroup", () => {
     harness.run(reject);
     expect(harness.run(reject)).toEqual([]);
     expect(harness.effective).toEqual(times(45_000, 3_000));
-    expect(harness.respond(times(12_000))).toEqual([
-      applied([SESSION, 45_000, 12_000, "client"]),
-      REJOIN,
-    ]);
+    expect(harness.respond(times(12_000)))
+      .toEqual([applied([SESSION, 45_000, 12_000, "client"]), REJOIN]);
   });
   it("also rolls back a heartbeat interval that was applied afterwards", () => {
     const harness = startActive("consumer", times(10_000, 1_000));
@@ -423,10 +403,8 @@ describe("EffectiveConfig after INVALID_SESSION_TIMEOUT from JoinGroup", () => {
 describe("EffectiveConfig with group.protocol=consumer", () => {
   it("ignores both timeouts", () => {
     const harness = new Harness("consumer", MANAGED);
-    expect(harness.respond(times(10_000), times(undefined, 1_000))).toEqual([
-      ignored(SESSION, "broker-managed"),
-      ignored(HEARTBEAT, "broker-managed"),
-    ]);
+    expect(harness.respond(times(10_000), times(undefined, 1_000)))
+      .toEqual([ignored(SESSION, "broker-managed"), ignored(HEARTBEAT, "broker-managed")]);
     expect(harness.respond(times(10_000), times(undefined, 1_000))).toEqual([]);
     expect(harness.respond(times(3_000))).toEqual([ignored(SESSION, "broker-managed")]);
     expect(harness.respond({})).toEqual([]);

@@ -264,10 +264,8 @@ describe("followConfig with enabled: true", () => {
   it("opens the gate when the first response has been applied", async () => {
     const fixture = await startSlowly(500);
     await fixture.clock.run(fixture.follower.gate);
-    expect([fixture.clock.nowMs(), fixture.follower.values.sessionTimeoutMs]).toEqual([
-      500,
-      10_000,
-    ]);
+    expect([fixture.clock.nowMs(), fixture.follower.values.sessionTimeoutMs])
+      .toEqual([500, 10_000]);
     await fixture.end();
   });
   for (const [requestTimeoutMs, gateMs] of [[30_000, 3_000], [2_000, 2_000]] as const) {

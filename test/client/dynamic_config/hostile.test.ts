@@ -71,9 +71,8 @@ describe("EffectiveConfig with hostile responses", () => {
       isSensitive: false,
       configSource: 7,
     }));
-    expect(harness.respondEntries(entries)).toEqual(
-      names.map((key) => ({ type: "ignored", key, reason: "unknown" })),
-    );
+    expect(harness.respondEntries(entries))
+      .toEqual(names.map((key) => ({ type: "ignored", key, reason: "unknown" })));
     expect(harness.effective).toEqual({ acks: 1 });
     expect(({} as { acks?: unknown }).acks).toBeUndefined();
     expect(harness.respond({})).toEqual([]);

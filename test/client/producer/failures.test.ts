@@ -6,6 +6,7 @@ import { InitProducerIdServer } from "kafka-wire/messages/init-producer-id";
 import { ProducerBatch } from "../../../codec/client/producer/batch.ts";
 import { BufferPool } from "../../../codec/protocol/records/buffer_pool.ts";
 import {
+  AUTO_CREATION,
   catchError,
   type ErrorName,
   placeOn,
@@ -18,58 +19,49 @@ import {
 
 describe("an idempotent producer", () => {
   for (const batchSize of [0, 16_384]) {
-    it(
-      `writes its first 20 concurrent records once and in order, with batchSize ${batchSize}`,
+    it(`writes its first 20 concurrent records once and in order, with batchSize ${batchSize}`, () =>
       withProducer({ batchSize }, async (t) => {
         expect(await t.send("abcdefghijklmnopqrst")).toEqual(range(20));
         expect(await t.readLog()).toBe("abcdefghijklmnopqrst");
         expect(t.listRequests("InitProducerId")).toHaveLength(1);
-      }),
-    );
+      }));
   }
 
   for (const kind of ["close", "reset", "silence", "truncate", "garbage"] as const) {
-    it(
-      `writes no duplicate after the fault "${kind}"`,
+    it(`writes no duplicate after the fault "${kind}"`, () =>
       withProducer({ batchSize: 0 }, async (t) => {
         await t.send("a");
         t.cluster.injectFault({ kind, api: "Produce", times: 2 });
         expect(await t.send("bcdefghi")).toEqual(range(8, 1));
         expect(await t.readLog()).toBe("abcdefghi");
-      }),
-    );
+      }));
   }
 
-  it(
-    "takes a new epoch when the broker has forgotten it",
+  it("takes a new epoch when the broker has forgotten it", () =>
     withProducer({ cluster: runRelease("2.1.1"), batchSize: 0 }, async (t) => {
       await t.send("a");
       t.cluster.expireProducers("orders", 0);
       expect(await t.send("bc")).toEqual([1, 2]);
       expect(t.listSequences()).toMatch(/ 1:0 1:1$/);
       expect(await t.readLog()).toBe("abc");
-    }),
-  );
+    }));
 
-  it(
-    "does not resend in a new epoch what may be in the log",
+  it("does not resend in a new epoch what may be in the log", () =>
     withProducer({}, async (t) => {
       t.fail("Produce", "REQUEST_TIMED_OUT", { applied: true });
       t.fail("Produce", "UNKNOWN_PRODUCER_ID");
       expect(await t.send("a")).toEqual(["UNKNOWN_PRODUCER_ID maybe"]);
       expect(await t.send("b")).toEqual([1]);
       expect(await t.readLog()).toBe("ab");
-    }),
-  );
+    }));
 
-  it(
-    "writes once what the old leader appended before it returned NOT_LEADER_OR_FOLLOWER",
+  it("writes once what the old leader appended before it returned NOT_LEADER_OR_FOLLOWER", () =>
     withProducer({}, async (t) => {
       await t.send("a");
       t.fail("Produce", "NOT_LEADER_OR_FOLLOWER", { applied: true });
       t.network.onRequest = () => {
         t.network.onRequest = undefined;
-        t.cluster.setLeader("orders", 0, t.leader.node.nodeId % 3 + 1);
+        t.moveLeader();
       };
       expect(await t.send("bc")).toEqual([1, 2]);
       expect(await t.readLog()).toBe("abc");
@@ -77,11 +69,9 @@ describe("an idempotent producer", () => {
       t.fail("Produce", "NOT_LEADER_OR_FOLLOWER", { applied: true });
       t.fail("Produce", "TOPIC_AUTHORIZATION_FAILED");
       expect(await t.send("d")).toEqual(["TOPIC_AUTHORIZATION_FAILED maybe"]);
-    }),
-  );
+    }));
 
-  it(
-    "keeps no more batches in flight than a broker recognizes, whatever the connection allows",
+  it("keeps no more batches in flight than a broker recognizes, whatever the connection allows", () =>
     withProducer({ batchSize: 0, maxInFlightRequestsPerConnection: 10 }, async (t) => {
       await t.send("a");
       t.network.held.add("Produce");
@@ -90,34 +80,28 @@ describe("an idempotent producer", () => {
       t.network.held.clear();
       for (const socket of t.network.listOpenSockets()) socket.cut();
       expect([await sending, await t.readLog()]).toEqual([range(8, 1), "abcdefghi"]);
-    }),
-  );
+    }));
 
-  it(
-    "does not write a batch behind a later one that a broker has accepted after forgetting it",
+  it("does not write a batch behind a later one that a broker has accepted after forgetting it", () =>
     withProducer({ batchSize: 0 }, async (t) => {
       await t.send("a");
       t.cluster.expireProducers("orders", 0);
       t.fail("Produce", "NOT_ENOUGH_REPLICAS");
       expect(await t.send("bc")).toEqual(["OUT_OF_ORDER_SEQUENCE_NUMBER no", 1]);
       expect([await t.send("d"), await t.readLog()]).toEqual([[2], "acd"]);
-    }),
-  );
+    }));
 
-  it(
-    "reports each record's own timestamp when the broker has recognized a duplicate",
+  it("reports each record's own timestamp when the broker has recognized a duplicate", () =>
     withProducer({}, async (t) => {
       t.cluster.injectFault({ kind: "close", api: "Produce" });
       const send = (timestamp: number) =>
         t.producer.send({ topic: "orders", value: "", timestamp });
       const results = await Promise.all([1, 3, 2].map(send));
       expect(results.map(({ timestamp }) => timestamp)).toEqual([1, 3, 2]);
-    }),
-  );
+    }));
 
   // https://github.com/apache/kafka/pull/13796
-  it(
-    "keeps the epoch of an uncertain batch when a later one is rejected",
+  it("keeps the epoch of an uncertain batch when a later one is rejected", () =>
     withProducer({ batchSize: 0 }, async (t) => {
       await t.send("a");
       t.fail("Produce", "REQUEST_TIMED_OUT", { applied: true });
@@ -128,23 +112,19 @@ describe("an idempotent producer", () => {
       expect(await t.send("d")).toEqual([2]);
       expect(t.listSequences()).toBe("0:0 0:1 0:2 0:1 0:2 1:0");
       expect(await t.readLog()).toBe("abd");
-    }),
-  );
+    }));
 
   // https://github.com/confluentinc/librdkafka/pull/4438
-  it(
-    "resends unchanged the batches that were out of order behind a lost one",
+  it("resends unchanged the batches that were out of order behind a lost one", () =>
     withProducer({ batchSize: 0 }, async (t) => {
       await t.send("a");
       t.fail("Produce", "REQUEST_TIMED_OUT");
       expect(await t.send("bcd")).toEqual([1, 2, 3]);
       expect(t.listSequences()).toBe("0:0 0:1 0:2 0:3 0:1 0:2 0:3");
-    }),
-  );
+    }));
 
   // https://github.com/apache/kafka/pull/9832, https://github.com/apache/kafka/pull/6883
-  it(
-    "starts a new epoch at sequence 0 in every partition, after its uncertain batches",
+  it("starts a new epoch at sequence 0 in every partition, after its uncertain batches", () =>
     withProducer({ cluster: placeOn(1, 2, 3) }, async (t) => {
       for (const partition of range(3)) await t.send("ab", { partition });
       t.cluster.broker(3).injectFault({ kind: "silence", api: "Produce" });
@@ -156,8 +136,7 @@ describe("an idempotent producer", () => {
       expect(range(3).map((partition) => t.listSequences(partition)))
         .toEqual(["0:0 0:2 1:0", "0:0 1:0", "0:0 0:2 0:2 1:0"]);
       expect(await t.readLog()).toBe("abdabdabcd");
-    }),
-  );
+    }));
 
   // https://github.com/twmb/franz-go/issues/216, https://github.com/tulios/kafkajs/issues/1790
   it("wraps its sequence numbers around to 0, also when it splits a batch", () => {
@@ -172,8 +151,7 @@ describe("an idempotent producer", () => {
   });
 
   // https://github.com/confluentinc/librdkafka/issues/3720
-  it(
-    "requests a new producer ID after the last epoch, and again if that is denied",
+  it("requests a new producer ID after the last epoch, and again if that is denied", () =>
     withProducer({}, async (t) => {
       let producerId = 100n;
       for (const broker of t.cluster.brokers) {
@@ -190,87 +168,61 @@ describe("an idempotent producer", () => {
       expect([await t.send("a"), await t.send("b"), await t.send("c")])
         .toEqual([["INVALID_RECORD no"], ["CLUSTER_AUTHORIZATION_FAILED no"], [0]]);
       expect(t.listBatches().map(({ producerId }) => producerId)).toEqual([100n, 102n]);
-    }),
-  );
+    }));
 
   // https://github.com/twmb/franz-go/pull/846
   for (const errorCode of [ErrorCode.NONE, ErrorCode.DUPLICATE_SEQUENCE_NUMBER]) {
-    it(
-      `invents no offsets for a duplicate that has none, with error code ${errorCode}`,
+    it(`invents no offsets for a duplicate that has none, with error code ${errorCode}`, () =>
       withProducer({}, async (t) => {
         let count = 0;
         t.editResults(() => ++count === 2 ? { errorCode, baseOffset: -1n } : undefined);
         t.cluster.injectFault({ kind: "close", api: "Produce" });
         expect([await t.send("abc"), await t.send("d")]).toEqual([[-1, -1, -1], [3]]);
         expect(t.listSequences()).toBe("0:0 0:0 0:3");
-      }),
-    );
+      }));
   }
 
   // https://github.com/confluentinc/confluent-kafka-python/issues/1335
   for (const name of ["REQUEST_TIMED_OUT", "COORDINATOR_LOAD_IN_PROGRESS"] as const) {
-    it(
-      `requests its ID from another broker after ${name}`,
+    it(`requests its ID from another broker after ${name}`, () =>
       withProducer({}, async (t) => {
         const fault = { api: "InitProducerId", errorCode: ErrorCode[name], times: Infinity };
         t.cluster.broker(1).injectFault({ kind: "error", ...fault });
         t.producer = await t.connectProducer({ bootstrapServers: "broker-1:9092" });
         expect(await t.send("a")).toEqual([0]);
-      }),
-    );
+      }));
   }
 
-  it(
-    "does not accept the ID -1, with which a broker would not detect duplicates",
-    withProducer({}, async (t) => {
-      for (const broker of t.cluster.brokers) {
-        broker.on(InitProducerIdServer, (request, context) => ({
-          ...context.next(request)!,
-          producerId: -1n,
-        }));
-      }
-      for (const options of [{}, { transactionalId: "t" }]) {
-        const error = await catchError(t.connectProducer({ ...options, maxBlockMs: 1_000 }));
-        expect(summarize(error)).toBe("PROTOCOL_ERROR no");
-      }
-    }),
-  );
-
   // https://github.com/apache/kafka/pull/12149
-  it(
-    "fails to connect if it may not request an ID, and names the option that needs one",
+  it("fails to connect if it may not request an ID, and names the option that needs one", () =>
     withProducer({}, async (t) => {
       t.fail("InitProducerId", "CLUSTER_AUTHORIZATION_FAILED");
       const error = await catchError(t.connectProducer());
       expect(summarize(error)).toBe("CLUSTER_AUTHORIZATION_FAILED no");
       expect(error.message).toContain("enableIdempotence");
-    }),
-  );
+    }));
 });
 
 describe("a producer's retries", () => {
   // https://github.com/aio-libs/aiokafka/issues/228
   for (const enableIdempotence of [true, false]) {
-    it(
-      `keep the order when the leader moves, with enableIdempotence ${enableIdempotence}`,
+    it(`keep the order when the leader moves, with enableIdempotence ${enableIdempotence}`, () =>
       withProducer({ enableIdempotence, metadataMaxAgeMs: 200 }, async (t) => {
         t.fail("Produce", "NOT_LEADER_OR_FOLLOWER");
         t.network.held.add("Produce");
         const first = t.send("a");
         await t.sleep(500);
-        t.cluster.setLeader("orders", 0, t.leader.node.nodeId % 3 + 1);
+        t.moveLeader();
         await t.sleep(1_000);
         const second = t.send("b");
         await t.sleep(500);
         t.release();
         expect([await first, await second]).toEqual([[0], [1]]);
-      }),
-    );
+      }));
   }
 
   // https://github.com/tulios/kafkajs/issues/22
-  it(
-    "resend only the partitions that have a retriable error",
+  it("resend only the partitions that have a retriable error", () =>
     withProducer({ cluster: placeOn(1, 1, 1, 2), enableIdempotence: false }, async (t) => {
       const codes = [0, ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.TOPIC_AUTHORIZATION_FAILED];
       t.editResults((partition) => {
@@ -281,22 +233,18 @@ describe("a producer's retries", () => {
       const outcomes = await Promise.all(range(4).map((partition) => t.send("a", { partition })));
       expect(outcomes.flat()).toEqual([0, 1, "TOPIC_AUTHORIZATION_FAILED no", 3]);
       expect(range(4).map((partition) => t.listBatches(partition).length)).toEqual([1, 2, 1, 1]);
-    }),
-  );
+    }));
 
   for (const retries of [0, 3]) {
-    it(
-      `end after ${retries} with the last error`,
+    it(`end after ${retries} with the last error`, () =>
       withProducer({ retries }, async (t) => {
         t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: retries + 1 });
         expect([await t.send("a"), await t.send("b")]).toEqual([["NOT_ENOUGH_REPLICAS no"], [0]]);
         expect(t.listBatches()).toHaveLength(retries + 2);
-      }),
-    );
+      }));
   }
 
-  it(
-    "are reported as events",
+  it("are reported as events", () =>
     withProducer({}, async (t) => {
       const events = t.producer.events();
       t.fail("Produce", "NOT_ENOUGH_REPLICAS");
@@ -305,11 +253,9 @@ describe("a producer's retries", () => {
       const errors = [];
       for await (const event of events) if (event.type === "retrying") errors.push(event.error);
       expect(errors.map(summarize)).toEqual(["NOT_ENOUGH_REPLICAS no"]);
-    }),
-  );
+    }));
 
-  it(
-    "follow the leader when its broker stops or freezes",
+  it("follow the leader when its broker stops or freezes", () =>
     withProducer({ batchSize: 0 }, async (t) => {
       await t.send("a");
       t.cluster.stop(t.leader.node.nodeId);
@@ -317,11 +263,9 @@ describe("a producer's retries", () => {
       t.cluster.freeze(t.leader.node.nodeId);
       t.cluster.controller.fence(t.leader.node.nodeId);
       expect(await t.send("de")).toEqual([3, 4]);
-    }),
-  );
+    }));
 
-  it(
-    "back off or end after every error code, and later records are written",
+  it("back off or end after every error code, and later records are written", () =>
     withProducer({ deliveryTimeoutMs: 500, cluster: { brokers: 1 } }, async (t) => {
       for (const name of Object.keys(ErrorCode) as ErrorName[]) {
         if (name === "NONE" || name === "DUPLICATE_SEQUENCE_NUMBER") continue;
@@ -332,8 +276,7 @@ describe("a producer's retries", () => {
         await t.sleep(1_000);
         expect(await t.send("b"), name).toEqual([expect.any(Number)]);
       }
-    }),
-  );
+    }));
 });
 
 describe("a producer's delivery timeout", () => {
@@ -351,8 +294,7 @@ describe("a producer's delivery timeout", () => {
       ],
     ] as [string, (t: Setup) => void, string, RegExp][]
   ) {
-    it(
-      `fails a record on time with ${situation}, and explains why`,
+    it(`fails a record on time with ${situation}, and explains why`, () =>
       withProducer(options, async (t) => {
         await t.send("a");
         disturb(t);
@@ -365,12 +307,10 @@ describe("a producer's delivery timeout", () => {
         expect(error.message).toMatch(explanation);
         // Runtimes print the stack, which has the message as it was when the error was created.
         expect(error.stack).toContain(error.message);
-      }),
-    );
+      }));
   }
 
-  it(
-    "does not resend in a new epoch what can still arrive behind an expired batch",
+  it("does not resend in a new epoch what can still arrive behind an expired batch", () =>
     withProducer({ ...options, requestTimeoutMs: 4_000 }, async (t) => {
       await t.send("a");
       t.listRequests("Produce")[0]!.socket.delay(20_000);
@@ -386,11 +326,9 @@ describe("a producer's delivery timeout", () => {
       });
       await t.sleep(20_000);
       expect(await t.readLog()).toBe("abc");
-    }),
-  );
+    }));
 
-  it(
-    "does not let a batch that arrives late change or follow later ones",
+  it("does not let a batch that arrives late change or follow later ones", () =>
     withProducer({ ...options, requestTimeoutMs: 1_000, bufferMemory: 1_000 }, async (t) => {
       await t.send("a");
       t.network.listener("broker-1:9092").mode = "down";
@@ -401,11 +339,9 @@ describe("a producer's delivery timeout", () => {
       await t.sleep(20_000);
       expect(t.listSequences()).toBe("0:0 1:0 0:1");
       expect(await t.readLog()).toBe("ac");
-    }),
-  );
+    }));
 
-  it(
-    "leaves the bytes of a half-written request unchanged when their memory is needed again",
+  it("leaves the bytes of a half-written request unchanged when their memory is needed again", () =>
     withProducer({
       ...options,
       cluster: { topics: ["orders", "other"].map((name, i) => ({ name, assignments: [[i + 1]] })) },
@@ -430,11 +366,9 @@ describe("a producer's delivery timeout", () => {
       expect(await t.send("c")).toEqual([2]);
       expect(await t.readLog()).toBe(`a${"b".repeat(800)}c`);
       expect(await t.cluster.readRecords("other")).toMatchObject([{ value: "x".repeat(800) }]);
-    }),
-  );
+    }));
 
-  it(
-    "does not duplicate an uncertain batch behind one that has expired",
+  it("does not duplicate an uncertain batch behind one that has expired", () =>
     withProducer({ ...options, requestTimeoutMs: 4_999 }, async (t) => {
       await t.send("a");
       t.network.held.add("Produce");
@@ -445,12 +379,10 @@ describe("a producer's delivery timeout", () => {
       t.network.held.clear();
       expect([await uncertain, await t.send("d")]).toEqual([[2], [3]]);
       expect(await t.readLog()).toBe("abcd");
-    }),
-  );
+    }));
 
   for (const sent of ["no", "maybe"]) {
-    it(
-      `gives each record of a batch its own time, and fails the first with sent "${sent}"`,
+    it(`gives each record of a batch its own time, and fails the first with sent "${sent}"`, () =>
       withProducer({ ...options, lingerMs: 4_000 }, async (t) => {
         await t.send("a");
         const name = sent === "no" ? "NOT_ENOUGH_REPLICAS" : "REQUEST_TIMED_OUT";
@@ -462,73 +394,53 @@ describe("a producer's delivery timeout", () => {
         recover();
         expect([await first, await second, await t.readLog()])
           .toEqual([[`DELIVERY_TIMEOUT ${sent}`], ...sent === "no" ? [[1], "ac"] : [[2], "abc"]]);
-      }),
-    );
+      }));
   }
 
-  it(
-    "gives the partition's error to the records that wait behind a failing batch",
+  it("gives the partition's error to the records that wait behind a failing batch", () =>
     withProducer({ ...options, batchSize: 0 }, async (t) => {
       t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity });
       const errors = range(2).map(() =>
         catchError(t.producer.send({ topic: "orders", value: "" }))
       );
       for (const error of errors) expect((await error).message).toContain("NOT_ENOUGH_REPLICAS");
-    }),
-  );
+    }));
 
-  it(
-    "applies to a record that waits for a lookup that an earlier one has started",
+  it("applies to a record that waits for a lookup that an earlier one has started", () =>
     withProducer({ ...options, deliveryTimeoutMs: 200 }, async (t) => {
       for (const id of [1, 2, 3]) t.cluster.freeze(id);
       for (const _ of range(2)) {
         expect(await t.measure(t.send("a"))).toBe(200);
         await t.sleep(100);
       }
-    }),
-  );
+    }));
 
   for (const timeouts of [{}, { requestTimeoutMs: 30_000 }]) {
-    it(
-      `leaves time to replace a frozen leader, with the options ${JSON.stringify(timeouts)}`,
+    it(`leaves time to replace a frozen leader, with the options ${JSON.stringify(timeouts)}`, () =>
       withProducer({ deliveryTimeoutMs: 20_000, ...timeouts }, async (t) => {
         await t.send("a");
         const { nodeId } = t.leader.node;
         t.cluster.freeze(nodeId);
         t.clock.schedule(3_000, () => t.cluster.controller.fence(nodeId));
         expect(await t.send("b")).toEqual([1]);
-      }),
-    );
+      }));
   }
 
-  it(
-    "does not cut short the request to a slow leader without idempotence",
+  it("does not cut short the request to a slow leader without idempotence", () =>
     withProducer({ deliveryTimeoutMs: 5_000, enableIdempotence: false }, async (t) => {
       t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 3_000 });
       expect([await t.send("a"), await t.readLog()]).toEqual([[0], "a"]);
-    }),
-  );
+    }));
 
-  it(
-    "does not fail recent records together with an old one",
-    withProducer({ cluster: placeOn(1) }, async (t) => {
-      await t.send(range(1_000).map(() => "x".repeat(1_000)));
-      const recover = t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity });
-      const sends = [];
-      // The default deliveryTimeoutMs is 120 s.
-      for (const _ of range(125)) {
-        sends.push(t.send(["x".repeat(1_000)]));
-        await t.sleep(1_000);
-      }
-      recover();
-      const outcomes = (await Promise.all(sends)).flat();
-      expect(outcomes[0]).toBe("DELIVERY_TIMEOUT no");
-      expect(outcomes.slice(7).filter((it) => typeof it !== "number")).toEqual([]);
-    }),
-  );
+  it("fails a record that became overdue during a pause of the process, without a busy loop", () =>
+    withProducer({ lingerMs: 500, deliveryTimeoutMs: 1_000 }, async (t) => {
+      await t.send("a");
+      const sending = t.send("b");
+      t.network.pause(5_000);
+      expect(await sending).toEqual(["DELIVERY_TIMEOUT no"]);
+    }));
 
-  it(
-    "reads the responses that arrived during a pause of the process before it fails records",
+  it("reads the responses that arrived during a pause of the process before it fails records", () =>
     withProducer({ ...options, cluster: placeOn(1, 2), lingerMs: 1_000 }, async (t) => {
       await Promise.all([t.send("a", { partition: 0 }), t.send("a", { partition: 1 })]);
       const inFlight = t.send("b", { partition: 0 });
@@ -539,8 +451,7 @@ describe("a producer's delivery timeout", () => {
         t.network.pause(10_000);
       };
       expect([await inFlight, await lingering]).toEqual([[1], ["DELIVERY_TIMEOUT no"]]);
-    }),
-  );
+    }));
 });
 
 describe("a batch that is too large for its topic", () => {
@@ -549,8 +460,7 @@ describe("a batch that is too large for its topic", () => {
 
   // https://github.com/apache/kafka/pull/20358, https://github.com/apache/kafka/pull/20254
   for (const enableIdempotence of [true, false]) {
-    it(
-      `is split until only the large record fails, with enableIdempotence ${enableIdempotence}`,
+    it(`is split until only the large record fails, with enableIdempotence ${enableIdempotence}`, () =>
       withProducer({ cluster, batchSize: 4_000, enableIdempotence }, async (t) => {
         const fields = { key: "k", headers: { "\uFEFFé": "h", empty: null }, timestamp: 7 };
         const sending = t.send(values, fields);
@@ -560,16 +470,14 @@ describe("a batch that is too large for its topic", () => {
         for (const { key, headers, raw } of await t.cluster.readRecords("orders")) {
           expect({ key, headers, timestamp: Number(raw.timestamp) }).toEqual(fields);
         }
-      }),
-    );
+      }));
   }
 
   const limited = { topics: [{ name: "orders", configs: { "max.message.bytes": "20000" } }] };
   const kilobytes = range(200).map((i) => `${i},`.padEnd(1_000));
 
   // https://github.com/kafka4beam/wolff/pull/64
-  it(
-    "makes the next batches of its partition smaller",
+  it("makes the next batches of its partition smaller", () =>
     withProducer({ cluster: limited, batchSize: 262_144 }, async (t) => {
       expect(await t.send(kilobytes)).toEqual(range(200));
       const countBefore = t.listBatches().length;
@@ -577,59 +485,47 @@ describe("a batch that is too large for its topic", () => {
       const sizes = t.listBatches().slice(countBefore).map(({ bytes }) => bytes.length);
       expect(Math.max(...sizes)).toBeLessThanOrEqual(20_000);
       expect(sizes[0]).toBeGreaterThan(10_000);
-    }),
-  );
+    }));
 
-  it(
-    "makes the batches behind it smaller before they are sent",
+  it("makes the batches behind it smaller before they are sent", () =>
     withProducer({ cluster: limited, batchSize: 262_144 }, async (t) => {
       const backlog = range(2_000).map((i) => `${i},`.padEnd(1_000));
       expect(await t.send(backlog)).toEqual(range(2_000));
       expect(await t.readLog()).toBe(backlog.join(""));
       const sentCount = t.listBatches().reduce((sum, { count }) => sum + count!, 0);
       expect(sentCount).toBeLessThan(2 * backlog.length);
-    }),
-  );
+    }));
 
-  it(
-    "does not split a batch of one record behind it",
+  it("does not split a batch of one record behind it", () =>
     withProducer({ cluster: limited, batchSize: 262_144 }, async (t) => {
       const outcomes = await t.send([...kilobytes, "x".repeat(300_000), "a"]);
       expect(outcomes).toEqual([...range(200), "MESSAGE_TOO_LARGE no", 200]);
-    }),
-  );
+    }));
 
-  it(
-    "does not keep the next batches small if one record was the cause",
+  it("does not keep the next batches small if one record was the cause", () =>
     withProducer({ cluster: limited, batchSize: 262_144 }, async (t) => {
       expect(await t.send(["a", "x".repeat(21_000)])).toEqual([0, "MESSAGE_TOO_LARGE no"]);
       await t.send(kilobytes.slice(0, 19));
       expect(t.listBatches().at(-1)!.count).toBe(19);
-    }),
-  );
+    }));
 
-  it(
-    "is split although an earlier attempt had an unknown outcome",
+  it("is split although an earlier attempt had an unknown outcome", () =>
     withProducer({ cluster: limited, batchSize: 262_144 }, async (t) => {
       t.fail("Produce", "REQUEST_TIMED_OUT");
       expect(await t.send(kilobytes)).toEqual(range(200));
       expect(await t.readLog()).toBe(kilobytes.join(""));
-    }),
-  );
+    }));
 
-  it(
-    "is not written twice if the limit was lowered after an earlier attempt had written it",
+  it("is not written twice if the limit was lowered after an earlier attempt had written it", () =>
     withProducer({}, async (t) => {
       t.fail("Produce", "REQUEST_TIMED_OUT", { applied: true });
       t.fail("Produce", "MESSAGE_TOO_LARGE");
       expect(await t.send("ab")).toEqual(range(2).map(() => "OUT_OF_ORDER_SEQUENCE_NUMBER maybe"));
       expect(await t.send("c")).toEqual([2]);
       expect(await t.readLog()).toBe("abc");
-    }),
-  );
+    }));
 
-  it(
-    "does not duplicate the batches behind it if the limit was lowered after all were written",
+  it("does not duplicate the batches behind it if the limit was lowered after all were written", () =>
     withProducer({ batchSize: 90 }, async (t) => {
       for (const values of [["x".repeat(90), ..."abcde"], [..."abcdefg"]]) {
         await t.send("-");
@@ -646,40 +542,32 @@ describe("a batch that is too large for its topic", () => {
         expect(outcomes.at(-1)).toEqual(expect.any(Number));
         expect(await t.readLog()).toBe(before + values.join(""));
       }
-    }),
-  );
+    }));
 
   for (const fault of ["a leader move", "a lost connection"]) {
-    it(
-      `does not fail the batches in flight behind it after ${fault}`,
+    it(`does not fail the batches in flight behind it after ${fault}`, () =>
       withProducer({ cluster, batchSize: 0 }, async (t) => {
         await t.send("a");
-        if (fault === "a leader move") {
-          t.cluster.setLeader("orders", 0, t.leader.node.nodeId % 3 + 1);
-        } else t.cluster.injectFault({ kind: "close", api: "Produce" });
+        if (fault === "a leader move") t.moveLeader();
+        else t.cluster.injectFault({ kind: "close", api: "Produce" });
         expect(await t.send(["x".repeat(600), ..."bcdefg"]))
           .toEqual(["MESSAGE_TOO_LARGE maybe", ...range(6, 1)]);
         expect(await t.readLog()).toBe("abcdefg");
-      }),
-    );
+      }));
   }
 
-  it(
-    "lowers the batch size to a limit that is below the default",
+  it("lowers the batch size to a limit that is below the default", () =>
     withProducer({ cluster }, async (t) => {
       expect(await t.send(range(300).map(() => "x".repeat(50)))).toEqual(range(300));
       expect(t.listBatches().filter(({ bytes }) => bytes.length > 500).length).toBeLessThan(20);
-    }),
-  );
+    }));
 
-  it(
-    "does not arise from the default batchSize with acks 0, where it would go unnoticed",
+  it("does not arise from the default batchSize with acks 0, where it would go unnoticed", () =>
     withProducer({ cluster: limited, acks: 0 }, async (t) => {
       for (const _ of range(3)) await t.send(kilobytes);
       await t.sleep(100);
       expect(await t.readLog()).toBe(kilobytes.join("").repeat(3));
-    }),
-  );
+    }));
 });
 
 describe("a record that its topic rejects", () => {
@@ -693,45 +581,36 @@ describe("a record that its topic rejects", () => {
 
   // https://github.com/apache/kafka/pull/10445
   for (const enableIdempotence of [true, false]) {
-    it(
-      `fails alone and with its own error, with enableIdempotence ${enableIdempotence}`,
+    it(`fails alone and with its own error, with enableIdempotence ${enableIdempotence}`, () =>
       withProducer({ cluster, enableIdempotence }, async (t) => {
         expect(await send(t, "xabycd"))
           .toEqual(["INVALID_RECORD no", 0, 1, "INVALID_TIMESTAMP no", 2, 3]);
         expect(await t.readLog()).toBe("abcd");
-      }),
-    );
+      }));
   }
 
-  it(
-    "fails alone after a lost response, once an earlier record proves that nothing was written",
+  it("fails alone after a lost response, once an earlier record proves that nothing was written", () =>
     withProducer({ cluster }, async (t) => {
       t.cluster.injectFault({ kind: "close", api: "Produce" });
       expect(await send(t, "axbc")).toEqual([0, "INVALID_RECORD no", 1, 2]);
-    }),
-  );
+    }));
 
-  it(
-    "may have been written before, if no sequence number proves the opposite",
+  it("may have been written before, if no sequence number proves the opposite", () =>
     withProducer({ cluster, enableIdempotence: false }, async (t) => {
       t.fail("Produce", "REQUEST_TIMED_OUT");
       expect(await send(t, "ax")).toEqual([0, "INVALID_RECORD maybe"]);
-    }),
-  );
+    }));
 
-  it(
-    "takes no further request if its whole batch is invalid",
+  it("takes no further request if its whole batch is invalid", () =>
     withProducer({ cluster }, async (t) => {
       expect(await send(t, "xxxx")).toEqual(range(4).map(() => "INVALID_RECORD no"));
       expect(t.listBatches()).toHaveLength(1);
-    }),
-  );
+    }));
 });
 
 describe("a record for a broker that cannot be reached", () => {
   for (const topic of ["orders", "unused"]) {
-    it(
-      `fails with the connection's error, though no request has timed out (${topic})`,
+    it(`fails with the connection's error, though no request has timed out (${topic})`, () =>
       withProducer({ deliveryTimeoutMs: 3_000, connectTimeoutMs: 300 }, async (t) => {
         await t.send("a");
         for (const id of [1, 2, 3]) t.network.listener(`broker-${id}:9092`).mode = "blackHole";
@@ -739,16 +618,14 @@ describe("a record for a broker that cannot be reached", () => {
         const error = await catchError(t.producer.send({ topic, value: "b" }));
         expect(error).toMatchObject({ sent: "no", lastFailure: "CONNECT_TIMEOUT" });
         expect(error.message).toContain("connect timed out after 300 ms");
-      }),
-    );
+      }));
   }
 
-  it(
-    "does not blame a new topic if the brokers have become unreachable since it was created",
+  it("does not blame a new topic if the brokers have become unreachable since it was created", () =>
     withProducer({
       deliveryTimeoutMs: 3_000,
       connectTimeoutMs: 300,
-      cluster: { defaultConfigs: { "auto.create.topics.enable": "true" } },
+      cluster: AUTO_CREATION,
     }, async (t) => {
       const events = t.producer.events();
       const failure = catchError(t.producer.send({ topic: "new", value: "a" }));
@@ -758,6 +635,5 @@ describe("a record for a broker that cannot be reached", () => {
       const error = await failure;
       expect(error).toMatchObject({ sent: "no", lastFailure: "CONNECT_TIMEOUT" });
       expect(error.message).not.toContain("UNKNOWN_TOPIC_OR_PARTITION");
-    }),
-  );
+    }));
 });

@@ -22,23 +22,23 @@ export type Options = ProducerOptions & { readonly cluster?: FakeClusterOptions 
 
 export const ORDER = { topic: "orders", value: "a" };
 export const MISTAKE = new Error("mistake");
+export const NO_CREATION = { defaultConfigs: { "auto.create.topics.enable": "false" } };
+export const AUTO_CREATION = { defaultConfigs: { "auto.create.topics.enable": "true" } };
 
-/** Returns a test of a connected producer. It also checks that closing leaves nothing behind. */
-export function withProducer(
+/** Runs a scenario with a connected producer, and checks that closing leaves nothing behind. */
+export async function withProducer(
   { cluster, ...options }: Options,
   scenario: (setup: Setup) => Promise<void>,
-): () => Promise<void> {
-  return async () => {
-    const setup = new Setup(cluster);
-    await setup.run(async () => {
-      setup.producer = await setup.connectProducer(options);
-      await scenario(setup);
-    });
-    await setup.clock.advance(10);
-    for (const network of setup.networks.values()) {
-      expect(network.countLeaks()).toEqual({ timers: 0, dials: 0, sockets: 0 });
-    }
-  };
+): Promise<void> {
+  const setup = new Setup(cluster);
+  await setup.run(async () => {
+    setup.producer = await setup.connectProducer(options);
+    await scenario(setup);
+  });
+  await setup.clock.advance(10);
+  for (const network of setup.networks.values()) {
+    expect(network.countLeaks()).toEqual({ timers: 0, dials: 0, sockets: 0 });
+  }
 }
 
 export class Setup extends Deployment {
@@ -109,13 +109,6 @@ export class Setup extends Deployment {
   release(): void {
     this.network.held.clear();
     for (const socket of this.network.listOpenSockets()) socket.release();
-  }
-
-  /** Returns the virtual time that passes until the promise resolves. */
-  async measure(promise: Promise<unknown>): Promise<number> {
-    const startMs = this.clock.nowMs();
-    await promise;
-    return this.clock.nowMs() - startMs;
   }
 }
 

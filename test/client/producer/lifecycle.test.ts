@@ -3,7 +3,16 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode, type ProducerEvent } from "kafka-wire";
 import { InitProducerIdServer } from "kafka-wire/messages/init-producer-id";
-import { catchError, placeOn, range, type Setup, summarize, withProducer } from "./kit.ts";
+import {
+  catchError,
+  NO_CREATION,
+  ORDER,
+  placeOn,
+  range,
+  type Setup,
+  summarize,
+  withProducer,
+} from "./kit.ts";
 
 function recordEvents(t: Setup): ProducerEvent[] {
   const events: ProducerEvent[] = [];
@@ -32,45 +41,36 @@ describe("a producer's options", () => {
       [{ transactionTimeoutMs: 8_000, transactionalId: "t" }, true, 4_000],
     ] as const
   ) {
-    it(
-      `${JSON.stringify(options)} wait ${timeoutMs} ms for all replicas, with${
-        isIdempotent ? "" : "out"
-      } a producer ID`,
+    const how = `wait ${timeoutMs} ms for all replicas, ${isIdempotent ? "with" : "without"}`;
+    it(`${JSON.stringify(options)} ${how} a producer ID`, () =>
       withProducer(options, async (t) => {
-        const record = { topic: "orders", value: "a" };
-        if ("transactionalId" in options) await t.producer.transaction((it) => it.send(record));
-        else await t.producer.send(record);
+        if ("transactionalId" in options) await t.producer.transaction((it) => it.send(ORDER));
+        else await t.producer.send(ORDER);
         expect(t.listRequests("Produce")).toMatchObject([{ body: { acks: -1, timeoutMs } }]);
         expect(t.listSequences()).toBe(isIdempotent ? "0:0" : "-1:-1");
-      }),
-    );
+      }));
   }
 
-  it(
-    "do not allow acks 0 with idempotence",
+  it("do not allow acks 0 with idempotence", () =>
     withProducer({}, async (t) => {
       const error = await catchError(t.connectProducer({ acks: 0, enableIdempotence: true }));
       expect(error.message).toMatch(/acks.*enableIdempotence/);
-    }),
-  );
+    }));
 
-  it(
-    "give a record two minutes by default, for which close() waits, and its topic one minute",
+  it("give a record two minutes by default, for which close() waits, and its topic one minute", () =>
     withProducer({
-      cluster: { ...placeOn(1), defaultConfigs: { "auto.create.topics.enable": "false" } },
+      cluster: { ...placeOn(1), ...NO_CREATION },
       retryBackoffMaxMs: 20_000,
     }, async (t) => {
       t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity });
       const sends = [t.send("a"), t.send("a", { topic: "new" })].map((it) => t.measure(it));
       await t.producer.close();
       expect(await Promise.all(sends)).toEqual([120_000, 60_000]);
-    }),
-  );
+    }));
 });
 
 describe("a producer's events", () => {
-  it(
-    "include those of its connections, but not single calls or final failures",
+  it("include those of its connections, but not single calls or final failures", () =>
     withProducer({}, async (t) => {
       const events = recordEvents(t);
       t.cluster.injectFault({ kind: "close", api: "Produce" });
@@ -81,11 +81,9 @@ describe("a producer's events", () => {
       expect(types).toContain("disconnected");
       expect(types.filter((it) => it.startsWith("call"))).toEqual([]);
       expect(listRetried(events)).toHaveLength(1);
-    }),
-  );
+    }));
 
-  it(
-    "report the retries of a lookup, and of a coordinator's request",
+  it("report the retries of a lookup, and of a coordinator's request", () =>
     withProducer({ transactionalId: "t" }, async (t) => {
       const events = recordEvents(t);
       t.clock.schedule(50, t.fail("Metadata", "LEADER_NOT_AVAILABLE", { times: Infinity }));
@@ -93,11 +91,9 @@ describe("a producer's events", () => {
       await t.producer.transaction((it) => it.send({ topic: "orders", value: "a" }));
       expect(listRetried(events))
         .toEqual(["LEADER_NOT_AVAILABLE maybe", "CONCURRENT_TRANSACTIONS maybe"]);
-    }),
-  );
+    }));
 
-  it(
-    "report each timeout of the wait for a leader's connection once",
+  it("report each timeout of the wait for a leader's connection once", () =>
     withProducer({ cluster: placeOn(2), requestTimeoutMs: 1_000, batchSize: 0 }, async (t) => {
       await t.send("a");
       const events = recordEvents(t);
@@ -109,13 +105,11 @@ describe("a producer's events", () => {
       expect(listRetried(events)).toEqual(["CALL_TIMEOUT no", "CALL_TIMEOUT no"]);
       t.network.heal();
       expect((await Promise.all(sends)).flat()).toEqual(range(10, 1));
-    }),
-  );
+    }));
 });
 
 describe("connecting a producer", () => {
-  it(
-    "ends at maxBlockMs with the broker's last error, although the last attempt is cut short",
+  it("ends at maxBlockMs with the broker's last error, although the last attempt is cut short", () =>
     withProducer({}, async (t) => {
       t.fail("InitProducerId", "COORDINATOR_LOAD_IN_PROGRESS");
       t.cluster.injectFault({ kind: "silence", api: "InitProducerId", times: Infinity });
@@ -123,41 +117,37 @@ describe("connecting a producer", () => {
       expect(await t.measure(failing)).toBeLessThan(2_100);
       expect(await failing)
         .toMatchObject({ errorCode: ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, sent: "no" });
-    }),
-  );
+    }));
 
-  it(
-    "backs off more and more",
+  it("backs off more and more", () =>
     withProducer({}, async (t) => {
       t.fail("InitProducerId", "COORDINATOR_LOAD_IN_PROGRESS", { times: 6 });
       expect(await t.measure(t.connectProducer())).toBeGreaterThan(2_000);
-    }),
-  );
+    }));
 
-  it(
-    "does not accept a negative epoch",
-    withProducer({ cluster: { brokers: 1 } }, async (t) => {
-      t.cluster.broker(1).on(InitProducerIdServer, (request, context) => (
-        { ...context.next(request)!, producerEpoch: -1 }
-      ));
-      const error = await catchError(t.connectProducer({ maxBlockMs: 500 }));
-      expect(summarize(error)).toBe("PROTOCOL_ERROR no");
-    }),
-  );
+  for (const field of ["producerId", "producerEpoch"]) {
+    it(`does not accept the ${field} -1, with which a broker would not detect duplicates`, () =>
+      withProducer({ cluster: { brokers: 1 } }, async (t) => {
+        t.cluster.broker(1).on(InitProducerIdServer, (request, context) => (
+          { ...context.next(request)!, [field]: field === "producerId" ? -1n : -1 }
+        ));
+        for (const options of [{}, { transactionalId: "t" }]) {
+          const error = await catchError(t.connectProducer({ ...options, maxBlockMs: 500 }));
+          expect(summarize(error)).toBe("PROTOCOL_ERROR no");
+        }
+      }));
+  }
 
-  it(
-    "fails with the reason of its signal as the cause",
+  it("fails with the reason of its signal as the cause", () =>
     withProducer({}, async (t) => {
       t.cluster.injectFault({ kind: "silence", api: "InitProducerId" });
       const controller = new AbortController();
       t.clock.schedule(500, () => controller.abort("why"));
       expect(await catchError(t.connectProducer({ signal: controller.signal })))
         .toMatchObject({ reason: "ABORTED", cause: "why" });
-    }),
-  );
+    }));
 
-  it(
-    "leaves no listener on its signal after close()",
+  it("leaves no listener on its signal after close()", () =>
     withProducer({}, async (t) => {
       const listeners = new Set<unknown>();
       const signal = Object.assign(new AbortController().signal, {
@@ -168,11 +158,9 @@ describe("connecting a producer", () => {
       expect(listeners.size).toBeGreaterThan(0);
       await producer.close();
       expect(listeners.size).toBe(0);
-    }),
-  );
+    }));
 
-  it(
-    "ties it to the current request of a Cloudflare Worker",
+  it("ties it to the current request of a Cloudflare Worker", () =>
     withProducer({}, async (t) => {
       const socket: { readyState?: number } = { readyState: 1 };
       Reflect.set(globalThis, "WebSocketPair", function () {
@@ -188,6 +176,5 @@ describe("connecting a producer", () => {
         await producer.flush().catch(summarize),
       ]).toEqual(range(3).map(() => "OTHER_REQUEST no"));
       socket.readyState = 1;
-    }),
-  );
+    }));
 });

@@ -2,16 +2,13 @@
 
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
-import {
-  type MetadataRequest,
-  type MetadataResponseInit,
-  MetadataServer,
-} from "kafka-wire/messages/metadata";
+import { type MetadataRequest, MetadataServer } from "kafka-wire/messages/metadata";
 import { FakeCluster } from "kafka-wire/testing";
-import { compressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
+import { storedZstd } from "../../interop/stored_zstd.ts";
 import {
   catchError,
   findPartitions,
+  NO_CREATION,
   ORDER,
   placeOn,
   range,
@@ -21,16 +18,19 @@ import {
   withProducer,
 } from "./kit.ts";
 
-type Topic = NonNullable<MetadataResponseInit["topics"]>[number];
-
-const NO_CREATION = { defaultConfigs: { "auto.create.topics.enable": "false" } };
-
-/** Overrides fields of each topic in Metadata responses. */
-function editTopics(t: Setup, edit: (topic: Topic, request: MetadataRequest) => object): void {
+/** Overrides fields of each topic in Metadata responses, for a while. */
+function editTopics(
+  t: Setup,
+  durationMs: number,
+  edit: (partitions: readonly object[], isOfLookup: boolean) => object | false,
+): void {
+  const endMs = t.clock.nowMs() + durationMs;
   for (const broker of t.cluster.brokers) {
     broker.on(MetadataServer, (request, context) => {
       const response = context.next(request)!;
-      for (const topic of response.topics) Object.assign(topic, edit(topic, request));
+      for (const topic of t.clock.nowMs() < endMs ? response.topics : []) {
+        Object.assign(topic, edit(topic.partitions!, request.allowAutoTopicCreation));
+      }
       return response;
     });
   }
@@ -40,26 +40,21 @@ const KEYS = range(12).map((i) => ({ key: String(i) }));
 const NO_KEYS = range(30).map(() => ({}));
 
 describe("a record that waits for metadata", () => {
-  it(
-    "has all of maxBlockMs for a topic that has never existed",
+  it("has all of maxBlockMs for a topic that has never existed", () =>
     withProducer({ cluster: NO_CREATION }, async (t) => {
       t.clock.schedule(20_000, () => t.cluster.createTopic({ name: "new" }));
       expect(await t.send("a", { topic: "new" })).toEqual([0]);
-    }),
-  );
+    }));
 
-  it(
-    "has all of maxBlockMs for a known topic whose lookup fails with another error",
+  it("has all of maxBlockMs for a known topic whose lookup fails with another error", () =>
     withProducer({ cluster: placeOn(1) }, async (t) => {
       await t.send("a");
       t.cluster.addPartitions({ name: "orders", partitions: 2 }, false);
       t.clock.schedule(20_000, t.fail("Metadata", "LEADER_NOT_AVAILABLE", { times: Infinity }));
       expect(await t.send("b", { partition: 1 })).toEqual([0]);
-    }),
-  );
+    }));
 
-  it(
-    "fails at its own deadline, and its error has its topic and partition",
+  it("fails at its own deadline, and its error has its topic and partition", () =>
     withProducer({ cluster: NO_CREATION, maxBlockMs: 1_000, retryBackoffMs: 5_000 }, async (t) => {
       const failures = range(3).map(async (partition) => {
         await t.sleep(1 + 300 * partition);
@@ -68,95 +63,64 @@ describe("a record that waits for metadata", () => {
         expect(await failing).toMatchObject({ topic: "new", partition, sent: "no" });
       });
       await Promise.all(failures);
-    }),
-  );
+    }));
 
-  it(
-    "has that wait counted against deliveryTimeoutMs",
+  it("has that wait counted against deliveryTimeoutMs", () =>
     withProducer({ cluster: NO_CREATION, deliveryTimeoutMs: 3_000 }, async (t) => {
       t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity });
       t.clock.schedule(1_000, () => t.cluster.createTopic({ name: "new" }));
       const sending = t.send("a", { topic: "new" });
       expect([await t.measure(sending), await sending]).toEqual([3_000, ["DELIVERY_TIMEOUT no"]]);
-    }),
-  );
+    }));
 
-  it(
-    "counts against bufferMemory even if it is empty, and frees it when it fails",
+  it("counts against bufferMemory even if it is empty, and frees it when it fails", () =>
     withProducer({ cluster: NO_CREATION, bufferMemory: 2_000, maxBlockMs: 500 }, async (t) => {
       const sending = t.send(range(20).map(() => ""), { topic: "new" });
       expect(await t.measure(t.producer.ready())).toBe(500);
       expect((await sending).slice(10)).toEqual(range(10).map(() => "QUEUE_FULL no"));
-    }),
-  );
+    }));
 
-  it(
-    "does not delay an earlier flush",
+  it("does not delay an earlier flush", () =>
     withProducer({ cluster: NO_CREATION }, async (t) => {
       t.send("a");
       const flushing = t.producer.flush();
       t.send("b", { topic: "new" });
       expect([await t.measure(flushing) < 500, await t.readLog()]).toEqual([true, "a"]);
-    }),
-  );
+    }));
 
   for (const isLookup of [true, false]) {
-    it(
-      `backs off while ${isLookup ? "its lookup" : "the refresh"} reports no partitions`,
+    it(`backs off while ${isLookup ? "its lookup" : "the refresh"} reports no partitions`, () =>
       withProducer({}, async (t) => {
         const endMs = t.clock.nowMs() + 3_000;
-        editTopics(
-          t,
-          (_, { allowAutoTopicCreation }) =>
-            t.clock.nowMs() < endMs && allowAutoTopicCreation === isLookup
-              ? { partitions: [] }
-              : {},
-        );
+        editTopics(t, 3_000, (_, isOfLookup) => isOfLookup === isLookup && { partitions: [] });
         expect(await t.send("a")).toEqual([0]);
         expect(t.clock.nowMs()).toBeLessThan(endMs + 3_000);
         expect(t.listRequests("Metadata").length).toBeLessThan(40);
-      }),
-    );
+      }));
   }
 
-  it(
-    "is not rejected for a new partition that a lagging broker does not report yet",
+  it("is not rejected for a new partition that a lagging broker does not report yet", () =>
     withProducer({}, async (t) => {
       await t.send("a");
       t.cluster.addPartitions({ name: "orders", partitions: 2 }, false);
-      const endMs = t.clock.nowMs() + 3_000;
-      editTopics(
-        t,
-        ({ partitions }, { allowAutoTopicCreation }) =>
-          allowAutoTopicCreation || t.clock.nowMs() > endMs
-            ? {}
-            : { partitions: partitions!.slice(0, 1) },
-      );
+      editTopics(t, 3_000, (all, isOfLookup) => !isOfLookup && { partitions: all.slice(0, 1) });
       expect(await t.send("b", { partition: 1 })).toEqual([0]);
-    }),
-  );
+    }));
 });
 
 describe("a change of a topic's metadata", () => {
   const options = { cluster: placeOn(1, 2, 3), metadataMaxAgeMs: 500, batchSize: 0 };
 
-  it(
-    "moves no key and fails no record if a broker reports too few partitions for a while",
+  it("moves no key and fails no record if a broker reports too few partitions for a while", () =>
     withProducer(options, async (t) => {
       const before = await findPartitions(t, KEYS);
-      const endMs = t.clock.nowMs() + 2_000;
-      editTopics(
-        t,
-        ({ partitions }) => t.clock.nowMs() < endMs ? { partitions: partitions!.slice(1, 2) } : {},
-      );
+      editTopics(t, 2_000, (all) => ({ partitions: all.slice(1, 2) }));
       await t.sleep(1_000);
       expect(await findPartitions(t, KEYS)).toEqual(before);
-    }),
-  );
+    }));
 
   for (const release of [undefined, "2.1.1"] as const) {
-    it(
-      `moves records off the partitions that a recreated topic lacks, on Kafka ${release ?? 4}`,
+    it(`moves records off the partitions that a recreated topic lacks, on Kafka ${release ?? 4}`, () =>
       withProducer({
         cluster: { ...placeOn(1, 2), ...release && runRelease(release) },
         metadataMaxAgeMs: 500,
@@ -168,50 +132,41 @@ describe("a change of a topic's metadata", () => {
         t.cluster.createTopic({ name: "orders", assignments: [[2]] });
         await t.sleep(1_000);
         expect(new Set(await findPartitions(t, [{}, ...KEYS]))).toEqual(new Set([0]));
-      }),
-    );
+      }));
   }
 
-  it(
-    "fails the queued records at once if the topic is denied",
+  it("fails the queued records at once if the topic is denied", () =>
     withProducer({ ...options, batchSize: 1_000, lingerMs: 60_000 }, async (t) => {
       const sending = t.send("a");
       await t.sleep(200);
       t.fail("Metadata", "TOPIC_AUTHORIZATION_FAILED", { times: Infinity });
       expect(await t.measure(sending)).toBeLessThan(2_000);
       expect(await sending).toEqual(["TOPIC_AUTHORIZATION_FAILED no"]);
-    }),
-  );
+    }));
 
-  it(
-    "fails no queued record if the topic has a temporary error",
+  it("fails no queued record if the topic has a temporary error", () =>
     withProducer({ ...options, batchSize: 1_000, lingerMs: 2_000 }, async (t) => {
       const sending = t.send("a");
       await t.sleep(200);
       t.clock.schedule(15_000, t.fail("Metadata", "LEADER_NOT_AVAILABLE", { times: Infinity }));
       expect(await sending).toEqual([0]);
-    }),
-  );
+    }));
 
-  it(
-    "is followed for a topic that is idle but has records",
+  it("is followed for a topic that is idle but has records", () =>
     withProducer({ ...options, metadataMaxIdleMs: 5_000 }, async (t) => {
       t.cluster.stop(1);
       t.clock.schedule(15_000, () => t.cluster.start(1));
       expect(await t.send("a", { partition: 0 })).toEqual([0]);
-    }),
-  );
+    }));
 
-  it(
-    "is followed while the topic is used, and no longer after metadataMaxIdleMs",
+  it("is followed while the topic is used, and no longer after metadataMaxIdleMs", () =>
     withProducer({ metadataMaxAgeMs: 4_000, metadataMaxIdleMs: 8_000 }, async (t) => {
       for (const _ of range(8)) await Promise.all([t.send("a"), t.sleep(3_000)]);
       const listBodies = () => t.listRequests("Metadata").map((it) => it.body as MetadataRequest);
       expect(listBodies().filter((it) => it.allowAutoTopicCreation)).toHaveLength(1);
       await t.sleep(30_000);
       expect(listBodies().at(-1)!.topics).toEqual([]);
-    }),
-  );
+    }));
 
   for (
     const [lag, release, fields] of [
@@ -219,8 +174,7 @@ describe("a change of a topic's metadata", () => {
       ["before the topic was recreated", {}, { topicId: "CCCCCCCCCCCCCCCCCCCCCQ" }],
     ] as const
   ) {
-    it(
-      `fails no queued record if a broker briefly reports the partitions from ${lag}`,
+    it(`fails no queued record if a broker briefly reports the partitions from ${lag}`, () =>
       withProducer({
         cluster: { ...placeOn(1, 2), ...release },
         metadataMaxAgeMs: 500,
@@ -228,94 +182,75 @@ describe("a change of a topic's metadata", () => {
       }, async (t) => {
         const sending = t.send("a", { partition: 1 });
         await t.sleep(200);
-        const endMs = t.clock.nowMs() + 3_000;
-        editTopics(
-          t,
-          ({ partitions }) =>
-            t.clock.nowMs() < endMs ? { ...fields, partitions: partitions!.slice(0, 1) } : {},
-        );
+        editTopics(t, 3_000, (all) => ({ ...fields, partitions: all.slice(0, 1) }));
         expect(await sending).toEqual([0]);
-      }),
-    );
+      }));
   }
 
-  it(
-    "is awaited for a topic that is being created after its deletion has failed a record",
+  it("is awaited for a topic that is being created after its deletion has failed a record", () =>
     withProducer({ cluster: NO_CREATION }, async (t) => {
       await t.send("a");
       t.cluster.deleteTopic("orders");
       expect(await t.send("b")).toEqual(["UNKNOWN_TOPIC_OR_PARTITION no"]);
       const creating = t.sleep(500).then(() => t.cluster.createTopic({ name: "orders" }));
       expect((await Promise.all([t.send("c"), creating]))[0]).toEqual([0]);
-    }),
-  );
+    }));
 });
 
 describe("records without a key", () => {
   const cluster = { ...placeOn(0, 1), brokers: [{ nodeId: 0 }, { nodeId: 1 }] };
 
-  it(
-    "use the broker with node ID 0, also while they linger",
+  it("use the broker with node ID 0, also while they linger", () =>
     withProducer({ cluster, batchSize: 200, lingerMs: 5_000 }, async (t) => {
       const sending = t.send("a", { partition: 0 });
       await t.sleep(3_000);
       expect(new Set(await findPartitions(t, range(300).map(() => ({}))))).toEqual(new Set([0, 1]));
       expect(await sending).toEqual([0]);
-    }),
-  );
+    }));
 
   for (const isStalled of [false, true]) {
-    it(
-      `avoid an empty partition without a leader if the other is ${isStalled ? "slow" : "fine"}`,
+    it(`avoid an empty partition without a leader if the other is ${isStalled ? "slow" : "fine"}`, () =>
       withProducer({ cluster, batchSize: 0 }, async (t) => {
         t.cluster.stop(1);
         if (isStalled) t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: 6 });
         t.send("a", { partition: 0 });
         await t.sleep(2_000);
         expect(new Set(await findPartitions(t, NO_KEYS))).toEqual(new Set([0]));
-      }),
-    );
+      }));
   }
 
-  it(
-    "prefer the partition with the shorter queue",
+  it("prefer the partition with the shorter queue", () =>
     withProducer({ cluster, batchSize: 0 }, async (t) => {
       t.send("x".repeat(50), { partition: 0 });
       expect((await findPartitions(t, NO_KEYS)).filter((it) => it === 0).length).toBeLessThan(5);
-    }),
-  );
+    }));
 
-  it(
-    "move on from a partition even if they have no value",
+  it("move on from a partition even if they have no value", () =>
     withProducer({ cluster, batchSize: 20 }, async (t) => {
       const sends = range(60).map(() => t.producer.send({ topic: "orders", value: null }));
       const chosen = (await Promise.all(sends)).map(({ partition }) => partition);
       expect(new Set(chosen).size).toBe(2);
       expect(chosen).toEqual(chosen.map((_, i) => chosen[i - i % 3]));
-    }),
-  );
+    }));
 });
 
 describe("a batch whose leader cannot be reached", () => {
   const cluster = { topics: [{ name: "orders", assignments: [[2, 3]] }] };
 
-  it(
-    "goes to the next leader if that broker leaves the cluster",
+  it("goes to the next leader if that broker leaves the cluster", () =>
     withProducer({ cluster }, async (t) => {
       // The broker leaves after the batch has been chosen for it.
-      const snappy = (bytes: Uint8Array) => {
+      const zstd = (bytes: Uint8Array) => {
         if (t.cluster.findLeader("orders", 0) === 2) t.cluster.stop(2);
-        return t.sleep(10).then(() => compressSnappy(bytes));
+        return t.sleep(10).then(() => storedZstd(bytes));
       };
-      t.producer = await t.connectProducer({ compressionType: "snappy", compressors: { snappy } });
+      t.producer = await t.connectProducer({ compressionType: "zstd", compressors: { zstd } });
       expect(await t.send("a")).toEqual([0]);
-    }),
-  );
+    }));
 });
 
 describe("a replaced cluster", () => {
-  it(
-    "fails the queued records at once and all later ones, and receives none",
+  it("fails the queued records at once and all later ones, and receives none", () =>
     withProducer({ cluster: { brokers: 1 }, lingerMs: 60_000 }, async (t) => {
       const sending = t.send("a");
       await t.sleep(500);
@@ -328,11 +263,9 @@ describe("a replaced cluster", () => {
         .toEqual(range(3).map(() => "CLUSTER_MISMATCH no"));
       expect(summarize(await catchError(t.producer.ready()))).toBe("CLUSTER_MISMATCH no");
       expect(await other.readRecords("orders")).toEqual([]);
-    }),
-  );
+    }));
 
-  it(
-    "fails the running transaction at once, and starts none that waits",
+  it("fails the running transaction at once, and starts none that waits", () =>
     withProducer({ cluster: { brokers: 1 }, transactionalId: "t" }, async (t) => {
       let count = 0;
       const outcomes = Promise.all(
@@ -350,15 +283,13 @@ describe("a replaced cluster", () => {
       t.cluster.broker(1).disconnect();
       expect(await t.measure(outcomes)).toBeLessThan(30_000);
       expect([await outcomes, count]).toEqual([range(2).map(() => "CLUSTER_MISMATCH no"), 1]);
-    }),
-  );
+    }));
 });
 
 describe("a delivery timeout", () => {
   const options = { cluster: placeOn(1, 2), deliveryTimeoutMs: 900 };
 
-  it(
-    "has the last error as its cause, unless a batch has succeeded since",
+  it("has the last error as its cause, unless a batch has succeeded since", () =>
     withProducer(options, async (t) => {
       const errorCode = ErrorCode.NOT_ENOUGH_REPLICAS;
       const send = () => catchError(t.producer.send({ ...ORDER, partition: 0 }));
@@ -371,12 +302,10 @@ describe("a delivery timeout", () => {
       const error = await send();
       expect(error.errorCode).toBeUndefined();
       expect(error.message).toMatch(/node 1, is unreachable or too slow. It may have been written/);
-    }),
-  );
+    }));
 
   for (const [which, nodeId] of [["an earlier", 2], ["another broker's", 1]] as const) {
-    it(
-      `does not blame ${which} connection failure`,
+    it(`does not blame ${which} connection failure`, () =>
       withProducer(options, async (t) => {
         for (const partition of [0, 1]) await t.send("a", { partition });
         const cut = () => t.listRequests("Produce")[nodeId - 1]!.socket.cut("ECONNRESET");
@@ -386,7 +315,6 @@ describe("a delivery timeout", () => {
         t.network.held.add("Produce");
         const error = await catchError(t.producer.send({ ...ORDER, partition: 1 }));
         expect([error.reason, error.lastFailure]).toEqual(["DELIVERY_TIMEOUT", undefined]);
-      }),
-    );
+      }));
   }
 });

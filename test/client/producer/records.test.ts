@@ -8,8 +8,7 @@ import { decompressors } from "../../protocol/records/decompressors.ts";
 import { catchError, ORDER, placeOn, range, withProducer } from "./kit.ts";
 
 describe("a record's fields", () => {
-  it(
-    "stay with it when it waits for metadata, and when its batch is split",
+  it("stay with it when it waits for metadata, and when its batch is split", () =>
     withProducer({}, async (t) => {
       const records: Omit<ProducerRecord, "topic">[] = [
         { key: null, value: "", headers: { a: "" }, timestamp: 9 },
@@ -23,24 +22,9 @@ describe("a record's fields", () => {
       expect((await t.cluster.readRecords("orders")).map(({ key, value, headers, raw }) => (
         { key, value, headers, timestamp: Number(raw.timestamp) }
       ))).toEqual(records);
-    }),
-  );
+    }));
 
-  it(
-    "are copied from an array whose slices share its memory, as those of a Buffer do",
-    withProducer({}, async (t) => {
-      const bytes = Uint8Array.of(97);
-      Object.assign(bytes, { slice: bytes.subarray });
-      const sending = t.send("x", { key: bytes, value: bytes, headers: { h: bytes } });
-      bytes.fill(0);
-      await sending;
-      expect(await t.cluster.readRecords("orders"))
-        .toMatchObject([{ key: "a", value: "a", headers: { h: "a" } }]);
-    }),
-  );
-
-  it(
-    "are not overwritten by later batches while they wait for a retry",
+  it("are not overwritten by later batches while they wait for a retry", () =>
     withProducer({ cluster: placeOn(1, 2) }, async (t) => {
       t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: 1 });
       const retried = t.send(["a".repeat(5_000)], { partition: 0 });
@@ -48,11 +32,9 @@ describe("a record's fields", () => {
       for (const it of "bc") await t.send([it.repeat(5_000)], { partition: 1 });
       await retried;
       expect(await t.readLog()).toBe([..."abc"].map((it) => it.repeat(5_000)).join(""));
-    }),
-  );
+    }));
 
-  it(
-    "are rejected at once, with the reason and the destination",
+  it("are rejected at once, with the reason and the destination", () =>
     withProducer({}, async (t) => {
       for (
         const [fields, details] of [
@@ -69,13 +51,11 @@ describe("a record's fields", () => {
       }
       const topic = t.cluster.createTopic({ name: "t".repeat(249) }).name;
       expect(await t.send("a", { topic })).toEqual([0]);
-    }),
-  );
+    }));
 });
 
 describe("a record's key", () => {
-  it(
-    "is hashed over the partitions of its own topic",
+  it("is hashed over the partitions of its own topic", () =>
     withProducer({
       cluster: { topics: [3, 50].map((partitions) => ({ name: `t${partitions}`, partitions })) },
     }, async (t) => {
@@ -85,11 +65,9 @@ describe("a record's key", () => {
         expect((await Promise.all(sends)).map(({ partition }) => partition))
           .toEqual(keys.map((key) => partitionForKey(key, count)));
       }
-    }),
-  );
+    }));
 
-  it(
-    "reaches the partitioner with the topic, whose error becomes the cause",
+  it("reaches the partitioner with the topic, whose error becomes the cause", () =>
     withProducer({
       partitioner: (record) => {
         throw record;
@@ -97,35 +75,18 @@ describe("a record's key", () => {
     }, async (t) => {
       const { cause } = await catchError(t.producer.send({ ...ORDER, key: "k" }));
       expect(cause).toEqual({ topic: "orders", key: Uint8Array.of(107), value: Uint8Array.of(97) });
-    }),
-  );
-
-  it(
-    "fails only its own record if the partitioner transfers it",
-    withProducer({
-      partitioner: ({ key }) => {
-        if (key) structuredClone(key, { transfer: [key.buffer as ArrayBuffer] });
-        return 0;
-      },
-    }, async (t) => {
-      const sends = [t.send("a"), t.send("x", { key: "k" }), t.send("b", { value: null })];
-      expect((await Promise.all(sends)).flat()).toEqual([0, "INVALID_RECORD no", 1]);
-    }),
-  );
+    }));
 });
 
 describe("a batch", () => {
-  it(
-    "stops lingering when the next record does not fit",
+  it("stops lingering when the next record does not fit", () =>
     withProducer({ batchSize: 200, lingerMs: 5_000 }, async (t) => {
       const [first, second] = range(2).map(() => t.measure(t.send(["x".repeat(100)])));
       expect(await first).toBeLessThan(500);
       expect(await second).toBeGreaterThanOrEqual(5_000);
-    }),
-  );
+    }));
 
-  it(
-    "is awaited by flush although later batches of its partition are not",
+  it("is awaited by flush although later batches of its partition are not", () =>
     withProducer({ batchSize: 0, enableIdempotence: false }, async (t) => {
       await t.send("a");
       t.fail("Produce", "NOT_ENOUGH_REPLICAS");
@@ -134,11 +95,9 @@ describe("a batch", () => {
       t.send("cdefgh");
       await flushing;
       expect(await t.readLog()).toMatch(/^abc?$/);
-    }),
-  );
+    }));
 
-  it(
-    "is compressed once for all attempts, and can be split after its compressor has transferred it",
+  it("is compressed once for all attempts, and can be split after its compressor has transferred it", () =>
     withProducer({}, async (t) => {
       let calls = 0;
       const zstd = (bytes: Uint8Array) => {
@@ -151,12 +110,10 @@ describe("a batch", () => {
       expect([await t.send("ab"), calls]).toEqual([[0, 1], 3]);
       expect(await t.cluster.readRecords("orders", { decompressors }))
         .toMatchObject([{ value: "a" }, { value: "b" }]);
-    }),
-  );
+    }));
 
   for (const [codec, outcome] of [["zstd", "UNSUPPORTED_VERSION no"], ["lz4", 0]] as const) {
-    it(
-      `with ${codec} depends only on the version of its own broker`,
+    it(`with ${codec} depends only on the version of its own broker`, () =>
       withProducer({
         cluster: {
           ...placeOn(1, 2),
@@ -168,16 +125,13 @@ describe("a batch", () => {
         t.network.listener("broker-2:9092").latencyMs = 50;
         const outcomes = await Promise.all(range(2).map((partition) => t.send("a", { partition })));
         expect(outcomes.flat()).toEqual([outcome, 0]);
-      }),
-    );
+      }));
   }
 
-  it(
-    "gets its own request if two would exceed maxRequestSize",
+  it("gets its own request if two would exceed maxRequestSize", () =>
     withProducer({ cluster: placeOn(1, 1), maxRequestSize: 200 }, async (t) => {
       const sends = range(2).map((partition) => t.send(["x".repeat(100)], { partition }));
       expect((await Promise.all(sends)).flat()).toEqual([0, 0]);
       expect(t.listRequests("Produce")).toHaveLength(2);
-    }),
-  );
+    }));
 });

@@ -3,13 +3,14 @@ import { connectProducer, OptionsError } from "kafka-wire";
 import type { ProduceRequest } from "kafka-wire/messages/produce";
 import { readBatches } from "kafka-wire/records";
 import { FakeCluster, memoryDial } from "kafka-wire/testing";
-import { compressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 import { decompressors } from "../../protocol/records/decompressors.ts";
 import { RELEASES } from "../../fixtures/old_brokers.ts";
 import {
+  AUTO_CREATION,
   catchError,
   findPartitions,
+  NO_CREATION,
   ORDER,
   placeOn,
   range,
@@ -21,8 +22,7 @@ import {
 } from "./kit.ts";
 
 describe("a producer's batches", () => {
-  it(
-    "wait for lingerMs, unless they are full or flushed",
+  it("wait for lingerMs, unless they are full or flushed", () =>
     withProducer({ lingerMs: 1_000, batchSize: 200 }, async (t) => {
       await t.send("a");
       const first = t.measure(t.send("b"));
@@ -32,20 +32,16 @@ describe("a producer's batches", () => {
       expect(await t.measure(t.send(["x".repeat(200)]))).toBeLessThan(100);
       expect(await t.measure(Promise.all([t.send("ef"), t.producer.flush()]))).toBeLessThan(100);
       expect(t.listBatches().map(({ count }) => count)).toEqual([1, 3, 1, 2]);
-    }),
-  );
+    }));
 
-  it(
-    "do not linger by default if each send is awaited",
+  it("do not linger by default if each send is awaited", () =>
     withProducer({}, async (t) => {
       await t.send("a");
       const flushedMs = await t.measure(Promise.all([t.send("b"), t.producer.flush()]));
       for (const value of "cde") expect(await t.measure(t.send(value))).toBe(flushedMs);
-    }),
-  );
+    }));
 
-  it(
-    "linger by default with acks 0, so that a loop that awaits each send lets timers run",
+  it("linger by default with acks 0, so that a loop that awaits each send lets timers run", () =>
     withProducer({ acks: 0 }, async (t) => {
       await t.send("a");
       let hasFired = false;
@@ -53,11 +49,9 @@ describe("a producer's batches", () => {
       for (const value of "bcdef") await t.send(value);
       expect(hasFired).toBe(true);
       await timer;
-    }),
-  );
+    }));
 
-  it(
-    "grow by default only while their partition has a high throughput",
+  it("grow by default only while their partition has a high throughput", () =>
     withProducer({ cluster: placeOn(1) }, async (t) => {
       const findLargestKiB = async () => {
         const count = t.listBatches().length;
@@ -72,11 +66,9 @@ describe("a producer's batches", () => {
         await t.sleep(100);
       }
       expect(await findLargestKiB()).toBe(16);
-    }),
-  );
+    }));
 
-  it(
-    "collect records for a while by default if their own broker has a request in flight",
+  it("collect records for a while by default if their own broker has a request in flight", () =>
     withProducer({ cluster: placeOn(1, 2) }, async (t) => {
       for (const partition of [0, 1]) await t.send("a", { partition });
       t.network.held.add("Produce");
@@ -90,11 +82,9 @@ describe("a producer's batches", () => {
       expect([0, 1].map(listCounts)).toEqual([[1, 1, 2], [1, 1, 1]]);
       t.release();
       expect((await Promise.all(sends)).flat()).toEqual([1, 2, 1, 2, 3]);
-    }),
-  );
+    }));
 
-  it(
-    "share a request up to maxRequestSize, and no partition starves",
+  it("share a request up to maxRequestSize, and no partition starves", () =>
     withProducer({ cluster: placeOn(1, 1, 1), maxRequestSize: 1_000, batchSize: 0 }, async (t) => {
       const values = range(4).map(() => "x".repeat(400));
       await Promise.all(range(3).map((partition) => t.send(values, { partition })));
@@ -102,12 +92,10 @@ describe("a producer's batches", () => {
         .map(({ body }) => (body as ProduceRequest).topicData[0]!.partitionData);
       expect(Math.max(...requests.map(({ length }) => length))).toBe(2);
       expect(requests.slice(0, 2).flat().map(({ index }) => index)).toContain(2);
-    }),
-  );
+    }));
 
   for (const [enableIdempotence, limit] of [[true, 5], [false, 1]] as const) {
-    it(
-      `are in flight ${limit} at a time, with enableIdempotence ${enableIdempotence}`,
+    it(`are in flight ${limit} at a time, with enableIdempotence ${enableIdempotence}`, () =>
       withProducer({ enableIdempotence, batchSize: 0 }, async (t) => {
         await t.send("a");
         t.network.held.add("Produce");
@@ -116,33 +104,28 @@ describe("a producer's batches", () => {
         expect(t.listBatches()).toHaveLength(1 + limit);
         t.release();
         expect(await sending).toEqual(range(8, 1));
-      }),
-    );
+      }));
   }
 
   for (const [acks, offsets] of [[0, [-1, -1]], [1, [0, 1]]] as const) {
-    it(
-      `have no producer ID with acks ${acks}`,
+    it(`have no producer ID with acks ${acks}`, () =>
       withProducer({ acks }, async (t) => {
         expect(await t.send("ab")).toEqual(offsets);
         await t.producer.close();
         expect(await t.readLog()).toBe("ab");
         expect(t.listRequests("Produce")[0]!.body).toMatchObject({ acks });
         expect(t.listSequences()).toBe("-1:-1");
-      }),
-    );
+      }));
   }
 
-  it(
-    "reach a new leader with acks 0, although no response reports the change",
+  it("reach a new leader with acks 0, although no response reports the change", () =>
     withProducer({ acks: 0 }, async (t) => {
       await t.send("a");
-      t.cluster.setLeader("orders", 0, t.leader.node.nodeId % 3 + 1);
+      t.moveLeader();
       await Promise.all([t.send("b"), t.sleep(1_000)]);
       await Promise.all([t.send("c"), t.sleep(1_000)]);
       expect(await t.readLog()).toBe("ac");
-    }),
-  );
+    }));
 
   for (const codec of ["gzip", "snappy", "lz4", "zstd"] as const) {
     it(`are compressed with ${codec}, also after a split`, async () => {
@@ -164,19 +147,16 @@ describe("a producer's batches", () => {
     });
   }
 
-  it(
-    "fail if the compressor throws",
+  it("fail if the compressor throws", () =>
     withProducer({
       compressionType: "lz4",
       compressors: { lz4: () => Promise.reject(new Error("broken")) },
     }, async (t) => {
       const error = await catchError(t.producer.send(ORDER));
       expect(error).toMatchObject({ sent: "no", partition: 0, cause: { message: "broken" } });
-    }),
-  );
+    }));
 
-  it(
-    "fail at once with zstd if the broker is too old for it",
+  it("fail at once with zstd if the broker is too old for it", () =>
     withProducer({
       cluster: { versions: { Produce: { min: 3, max: 6 } } },
       compressionType: "zstd",
@@ -186,24 +166,20 @@ describe("a producer's batches", () => {
       expect(summarize(error)).toBe("UNSUPPORTED_VERSION no");
       expect(error.message).toContain("Kafka 2.1");
       expect(t.listBatches()).toEqual([]);
-    }),
-  );
+    }));
 
   for (const release of RELEASES) {
     for (const acks of [0, "all"] as const) {
-      it(
-        `reach Kafka ${release} with acks ${acks}`,
+      it(`reach Kafka ${release} with acks ${acks}`, () =>
         withProducer({ cluster: runRelease(release), acks, compressionType: "lz4" }, async (t) => {
           await t.send("ab", { headers: { a: "b" } });
           await t.producer.close();
           expect(await t.readLog()).toBe("ab");
-        }),
-      );
+        }));
     }
   }
 
-  it(
-    "are awaited by flush although a later record joins them",
+  it("are awaited by flush although a later record joins them", () =>
     withProducer({ cluster: placeOn(1) }, async (t) => {
       await t.send("a");
       t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 2_000 });
@@ -213,11 +189,9 @@ describe("a producer's batches", () => {
         t.send("c"),
       ]);
       expect(flushMs).toBeGreaterThanOrEqual(2_000);
-    }),
-  );
+    }));
 
-  it(
-    "wait while the requests in flight take 64 MiB",
+  it("wait while the requests in flight take 64 MiB", () =>
     withProducer({
       cluster: { ...placeOn(1, 2), defaultConfigs: { "message.max.bytes": `${40 << 20}` } },
       bufferMemory: 100 << 20,
@@ -227,13 +201,11 @@ describe("a producer's batches", () => {
       const sends = range(2).map((partition) => t.producer.send({ ...ORDER, partition, value }));
       t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 2_000 });
       expect(await Promise.all(sends.map(toOutcome))).toEqual([0, 0]);
-    }),
-  );
+    }));
 });
 
 describe("a producer's records", () => {
-  it(
-    "keep their strings of any length, whether or not they wait for metadata",
+  it("keep their strings of any length, whether or not they wait for metadata", () =>
     withProducer({}, async (t) => {
       const texts = [0, 1, 5_000, 10_922, 21_845, 21_846, 70_000]
         .flatMap((length) => ["a", "é", "€", "😀", "\ud800"].map((it) => it.repeat(length)));
@@ -248,11 +220,9 @@ describe("a producer's records", () => {
       const expected = records.map((it) => JSON.stringify(it).replaceAll("\\ud800", "\ufffd"));
       expect(found.map((it) => expected.indexOf(it)))
         .toEqual([...expected, ...expected].map((it) => expected.indexOf(it)));
-    }),
-  );
+    }));
 
-  it(
-    "keep their key, value, headers and timestamp",
+  it("keep their key, value, headers and timestamp", () =>
     withProducer({}, async (t) => {
       const headers = [{ key: "a", value: "1" }, { key: "a", value: null }];
       const sent = await t.producer.send({ ...ORDER, key: "é", headers, timestamp: 5n });
@@ -264,30 +234,20 @@ describe("a producer's records", () => {
       expect(first!.raw.headers.map(({ value }) => value?.[0])).toEqual([49, undefined]);
       expect(second).toMatchObject({ key: "", value: null });
       expect(second!.raw.timestamp).toBeGreaterThanOrEqual(startMs);
-    }),
-  );
+    }));
 
-  it(
-    "report the broker's time if the topic has LogAppendTime",
-    withProducer({}, async (t) => {
-      t.editResults(() => ({ logAppendTimeMs: 99n }));
-      expect(await t.producer.send({ ...ORDER, timestamp: 5 })).toMatchObject({ timestamp: 99 });
-    }),
-  );
-
-  it(
-    "are copied before send returns, with and without metadata",
+  it("are copied before send returns, with and without metadata", () =>
     withProducer({}, async (t) => {
       for (const _ of range(2)) {
         const bytes = Uint8Array.of(97);
+        Object.assign(bytes, { slice: bytes.subarray }); // As in a Buffer
         const sending = t.send("x", { key: bytes, value: bytes, headers: { h: bytes } });
         bytes.fill(0);
         await sending;
       }
       const record = { key: "a", value: "a", headers: { h: "a" } };
       expect(await t.cluster.readRecords("orders")).toMatchObject([record, record]);
-    }),
-  );
+    }));
 
   const detached = new Uint8Array(8);
   structuredClone(detached, { transfer: [detached.buffer] });
@@ -312,8 +272,7 @@ describe("a producer's records", () => {
       ["a huge value", { value: "secret".repeat(200_000) }, /partition 0: .* maxRequestSize/],
     ] as const
   ) {
-    it(
-      `are rejected alone if they have ${problem}`,
+    it(`are rejected alone if they have ${problem}`, () =>
       withProducer({}, async (t) => {
         await t.send("a");
         const record = { topic: "orders", partition: 0, key: "secret", value: "secret", ...fields };
@@ -326,14 +285,12 @@ describe("a producer's records", () => {
         expect(error.message).toMatch(message);
         expect(error.message + JSON.stringify(error)).not.toContain("secret");
         expect([before, after, await t.readLog()]).toEqual([[1], [2], "abc"]);
-      }),
-    );
+      }));
   }
 
   // https://github.com/confluentinc/librdkafka/issues/993
   for (const limit of ["maxRequestSize", "bufferMemory"]) {
-    it(
-      `are written or rejected at once near ${limit}`,
+    it(`are written or rejected at once near ${limit}`, () =>
       withProducer({ [limit]: 1_000 }, async (t) => {
         const outcomes = new Set();
         for (const size of range(100, 901)) {
@@ -342,49 +299,33 @@ describe("a producer's records", () => {
           expect(await t.send("a")).toEqual([expect.any(Number)]);
         }
         expect([...outcomes]).toEqual(["written", "RECORD_TOO_LARGE no"]);
-      }),
-    );
+      }));
   }
 });
 
 describe("a producer's partitioning", () => {
   // https://github.com/tulios/kafkajs/issues/357, https://github.com/nodefluent/node-sinek/issues/40
-  for (
-    const [key, partitions, expected] of [["100:48069", 12, 9], ["thingäöüÄÖÜ", 10, 2], [
-      "",
-      12,
-      9,
-    ]] as const
-  ) {
-    it(
-      `hashes the key "${key}" as Java does, unless the record has a partition`,
+  const hashed = [["100:48069", 12, 9], ["thingäöüÄÖÜ", 10, 2], ["", 12, 9]] as const;
+  for (const [key, partitions, expected] of hashed) {
+    it(`hashes the key "${key}" as Java does, unless the record has a partition`, () =>
       withProducer({ cluster: { topics: [{ name: "orders", partitions }] } }, async (t) => {
         expect(await findPartitions(t, [{ key }, { key, partition: 0 }])).toEqual([expected, 0]);
-      }),
-    );
+      }));
   }
 
-  it(
-    "fills one batch at a time with records without keys, and uses all partitions",
-    withProducer({ cluster: placeOn(1, 2, 3), batchSize: 1_000 }, async (t) => {
-      const chosen = await findPartitions(t, range(300).map(() => ({ value: "x".repeat(93) })));
-      expect(new Set(chosen).size).toBe(3);
-      expect(chosen).toEqual(chosen.map((_, i) => chosen[i - i % 10]));
-    }),
-  );
-
-  it(
-    "spreads records without keys after 16 KiB by default",
-    withProducer({ cluster: placeOn(1, 2, 3) }, async (t) => {
-      const chosen = await findPartitions(t, range(200).map(() => ({ value: "x".repeat(1_017) })));
-      expect(new Set(chosen).size).toBe(3);
-      expect(chosen).toEqual(chosen.map((_, i) => chosen[i - i % 16]));
-    }),
-  );
+  for (
+    const [options, bytes, count] of [[{ batchSize: 1_000 }, 93, 10], [{}, 1_017, 16]] as const
+  ) {
+    it(`fills one batch with ${count} records without keys at a time, in all partitions`, () =>
+      withProducer({ cluster: placeOn(1, 2, 3), ...options }, async (t) => {
+        const chosen = await findPartitions(t, Array(300).fill({ value: "x".repeat(bytes) }));
+        expect(new Set(chosen).size).toBe(3);
+        expect(chosen).toEqual(chosen.map((_, i) => chosen[i - i % count]));
+      }));
+  }
 
   for (const state of ["slow", "stopped"]) {
-    it(
-      `avoids a ${state} broker for records without keys, but not for those with keys`,
+    it(`avoids a ${state} broker for records without keys, but not for those with keys`, () =>
       withProducer({ cluster: placeOn(1, 2, 3), batchSize: 0 }, async (t) => {
         const keyed = range(9).map((i) => ({ key: `${i}` }));
         const before = await findPartitions(t, keyed);
@@ -393,18 +334,15 @@ describe("a producer's partitioning", () => {
         else t.cluster.stop(1);
         const during = findPartitions(t, keyed);
         await t.sleep(2_000);
-        expect(new Set(await findPartitions(t, range(50).map(() => ({}))))).toEqual(
-          new Set([1, 2]),
-        );
+        expect(new Set(await findPartitions(t, range(50).map(() => ({})))))
+          .toEqual(new Set([1, 2]));
         t.network.heal();
         t.cluster.start(1);
         expect(await during).toEqual(before);
-      }),
-    );
+      }));
   }
 
-  it(
-    "follows a partitioner that returns a partition or a list",
+  it("follows a partitioner that returns a partition or a list", () =>
     withProducer({
       cluster: placeOn(1, 2, 3),
       batchSize: 0,
@@ -412,37 +350,26 @@ describe("a producer's partitioning", () => {
     }, async (t) => {
       expect(await findPartitions(t, [{ key: "k" }, { key: "k", partition: 1 }])).toEqual([2, 1]);
       expect(new Set(await findPartitions(t, range(30).map(() => ({}))))).toEqual(new Set([0, 1]));
-    }),
-  );
+    }));
 
   for (const result of [1, -1, 0.5, "0", undefined, null, [], [1], Promise.resolve(0), Error()]) {
     const partitioner = () => {
       if (result instanceof Error) throw result;
       return result as never;
     };
-    it(
-      `rejects a record if the partitioner's result is ${typeof result} ${result}`,
+    it(`rejects a record if the partitioner's result is ${typeof result} ${result}`, () =>
       withProducer({ partitioner }, async (t) => {
         const error = await catchError(t.producer.send(ORDER));
         expect(error.message).toMatch(/^Cannot send to topic "orders": the partitioner/);
         expect(await t.send("a", { partition: 0 })).toEqual([0]);
-      }),
-    );
+      }));
   }
 });
 
 describe("a producer's topics", () => {
-  const NO_TOPICS = { topics: [], defaultConfigs: { "auto.create.topics.enable": "false" } };
+  const NO_TOPICS = { topics: [], ...NO_CREATION };
 
-  it(
-    "are created if the broker allows that",
-    withProducer({
-      cluster: { topics: [], defaultConfigs: { "auto.create.topics.enable": "true" } },
-    }, async (t) => expect(await t.send("ab")).toEqual([0, 1])),
-  );
-
-  it(
-    "can be missing for maxBlockMs, without delaying others or being requested for ever",
+  it("can be missing for maxBlockMs, without delaying others or being requested for ever", () =>
     withProducer({ cluster: { ...NO_TOPICS, ...placeOn(1) }, maxBlockMs: 5_000 }, async (t) => {
       const failing = catchError(t.producer.send({ topic: "odrers", value: "a" }));
       expect(await t.measure(t.send("a"))).toBeLessThan(500);
@@ -452,11 +379,9 @@ describe("a producer's topics", () => {
       const count = t.listRequests("Metadata").length;
       await t.sleep(60_000);
       expect(t.listRequests("Metadata")).toHaveLength(count);
-    }),
-  );
+    }));
 
-  it(
-    "are found while a stream of waiting records expires faster than the broker responds",
+  it("are found while a stream of waiting records expires faster than the broker responds", () =>
     withProducer({ cluster: NO_TOPICS, maxBlockMs: 2_000 }, async (t) => {
       for (const id of [1, 2, 3]) t.network.listener(`broker-${id}:9092`).latencyMs = 50;
       const sends = [];
@@ -469,21 +394,17 @@ describe("a producer's topics", () => {
       expect(new Set(outcomes.filter((it) => typeof it === "string")))
         .toEqual(new Set(["UNKNOWN_TOPIC_OR_PARTITION no"]));
       expect(outcomes[250]).toEqual(expect.any(Number));
-    }),
-  );
+    }));
 
-  it(
-    "fail after maxBlockMs if no broker responds",
+  it("fail after maxBlockMs if no broker responds", () =>
     withProducer({ maxBlockMs: 5_000 }, async (t) => {
       for (const id of [1, 2, 3]) t.cluster.freeze(id);
       const sending = t.send("a");
       expect(await t.measure(sending)).toBe(5_000);
       expect(await sending).toEqual(["CALL_TIMEOUT no"]);
-    }),
-  );
+    }));
 
-  it(
-    "fail at once while they are denied, and work again afterwards",
+  it("fail at once while they are denied, and work again afterwards", () =>
     withProducer({ metadataMaxAgeMs: 1_000 }, async (t) => {
       for (const offset of range(2)) {
         const allow = t.fail("Metadata", "TOPIC_AUTHORIZATION_FAILED", { times: Infinity });
@@ -494,15 +415,13 @@ describe("a producer's topics", () => {
         allow();
         expect(await t.send("b")).toEqual([offset]);
       }
-    }),
-  );
+    }));
 
   for (const release of [undefined, "2.1.1"] as const) {
     const cluster = { ...NO_TOPICS, ...release && runRelease(release) };
     // https://github.com/apache/kafka/pull/11552, https://github.com/confluentinc/librdkafka/issues/4898
     for (const gapMs of [1, 5_000]) {
-      it(
-        `can be recreated after ${gapMs} ms with fewer partitions, on Kafka ${release ?? "4"}`,
+      it(`can be recreated after ${gapMs} ms with fewer partitions, on Kafka ${release ?? "4"}`, () =>
         withProducer({ cluster, batchSize: 0, metadataMaxAgeMs: 4_000 }, async (t) => {
           t.cluster.createTopic({ name: "orders", assignments: [[1, 2], [1, 2]] });
           for (const id of [2, 1, 2, 1]) t.cluster.setLeader("orders", 0, id);
@@ -514,13 +433,11 @@ describe("a producer's topics", () => {
           const first = release && gapMs === 1 ? "UNKNOWN_PRODUCER_ID maybe" : 0;
           expect(await t.send("c", { partition: 0 })).toEqual([first]);
           expect(await t.send("defghij")).toEqual(range(7, first === 0 ? 1 : 0));
-        }),
-      );
+        }));
     }
   }
 
-  it(
-    "fail the records of a partition that is gone after they are recreated, and no others",
+  it("fail the records of a partition that is gone after they are recreated, and no others", () =>
     withProducer({ cluster: placeOn(1, 1) }, async (t) => {
       await t.send("a", { partition: 1 });
       t.cluster.deleteTopic("orders");
@@ -529,11 +446,9 @@ describe("a producer's topics", () => {
       expect(await t.measure(kept!)).toBeLessThan(2_000);
       expect(await t.measure(gone!)).toBeLessThan(13_000);
       expect([await kept, await gone]).toEqual([[0], ["UNKNOWN_TOPIC_OR_PARTITION no"]]);
-    }),
-  );
+    }));
 
-  it(
-    "keep their order if they are recreated while a batch is in flight",
+  it("keep their order if they are recreated while a batch is in flight", () =>
     withProducer({ cluster: placeOn(1), metadataMaxAgeMs: 500, lingerMs: 0 }, async (t) => {
       await t.send("a");
       t.cluster.deleteTopic("orders");
@@ -545,16 +460,14 @@ describe("a producer's topics", () => {
       await t.sleep(100);
       t.release();
       expect(await Promise.all([first, second])).toEqual([[0], [1]]);
-    }),
-  );
+    }));
 
-  it(
-    "keep their order if they are recreated while a batch is being compressed",
+  it("keep their order if they are recreated while a batch is being compressed", () =>
     withProducer({ cluster: placeOn(1) }, async (t) => {
       let delayMs = 1;
-      const snappy = (bytes: Uint8Array) => t.sleep(delayMs).then(() => compressSnappy(bytes));
-      const options = { compressors: { snappy }, lingerMs: 0 };
-      t.producer = await t.connectProducer({ ...options, compressionType: "snappy" });
+      const zstd = (bytes: Uint8Array) => t.sleep(delayMs).then(() => storedZstd(bytes));
+      const options = { compressors: { zstd }, lingerMs: 0 };
+      t.producer = await t.connectProducer({ ...options, compressionType: "zstd" });
       await t.send("a");
       t.cluster.deleteTopic("orders");
       t.cluster.createTopic({ name: "orders", assignments: [[1]] });
@@ -566,11 +479,9 @@ describe("a producer's topics", () => {
       await t.sleep(10);
       t.release();
       expect(await Promise.all([first, second])).toEqual([[0], [1]]);
-    }),
-  );
+    }));
 
-  it(
-    "are not delayed by a deleted one in the same request",
+  it("are not delayed by a deleted one in the same request", () =>
     withProducer({ cluster: { ...NO_TOPICS, brokers: 1 } }, async (t) => {
       const sendBoth = () => ["other", "orders"].map((topic) => t.send("a", { topic }));
       for (const name of ["other", "orders"]) t.cluster.createTopic({ name });
@@ -578,11 +489,9 @@ describe("a producer's topics", () => {
       t.cluster.deleteTopic("other");
       for (const _ of range(2)) expect(await t.measure(sendBoth()[1]!)).toBeLessThan(50);
       expect(await t.readLog()).toBe("aaa");
-    }),
-  );
+    }));
 
-  it(
-    "are reported as missing soon after they have been deleted, unless they are recreated",
+  it("are reported as missing soon after they have been deleted, unless they are recreated", () =>
     withProducer({ cluster: { ...NO_TOPICS, ...placeOn(1) } }, async (t) => {
       await t.send("a");
       t.cluster.deleteTopic("orders");
@@ -599,23 +508,16 @@ describe("a producer's topics", () => {
       t.cluster.deleteTopic("orders");
       t.clock.schedule(5_000, () => t.cluster.createTopic({ name: "orders" }));
       expect(await t.send("d")).toEqual([0]);
-    }),
-  );
+    }));
 
-  it(
-    "are created again after they have been deleted, if the broker allows that",
-    withProducer(
-      { cluster: { defaultConfigs: { "auto.create.topics.enable": "true" } } },
-      async (t) => {
-        await t.send("a");
-        t.cluster.deleteTopic("orders");
-        expect(await t.send("bc")).toEqual([0, 1]);
-      },
-    ),
-  );
+  it("are created, and again after they have been deleted, if the broker allows that", () =>
+    withProducer({ cluster: { topics: [], ...AUTO_CREATION } }, async (t) => {
+      expect(await t.send("ab")).toEqual([0, 1]);
+      t.cluster.deleteTopic("orders");
+      expect(await t.send("cd")).toEqual([0, 1]);
+    }));
 
-  it(
-    "can get more partitions",
+  it("can get more partitions", () =>
     withProducer({ batchSize: 0 }, async (t) => {
       await t.send("a");
       t.cluster.addPartitions({ name: "orders", partitions: 2 }, false);
@@ -623,27 +525,23 @@ describe("a producer's topics", () => {
       t.cluster.addPartitions({ name: "orders", partitions: 3 }, false);
       for (const _ of range(6)) await Promise.all([t.send("a"), t.sleep(60_000)]);
       expect(await findPartitions(t, range(30).map(() => ({})))).toContain(2);
-    }),
-  );
+    }));
 
-  it(
-    "keep their sequence numbers while they are idle",
+  it("keep their sequence numbers while they are idle", () =>
     withProducer({}, async (t) => {
       await t.send("a");
       await t.sleep(3_600_000);
-      t.cluster.setLeader("orders", 0, t.leader.node.nodeId % 3 + 1);
+      t.moveLeader();
       expect(await t.send("b")).toEqual([1]);
       expect(t.listSequences()).toBe("0:0 0:1");
-    }),
-  );
+    }));
 });
 
 describe("a producer's buffer", () => {
   const value = "x".repeat(800);
   const options = { bufferMemory: 10_000, cluster: placeOn(1) };
 
-  it(
-    "lets many callers of ready() send without overflowing, and without lingering when it is full",
+  it("lets many callers of ready() send without overflowing, and without lingering when it is full", () =>
     withProducer({ ...options, lingerMs: 60_000 }, async (t) => {
       const sends: Promise<unknown>[] = [];
       const callers = range(50).map(async () => {
@@ -654,12 +552,10 @@ describe("a producer's buffer", () => {
       });
       expect(await t.measure(Promise.all(callers))).toBeLessThan(1_000);
       expect(await Promise.all(sends)).toEqual(range(200));
-    }),
-  );
+    }));
 
   // https://github.com/apache/kafka/pull/1314
-  it(
-    "has the same room after records have failed in every way",
+  it("has the same room after records have failed in every way", () =>
     withProducer({
       ...options,
       cluster: { topics: [{ name: "orders", configs: { "max.message.bytes": "2000" } }] },
@@ -680,12 +576,10 @@ describe("a producer's buffer", () => {
       for (const id of [1, 2, 3]) t.cluster.start(id);
       expect(await countAccepted()).toBe(10);
       expect(await countAccepted({ value: null })).toBeLessThan(50);
-    }),
-  );
+    }));
 
   // https://github.com/tulios/kafkajs/issues/1278
-  it(
-    "fills with acks 0 when the broker stops reading",
+  it("fills with acks 0 when the broker stops reading", () =>
     withProducer({ ...options, acks: 0 }, async (t) => {
       await t.send("a");
       const unblock = t.listRequests("Produce")[0]!.socket.blockWrites();
@@ -702,11 +596,9 @@ describe("a producer's buffer", () => {
       await producing;
       await t.producer.close();
       expect(t.listBatches().reduce((sum, { count }) => sum + count!, 0)).toBe(101);
-    }),
-  );
+    }));
 
-  it(
-    "is flushed up to the call, whether records fail or more arrive",
+  it("is flushed up to the call, whether records fail or more arrive", () =>
     withProducer({ cluster: placeOn(1, 2) }, async (t) => {
       t.cluster.stop(2);
       const settled: unknown[] = [];
@@ -716,15 +608,13 @@ describe("a producer's buffer", () => {
       expect(await t.measure(flushing)).toBeLessThan(1_000);
       await t.sleep(1);
       expect(settled).toEqual(["INVALID_RECORD no", 0]);
-    }),
-  );
+    }));
 });
 
 describe("closing a producer", () => {
   const { asyncDispose } = Symbol as unknown as { asyncDispose: symbol };
   for (const way of ["close", "two calls", "a signal", "asyncDispose"]) {
-    it(
-      `with ${way} writes the buffered records, and rejects new ones`,
+    it(`with ${way} writes the buffered records, and rejects new ones`, () =>
       withProducer({}, async (t) => {
         const controller = new AbortController();
         const producer = t.producer = await t.connectProducer({
@@ -741,8 +631,7 @@ describe("closing a producer", () => {
         await t.sleep(100);
         expect(t.network.listOpenSockets()).toEqual([]);
         await Promise.all([producer.flush(), producer.close()]);
-      }),
-    );
+      }));
   }
 
   for (
@@ -757,8 +646,7 @@ describe("closing a producer", () => {
     ] as [string, (t: Setup) => unknown, string][]
   ) {
     for (const timeoutMs of [0, 500]) {
-      it(
-        `ends after ${timeoutMs} ms if the brokers freeze during ${during}`,
+      it(`ends after ${timeoutMs} ms if the brokers freeze during ${during}`, () =>
         withProducer({ cluster: placeOn(1), bufferMemory: 100 }, async (t) => {
           await prepare(t);
           for (const id of [1, 2, 3]) t.cluster.freeze(id);
@@ -772,20 +660,17 @@ describe("closing a producer", () => {
           expect(await t.measure(t.producer.close({ timeoutMs }))).toBe(timeoutMs);
           expect(t.network.countLeaks()).toEqual({ timers: 0, dials: 0, sockets: 0 });
           expect(await waits).toEqual([[outcome], "CLOSED no", undefined, undefined]);
-        }),
-      );
+        }));
     }
   }
 
-  it(
-    "ends at its time limit during a backoff",
+  it("ends at its time limit during a backoff", () =>
     withProducer({ retryBackoffMs: 10_000, retryBackoffMaxMs: 10_000 }, async (t) => {
       t.fail("Produce", "NOT_ENOUGH_REPLICAS");
       const sending = t.send("a");
       expect(await t.measure(t.producer.close({ timeoutMs: 500 }))).toBe(500);
       expect(await sending).toEqual(["CLOSED no"]);
-    }),
-  );
+    }));
 });
 
 describe("connectProducer", () => {
@@ -811,17 +696,4 @@ describe("connectProducer", () => {
       expect(error.message).toMatch(message);
     });
   }
-
-  it(
-    "ends when its signal is aborted, or after maxBlockMs with the broker's error",
-    withProducer({}, async (t) => {
-      t.fail("InitProducerId", "COORDINATOR_LOAD_IN_PROGRESS", { times: Infinity });
-      const controller = new AbortController();
-      t.clock.schedule(500, () => controller.abort());
-      const aborted = await catchError(t.connectProducer({ signal: controller.signal }));
-      expect(summarize(aborted)).toBe("ABORTED no");
-      const expired = await catchError(t.connectProducer({ maxBlockMs: 5_000 }));
-      expect(summarize(expired)).toBe("COORDINATOR_LOAD_IN_PROGRESS no");
-    }),
-  );
 });

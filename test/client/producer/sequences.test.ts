@@ -100,8 +100,7 @@ describe("batches that are in flight together", () => {
       ],
     ] as [string, string[], Response[], Outcome[]][]
   ) {
-    it(
-      behavior,
+    it(`${behavior}`, () =>
       withProducer({ cluster: placeOn(1), batchSize: TWO_LETTERS, lingerMs: 0 }, async (t) => {
         await t.send("-");
         script(t, responses);
@@ -109,31 +108,25 @@ describe("batches that are in flight together", () => {
         await t.send("z");
         const written = values.filter((_, i) => !`${outcomes[i]}`.endsWith(" no"));
         expect(await t.readLog()).toBe(`-${written.join("")}z`);
-      }),
-    );
+      }));
   }
 
-  it(
-    "do not resend one that was acknowledged while the oldest failed",
+  it("do not resend one that was acknowledged while the oldest failed", () =>
     withProducer({ cluster: placeOn(1), batchSize: 0 }, async (t) => {
       await t.send("a");
       script(t, ["uncertain", "ok", "TOPIC_AUTHORIZATION_FAILED"]);
       expect(await t.send("bc")).toEqual(["TOPIC_AUTHORIZATION_FAILED maybe", 2]);
       expect(t.listSequences()).toBe("0:0 0:1 0:2 0:1");
-    }),
-  );
+    }));
 
-  it(
-    "do not use up their retries on the failures of an earlier one",
+  it("do not use up their retries on the failures of an earlier one", () =>
     withProducer({ cluster: placeOn(1), batchSize: 0, retries: 1 }, async (t) => {
       await t.send("a");
       script(t, ["NOT_ENOUGH_REPLICAS", "ok", "ok", "NOT_ENOUGH_REPLICAS"]);
       expect(await t.send("bc")).toEqual([1, 2]);
-    }),
-  );
+    }));
 
-  it(
-    "stay whole when their first record expires",
+  it("stay whole when their first record expires", () =>
     withProducer({
       cluster: placeOn(1),
       lingerMs: 4_000,
@@ -150,8 +143,7 @@ describe("batches that are in flight together", () => {
       t.clock.schedule(100, () => t.release());
       await t.producer.flush();
       expect([await rest, await next, t.listSequences()]).toEqual([[2], [3], "0:0 0:1 0:3"]);
-    }),
-  );
+    }));
 });
 
 describe("a partition's sequence numbers", () => {
@@ -159,7 +151,7 @@ describe("a partition's sequence numbers", () => {
     const [situation, prepare] of [
       ["a minute without records", (t) => t.sleep(60_000)],
       ["a change of leader", (t) => {
-        t.cluster.setLeader("orders", 0, t.leader.node.nodeId % 3 + 1);
+        t.moveLeader();
         return t.sleep(1_500);
       }],
       ["a failure in another topic has started an epoch", (t) => {
@@ -169,21 +161,18 @@ describe("a partition's sequence numbers", () => {
       }],
     ] as [string, (t: Setup) => Promise<unknown>][]
   ) {
-    it(
-      `keep the order at a broker that has forgotten the producer, after ${situation}`,
+    it(`keep the order at a broker that has forgotten the producer, after ${situation}`, () =>
       withProducer({ batchSize: 0, metadataMaxAgeMs: 1_000 }, async (t) => {
         await t.send("a");
         await prepare(t);
         t.cluster.expireProducers("orders", 0);
         script(t, ["NOT_ENOUGH_REPLICAS"]);
         expect([await t.send("bc"), await t.readLog()]).toEqual([[1, 2], "abc"]);
-      }),
-    );
+      }));
   }
 
   for (const hasGap of [false, true]) {
-    it(
-      `do not restart for an uncertain batch ${hasGap ? "after a past gap" : "that is the first"}`,
+    it(`do not restart for an uncertain batch ${hasGap ? "after a past gap" : "that is the first"}`, () =>
       withProducer({}, async (t) => {
         if (hasGap) {
           script(t, ["INVALID_RECORD"]);
@@ -192,12 +181,10 @@ describe("a partition's sequence numbers", () => {
         script(t, ["uncertain", OUT_OF_ORDER]);
         expect(await t.send("b")).toEqual([`${OUT_OF_ORDER} maybe`]);
         expect(await t.readLog()).toBe(hasGap ? "ab" : "b");
-      }),
-    );
+      }));
   }
 
-  it(
-    "do not restart for another partition's epoch while any batch is uncertain",
+  it("do not restart for another partition's epoch while any batch is uncertain", () =>
     withProducer({ cluster: placeOn(1, 1), batchSize: 0 }, async (t) => {
       await t.send("a", { partition: 0 });
       t.cluster.expireProducers("orders", 0);
@@ -206,12 +193,10 @@ describe("a partition's sequence numbers", () => {
       await t.sleep(20);
       await t.send("x", { partition: 1 });
       expect([await sending, await t.readLog()]).toEqual([[`${OUT_OF_ORDER} no`, 1], "ac"]);
-    }),
-  );
+    }));
 
   for (const name of ["INVALID_RECORD", OUT_OF_ORDER] as const) {
-    it(
-      `do not return to an earlier epoch when another partition gets a late ${name}`,
+    it(`do not return to an earlier epoch when another partition gets a late ${name}`, () =>
       withProducer({ cluster: placeOn(1, 2) }, async (t) => {
         await t.send("-", { partition: 1 });
         t.network.listener("broker-2:9092").latencyMs = 1_000;
@@ -222,12 +207,10 @@ describe("a partition's sequence numbers", () => {
         await late;
         expect(await t.send("b", { partition: 0 })).toEqual([1]);
         expect(t.listSequences()).toBe("0:0 1:0 2:0 2:1");
-      }),
-    );
+      }));
   }
 
-  it(
-    "do not restart for an uncertain batch after one that has expired without being sent",
+  it("do not restart for an uncertain batch after one that has expired without being sent", () =>
     withProducer({ cluster: placeOn(1), batchSize: 0, deliveryTimeoutMs: 3_000 }, async (t) => {
       t.cluster.injectFault({ kind: "throttle", api: "Produce", throttleTimeMs: 4_000 });
       await t.send("a");
@@ -238,11 +221,9 @@ describe("a partition's sequence numbers", () => {
         [`${OUT_OF_ORDER} maybe`, 2],
         "abc",
       ]);
-    }),
-  );
+    }));
 
-  it(
-    "have no overlap if a record is sent while a batch is being split",
+  it("have no overlap if a record is sent while a batch is being split", () =>
     withProducer({}, async (t) => {
       script(t, ["INVALID_RECORD"]);
       t.network.onRequest = () => {
@@ -253,13 +234,11 @@ describe("a partition's sequence numbers", () => {
       await t.send("ab");
       await t.producer.flush();
       expect([await t.send("d"), t.listSequences()]).toEqual([[3], "0:0 0:0 0:1 0:2 0:3"]);
-    }),
-  );
+    }));
 });
 
 describe("a Produce response", () => {
-  it(
-    'gives sent "no" only for the errors that a broker returns before it appends',
+  it('gives sent "no" only for the errors that a broker returns before it appends', () =>
     withProducer({ cluster: { brokers: 1 }, retries: 0 }, async (t) => {
       const rejections = [];
       let errorCode: number;
@@ -292,11 +271,9 @@ describe("a Produce response", () => {
         "UNSUPPORTED_COMPRESSION_TYPE",
         "UNSUPPORTED_FOR_MESSAGE_FORMAT",
       ]);
-    }),
-  );
+    }));
 
-  it(
-    "is followed by a retry in the same epoch if its error is temporary",
+  it("is followed by a retry in the same epoch if its error is temporary", () =>
     withProducer({}, async (t) => {
       const names = [
         "UNKNOWN_SERVER_ERROR",
@@ -310,12 +287,10 @@ describe("a Produce response", () => {
         expect(await t.send("a"), name).toEqual([offset]);
       }
       expect(await t.readLog()).toBe("aaaaa");
-    }),
-  );
+    }));
 
   for (const [retries, outcome] of [[0, "PROTOCOL_ERROR maybe"], [1, 0]] as const) {
-    it(
-      `leaves the outcome open if it lacks the partition, with ${retries} retries`,
+    it(`leaves the outcome open if it lacks the partition, with ${retries} retries`, () =>
       withProducer({ retries }, async (t) => {
         let count = 0;
         t.leader.on(ProduceServer, (request, context) => ({
@@ -323,11 +298,9 @@ describe("a Produce response", () => {
           ...count++ === 0 && { responses: [] },
         }));
         expect([await t.send("a"), await t.readLog()]).toEqual([[outcome], "a"]);
-      }),
-    );
+      }));
 
-    it(
-      `leaves the outcome open if its body cannot be decoded, with ${retries} retries`,
+    it(`leaves the outcome open if its body cannot be decoded, with ${retries} retries`, () =>
       withProducer({ retries }, async (t) => {
         await t.send("a");
         const { socket } = t.listRequests("Produce")[0]!;
@@ -337,12 +310,10 @@ describe("a Produce response", () => {
           send(bytes.slice().fill(0xff, 9));
         };
         expect([await t.send("b"), await t.readLog()]).toEqual([[outcome || 1], "ab"]);
-      }),
-    );
+      }));
   }
 
-  it(
-    "gives each topic and partition of a request its own result",
+  it("gives each topic and partition of a request its own result", () =>
     withProducer({
       cluster: { brokers: 1, topics: ["a", "b"].map((name) => ({ name, partitions: 2 })) },
     }, async (t) => {
@@ -353,11 +324,9 @@ describe("a Produce response", () => {
       const results = await Promise.all(all.map((it) => t.producer.send({ ...it, value: "" })));
       expect(results).toMatchObject(all.map((it, i) => ({ ...it, offset: BigInt(i + 1) })));
       expect(t.listRequests("Produce")).toHaveLength(5);
-    }),
-  );
+    }));
 
-  it(
-    "has its append time reported after a retry, and if it equals a record's timestamp",
+  it("has its append time reported after a retry, and if it equals a record's timestamp", () =>
     withProducer({}, async (t) => {
       t.editResults(() => ({ logAppendTimeMs: 99n }));
       const send = (timestamp: number) =>
@@ -365,11 +334,9 @@ describe("a Produce response", () => {
       expect(await Promise.all([5, 99].map(send))).toEqual([99, 99]);
       script(t, ["uncertain"]);
       expect(await send(5)).toBe(99);
-    }),
-  );
+    }));
 
-  it(
-    "has the broker's explanation quoted, but not that of another record",
+  it("has the broker's explanation quoted, but not that of another record", () =>
     withProducer({}, async (t) => {
       for (const [count, expected] of [[0, "batch"], [1, "record"], [2, "batch"]] as const) {
         t.editResults(() => ({
@@ -382,15 +349,13 @@ describe("a Produce response", () => {
         const { message } = await catchError(t.producer.send({ topic: "orders", value: "" }));
         expect(message).toMatch(new RegExp(`bad ${expected}.*was not written`));
       }
-    }),
-  );
+    }));
 });
 
 describe("a partition's backoff", () => {
   const options = { retryBackoffMs: 1_000, retryBackoffMaxMs: 60_000 };
 
-  it(
-    "grows with each failure and starts again after a success, whatever the metadata does",
+  it("grows with each failure and starts again after a success, whatever the metadata does", () =>
     withProducer({ ...options, metadataMaxAgeMs: 1_000 }, async (t) => {
       for (const times of [3, 1]) {
         t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times });
@@ -400,46 +365,37 @@ describe("a partition's backoff", () => {
       expect(first).toBeGreaterThan(700);
       expect(third).toBeGreaterThan(3_000);
       expect(afterSuccess).toBeLessThan(1_500);
-    }),
-  );
+    }));
 
-  it(
-    "neither ends with the requests of other partitions, nor delays them",
+  it("neither ends with the requests of other partitions, nor delays them", () =>
     withProducer({ ...options, cluster: placeOn(1, 1) }, async (t) => {
       script(t, ["NOT_ENOUGH_REPLICAS"]);
       const retried = t.measure(t.send("a", { partition: 0 }));
       await t.sleep(100);
       expect(await t.measure(t.send("b", { partition: 1 }))).toBeLessThan(100);
       expect(await retried).toBeGreaterThan(700);
-    }),
-  );
+    }));
 
-  it(
-    "ends when the partition has a new leader",
+  it("ends when the partition has a new leader", () =>
     withProducer({ ...options, metadataMaxAgeMs: 1_000 }, async (t) => {
       t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: 4 });
       const sending = t.send("a");
       while (t.listBatches().length < 4) await t.sleep(500);
-      t.cluster.setLeader("orders", 0, t.leader.node.nodeId % 3 + 1);
+      t.moveLeader();
       expect(await t.measure(sending)).toBeLessThan(3_000);
-    }),
-  );
+    }));
 
-  it(
-    "is short after CONCURRENT_TRANSACTIONS",
+  it("is short after CONCURRENT_TRANSACTIONS", () =>
     withProducer(options, async (t) => {
       script(t, ["CONCURRENT_TRANSACTIONS"]);
       await t.send("a");
       expect(listGapsMs(t)[0]).toBeLessThan(100);
-    }),
-  );
+    }));
 
-  it(
-    "does not make later batches smaller",
+  it("does not make later batches smaller", () =>
     withProducer({}, async (t) => {
       script(t, ["NOT_ENOUGH_REPLICAS"]);
       for (const _ of range(2)) await t.send("abcd");
       expect(t.listBatches().map(({ count }) => count)).toEqual([4, 4, 4]);
-    }),
-  );
+    }));
 });

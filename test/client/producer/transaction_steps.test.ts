@@ -72,7 +72,7 @@ function listCommitted(t: Setup, groupId = "g"): string[] {
 function withCoordinator(
   { cluster, ...options }: Options,
   scenario: (t: Setup) => Promise<void>,
-): () => Promise<void> {
+): Promise<void> {
   return withProducer({ cluster: { topics: TOPICS, ...cluster } }, async (t) => {
     t.cluster.setCoordinator("t", 3);
     await t.producer.close();
@@ -86,8 +86,7 @@ for (const transactionVersion of [1, 2] as const) {
     withCoordinator({ cluster: { transactionVersion }, ...options }, scenario);
 
   describe(`the input of a transaction of version ${transactionVersion}`, () => {
-    it(
-      "is committed for each group, topic and partition",
+    it("is committed for each group, topic and partition", () =>
       withTransactions({}, async (t) => {
         t.cluster.setCoordinator("g", 1);
         t.cluster.setCoordinator("h", 2);
@@ -99,11 +98,9 @@ for (const transactionVersion of [1, 2] as const) {
         expect(await transact(t, "a", { input })).toBe("committed");
         expect([listCommitted(t), listCommitted(t, "h")])
           .toEqual([["input-0@1", "input-1@2", "more-0@3"], ["more-0@3"]]);
-      }),
-    );
+      }));
 
-    it(
-      "is committed with its leader epoch, and as the member that has read it",
+    it("is committed with its leader epoch, and as the member that has read it", () =>
       withTransactions({}, async (t) => {
         for (const id of [2, 1]) t.cluster.setLeader("input", 0, id);
         const { read } = await openInput(t, 1, { groupInstanceId: "static" });
@@ -116,22 +113,18 @@ for (const transactionVersion of [1, 2] as const) {
           topics: [{ partitions: [{ committedOffset: 1n, committedLeaderEpoch: 2 }] }],
         });
         expect(t.listRequests("AddOffsetsToTxn")).toHaveLength(transactionVersion === 1 ? 1 : 0);
-      }),
-    );
+      }));
 
-    it(
-      "is not committed by the next transaction if its own has failed without a record",
+    it("is not committed by the next transaction if its own has failed without a record", () =>
       withTransactions({}, async (t) => {
         const { read } = await openInput(t);
         t.fail("TxnOffsetCommit", "INVALID_COMMIT_OFFSET_SIZE", { applied: true });
         expect(await transact(t, () => {}, { input: await read() })).toMatch(/^INVALID_COMMIT/);
         expect([await transact(t, "a"), listCommitted(t)]).toEqual(["committed", []]);
-      }),
-    );
+      }));
 
     for (const moment of ["start", "callback", "TxnOffsetCommit"]) {
-      it(
-        `aborts it if its last batch becomes stale at the ${moment}`,
+      it(`aborts it if its last batch becomes stale at the ${moment}`, () =>
         withTransactions({}, async (t) => {
           const { consumer, read } = await openInput(t, 2);
           const input = [await read(), await read()];
@@ -144,22 +137,16 @@ for (const transactionVersion of [1, 2] as const) {
             if (moment === "callback") seek();
             return write(it, "x");
           }, { input });
-          expect([outcome, await t.readLog(), listCommitted(t)]).toEqual([
-            "NOT_ASSIGNED no",
-            "",
-            [],
-          ]);
+          expect([outcome, await t.readLog(), listCommitted(t)])
+            .toEqual(["NOT_ASSIGNED no", "", []]);
           expect([hasRun, t.listRequests("TxnOffsetCommit").length])
             .toEqual([moment !== "start", moment === "TxnOffsetCommit" ? 1 : 0]);
-        }),
-      );
+        }));
     }
 
     for (const applied of [true, false]) {
-      it(
-        `is ${applied ? "not " : ""}delivered again if an unknown outcome turns out to be ${
-          applied ? "a commit" : "an abort"
-        }`,
+      const ending = applied ? "a commit" : "an abort";
+      it(`is delivered again only after an abort, if an unknown outcome is ${ending}`, () =>
         withTransactions({ maxBlockMs: 1_000 }, async (t) => {
           const { read } = await openInput(t);
           const heal = t.fail("EndTxn", "REQUEST_TIMED_OUT", { applied, times: Infinity });
@@ -168,12 +155,10 @@ for (const transactionVersion of [1, 2] as const) {
           heal();
           t.cluster.appendRecords("input", [{ partition: 0 }]);
           expect((await read()).records[0]!.offset).toBe(applied ? 1n : 0n);
-        }),
-      );
+        }));
     }
 
-    it(
-      "is delivered again without a request for its offset if the commit is rejected",
+    it("is delivered again without a request for its offset if the commit is rejected", () =>
       withTransactions({}, async (t) => {
         const { read } = await openInput(t);
         const input = await read();
@@ -181,8 +166,7 @@ for (const transactionVersion of [1, 2] as const) {
         t.fail("OffsetFetch", "GROUP_AUTHORIZATION_FAILED", { times: Infinity });
         expect(await transact(t, "x", { input })).toBe("TRANSACTION_ABORTABLE no");
         expect((await read()).records[0]!.offset).toBe(0n);
-      }),
-    );
+      }));
   });
 
   describe(`the end of a transaction of version ${transactionVersion}`, () => {
@@ -193,25 +177,18 @@ for (const transactionVersion of [1, 2] as const) {
         ["COORDINATOR_NOT_AVAILABLE", "maybe"],
       ] as const
     ) {
-      it(
-        `has sent "${sent}" if the commit is rejected after ${name}`,
+      it(`has sent "${sent}" if the commit is rejected after ${name}`, () =>
         withTransactions({}, async (t) => {
           t.fail("EndTxn", name, { applied: sent === "maybe" });
           t.fail("EndTxn", "INVALID_TXN_STATE");
           expect([await transact(t, "a"), await t.readLog()])
             .toEqual([`INVALID_TXN_STATE ${sent}`, sent === "no" ? "" : "a"]);
-        }),
-      );
+        }));
     }
 
-    for (
-      const [name, sent] of [["CONCURRENT_TRANSACTIONS", "no"], [
-        "REQUEST_TIMED_OUT",
-        "maybe",
-      ]] as const
-    ) {
-      it(
-        `has sent "${sent}" if the commit cannot be repeated after ${name}`,
+    for (const name of ["CONCURRENT_TRANSACTIONS", "REQUEST_TIMED_OUT"] as const) {
+      const sent = name === "REQUEST_TIMED_OUT" ? "maybe" : "no";
+      it(`has sent "${sent}" if the commit cannot be repeated after ${name}`, () =>
         withTransactions({}, async (t) => {
           t.fail("EndTxn", name, { applied: sent === "maybe" });
           t.cluster.broker(3).on(ApiVersionsServer, (request, context) => {
@@ -222,21 +199,17 @@ for (const transactionVersion of [1, 2] as const) {
           t.network.onRequest = ({ apiName, socket }) => apiName === "EndTxn" && socket.close();
           expect([await transact(t, "a"), await t.readLog()])
             .toEqual([`UNSUPPORTED_VERSION ${sent}`, sent === "no" ? "" : "a"]);
-        }),
-      );
+        }));
     }
 
-    it(
-      "fences the producer after INVALID_PRODUCER_EPOCH, which then requests no new epoch",
+    it("fences the producer after INVALID_PRODUCER_EPOCH, which then requests no new epoch", () =>
       withTransactions({}, async (t) => {
         t.fail("EndTxn", "INVALID_PRODUCER_EPOCH", { times: 2 });
         for (const _ of range(2)) expect(await transact(t, "x")).toBe("PRODUCER_FENCED no");
         expect(t.listRequests("InitProducerId")).toHaveLength(1);
-      }),
-    );
+      }));
 
-    it(
-      "reports the error of its own step if the abort is denied",
+    it("reports the error of its own step if the abort is denied", () =>
       withTransactions({}, async (t) => {
         for (
           const [api, name] of [["Produce", "INVALID_RECORD"], ["EndTxn", "INVALID_TXN_STATE"]]
@@ -247,11 +220,9 @@ for (const transactionVersion of [1, 2] as const) {
           for (const value of "ab") expect(await transact(t, value)).toBe("committed");
         }
         expect(await t.readLog()).toBe("abab");
-      }),
-    );
+      }));
 
-    it(
-      "requests a new epoch only if version 1 can have late requests, and names the old one",
+    it("requests a new epoch only if version 1 can have late requests, and names the old one", () =>
       withTransactions({}, async (t) => {
         const count = async (work: Parameters<typeof transact>[1]) => {
           const before = t.listRequests("InitProducerId").length;
@@ -269,11 +240,9 @@ for (const transactionVersion of [1, 2] as const) {
         ) {
           expect(body).toMatchObject({ producerId, producerEpoch, transactionTimeoutMs: 60_000 });
         }
-      }),
-    );
+      }));
 
-    it(
-      "remembers a request that may arrive late, although its retry was never sent",
+    it("remembers a request that may arrive late, although its retry was never sent", () =>
       withTransactions({ requestTimeoutMs: 1_000 }, async (t) => {
         const { read } = await openInput(t, 1, { requestTimeoutMs: 1_000 });
         const { nodeId } = t.cluster.findCoordinator("g")!;
@@ -288,11 +257,9 @@ for (const transactionVersion of [1, 2] as const) {
         expect(await transact(t, "a", { input: await read() })).toBe("committed");
         await t.sleep(2_000);
         expect(t.listRequests("InitProducerId")).toHaveLength(transactionVersion === 1 ? 2 : 1);
-      }),
-    );
+      }));
 
-    it(
-      "rejects a record that is sent during the commit, and passes it to no later transaction",
+    it("rejects a record that is sent during the commit, and passes it to no later transaction", () =>
       withTransactions({}, async (t) => {
         let late: Promise<Outcome> | undefined;
         const outcome = await transact(t, (it) => {
@@ -301,11 +268,9 @@ for (const transactionVersion of [1, 2] as const) {
         });
         expect([outcome, await late, await transact(t, "b"), await t.readLog()])
           .toEqual(["committed", "TRANSACTION_ABORTED no", "committed", "ab"]);
-      }),
-    );
+      }));
 
-    it(
-      "comes promptly after a failed send, although the callback waits for another",
+    it("comes promptly after a failed send, although the callback waits for another", () =>
       withTransactions({}, async (t) => {
         t.cluster.stop(2);
         t.fail("Produce", "INVALID_RECORD");
@@ -321,22 +286,18 @@ for (const transactionVersion of [1, 2] as const) {
           reason: "TRANSACTION_ABORTED",
           cause: { errorCode: ErrorCode.INVALID_RECORD },
         });
-      }),
-    );
+      }));
 
-    it(
-      "sends no offsets after a failed send",
+    it("sends no offsets after a failed send", () =>
       withTransactions({}, async (t) => {
         const input = await (await openInput(t)).read();
         t.fail("Produce", "INVALID_RECORD");
         expect(await transact(t, "x", { input })).toBe("INVALID_RECORD no");
         expect(t.listRequests("TxnOffsetCommit")).toEqual([]);
-      }),
-    );
+      }));
 
     for (const cause of ["its callback", "a send"]) {
-      it(
-        `waits for the request in flight if ${cause} fails, and sends no queued record`,
+      it(`waits for the request in flight if ${cause} fails, and sends no queued record`, () =>
         withTransactions({ batchSize: 0 }, async (t) => {
           let sends: Promise<Outcome>[] = [];
           const outcome = transact(t, async (it) => {
@@ -353,22 +314,18 @@ for (const transactionVersion of [1, 2] as const) {
           await outcome;
           expect(await Promise.all(sends)).toEqual([0, "TRANSACTION_ABORTED no"]);
           expect([await transact(t, "a"), await t.readLog()]).toEqual(["committed", "a"]);
-        }),
-      );
+        }));
     }
 
-    it(
-      "leaves most of a short transactionTimeoutMs to the callback",
+    it("leaves most of a short transactionTimeoutMs to the callback", () =>
       withTransactions({ transactionTimeoutMs: 500 }, async (t) => {
         expect(await transact(t, (it) => Promise.all([write(it, "a"), t.sleep(400)])))
           .toBe("committed");
-      }),
-    );
+      }));
   });
 
   describe(`closing a producer during a transaction of version ${transactionVersion}`, () => {
-    it(
-      "lets that one send and commit, and rejects a new one, whose input is delivered again",
+    it("lets that one send and commit, and rejects a new one, whose input is delivered again", () =>
       withTransactions({}, async (t) => {
         const { read } = await openInput(t);
         const input = await read();
@@ -383,27 +340,22 @@ for (const transactionVersion of [1, 2] as const) {
         expect([await running, await t.readLog()]).toEqual(["committed", "a"]);
         expect(await t.producer.ready().catch(summarize)).toBe("CLOSED no");
         expect((await read()).records[0]!.offset).toBe(0n);
-      }),
-    );
+      }));
 
-    it(
-      "leaves it half of a short time limit",
+    it("leaves it half of a short time limit", () =>
       withTransactions({}, async (t) => {
         const running = transact(t, (it) => Promise.all([write(it, "a"), t.sleep(300)]));
         await t.producer.close({ timeoutMs: 800 });
         expect(await running).toBe("committed");
-      }),
-    );
+      }));
 
-    it(
-      "waits for a commit whose caller has stopped waiting",
+    it("waits for a commit whose caller has stopped waiting", () =>
       withTransactions({ maxBlockMs: 1_000 }, async (t) => {
         t.clock.schedule(3_000, t.fail("EndTxn", "REQUEST_TIMED_OUT", { times: Infinity }));
         expect(await transact(t, "a")).toBe("OUTCOME_UNKNOWN maybe");
         await t.producer.close();
         expect(await t.readLog()).toBe("a");
-      }),
-    );
+      }));
   });
 }
 
@@ -413,8 +365,7 @@ describe("the partitions of a transaction of version 1", () => {
     t.listRequests("AddPartitionsToTxn")
       .map(({ body }) => Object(body).v3AndBelowTopics[0].partitions);
 
-  it(
-    "are each added once, also if one gets its first record during the request for another",
+  it("are each added once, also if one gets its first record during the request for another", () =>
     withCoordinator({ cluster }, async (t) => {
       const outcome = await transact(t, async (it) => {
         t.network.held.add("AddPartitionsToTxn");
@@ -427,11 +378,9 @@ describe("the partitions of a transaction of version 1", () => {
       expect([outcome, await t.readLog()]).toEqual(["committed", "ab"]);
       await transact(t, (it) => [write(it, "c", 0), write(it, "d", 1)]);
       expect(listAdded(t)).toEqual([[0], [1], [0, 1]]);
-    }),
-  );
+    }));
 
-  it(
-    "are not added after its abort",
+  it("are not added after its abort", () =>
     withCoordinator({ cluster }, async (t) => {
       t.fail("AddPartitionsToTxn", "COORDINATOR_LOAD_IN_PROGRESS", { times: 3 });
       await transact(t, async (it) => {
@@ -442,11 +391,9 @@ describe("the partitions of a transaction of version 1", () => {
       const count = listAdded(t).length;
       await t.sleep(5_000);
       expect([count < 4, listAdded(t).length]).toEqual([true, count]);
-    }),
-  );
+    }));
 
-  it(
-    "are added before it is aborted, if that request is on its way",
+  it("are added before it is aborted, if that request is on its way", () =>
     withCoordinator({ cluster }, async (t) => {
       t.network.held.add("AddPartitionsToTxn");
       const outcome = transact(t, (it) => t.sleep(500).then(() => write(it, "x")).then(String));
@@ -456,11 +403,9 @@ describe("the partitions of a transaction of version 1", () => {
       t.release();
       await failing;
       expect([await outcome, t.listRequests("EndTxn").length]).toEqual(["CLOSED no", 1]);
-    }),
-  );
+    }));
 
-  it(
-    "report the one that is denied, and not one that the coordinator has skipped",
+  it("report the one that is denied, and not one that the coordinator has skipped", () =>
     withCoordinator({ cluster }, async (t) => {
       const codes = [ErrorCode.OPERATION_NOT_ATTEMPTED, ErrorCode.TOPIC_AUTHORIZATION_FAILED];
       t.cluster.broker(3).on(AddPartitionsToTxnServer, () => ({
@@ -475,15 +420,13 @@ describe("the partitions of a transaction of version 1", () => {
       const both = (it: Transaction) => [write(it, "x", 0), write(it, "y", 1)];
       expect(await catchError(t.producer.transaction(both)))
         .toMatchObject({ errorCode: codes[1], topic: "orders", partition: 1, sent: "no" });
-    }),
-  );
+    }));
 });
 
 describe("an abort in version 1", () => {
   const cluster = { transactionVersion: 1 } as const;
 
-  it(
-    "waits for a new epoch for as long as that takes",
+  it("waits for a new epoch for as long as that takes", () =>
     withCoordinator({ cluster, maxBlockMs: 1_000 }, async (t) => {
       const heal = t.fail("InitProducerId", "COORDINATOR_LOAD_IN_PROGRESS", { times: Infinity });
       await transact(t, writeAndThrow);
@@ -492,14 +435,12 @@ describe("an abort in version 1", () => {
       heal();
       await t.sleep(2_000);
       expect([await transact(t, "a"), await t.readLog()]).toEqual(["committed", "a"]);
-    }),
-  );
+    }));
 });
 
 describe("the versions of a transactional producer's brokers", () => {
   for (const [api, max] of [["Produce", 11], ["EndTxn", 4], ["TxnOffsetCommit", 4]] as const) {
-    it(
-      `make it use version 1 of the protocol if ${api} ends at v${max}`,
+    it(`make it use version 1 of the protocol if ${api} ends at v${max}`, () =>
       withCoordinator({
         cluster: { transactionVersion: 2, versions: { [api]: { max } } },
       }, async (t) => {
@@ -509,13 +450,11 @@ describe("the versions of a transactional producer's brokers", () => {
           ["Produce", "EndTxn", "TxnOffsetCommit"].map((it) => t.listRequests(it)[0]!.apiVersion),
         )
           .toEqual([11, 4, 4]);
-      }),
-    );
+      }));
   }
 
   for (const [max, outcome] of [[2, "UNSUPPORTED_VERSION no"], [3, "committed"]] as const) {
-    it(
-      `decide whether it survives a failed write, with InitProducerId v${max}`,
+    it(`decide whether it survives a failed write, with InitProducerId v${max}`, () =>
       withCoordinator({
         cluster: { transactionVersion: 1, versions: { InitProducerId: { max } } },
       }, async (t) => {
@@ -524,17 +463,14 @@ describe("the versions of a transactional producer's brokers", () => {
         t.fail("Produce", "INVALID_RECORD");
         expect(await transact(t, "x")).toBe(max === 2 ? outcome : "INVALID_RECORD no");
         expect(await transact(t, "a")).toBe(outcome);
-      }),
-    );
+      }));
 
-    it(
-      `decide whether it commits input, with TxnOffsetCommit v${max}`,
+    it(`decide whether it commits input, with TxnOffsetCommit v${max}`, () =>
       withCoordinator({
         cluster: { transactionVersion: 1, versions: { TxnOffsetCommit: { max } } },
       }, async (t) => {
         const input = await (await openInput(t)).read();
         expect(await transact(t, "a", { input })).toBe(outcome);
-      }),
-    );
+      }));
   }
 });

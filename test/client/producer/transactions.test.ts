@@ -12,12 +12,12 @@ import { RELEASES } from "../../fixtures/old_brokers.ts";
 import {
   catchError,
   MISTAKE,
+  NO_CREATION,
   type Options,
   range,
   runRelease,
   type Setup,
   summarize,
-  toOutcome,
   withProducer,
 } from "./kit.ts";
 
@@ -67,8 +67,7 @@ for (const transactionVersion of [1, 2] as const) {
     });
 
   describe(`a transaction of version ${transactionVersion}`, () => {
-    it(
-      "commits its records in all partitions at once, and returns the callback's result",
+    it("commits its records in all partitions at once, and returns the callback's result", () =>
       withTransactions({ lingerMs: 1_000 }, async (t) => {
         const result = await t.producer.transaction(async (transaction) => {
           await transaction.send({ topic: "orders", partition: 0, value: "a" });
@@ -78,19 +77,16 @@ for (const transactionVersion of [1, 2] as const) {
         expect([result, await t.readLog()]).toEqual(["", "abc"]);
         expect(t.listRequests("AddPartitionsToTxn").length > 0).toBe(transactionVersion === 1);
         expect(await t.measure(transact(t.producer, "d"))).toBeLessThan(100);
-      }),
-    );
+      }));
 
-    it(
-      "runs after the concurrent ones before it, whether they commit or abort",
+    it("runs after the concurrent ones before it, whether they commit or abort", () =>
       withTransactions({}, async (t) => {
         const works = ["ab", writeAndThrow, "cd", writeAndThrow, "ef"];
         const outcomes = Promise.all(works.map((work) => transact(t.producer, work)));
         await t.producer.close();
         expect((await outcomes).map((it) => it[0]).join("")).toBe("cEcEc");
         expect(await t.readLog()).toBe("abcdef");
-      }),
-    );
+      }));
 
     for (
       const [api, name, outcome] of [
@@ -112,8 +108,7 @@ for (const transactionVersion of [1, 2] as const) {
       ] as const
     ) {
       if (api.startsWith("Add") && transactionVersion === 2) continue;
-      it(
-        `keeps its input and output together when ${api} returns ${name}`,
+      it(`keeps its input and output together when ${api} returns ${name}`, () =>
         withTransactions({}, async (t) => {
           const read = await readInput(t);
           await transact(t.producer, "a");
@@ -124,21 +119,17 @@ for (const transactionVersion of [1, 2] as const) {
             expect(await transact(t.producer, "b", { input: await read() })).toBe("committed");
           }
           expect([await t.readLog(), listCommitted(t)]).toEqual(["ab", ["0@1"]]);
-        }),
-      );
+        }));
     }
 
-    it(
-      "finds its coordinator again if that has moved since the previous transaction",
+    it("finds its coordinator again if that has moved since the previous transaction", () =>
       withTransactions({}, async (t) => {
         await transact(t.producer, "a");
         t.cluster.setCoordinator("t", 2);
         expect([await transact(t.producer, "b"), await t.readLog()]).toEqual(["committed", "ab"]);
-      }),
-    );
+      }));
 
-    it(
-      "delivers its input again after the callback has thrown",
+    it("delivers its input again after the callback has thrown", () =>
       withTransactions({}, async (t) => {
         const read = await readInput(t);
         const input = await read();
@@ -146,14 +137,11 @@ for (const transactionVersion of [1, 2] as const) {
         expect(await transact(t.producer, "z", { input })).toBe("NOT_ASSIGNED no");
         expect(await transact(t.producer, "a", { input: await read() })).toBe("committed");
         expect([await t.readLog(), listCommitted(t)]).toEqual(["a", ["0@1"]]);
-      }),
-    );
+      }));
 
     for (const isSameProducer of [true, false]) {
-      it(
-        `does not commit past the input of ${
-          isSameProducer ? "a queued one" : "another producer's"
-        }, which can still abort`,
+      const whose = isSameProducer ? "a queued one" : "another producer's";
+      it(`does not commit past the input of ${whose}, which can still abort`, () =>
         withTransactions({}, async (t) => {
           const other = isSameProducer
             ? t.producer
@@ -167,16 +155,15 @@ for (const transactionVersion of [1, 2] as const) {
             transact(t.producer, "b", { input: second }),
             transact(other, failLater, { input: first }),
           ]);
-          expect([outcomes, listCommitted(t)]).toEqual([["NOT_ASSIGNED no", "Error: mistake"], []]);
+          expect([outcomes, listCommitted(t)])
+            .toEqual([["NOT_ASSIGNED no", "Error: mistake"], []]);
           const input = await read();
           expect(input.records.map(({ offset }) => offset)).toEqual([0n, 1n]);
           expect(await transact(t.producer, "ab", { input })).toBe("committed");
-        }),
-      );
+        }));
     }
 
-    it(
-      "commits consecutive batches of a partition together, or queued in their order",
+    it("commits consecutive batches of a partition together, or queued in their order", () =>
       withTransactions({}, async (t) => {
         const read = await readInput(t);
         const batches = [await read()];
@@ -188,12 +175,10 @@ for (const transactionVersion of [1, 2] as const) {
           .map((input) => transact(t.producer, "a", { input }));
         expect(await Promise.all(outcomes)).toEqual(["committed", "committed"]);
         expect(listCommitted(t)).toEqual(["0@3"]);
-      }),
-    );
+      }));
 
     // Vitest and Deno fail a run that has an unhandled rejection.
-    it(
-      "aborts after an ignored or caught failure, and its ignored sends are no unhandled rejections",
+    it("aborts after an ignored or caught failure, and its ignored sends are no unhandled rejections", () =>
       withTransactions({}, async (t) => {
         const invalid = { topic: "orders", value: 1 as never };
         expect(await transact(t.producer, (it) => [write(it, "x"), it.send(invalid)]))
@@ -205,23 +190,10 @@ for (const transactionVersion of [1, 2] as const) {
         expect(await transact(t.producer, race)).toBe("Error: mistake");
         await t.sleep(200);
         expect([await transact(t.producer, "a"), await t.readLog()]).toEqual(["committed", "a"]);
-      }),
-    );
-
-    it(
-      "rejects a record that is sent after it has committed",
-      withTransactions({}, async (t) => {
-        const ended = await t.producer.transaction((transaction) => transaction);
-        await t.producer.transaction(async () => {
-          const outcome = await toOutcome(ended.send({ topic: "orders", value: "x" }));
-          expect(outcome).toBe("TRANSACTION_ABORTED no");
-        });
-      }),
-    );
+      }));
 
     for (const api of ["Produce", "TxnOffsetCommit"]) {
-      it(
-        `aborts if a record is sent after its callback, while it waits for ${api}`,
+      it(`aborts if a record is sent after its callback, while it waits for ${api}`, () =>
         withTransactions({}, async (t) => {
           const input = await (await readInput(t))();
           const outcome = await transact(t.producer, (transaction) => {
@@ -232,22 +204,18 @@ for (const transactionVersion of [1, 2] as const) {
           }, { input });
           expect([outcome, await t.readLog(), listCommitted(t)])
             .toEqual(["TRANSACTION_ABORTED no", "", []]);
-        }),
-      );
+        }));
     }
 
-    it(
-      "aborts at transactionTimeoutMs if the callback hangs",
+    it("aborts at transactionTimeoutMs if the callback hangs", () =>
       withTransactions({ transactionTimeoutMs: 5_000 }, async (t) => {
         const hang = (it: Transaction) => new Promise(() => write(it, "x"));
         const error = await catchError(t.producer.transaction(hang));
         expect(error.message).toContain("transactionTimeoutMs (5000 ms)");
         expect([await transact(t.producer, "a"), await t.readLog()]).toEqual(["committed", "a"]);
-      }),
-    );
+      }));
 
-    it(
-      "does not commit after the coordinator has aborted it during a pause of the process",
+    it("does not commit after the coordinator has aborted it during a pause of the process", () =>
       withTransactions({ transactionTimeoutMs: 5_000 }, async (t) => {
         const outcome = await transact(t.producer, async (transaction) => {
           await transaction.send({ topic: "orders", partition: 0, value: "x" });
@@ -258,11 +226,9 @@ for (const transactionVersion of [1, 2] as const) {
         // Before version 2, a producer cannot distinguish this from being replaced.
         expect([await transact(t.producer, "a"), await t.readLog()])
           .toEqual(transactionVersion === 2 ? ["committed", "a"] : ["PRODUCER_FENCED no", ""]);
-      }),
-    );
+      }));
 
-    it(
-      "has an unknown outcome while the commit is not confirmed, and the next waits for it",
+    it("has an unknown outcome while the commit is not confirmed, and the next waits for it", () =>
       withTransactions({ maxBlockMs: 5_000 }, async (t) => {
         const read = await readInput(t);
         const heal = t.fail("EndTxn", "REQUEST_TIMED_OUT", { applied: true, times: Infinity });
@@ -275,25 +241,21 @@ for (const transactionVersion of [1, 2] as const) {
         expect(input.records.map(({ offset }) => offset)).toEqual([1n]);
         expect(await transact(t.producer, "b", { input })).toBe("committed");
         expect([await t.readLog(), listCommitted(t)]).toEqual(["ab", ["0@2"]]);
-      }),
-    );
+      }));
 
-    it(
-      "has an unknown outcome if the producer is fenced between two attempts to commit",
+    it("has an unknown outcome if the producer is fenced between two attempts to commit", () =>
       withTransactions({}, async (t) => {
         t.cluster.injectFault({ kind: "silence", api: "EndTxn" });
         const outcome = transact(t.producer, "a");
         await t.sleep(1_000);
         await t.connectProducer({ transactionalId: "t" });
         expect([await outcome, await t.readLog()]).toEqual(["PRODUCER_FENCED maybe", "a"]);
-      }),
-    );
+      }));
 
     for (
       const [api, sent] of [["Produce", "no"], ["EndTxn", "maybe"], ["nothing", "no"]] as const
     ) {
-      it(
-        `ends within the time limit of close() while it waits for ${api}`,
+      it(`ends within the time limit of close() while it waits for ${api}`, () =>
         withTransactions({}, async (t) => {
           t.network.held.add(api);
           const outcome = transact(t.producer, async (transaction) => {
@@ -308,22 +270,18 @@ for (const transactionVersion of [1, 2] as const) {
           // An open transaction would hide this record.
           t.cluster.appendRecords("orders", [{ partition: 0, value: "b" }]);
           expect(await t.readLog()).toBe(api === "EndTxn" ? "ab" : "b");
-        }),
-      );
+        }));
     }
 
-    it(
-      "does not fail those that wait for it when it times out",
+    it("does not fail those that wait for it when it times out", () =>
       withTransactions({ transactionTimeoutMs: 5_000 }, async (t) => {
         const slow = transact(t.producer, () => new Promise(() => {}));
         await t.sleep(10);
         expect(await Promise.all([slow, transact(t.producer, "a"), transact(t.producer, "b")]))
           .toEqual(["TRANSACTION_ABORTED no", "committed", "committed"]);
-      }),
-    );
+      }));
 
-    it(
-      "aborts at transactionTimeoutMs although a frozen leader has its records",
+    it("aborts at transactionTimeoutMs although a frozen leader has its records", () =>
       withTransactions({ transactionTimeoutMs: 10_000, requestTimeoutMs: 9_000 }, async (t) => {
         await transact(t.producer, "a");
         const outcome = transact(t.producer, async (transaction) => {
@@ -336,35 +294,29 @@ for (const transactionVersion of [1, 2] as const) {
         expect(await outcome).toBe("TRANSACTION_ABORTED no");
         t.cluster.start(1);
         expect([await transact(t.producer, "b"), await t.readLog()]).toEqual(["committed", "ab"]);
-      }),
-    );
+      }));
 
     for (const api of transactionVersion === 1 ? ["EndTxn", "InitProducerId"] : ["EndTxn"]) {
-      it(
-        `reports that ${api} is denied, and the next one works when the ACL is back`,
+      it(`reports that ${api} is denied, and the next one works when the ACL is back`, () =>
         withTransactions({}, async (t) => {
           const allow = t.fail(api, "TRANSACTIONAL_ID_AUTHORIZATION_FAILED", { times: Infinity });
           expect(await transact(t.producer, writeAndThrow)).toBe("Error: mistake");
           expect(await transact(t.producer, "z")).toBe("TRANSACTIONAL_ID_AUTHORIZATION_FAILED no");
           allow();
           expect([await transact(t.producer, "a"), await t.readLog()]).toEqual(["committed", "a"]);
-        }),
-      );
+        }));
     }
 
-    it(
-      "may have committed if any attempt was uncertain, and not only the last",
+    it("may have committed if any attempt was uncertain, and not only the last", () =>
       withTransactions({}, async (t) => {
         t.fail("EndTxn", "REQUEST_TIMED_OUT", { applied: true });
         t.fail("EndTxn", "CONCURRENT_TRANSACTIONS");
         t.fail("EndTxn", "PRODUCER_FENCED");
         expect([await transact(t.producer, "a"), await t.readLog()])
           .toEqual([expect.stringMatching(/ maybe$/), "a"]);
-      }),
-    );
+      }));
 
-    it(
-      "commits the highest offset of a partition's batches, in whichever order they are passed",
+    it("commits the highest offset of a partition's batches, in whichever order they are passed", () =>
       withTransactions({}, async (t) => {
         const read = await readInput(t);
         const input = [await read()];
@@ -374,22 +326,18 @@ for (const transactionVersion of [1, 2] as const) {
         }
         expect(await transact(t.producer, "a", { input })).toBe("committed");
         expect(listCommitted(t)).toEqual(["0@3"]);
-      }),
-    );
+      }));
 
-    it(
-      "fails together with one that is nested in it",
+    it("fails together with one that is nested in it", () =>
       withTransactions({ transactionTimeoutMs: 5_000 }, async (t) => {
         let inner: Promise<string> | undefined;
         const outer = await transact(t.producer, () => inner = transact(t.producer, "x"));
         expect([outer, await inner]).toEqual(["TRANSACTION_ABORTED no", "TRANSACTION_ABORTED no"]);
         expect([await transact(t.producer, "a"), await t.readLog()]).toEqual(["committed", "a"]);
-      }),
-    );
+      }));
 
     // https://jepsen.io/analyses/bufstream-0.1.0
-    it(
-      "is not ended by a delayed EndTxn of the previous one",
+    it("is not ended by a delayed EndTxn of the previous one", () =>
       withTransactions({ requestTimeoutMs: 1_000 }, async (t) => {
         await t.producer.transaction(async (transaction) => {
           await transaction.send({ topic: "orders", partition: 0, value: "a" });
@@ -403,11 +351,9 @@ for (const transactionVersion of [1, 2] as const) {
         expect(t.listRequests("EndTxn").map(({ body }) => body))
           .toMatchObject([{ committed: true }, { committed: true }, { committed: false }]);
         expect(await t.readLog()).toBe("a");
-      }),
-    );
+      }));
 
-    it(
-      "does not commit the offsets of a delayed TxnOffsetCommit of an earlier one",
+    it("does not commit the offsets of a delayed TxnOffsetCommit of an earlier one", () =>
       withTransactions({ requestTimeoutMs: 1_000 }, async (t) => {
         t.cluster.setCoordinator("g", 2);
         const read = await readInput(t);
@@ -424,11 +370,9 @@ for (const transactionVersion of [1, 2] as const) {
         expect(await copy("c")).toBe("committed");
         expect(t.listRequests("TxnOffsetCommit")).toHaveLength(4);
         expect([await t.readLog(), listCommitted(t)]).toEqual(["abc", ["0@3"]]);
-      }),
-    );
+      }));
 
-    it(
-      "is not opened by a delayed request of the previous one, which would time out and fence it",
+    it("is not opened by a delayed request of the previous one, which would time out and fence it", () =>
       withTransactions({ requestTimeoutMs: 1_000, transactionTimeoutMs: 10_000 }, async (t) => {
         t.listRequests("InitProducerId")[0]!.socket.delay(5_000);
         await transact(t.producer, async (transaction) => {
@@ -436,32 +380,26 @@ for (const transactionVersion of [1, 2] as const) {
         });
         await t.sleep(60_000);
         expect([await transact(t.producer, "b"), await t.readLog()]).toEqual(["committed", "ab"]);
-      }),
-    );
+      }));
 
     // https://github.com/apache/kafka/pull/12392, https://github.com/apache/kafka/pull/17022
     for (const delayMs of [5_000, 15_000]) {
-      it(
-        `is not joined or failed by a record of an aborted one that arrives after ${delayMs} ms`,
+      it(`is not joined or failed by a record of an aborted one that arrives after ${delayMs} ms`, () =>
         withTransactions({ requestTimeoutMs: 2_000, deliveryTimeoutMs: 1_000 }, async (t) => {
           await transact(t.producer, "a");
           t.listRequests("Produce")[0]!.socket.delay(delayMs);
           expect(await transact(t.producer, "x")).toBe("DELIVERY_TIMEOUT no");
           await t.sleep(8_000);
           const slow = (it: Transaction) => Promise.all([write(it, "b"), t.sleep(10_000)]);
-          expect([await transact(t.producer, slow), await t.readLog()]).toEqual([
-            "committed",
-            "ab",
-          ]);
+          expect([await transact(t.producer, slow), await t.readLog()])
+            .toEqual(["committed", "ab"]);
           expect(t.listBatches()).toHaveLength(3);
-        }),
-      );
+        }));
     }
 
     // https://github.com/apache/kafka/pull/3252
     for (const limit of ["deliveryTimeoutMs", "transactionTimeoutMs"]) {
-      it(
-        `does not commit if a partition has no leader for ${limit}, and names that partition`,
+      it(`does not commit if a partition has no leader for ${limit}, and names that partition`, () =>
         withTransactions({ [limit]: 5_000 }, async (t) => {
           t.cluster.stop(2);
           const input = await (await readInput(t))();
@@ -471,13 +409,11 @@ for (const transactionVersion of [1, 2] as const) {
           expect(error.message).toContain(limit);
           expect(t.listRequests("EndTxn")).toMatchObject([{ body: { committed: false } }]);
           expect([await t.readLog(), listCommitted(t)]).toEqual(["", []]);
-        }),
-      );
+        }));
     }
 
     // https://github.com/apache/kafka/pull/18448, https://github.com/typelevel/fs2-kafka/issues/1099
-    it(
-      "sends nothing if it is empty, but commits its input even without records",
+    it("sends nothing if it is empty, but commits its input even without records", () =>
       withTransactions({}, async (t) => {
         expect(await transact(t.producer, "", { input: [] })).toBe("committed");
         expect(await transact(t.producer, () => Promise.reject(MISTAKE))).toBe("Error: mistake");
@@ -485,12 +421,10 @@ for (const transactionVersion of [1, 2] as const) {
         const input = await (await readInput(t))();
         expect(await transact(t.producer, "", { input })).toBe("committed");
         expect(listCommitted(t)).toEqual(["0@1"]);
-      }),
-    );
+      }));
 
     for (const moment of ["before it", "before its commit", "before its abort"]) {
-      it(
-        `fails for good if its producer is replaced ${moment}, and does not fence the successor`,
+      it(`fails for good if its producer is replaced ${moment}, and does not fence the successor`, () =>
         withTransactions({}, async (t) => {
           let succeeding!: Promise<string>;
           const replace = async () => {
@@ -510,13 +444,11 @@ for (const transactionVersion of [1, 2] as const) {
           expect(error.message).toMatch(/^Cannot start a transaction.*Close this producer/);
           expect(summarize(await catchError(t.producer.ready()))).toBe("PRODUCER_FENCED no");
           expect([await succeeding, await t.readLog()]).toEqual(["committed", "a"]);
-        }),
-      );
+        }));
     }
 
     // https://github.com/apache/kafka/pull/17822
-    it(
-      "fails for good if the transactional ID has expired, because it may have had a successor",
+    it("fails for good if the transactional ID has expired, because it may have had a successor", () =>
       withTransactions({}, async (t) => {
         for (const api of ["AddPartitionsToTxn", "Produce", "EndTxn"]) {
           t.fail(api, "INVALID_PRODUCER_ID_MAPPING");
@@ -525,12 +457,10 @@ for (const transactionVersion of [1, 2] as const) {
           expect(await transact(t.producer, "x")).toBe("PRODUCER_FENCED no");
         }
         expect(t.listRequests("InitProducerId")).toHaveLength(1);
-      }),
-    );
+      }));
 
     // https://github.com/confluentinc/confluent-kafka-python/issues/1125
-    it(
-      "fails for good if the request for a new epoch is fenced",
+    it("fails for good if the request for a new epoch is fenced", () =>
       withTransactions({}, async (t) => {
         t.fail("EndTxn", "INVALID_TXN_STATE", { times: 2 });
         t.fail("InitProducerId", "PRODUCER_FENCED");
@@ -538,8 +468,7 @@ for (const transactionVersion of [1, 2] as const) {
           expect(await transact(t.producer, "x")).toBe("PRODUCER_FENCED no");
         }
         expect(t.listRequests("InitProducerId")).toHaveLength(2);
-      }),
-    );
+      }));
 
     // https://github.com/apache/kafka/pull/5514, https://github.com/apache/kafka/pull/22239
     for (
@@ -550,8 +479,7 @@ for (const transactionVersion of [1, 2] as const) {
         "GROUP_ID_NOT_FOUND",
       ] as const
     ) {
-      it(
-        `passes no offsets to the next after ${name}`,
+      it(`passes no offsets to the next after ${name}`, () =>
         withTransactions({}, async (t) => {
           const read = await readInput(t, 3);
           const [first, second, third] = [await read(), await read(), await read()];
@@ -568,14 +496,12 @@ for (const transactionVersion of [1, 2] as const) {
           codes = [];
           expect(await transact(t.producer, "a", { input: third })).toBe("committed");
           expect(listCommitted(t)).toEqual([`${third.partition}@1`]);
-        }),
-      );
+        }));
     }
 
     // https://github.com/confluentinc/librdkafka/issues/5511
     for (const isReplaced of [true, false]) {
-      it(
-        `${isReplaced ? "finds a new" : "aborts in time without a"} group coordinator`,
+      it(`${isReplaced ? "finds a new" : "aborts in time without a"} group coordinator`, () =>
         withTransactions({ transactionTimeoutMs: 10_000 }, async (t) => {
           t.cluster.setCoordinator("g", 2);
           const read = await readInput(t, 2);
@@ -587,14 +513,12 @@ for (const transactionVersion of [1, 2] as const) {
           expect(await t.measure(outcome)).toBeLessThan(11_000);
           expect(await outcome).toMatch(isReplaced ? "committed" : / no$/);
           expect(await t.readLog()).toBe(isReplaced ? "ab" : "a");
-        }),
-      );
+        }));
     }
 
     // https://github.com/confluentinc/librdkafka/pull/3272
     for (const [ending, offset] of [["commit", 1n], ["abort", 0n]] as const) {
-      it(
-        `makes the next owner of its input wait for its ${ending}`,
+      it(`makes the next owner of its input wait for its ${ending}`, () =>
         withTransactions({ transactionTimeoutMs: 600_000, maxBlockMs: 600_000 }, async (t) => {
           const input = await (await readInput(t))();
           const heal = t.fail("EndTxn", "COORDINATOR_LOAD_IN_PROGRESS", { times: Infinity });
@@ -607,8 +531,7 @@ for (const transactionVersion of [1, 2] as const) {
           heal();
           expect((await reading).records[0]!.offset).toBe(offset);
           expect(await outcome === "committed").toBe(ending === "commit");
-        }),
-      );
+        }));
     }
   });
 }
@@ -617,53 +540,27 @@ describe("a transactional producer", () => {
   for (const release of RELEASES) {
     const options = { transactionalId: "t", cluster: { ...runRelease(release), topics: TOPICS } };
     const isOld = release === "2.1.1";
-    it(
-      `commits and aborts on Kafka ${release}, and ${
-        isOld ? "cannot survive" : "survives"
-      } a failed write`,
+    it(`commits, aborts and ${isOld ? "dies of" : "survives"} a failed write on Kafka ${release}`, () =>
       withProducer(options, async (t) => {
         for (const work of ["a", writeAndThrow, "b"]) await transact(t.producer, work);
         t.fail("Produce", "INVALID_RECORD");
         const error = await catchError(t.producer.transaction((it) => write(it, "x")));
         expect(error.message).toContain("INVALID_RECORD");
-        expect(await transact(t.producer, "c")).toBe(
-          isOld ? "UNSUPPORTED_VERSION no" : "committed",
-        );
+        expect(await transact(t.producer, "c"))
+          .toBe(isOld ? "UNSUPPORTED_VERSION no" : "committed");
         expect(await t.readLog()).toBe(isOld ? "ab" : "abc");
-      }),
-    );
+      }));
 
-    it(
-      `${isOld ? "rejects" : "commits"} input on Kafka ${release}`,
+    it(`${isOld ? "rejects" : "commits"} input on Kafka ${release}`, () =>
       withProducer(options, async (t) => {
         const input = await (await readInput(t))();
         const outcome = await t.producer.transaction(() => "committed", { input }).catch(String);
         expect(outcome).toMatch(isOld ? /input.*Kafka 2\.5/ : "committed");
         expect(await transact(t.producer, "a")).toBe("committed");
-      }),
-    );
+      }));
   }
 
-  it(
-    "commits although some logins are rejected meanwhile",
-    withProducer({
-      cluster: { sasl: { users: { app: "secret" } }, brokers: 1 },
-      tls: false,
-      sasl: { mechanism: "PLAIN", username: "app", password: "secret" },
-      transactionalId: "t",
-    }, async (t) => {
-      const outcome = await transact(t.producer, async (transaction) => {
-        await transaction.send({ topic: "orders", value: "a" });
-        t.fail("SaslAuthenticate", "SASL_AUTHENTICATION_FAILED", { times: 3 });
-        t.cluster.broker(1).disconnect();
-        await t.sleep(10);
-      });
-      expect([outcome, await t.readLog()]).toEqual(["committed", "a"]);
-    }),
-  );
-
-  it(
-    "does not send a batch whose compression finishes after its transaction has aborted",
+  it("does not send a batch whose compression finishes after its transaction has aborted", () =>
     withProducer({ cluster: { topics: TOPICS } }, async (t) => {
       const producer = t.producer = await t.connectProducer({
         transactionalId: "t",
@@ -675,23 +572,19 @@ describe("a transactional producer", () => {
       expect(await transact(producer, late)).toBe("TRANSACTION_ABORTED no");
       await t.sleep(2_000);
       expect(t.listRequests("Produce")).toEqual([]);
-    }),
-  );
+    }));
 
-  it(
-    "names a missing topic that makes a transaction time out",
+  it("names a missing topic that makes a transaction time out", () =>
     withProducer({
-      cluster: { defaultConfigs: { "auto.create.topics.enable": "false" } },
+      cluster: NO_CREATION,
       transactionalId: "t",
       transactionTimeoutMs: 3_000,
     }, async (t) => {
       const mistyped = t.producer.transaction((it) => it.send({ topic: "odrers", value: "a" }));
       expect((await catchError(mistyped)).message).toMatch(/"odrers".*UNKNOWN_TOPIC_OR_PARTITION/);
-    }),
-  );
+    }));
 
-  it(
-    "explains how it is misused",
+  it("explains how it is misused", () =>
     withProducer({}, async (t) => {
       const producer = await t.connectProducer({ transactionalId: "t" });
       for (
@@ -712,6 +605,5 @@ describe("a transactional producer", () => {
       expect(outside.message).toContain("only in a transaction");
       const tooLong = t.connectProducer({ transactionalId: "u", transactionTimeoutMs: 3_600_000 });
       expect((await catchError(tooLong)).message).toMatch(/"u".*INVALID_TRANSACTION_TIMEOUT/);
-    }),
-  );
+    }));
 });

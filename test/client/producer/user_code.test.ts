@@ -12,8 +12,7 @@ function detach(bytes: Uint8Array): void {
 describe("a producer's compressor", () => {
   const hang = () => new Promise<never>(() => {});
 
-  it(
-    "is called again if it has not finished within requestTimeoutMs",
+  it("is called again if it has not finished within requestTimeoutMs", () =>
     withProducer({ cluster: placeOn(1) }, async (t) => {
       let calls = 0;
       const compressors = {
@@ -21,11 +20,9 @@ describe("a producer's compressor", () => {
       };
       t.producer = await t.connectProducer({ compressionType: "zstd", compressors });
       expect([await t.send("a"), await t.send("b")]).toEqual([[0], [1]]);
-    }),
-  );
+    }));
 
-  it(
-    "is named as the cause of a delivery timeout, and does not keep a transaction from aborting",
+  it("is named as the cause of a delivery timeout, and does not keep a transaction from aborting", () =>
     withProducer({
       transactionalId: "t",
       compressionType: "zstd",
@@ -35,13 +32,11 @@ describe("a producer's compressor", () => {
       const writing = t.producer.transaction((it) => it.send({ topic: "orders", value: "a" }));
       expect((await catchError(writing)).message).toContain("zstd compressor has not finished");
       expect(await t.producer.transaction(() => "committed")).toBe("committed");
-    }),
-  );
+    }));
 });
 
 describe("a producer's partitioner", () => {
-  it(
-    "can send a record, which follows those that have waited for metadata",
+  it("can send a record, which follows those that have waited for metadata", () =>
     withProducer({}, async (t) => {
       const producer: Producer = t.producer = await t.connectProducer({
         lingerMs: 60_000,
@@ -54,11 +49,9 @@ describe("a producer's partitioner", () => {
       t.send("b");
       await producer.flush();
       expect(await t.readLog()).toBe("abc");
-    }),
-  );
+    }));
 
-  it(
-    "receives bytes that it can keep, and that have their own buffer",
+  it("receives bytes that it can keep, and that have their own buffer", () =>
     withProducer({}, async (t) => {
       const buffers: ArrayBufferLike[] = [];
       t.producer = await t.connectProducer({
@@ -66,27 +59,22 @@ describe("a producer's partitioner", () => {
       });
       for (const value of "abc") await t.send(value, { key: "k" });
       expect(buffers.map((it) => new TextDecoder().decode(it)).join("")).toBe("kakbkc");
-    }),
-  );
+    }));
 
-  it(
-    "fails only its own record if it transfers the value",
-    withProducer({
-      partitioner: ({ key, value }) => {
-        if (key) detach(value!);
-        return 0;
-      },
-    }, async (t) => {
-      const outcomes = await Promise.all([t.send("a"), t.send("x", { key: "k" }), t.send("b")]);
-      expect(outcomes.flat()).toEqual([0, "INVALID_RECORD no", 1]);
-      expect(await t.readLog()).toBe("ab");
-    }),
-  );
+  for (const field of ["key", "value"] as const) {
+    it(`fails only its own record if it transfers the ${field}`, () =>
+      withProducer({
+        partitioner: (record) => (record.key && detach(record[field]!), 0),
+      }, async (t) => {
+        const sends = [t.send("a"), t.send("x", { key: "k" }), t.send("b", { value: null })];
+        expect((await Promise.all(sends)).flat()).toEqual([0, "INVALID_RECORD no", 1]);
+        expect(await t.readLog()).toBe("a");
+      }));
+  }
 });
 
 describe("a getter of a record", () => {
-  it(
-    "fails only that record if it transfers the value",
+  it("fails only that record if it transfers the value", () =>
     withProducer({}, async (t) => {
       await t.send("a");
       const value = Uint8Array.of(120);
@@ -98,11 +86,9 @@ describe("a getter of a record", () => {
       };
       const outcomes = await Promise.all([t.send("b"), t.send("x", { value, headers })]);
       expect(outcomes.flat()).toEqual([1, "INVALID_RECORD no"]);
-    }),
-  );
+    }));
 
-  it(
-    "can send another record",
+  it("can send another record", () =>
     withProducer({}, async (t) => {
       await t.send("a");
       const sendAnother = () => (t.send("b", { key: "other key" }), "2");
@@ -117,11 +103,9 @@ describe("a getter of a record", () => {
         { key: "other key", value: "b" },
         { key: "k", value: "c", headers: { first: "1", second: "2" } },
       ]);
-    }),
-  );
+    }));
 
-  it(
-    "aborts the transaction whatever it throws",
+  it("aborts the transaction whatever it throws", () =>
     withProducer({ transactionalId: "t" }, async (t) => {
       const writing = t.producer.transaction((transaction) => {
         transaction.send({ topic: "orders", value: "a" });
@@ -134,13 +118,11 @@ describe("a getter of a record", () => {
       });
       expect(summarize(await catchError(writing))).toBe("INVALID_RECORD no");
       expect(await t.readLog()).toBe("");
-    }),
-  );
+    }));
 });
 
 describe("a transaction's callback", () => {
-  it(
-    "has its record rejected at whichever step of close() it sends",
+  it("has its record rejected at whichever step of close() it sends", () =>
     withProducer({}, async (t) => {
       for (let steps = 0; steps < 20; steps++) {
         const producer = await t.connectProducer({ transactionalId: "t" });
@@ -154,6 +136,5 @@ describe("a transaction's callback", () => {
         await t.sleep(10);
         expect(outcome, `after ${steps} steps`).toMatch(/ no$/);
       }
-    }),
-  );
+    }));
 });

@@ -22,15 +22,12 @@ describe("resolveDecision", () => {
   }
 
   it("takes an omitted host or port from the advertised address", () => {
-    expect(resolveDecision({ type: "to", port: 19092 }, input)).toEqual(
-      dial({ ...kept, port: 19092 }),
-    );
-    expect(resolveDecision({ type: "to", host: "127.0.0.1" }, input)).toEqual(
-      dial({ ...kept, host: "127.0.0.1", isIpAddress: true }),
-    );
-    expect(resolveDecision({ type: "to", host: null, port: undefined, tls: null }, input)).toEqual(
-      dial(kept),
-    );
+    expect(resolveDecision({ type: "to", port: 19092 }, input))
+      .toEqual(dial({ ...kept, port: 19092 }));
+    expect(resolveDecision({ type: "to", host: "127.0.0.1" }, input))
+      .toEqual(dial({ ...kept, host: "127.0.0.1", isIpAddress: true }));
+    expect(resolveDecision({ type: "to", host: null, port: undefined, tls: null }, input))
+      .toEqual(dial(kept));
   });
 
   for (
@@ -68,9 +65,8 @@ describe("resolveDecision", () => {
     ] as const
   ) {
     it(`connects to ${host} but keeps the advertised name for TLS`, () => {
-      expect(resolveDecision({ type: "to", host, port: 1 }, input)).toEqual(
-        dial({ ...kept, host: dialled, port: 1, isIpAddress }),
-      );
+      expect(resolveDecision({ type: "to", host, port: 1 }, input))
+        .toEqual(dial({ ...kept, host: dialled, port: 1, isIpAddress }));
     });
   }
 
@@ -104,9 +100,8 @@ describe("resolveDecision", () => {
 
   it("returns 16 candidates in their order", () => {
     const candidates = Array.from({ length: 16 }, (_, i) => ({ port: i + 1 }));
-    expect(resolveDecision({ type: "candidates", candidates }, input)).toEqual(
-      dial(...candidates.map(({ port }) => ({ ...kept, port }))),
-    );
+    expect(resolveDecision({ type: "candidates", candidates }, input))
+      .toEqual(dial(...candidates.map(({ port }) => ({ ...kept, port }))));
   });
 
   it("returns no targets for a rejection", () => {
@@ -172,16 +167,14 @@ describe("resolveDecision", () => {
 
   it("does not modify its arguments", () => {
     const decision = Object.freeze(list(Object.freeze([Object.freeze({ port: 1 })])));
-    expect(resolveDecision(decision, Object.freeze({ ...input }))).toEqual(
-      dial({ ...kept, port: 1 }),
-    );
+    expect(resolveDecision(decision, Object.freeze({ ...input })))
+      .toEqual(dial({ ...kept, port: 1 }));
   });
 
   it("ignores properties that try to turn off certificate verification", () => {
     for (const tls of [{ verify: false }, { rejectUnauthorized: false }]) {
-      expect(resolveDecision(to({ host: "gw", tls }), input)).toEqual(
-        dial({ ...kept, host: "gw" }),
-      );
+      expect(resolveDecision(to({ host: "gw", tls }), input))
+        .toEqual(dial({ ...kept, host: "gw" }));
     }
   });
 });

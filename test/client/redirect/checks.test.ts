@@ -101,10 +101,8 @@ describe("the check for conflicting redirect rules", () => {
       "Invalid broker.redirector rule 2, column 1: rule 1 has a different target for the same host and port; remove one of the two rules",
     );
     expect(findCodes(text)).toEqual(["DUPLICATE_EXACT@2"]);
-    expect(findCodes("* => keep; a:1 => :2; a:1 => :3")).toEqual([
-      "SHADOWED@1",
-      "DUPLICATE_EXACT@2",
-    ]);
+    expect(findCodes("* => keep; a:1 => :2; a:1 => :3"))
+      .toEqual(["SHADOWED@1", "DUPLICATE_EXACT@2"]);
     expect(findCodes("a:1 => b tls=target; a:1 => b")).toEqual(["DUPLICATE_EXACT@1"]);
     expect(findCodes("::ffff:1.2.3.4 & [::1]:1 => keep")).toEqual([]);
     expect(findCodes("1.2.3.4:1 => :2; [::ffff:1.2.3.4]:1 => :3")).toEqual(["DUPLICATE_EXACT@1"]);

@@ -257,10 +257,8 @@ describe("RedirectRules.evaluate", () => {
     ];
     for (const rules of cases) {
       for (const host of ["my host", ""]) {
-        expect(evaluate(rules, { host })).toMatchObject({
-          rule: "none",
-          invalid: { code: "BAD_HOST" },
-        });
+        expect(evaluate(rules, { host }))
+          .toMatchObject({ rule: "none", invalid: { code: "BAD_HOST" } });
       }
     }
   });

@@ -132,9 +132,8 @@ describe("randomly generated redirect rules", () => {
         if (!parsed) return;
         const outcome = parsed.evaluate(Object.freeze(broker));
         expect(parsed.evaluate(broker)).toEqual(outcome);
-        expect(tryParse(JSON.parse(JSON.stringify(list)))!.evaluate({ ...broker })).toEqual(
-          outcome,
-        );
+        expect(tryParse(JSON.parse(JSON.stringify(list)))!.evaluate({ ...broker }))
+          .toEqual(outcome);
         expect(outcome.targets.length === 0).toBe(outcome.decision.type === "reject");
       }),
       { numRuns: 400, seed: 2 },
@@ -162,9 +161,8 @@ describe("randomly generated redirect rules", () => {
         const { decision, targets, invalid } = parsed.evaluate(broker);
         if (invalid) expect(decision).toEqual({ type: "reject", message: invalid.detail });
         expect(targets.length === 0).toBe(decision.type === "reject");
-        expect(parsed.evaluateAddress(broker, resolved)).toEqual(
-          parsed.evaluateAddress(broker, resolved),
-        );
+        expect(parsed.evaluateAddress(broker, resolved))
+          .toEqual(parsed.evaluateAddress(broker, resolved));
       }),
       { numRuns: 400, seed: 3 },
     );
@@ -185,9 +183,8 @@ describe("randomly generated redirect rules", () => {
             : policy === "original"
             ? broker.host
             : policy.verifyName!;
-          expect(verifyName).toBe(
-            createInput({ host: expected }).canonicalHost.replace(/[.]$/, ""),
-          );
+          expect(verifyName)
+            .toBe(createInput({ host: expected }).canonicalHost.replace(/[.]$/, ""));
           expect([null, verifyName]).toContain(serverName);
         }
       }),

@@ -13,9 +13,8 @@ it("scram rejects an exchange in which any one bit of the server-first-message i
 
 it("scram rejects a server-final-message in which any one bit is flipped", async () => {
   for (let bit = 0; bit < serverFinal.length * 8; bit++) {
-    expect(await getErrorCode(encode(serverFirst), flipBit(serverFinal, bit))).toBe(
-      "SCRAM_SIGNATURE",
-    );
+    expect(await getErrorCode(encode(serverFirst), flipBit(serverFinal, bit)))
+      .toBe("SCRAM_SIGNATURE");
   }
 });
 
