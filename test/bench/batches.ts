@@ -2,35 +2,26 @@
 
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
-import process from "node:process";
-import { encodeBatch, openBatch, type OpenBatchOptions, readBatches } from "kafka-wire/records";
+import { encodeBatch, openBatch, readBatches } from "kafka-wire/records";
 import {
   BASE_TIMESTAMP,
   BATCH_SHAPES,
   type BatchShape,
+  type CodecCase,
   createRecords,
   type SampleRecord,
 } from "./data.ts";
 import { kafkajs, kafkaTs, platformatic } from "./peers/mod.ts";
-import type { Case, Setup, Suite } from "./suite.ts";
 
 const CODECS = ["none", "lz4", "snappy", "gzip"] as const;
 type Codec = typeof CODECS[number];
 
+/** kafkajs needs another package for lz4 and snappy. */
 const KAFKAJS_CODECS: Partial<Record<Codec, number>> = { none: 0, gzip: 1 };
-const NEEDS_PLUGIN = "needs another package for lz4 and snappy";
 
-export const batches: Suite = {
-  title: "Record batches",
-  description: `CPU time per record. The values are JSON
-    text. All libraries read the same bytes, which @platformatic/kafka wrote. **The peers never verify
-    checksums.** kafka-wire does by default, so it has a row for each setting. The _portable_ rows
-    verify checksums without WebAssembly and \`node:zlib\`, as a browser does. kafka-ts
-    accepts and returns only strings, so its times include the conversion from and to UTF-8.`,
-  cases: [createWriteCase, createReadCase].flatMap((createCase) =>
-    BATCH_SHAPES.flatMap((shape) => CODECS.map((codec) => createCase(shape, codec)))
-  ),
-};
+export const BATCH_CASES: CodecCase[] = [createWriteCase, createReadCase].flatMap((createCase) =>
+  BATCH_SHAPES.flatMap((shape) => CODECS.map((codec) => createCase(shape, codec)))
+);
 
 /** A record as any of the libraries returns it. */
 interface ReadRecord {
@@ -41,72 +32,55 @@ interface ReadRecord {
 type Write = () => Uint8Array | Promise<Uint8Array>;
 type Read = (bytes: Buffer) => readonly ReadRecord[] | Promise<readonly ReadRecord[]>;
 
-function createWriteCase(shape: BatchShape, codec: Codec): Case {
-  const verify = (prepare: (records: SampleRecord[]) => Write): Setup => async () => {
+function createWriteCase(shape: BatchShape, codec: Codec): CodecCase {
+  const verify = (prepare: (records: SampleRecord[]) => Write) => async () => {
     const records = createRecords(shape);
     const run = prepare(records);
     const bytes = Buffer.from(await run());
     assert.deepEqual([...readBatches(bytes)].map((batch) => batch.codec), [codec]);
     assertSameRecords(await readWithPlatformatic(bytes), records);
-    return { run, bytes: bytes.length };
+    return run;
   };
   return {
     name: `write ${shape.name}, ${codec}`,
     units: shape.count,
-    own: { "": verify((records) => () => encodeBatch({ codec, records })) },
-    peers: {
+    setups: {
+      "kafka-wire": verify((records) => () => encodeBatch({ codec, records })),
       "@platformatic/kafka": verify((records) => () => writeWithPlatformatic(records, codec)),
-      "kafkajs": codec in KAFKAJS_CODECS
-        ? verify((records) => writeWithKafkajs(records, codec))
-        : NEEDS_PLUGIN,
-      "kafka-ts": codec === "none" ? verify(writeWithKafkaTs) : "does not write compressed batches",
+      ...codec in KAFKAJS_CODECS && { kafkajs: verify((it) => writeWithKafkajs(it, codec)) },
+      ...codec === "none" && { "kafka-ts": verify(writeWithKafkaTs) },
     },
   };
 }
 
-function createReadCase(shape: BatchShape, codec: Codec): Case {
-  const verify = (read: Read): Setup => async () => {
+function createReadCase(shape: BatchShape, codec: Codec): CodecCase {
+  const verify = (read: Read) => async () => {
     const records = createRecords(shape);
     const bytes = writeWithPlatformatic(records, codec);
     assertSameRecords(await read(bytes), records);
-    return { run: () => read(bytes) };
+    return () => read(bytes);
   };
-  const portable: Setup = (context) => {
-    Object.assign(process, { getBuiltinModule: undefined }); // This contender has its own process.
-    return verify(readWithKafkaWire())(context);
-  };
-  // The runtime helps with checksums and gzip, which matter most for large records.
-  const showsPortable = shape === BATCH_SHAPES[1] && (codec === "none" || codec === "gzip");
   return {
     name: `read ${shape.name}, ${codec}`,
     units: shape.count,
-    own: {
-      ", checksum skipped": verify(readWithKafkaWire({ crc: "skip" })),
-      ", checksum verified": verify(readWithKafkaWire()),
-      ...showsPortable && { ", portable": portable },
-    },
-    peers: {
+    setups: {
+      "kafka-wire": verify(readWithKafkaWire),
       "@platformatic/kafka": verify(readWithPlatformatic),
-      "kafkajs": codec in KAFKAJS_CODECS ? verify(readWithKafkajs()) : NEEDS_PLUGIN,
+      ...codec in KAFKAJS_CODECS && { kafkajs: verify(readWithKafkajs()) },
       "kafka-ts": verify(readWithKafkaTs()),
     },
   };
 }
 
 /** Throws unless the keys and values are the expected ones. */
-function assertSameRecords(
-  found: readonly ReadRecord[],
-  expected: readonly SampleRecord[],
-): void {
+function assertSameRecords(found: readonly ReadRecord[], expected: SampleRecord[]): void {
   const format = ({ key, value }: ReadRecord) => `${Buffer.from(key!)}: ${Buffer.from(value!)}`;
   assert.deepEqual(found.map(format), expected.map(format));
 }
 
-function readWithKafkaWire(options?: OpenBatchOptions): Read {
-  return (bytes) => {
-    const [batch] = readBatches(bytes, options);
-    return openBatch(batch!, options);
-  };
+function readWithKafkaWire(bytes: Buffer): ReturnType<Read> {
+  const [batch] = readBatches(bytes);
+  return openBatch(batch!);
 }
 
 function writeWithPlatformatic(records: SampleRecord[], compression: Codec): Buffer {
@@ -142,15 +116,10 @@ function readWithKafkajs(): Read {
   return async (bytes) => (await decodeBatch(new Decoder(bytes))).records;
 }
 
+/** kafka-ts accepts and returns only strings, so its times include the conversion. */
 function writeWithKafkaTs(records: SampleRecord[]): Write {
   const { createBatch } = kafkaTs("api/produce/common");
-  const batch = toKafkaTsBatch(records);
-  return () => createBatch(batch).value();
-}
-
-/** Returns a partition of a Produce request in the form that kafka-ts encodes. */
-function toKafkaTsBatch(records: readonly SampleRecord[]): object {
-  return {
+  const batch = {
     index: 0,
     baseOffset: 0n,
     partitionLeaderEpoch: -1,
@@ -170,6 +139,7 @@ function toKafkaTsBatch(records: readonly SampleRecord[]): object {
       headers: [],
     })),
   };
+  return () => createBatch(batch).value();
 }
 
 function readWithKafkaTs(): Read {

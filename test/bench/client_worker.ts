@@ -7,22 +7,25 @@ import { createKey, createValue, list, readId } from "./data.ts";
 import type { Library, Sample } from "./measure.ts";
 import { CLIENTS, type Handler, type OutgoingRecord } from "./peers/clients.ts";
 
-/** Topics whose values have the IDs from 0 to `count - 1`. */
-export interface Backlog {
-  readonly topics: string[];
+/** A topic whose values have the IDs from 0 to `count - 1`. */
+interface Backlog {
+  readonly topic: string;
   readonly count: number;
 }
 
 export type Workload =
-  | { kind: "produce"; topics: string[]; recordsPerCall: number; concurrency: number }
-  | { kind: "consume"; warmUp: Backlog; backlog: Backlog }
-  | { kind: "idle"; backlog: Backlog }
-  | { kind: "latency"; topics: string[] };
+  | { kind: "produce"; recordsPerCall: number; concurrency: number }
+  | { kind: "consume"; count: number }
+  | { kind: "latency" };
 
 export interface Job {
   readonly library: Library;
   readonly brokers: string[];
   readonly workload: Workload;
+  /** An empty topic to write to. */
+  readonly topic: string;
+  /** What a consumer reads to warm up, and then to be measured. */
+  readonly backlogs: readonly Backlog[];
   readonly valueBytes: number;
   readonly warmUpMs: number;
   readonly sampleMs: number;
@@ -36,9 +39,8 @@ export interface Outcome {
   readonly sent: number;
 }
 
-const { library, brokers, workload, valueBytes, warmUpMs, sampleMs }: Job = JSON.parse(
-  process.argv[2]!,
-);
+const job: Job = JSON.parse(process.argv[2]!);
+const { library, brokers, workload, topic, backlogs, valueBytes, warmUpMs, sampleMs } = job;
 const client = await CLIENTS[library]();
 let sent = 0;
 let elapsedMs = 0;
@@ -82,25 +84,23 @@ process.stdout.write(`\n${JSON.stringify(outcome)}`, () => process.exit());
 function run(): Promise<Sample> {
   switch (workload.kind) {
     case "produce":
-      return measureProducer(workload.topics, workload.recordsPerCall, workload.concurrency);
+      return measureProducer(workload.recordsPerCall, workload.concurrency);
     case "consume":
-      return measureConsumer(workload.warmUp, workload.backlog);
-    case "idle":
-      return measureIdleConsumer(workload.backlog);
+      return measureConsumer(backlogs[0]!, backlogs[1]!);
     case "latency":
-      return measureLatency(workload.topics);
+      return measureLatency();
   }
 }
 
-async function measureProducer(topics: string[], perCall: number, concurrency: number) {
+async function measureProducer(perCall: number, concurrency: number) {
   const producer = await client.connectProducer(brokers);
   const sendOne = concurrency > 1 && producer.enqueue || producer.send;
   const keys = list(1_000, createKey);
   const values = list(1_000, (id) => createValue(id, valueBytes));
   // Each record is a new object, because some libraries modify it.
   function createRecord(): OutgoingRecord {
-    const index = Math.floor(sent / topics.length) % keys.length;
-    return { topic: topics[sent++ % topics.length]!, key: keys[index]!, value: values[index]! };
+    const index = sent++ % keys.length;
+    return { topic, key: keys[index]!, value: values[index]! };
   }
   const send = perCall === 1
     ? () => sendOne(createRecord())
@@ -126,10 +126,10 @@ async function measureProducer(topics: string[], perCall: number, concurrency: n
 
 /** Measures whole backlogs, because some libraries decode 50 MB before they deliver a record. */
 async function measureConsumer(warmUp: Backlog, backlog: Backlog) {
-  async function read({ topics, count }: Backlog): Promise<number> {
+  async function read({ topic, count }: Backlog): Promise<number> {
     const receiver = new Receiver(count);
     const groupId = crypto.randomUUID();
-    const close = await client.consume({ brokers, topics, groupId }, receiver.handle);
+    const close = await client.consume({ brokers, topics: [topic], groupId }, receiver.handle);
     await receiver.waitFor(count);
     void close(); // Some consumers first wait 5 s for the response to their last fetch.
     return count;
@@ -138,31 +138,15 @@ async function measureConsumer(warmUp: Backlog, backlog: Backlog) {
   return await measure(() => repeatFor(sampleMs, () => read(backlog)));
 }
 
-async function measureIdleConsumer({ topics, count }: Backlog): Promise<Sample> {
-  const { connectConsumer } = await import("kafka-wire");
-  const groupId = crypto.randomUUID();
-  const consumer = await connectConsumer({ bootstrapServers: brokers.join(), groupId, topics });
-  const receiver = new Receiver(count);
-  void consumer.forEach(({ key, value }) => receiver.handle(key, value));
-  await receiver.waitFor(count);
-  await sleep(2 * warmUpMs);
-  const { cpuMicros, wallMicros } = await measure(() => sleep(10 * sampleMs, 1));
-  return { cpuMicros, coreShare: cpuMicros / wallMicros };
-}
-
-async function measureLatency(topics: string[]): Promise<Sample> {
+async function measureLatency(): Promise<Sample> {
   const producer = await client.connectProducer(brokers);
   const sendOne = producer.enqueue ?? producer.send;
   const sentAt: number[] = [];
   const latencies: number[] = [];
   const receiver = new Receiver(100_000, (id) => latencies.push(performance.now() - sentAt[id]!));
-  await client.consume({ brokers, topics, groupId: crypto.randomUUID() }, receiver.handle);
+  await client.consume({ brokers, topics: [topic], groupId: crypto.randomUUID() }, receiver.handle);
   function send(): Promise<unknown> {
-    const record = {
-      topic: topics[0]!,
-      key: createKey(sent),
-      value: createValue(sent, valueBytes),
-    };
+    const record = { topic, key: createKey(sent), value: createValue(sent, valueBytes) };
     sentAt[sent++] = performance.now();
     return sendOne(record);
   }

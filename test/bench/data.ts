@@ -5,6 +5,15 @@ import type { MetadataResponseInit } from "kafka-wire/messages/metadata";
 
 export const BASE_TIMESTAMP = 1_700_000_000_000;
 
+/** The same work for each library's codec. */
+export interface CodecCase {
+  readonly name: string;
+  /** The records in one operation. Defaults to 1. */
+  readonly units?: number;
+  /** For each library that can do the work, verifies its result and returns the code to time. */
+  readonly setups: Readonly<Record<string, () => Promise<() => unknown>>>;
+}
+
 /** The batches that are written and read. */
 export const BATCH_SHAPES = [
   { name: "1,000 × 100 B", count: 1_000, valueBytes: 100 },
@@ -45,12 +54,6 @@ export function createValue(id: number, size: number): string {
   return `${start.padEnd(size - 2, "ring twice, ")}"}`;
 }
 
-export function writeId(value: Uint8Array, id: number): void {
-  for (let i = ID_START + ID_DIGITS - 1; i >= ID_START; i--, id = Math.floor(id / 10)) {
-    value[i] = 0x30 + id % 10;
-  }
-}
-
 export function readId(value: Uint8Array | string): number {
   let id = 0;
   for (let i = ID_START; i < ID_START + ID_DIGITS; i++) {
@@ -60,7 +63,7 @@ export function readId(value: Uint8Array | string): number {
 }
 
 /** The numbers of brokers, topics and partitions per topic. */
-export const CLUSTERS = {
+const CLUSTERS = {
   small: { brokers: 3, topics: 1, partitions: 3 },
   medium: { brokers: 30, topics: 200, partitions: 12 },
 };

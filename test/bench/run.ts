@@ -2,18 +2,16 @@
 
 import * as esbuild from "esbuild";
 import { spawnSync } from "node:child_process";
-import { cpSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { arch, availableParallelism, cpus, type } from "node:os";
 import process from "node:process";
 import { parseArgs } from "node:util";
-import { batches } from "./batches.ts";
-import { measureCaptures } from "./captures.ts";
 import { measureClients } from "./clients.ts";
-import { measureImports } from "./imports.ts";
-import type { Row, Runtime, Settings } from "./measure.ts";
-import { messages } from "./messages.ts";
-import { formatLine, PAGE, writePage } from "./report.ts";
-import { APPLICATION, measureSuite } from "./suite.ts";
+import { measureCodecs } from "./codecs.ts";
+import { APPLICATION, type Row, type Runtime, type Settings } from "./measure.ts";
+import { formatPage, formatRow } from "./report.ts";
 
+const PAGE = "docs/reference/performance.md";
 const MIN_NODE = 22;
 
 const { values } = parseArgs({
@@ -32,28 +30,38 @@ const deno = {
 const settings: Settings = {
   runtimes: [findNode(), deno].filter(({ name }) => name.toLowerCase().includes(values.runtime)),
   only: values.only,
-  isQuick: values.quick,
+  effort: values.quick ? "quick" : "full",
 };
 
 await createApplication();
 const rows: Row[] = [];
-for await (const row of measureAll(settings)) {
-  if (row.section !== rows.at(-1)?.section) console.log(`\n${row.section.title}`);
-  console.log(formatLine(row));
-  rows.push(row);
+for (const measure of [measureClients, measureCodecs]) {
+  for await (const row of measure(settings)) {
+    console.log(formatRow(row));
+    rows.push(row);
+  }
 }
 if (rows.length === 0) throw new Error(`No case matches ${process.argv.slice(2).join(" ")}`);
 if (!values.only && !values.runtime && !values.quick) {
-  writePage(rows, settings.runtimes);
+  const template = readFileSync("test/bench/page.md", "utf8");
+  writeFileSync(PAGE, formatPage(template, rows, describeEnvironment()));
   console.log(`\nWrote ${PAGE}`);
 }
 
-async function* measureAll(settings: Settings): AsyncGenerator<Row> {
-  yield* measureClients(settings);
-  yield* measureSuite(messages, settings, undefined);
-  yield* measureSuite(batches, settings, undefined);
-  yield* measureImports(settings);
-  yield* measureCaptures(settings);
+function describeEnvironment(): string {
+  const { KAFKA_BOOTSTRAP, KAFKA_LIB = "build/kafka-lib" } = process.env;
+  const broker = KAFKA_BOOTSTRAP
+    ? "an existing cluster"
+    : `one local Kafka ${
+      /kafka-clients-([\d.]+)\.jar/.exec(readdirSync(KAFKA_LIB).join())![1]
+    } broker`;
+  const { devDependencies } = JSON.parse(readFileSync("test/bench/peers/package.json", "utf8"));
+  const versions = [
+    ...Object.entries(devDependencies).map((entry) => entry.join(" ")),
+    ...settings.runtimes.map(({ name, version }) => `${name} ${version}`),
+  ];
+  const machine = `${cpus()[0]?.model}, ${availableParallelism()} cores, ${type()} on ${arch()}`;
+  return `Measured with ${versions.join(", ")} and ${broker} (${machine}).`;
 }
 
 function findNode(): Runtime {
@@ -78,7 +86,7 @@ async function createApplication(): Promise<void> {
   writeFileSync(`${APPLICATION}/package.json`, '{ "type": "module" }');
   writeFileSync(`${APPLICATION}/deno.json`, '{ "nodeModulesDir": "manual", "lock": false }');
   await esbuild.build({
-    entryPoints: ["test/bench/worker.ts", "test/bench/client_worker.ts"],
+    entryPoints: ["test/bench/codec_worker.ts", "test/bench/client_worker.ts"],
     outdir: APPLICATION,
     bundle: true,
     packages: "external",

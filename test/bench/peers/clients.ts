@@ -5,9 +5,9 @@ import { createRequire } from "node:module";
 import type { Library } from "../measure.ts";
 
 /** Shorter than the usual 5 s, so that every consumer commits during a run. */
-export const COMMIT_INTERVAL_MS = 500;
+const COMMIT_INTERVAL_MS = 500;
 /** The records per request, for the peers that combine sends and limit them by number. */
-export const BATCH_RECORDS = 1_000;
+const BATCH_RECORDS = 1_000;
 
 export interface OutgoingRecord {
   readonly topic: string;

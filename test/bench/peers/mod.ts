@@ -1,5 +1,5 @@
 // The peers are installed in this folder, so the benchmarks import them through this module. Their
-// codecs and connections are mostly internal, which is one reason why their versions are pinned.
+// codecs are mostly internal, which is one reason why their versions are pinned.
 
 import { createRequire } from "node:module";
 
@@ -13,7 +13,7 @@ export function kafkajs(path: string): ReturnType<typeof require> {
 }
 
 /** Returns a module of kafka-ts. */
-export function kafkaTs(path = "index"): ReturnType<typeof require> {
+export function kafkaTs(path: string): ReturnType<typeof require> {
   require("kafka-ts"); // Its modules form a cycle that loads only from the entry point.
   return require(`kafka-ts/dist/${path}.js`);
 }

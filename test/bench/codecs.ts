@@ -1,0 +1,64 @@
+// Measures the codecs. Each library has its own process, so that it never pays for another's garbage
+// or affects another's compiled code.
+
+import { spawn } from "node:child_process";
+import { createInterface } from "node:readline";
+import { BATCH_CASES } from "./batches.ts";
+import {
+  APPLICATION,
+  compare,
+  type Row,
+  type Runtime,
+  type Sample,
+  type Settings,
+} from "./measure.ts";
+import { MESSAGE_CASES } from "./messages.ts";
+
+/** How long to measure. The first warm-up of a process is longer, because nothing is compiled yet. */
+const EFFORT = {
+  full: { firstWarmUpMs: 1_500, warmUpMs: 300, sampleMs: 50, rounds: 7 },
+  quick: { firstWarmUpMs: 300, warmUpMs: 100, sampleMs: 20, rounds: 3 },
+};
+
+/** Measures the selected cases on every runtime. */
+export async function* measureCodecs(settings: Settings): AsyncGenerator<Row> {
+  const { firstWarmUpMs, warmUpMs, sampleMs, rounds } = EFFORT[settings.effort];
+  for (const [section, cases] of [["messages", MESSAGE_CASES], ["batches", BATCH_CASES]] as const) {
+    for (const runtime of settings.runtimes) {
+      using stack = new DisposableStack();
+      const workers = new Map<string, Worker>();
+      for (const { name, setups } of cases.filter(({ name }) => name.includes(settings.only))) {
+        const samplers = new Map<string, () => Promise<Sample>>();
+        for (const library of Object.keys(setups)) {
+          const isFirst = !workers.has(library);
+          if (isFirst) workers.set(library, stack.use(startWorker(runtime, library)));
+          const worker = workers.get(library)!;
+          await worker.run(name, isFirst ? firstWarmUpMs : warmUpMs);
+          samplers.set(library, () => worker.run(name, sampleMs));
+        }
+        yield { section, name, runtime: runtime.name, results: await compare(rounds, samplers) };
+      }
+    }
+  }
+}
+
+interface Worker extends Disposable {
+  run(name: string, durationMs: number): Promise<Sample>;
+}
+
+function startWorker({ command: [program, ...args] }: Runtime, library: string): Worker {
+  const child = spawn(program!, [...args, "codec_worker.js", library], {
+    cwd: APPLICATION,
+    stdio: ["pipe", "pipe", "inherit"],
+  });
+  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  return {
+    async run(name, durationMs) {
+      child.stdin.write(`${JSON.stringify({ name, durationMs })}\n`);
+      const { done, value } = await lines.next();
+      if (done) throw new Error(`${library} failed on "${name}"`);
+      return JSON.parse(value);
+    },
+    [Symbol.dispose]: () => void child.stdin.end(),
+  };
+}
