@@ -1,4 +1,4 @@
-# Runs the long fuzzers and simulations. A failure names the seed or input that reproduces it.
+# Runs the long fuzzers, simulations and tests against real brokers.
 name: Deep
 
 on:
@@ -14,15 +14,15 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       image: node:20.20.2-bookworm
-      options: --init
+      options: --init --ipc=host
     timeout-minutes: 300
     strategy:
       fail-fast: false
       matrix:
-        shard: [1, 2, 3]
+        shard: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
       - uses: ./.github/actions/install-programs
-      - run: npm run test:deep -- --shard=${{ matrix.shard }}/3
+      - run: npm run test:deep -- --shard=${{ matrix.shard }}/4

@@ -1,5 +1,7 @@
-// Loads the golden vectors in test/fixtures/golden on Node, on Deno and in browsers.
+// Loads the golden vectors in test/fixtures/golden.
 
+import { readFile } from "node:fs/promises";
+import { gunzipSync } from "node:zlib";
 import { fromHex } from "./hex.ts";
 
 /** A body written by Kafka, with the output of Kafka's JSON converter for it. */
@@ -69,27 +71,6 @@ function splitLastMember(line: string, last: string): [rest: string, text: strin
 
 /** Loads the lines of a golden file as text. */
 export async function goldenLines(name: string): Promise<string[]> {
-  const file = await readBytes(new URL(`../fixtures/golden/${name}.jsonl.gz`, here));
-  const text = await new Response(isGzip(file) ? gunzip(file) : file).text();
-  return text.trimEnd().split("\n");
-}
-
-// A variable, since Vite rewrites `new URL(template, import.meta.url)` into a glob of imports.
-const here = import.meta.url;
-
-/**
- * A web server may set Content-Encoding, in which case `fetch` has already decompressed the file.
- */
-function isGzip(file: Uint8Array): boolean {
-  return file[0] === 0x1f && file[1] === 0x8b;
-}
-
-function gunzip(file: Uint8Array<ArrayBuffer>): ReadableStream {
-  return new Blob([file]).stream().pipeThrough(new DecompressionStream("gzip"));
-}
-
-async function readBytes(url: URL): Promise<Uint8Array<ArrayBuffer>> {
-  if (url.protocol !== "file:") return new Uint8Array(await (await fetch(url)).arrayBuffer());
-  const { readFile } = await import("node:fs/promises");
-  return new Uint8Array(await readFile(url));
+  const file = await readFile(`test/fixtures/golden/${name}.jsonl.gz`);
+  return gunzipSync(file).toString().trimEnd().split("\n");
 }

@@ -13,10 +13,12 @@ const { imports } = JSON.parse(readFileSync(new URL("deno.json", root), "utf8"))
 const cache = fileURLToPath(new URL("build/modules/", root));
 mkdirSync(cache, { recursive: true });
 
-/** Resolves `kafka-wire` imports to the source files listed in deno.json. */
+/** Resolves the sources without Node's file system checks, and `kafka-wire` as deno.json does. */
 export function resolve(specifier, context, next) {
   const source = specifier.startsWith("kafka-wire") && imports[specifier];
-  return next(source ? new URL(source, root).href : specifier, context);
+  if (!source && !/^\.\.?\/.*\.ts$/.test(specifier)) return next(specifier, context);
+  const url = source ? new URL(source, root) : new URL(specifier, context.parentURL);
+  return { url: url.href, shortCircuit: true };
 }
 
 /** Compiles `.ts` files with esbuild. */

@@ -1,4 +1,4 @@
-// A console producer and consumer for test/interop/fake_cluster_clients.interop.ts. It is in this
+// A console producer and consumer for test/interop/fake_cluster_clients.deep.ts. It is in this
 // folder because @platformatic/kafka is installed here.
 //
 //   node platformatic_client.mjs HOST:PORT,… TOPIC                  produces KEY:VALUE lines

@@ -105,7 +105,6 @@ export function isRoutine(reason: FailureReason | null | undefined): boolean {
   return reason === "INVALIDATED" || reason === "PEER_IDLE_CLOSE";
 }
 
-/** The first one also runs in the quick test suite. */
 export const CONFIGURATIONS: readonly Configuration[] = [
   {
     name: "TLS as part of opening the socket",

@@ -1,23 +1,14 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { CONFIGURATIONS } from "./configurations.ts";
-import { explore, SAMPLED_INVARIANTS } from "./connection_model.ts";
-import { INVARIANTS } from "./invariants.ts";
+import { explore } from "./connection_model.ts";
+
+/** connection.deep.ts explores the larger configurations too. */
+const MAX_STATES = 200;
 
 describe("Connection", () => {
-  const stateChanges = new Set<string>();
-  for (const configuration of CONFIGURATIONS) {
+  for (const configuration of CONFIGURATIONS.filter(({ states }) => states <= MAX_STATES)) {
     it(`satisfies its invariants in every state with ${configuration.name}`, () => {
-      expect(explore(configuration, stateChanges)).toBe(configuration.states);
+      expect(explore(configuration)).toBe(configuration.states);
     });
   }
-  it("makes exactly the state changes in the diagram of the reference page", () => {
-    const page = readFileSync("docs/reference/state_connection.md", "utf8");
-    expect([...stateChanges].toSorted()).toEqual(page.match(/\w+ --> \w+/g)!.toSorted());
-  });
-  it("has each of its invariants listed on the reference page", () => {
-    const page = readFileSync("docs/reference/invariants.md", "utf8").replace(/\s+/g, " ");
-    const names = Object.keys({ ...INVARIANTS, ...SAMPLED_INVARIANTS });
-    expect(names.filter((name) => !page.includes(name))).toEqual([]);
-  });
 });

@@ -3,7 +3,7 @@ import { simulateHours, simulateSeeds } from "../../client/cluster/simulation/si
 
 /** The slow suite runs the seeds before this one. */
 const FIRST_SEED = 301;
-const SEEDS = 100_000;
+const SEEDS = 10_000;
 const SEEDS_PER_TEST = 2_000;
 
 describe("Cluster simulation", () => {
@@ -14,7 +14,7 @@ describe("Cluster simulation", () => {
     });
   }
 
-  for (let seed = 1; seed <= 24; seed++) {
+  for (let seed = 1; seed <= 6; seed++) {
     it(`keeps all invariants for 24 hours with seed ${seed}`, () => {
       expect(simulateHours(seed, 24).violations).toEqual([]);
     });

@@ -26,12 +26,10 @@ const MISPLACED_LOG = metadataLog(
 );
 
 /** Returns the rule, element and explanation of each violation that axe reports. */
-async function findViolations({ page }: InspectorPage): Promise<string[]> {
-  await page.evaluate(axe.source);
-  const { violations } = await page.evaluate(() =>
-    (globalThis as unknown as { axe: typeof axe }).axe.run(document, {
-      resultTypes: ["violations"],
-    })
+async function findViolations({ page }: InspectorPage, options: axe.RunOptions): Promise<string[]> {
+  const { violations } = await page.evaluate(
+    (options) => (globalThis as unknown as { axe: typeof axe }).axe.run(document, options),
+    { ...options, resultTypes: ["violations" as const] },
   );
   return violations.flatMap(({ id, nodes }) =>
     nodes.map(({ target, failureSummary }) => `${id}: ${target} ${failureSummary}`)
@@ -132,15 +130,23 @@ const STATES:
     }],
   ];
 
-for (const colorScheme of ["light", "dark"] as const) {
-  browserTest(`axe reports no violations in any state of the ${colorScheme} theme`, async () => {
-    const inspector = await openInspector({ colorScheme });
-    for (const [name, enter] of STATES) {
-      await enter(inspector);
-      expect([name, ...await findViolations(inspector)]).toEqual([name]);
+/** The themes differ only in their colours, so the other rules run once. */
+const THEMES = [["light", {}], ["dark", { runOnly: ["cat.color"] }]] as [
+  "light" | "dark",
+  axe.RunOptions,
+][];
+
+browserTest("axe reports no violations in any state of either theme", async () => {
+  const inspector = await openInspector({ reducedMotion: "reduce" });
+  await inspector.page.evaluate(axe.source);
+  for (const [name, enter] of STATES) {
+    await enter(inspector);
+    for (const [colorScheme, options] of THEMES) {
+      await inspector.page.emulateMedia({ colorScheme });
+      expect(await findViolations(inspector, options), `${name}, ${colorScheme}`).toEqual([]);
     }
-  });
-}
+  }
+});
 
 for (const width of [1_360, 1_024, 640]) {
   browserTest(

@@ -1,9 +1,27 @@
-import { closeSync, openSync, readFileSync, writeSync } from "node:fs";
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, writeSync } from "node:fs";
+import { LARGE_CAPTURE_FOLDER } from "./build_page.ts";
+import { CAPTURES, type InspectorPage, openInspector } from "./inspector_page.ts";
 
 const FILE_HEADER_BYTES = 24;
 const PACKET_HEADER_BYTES = 16;
 /** The position of the IPv4 source address in an Ethernet frame. The destination follows it. */
 const ADDRESS_OFFSET = 14 + 12;
+
+/** Returns the path of the capture, and generates it on first use. The global teardown deletes it. */
+export function getLargeCapture(size: number): string {
+  const path = `${LARGE_CAPTURE_FOLDER}/${size}.pcap`;
+  if (existsSync(path)) return path;
+  mkdirSync(LARGE_CAPTURE_FOLDER, { recursive: true });
+  writeLargeCapture(path, `${CAPTURES}/tools.pcap`, size);
+  return path;
+}
+
+/** Opens a page whose waits are long enough to read the capture on a busy machine. */
+export async function openPatientInspector(): Promise<InspectorPage> {
+  const inspector = await openInspector();
+  inspector.page.setDefaultTimeout(240_000);
+  return inspector;
+}
 
 /**
  * Writes a pcap file of at least `size` bytes by repeating the packets of a small one. Each
@@ -11,7 +29,7 @@ const ADDRESS_OFFSET = 14 + 12;
  *
  * @param templatePath A little-endian pcap file with Ethernet and IPv4 packets.
  */
-export function writeLargeCapture(path: string, templatePath: string, size: number): void {
+function writeLargeCapture(path: string, templatePath: string, size: number): void {
   const template = readFileSync(templatePath);
   const packets = template.subarray(FILE_HEADER_BYTES);
   const starts: number[] = [];

@@ -7,7 +7,6 @@ import { findApi } from "../../../codec/protocol/frame/mod.ts";
 import { decodeAll, selectMessages } from "../../capture/support/events.ts";
 import { readPackets } from "../../capture/support/invariants.ts";
 import {
-  EXPECTED_FRAMES,
   findLeakedSecrets,
   listExpectedHeaders,
   readTlsRecording,
@@ -24,11 +23,17 @@ import { browserTest, openInspector } from "./inspector_page.ts";
 const SASL_PLAIN = `${TLS_CAPTURES}/tls13-aes128gcm-sasl-plain-aiokafka`;
 const ROW = /([→←]) (?:broker )?\S+ (\w+) v(\d+) (\d+) (\d+) ([\d,]+)/;
 
-/** Opens each capture with its key log, and compares the rows with the expected frames. */
-async function expectAllFrames(names: readonly string[]): Promise<void> {
-  // The window is large enough for the list to render all rows and columns.
-  const inspector = await openInspector({ viewport: { width: 1600, height: 10_000 } });
-  for (const name of names) {
+/** One for each cipher. The unit tests decrypt all recordings with the inspector's crypto library. */
+const RECORDINGS = [
+  "tls12-aes128gcm-sarama.pcap",
+  "tls13-chacha20-kafka-python.pcap",
+  "tls13-aes256gcm-aiokafka-embedded.pcapng",
+];
+
+for (const name of RECORDINGS) {
+  browserTest(`Every frame of ${name} is listed`, async () => {
+    // The window is large enough for the list to render all rows and columns.
+    const inspector = await openInspector({ viewport: { width: 1600, height: 10_000 } });
     const path = `${TLS_CAPTURES}/${name}`;
     await inspector.drop(path, ...name.endsWith("ng") ? [] : [path.replace(/pcap$/, "keylog")]);
     await inspector.page.locator("#source option", { hasText: name }).waitFor({
@@ -44,16 +49,7 @@ async function expectAllFrames(names: readonly string[]): Promise<void> {
     const expected = listExpectedHeaders(name)
       .map((line) => line.replace(/(?<=[te] )\d+/, (key) => findApi(Number(key))!.name));
     expect(frames.sort()).toEqual(expected.sort());
-    await inspector.page.click("#close-source");
-  }
-}
-
-// The pcapng file has a page of its own, so that only its embedded keys can decrypt it.
-for (const pattern of [/^tls12-/, /^tls13-[a-h].*pcap$/, /^tls13-[i-z]/, /pcapng$/]) {
-  browserTest(
-    `Every frame is listed for the TLS recordings that match ${pattern}`,
-    () => expectAllFrames(Object.keys(EXPECTED_FRAMES).filter((name) => pattern.test(name))),
-  );
+  });
 }
 
 browserTest("A key log that is chosen after the capture decrypts it, with redaction", async () => {
