@@ -74,7 +74,7 @@ describe("without WebAssembly and eval", () => {
 /** Runs a module in a process that cannot use `eval`, and returns the lines that it prints. */
 function run(contents: string, prelude = ""): string[] {
   const { outputFiles } = buildSync({
-    stdin: { contents, resolveDir: "." },
+    stdin: { contents, resolveDir: import.meta.dirname },
     banner: { js: prelude },
     bundle: true,
     format: "esm",

@@ -52,7 +52,7 @@ describe("Connection", () => {
 /** Returns the smallest heap growth over several rounds of ticks, for each state. */
 async function measureHeapGrowth(): Promise<{ readonly [name: string]: number }> {
   const { outputFiles } = await build({
-    stdin: { contents: SCRIPT, resolveDir: ".", loader: "ts" },
+    stdin: { contents: SCRIPT, resolveDir: import.meta.dirname, loader: "ts" },
     bundle: true,
     write: false,
     platform: "node",

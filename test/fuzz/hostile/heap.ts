@@ -67,7 +67,7 @@ export async function withDecodeWorker<T>(
   use: (worker: DecodeWorker) => Promise<T>,
 ): Promise<T> {
   const { outputFiles } = await build({
-    stdin: { contents: SCRIPT, resolveDir: ".", loader: "ts" },
+    stdin: { contents: SCRIPT, resolveDir: import.meta.dirname, loader: "ts" },
     bundle: true,
     write: false,
     platform: "node",
