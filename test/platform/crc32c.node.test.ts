@@ -38,7 +38,7 @@ describe("the library", () => {
   it("looks up no built-in module when it is imported", () => {
     const output = run(
       `
-      export * as main from "./mod.ts";
+      export * as main from "../../mod.ts";
       export * as records from "../../codec/protocol/records/mod.ts";
       export * as capture from "../../codec/capture/mod.ts";
       export * as testing from "../../codec/testing/mod.ts";
@@ -55,7 +55,7 @@ describe("without WebAssembly and eval", () => {
     const output = run(
       `
       import { encodeBatch, openBatch, readBatches } from "../../codec/protocol/records/mod.ts";
-      import { decodeMetadataRequest, encodeMetadataRequest } from "./mod.ts";
+      import { decodeMetadataRequest, encodeMetadataRequest } from "../../mod.ts";
       console.log(typeof WebAssembly, decodeMetadataRequest(encodeMetadataRequest({ topics: null }, 1), 1).topics);
       const value = Uint8Array.from({ length: 50_000 }, (_, i) => i * i >> 7);
       for (const codec of ["none", "gzip", "snappy", "lz4"]) {
