@@ -86,18 +86,17 @@ export {
   type BrokerOptions,
   connectBroker,
 } from "./codec/client/cluster_client/broker_client.ts";
-export type { AsyncDisposal, Client } from "./codec/client/cluster_client/client.ts";
+export type { AsyncDisposal, Client, ClientEvent } from "./codec/client/cluster_client/client.ts";
 export type { Clock } from "./codec/client/driver/clock.ts";
 export {
   type ClusterClient,
-  type ClusterClientEvent,
   type ClusterClientOptions,
   connectCluster,
 } from "./codec/client/cluster_client/cluster_client.ts";
 export type { CallOptions, ClientOptions } from "./codec/client/cluster_client/options.ts";
 export type { Route } from "./codec/client/cluster/inputs.ts";
 export type { ClusterNode, ClusterPartition, ClusterView } from "./codec/client/cluster/view.ts";
-export { callWithRetries, throwOnError } from "./codec/client/errors/response_errors.ts";
+export { throwOnError } from "./codec/client/errors/response_errors.ts";
 export { findErrors, type ResponseError } from "./codec/protocol/response/find_errors.ts";
 
 // The producer and the consumer

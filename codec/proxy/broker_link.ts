@@ -11,14 +11,14 @@ import { Connection } from "../client/connection/connection.ts";
 import type { ConnectionEvent } from "../client/connection/effects.ts";
 import { FAILURE_POLICIES } from "../client/connection/failure.ts";
 import type { ConnectionInput } from "../client/connection/inputs.ts";
+import type { ConnectionOptions } from "../client/connection/options.ts";
 import { CONNECTION_OPTIONS } from "../client/connection/settings.ts";
 import type { Dialer, DialTarget, Duplex } from "../client/dialers/dialer.ts";
 import { pushDuplex, type PushEvents } from "../client/dialers/push_duplex.ts";
 import { formatAddress } from "../client/machine/address.ts";
 import type { BrokerOptions } from "../client/cluster_client/broker_client.ts";
 import { Driver } from "../client/driver/driver.ts";
-import { type Failure, rejectOperation } from "../client/errors/advice.ts";
-import { Operation } from "../client/cluster_client/operation.ts";
+import { createFailureError, type Failure } from "../client/errors/advice.ts";
 import { type ClientConfig, configure } from "../client/cluster_client/options.ts";
 import type { LinkSettings } from "./options.ts";
 
@@ -50,7 +50,7 @@ export class BrokerLink {
   readonly #tried = new Set<string>();
   #lastFailure: Failure | undefined;
   /** Present while the link is being opened or its login is being renewed. */
-  #setup: Operation | undefined;
+  #setup: { readonly action: string; resolve(): void; reject(error: unknown): void } | undefined;
   #reader!: ReadableStreamDefaultReader<Uint8Array>;
   #writer!: WritableStreamDefaultWriter<Uint8Array>;
 
@@ -61,7 +61,7 @@ export class BrokerLink {
   constructor(options: LinkSettings & LinkTarget, checkAddress?: (target: DialTarget) => void) {
     const settings = { ...options, connectionsMaxIdleMs: -1, reconnectBackoffMs: 0 };
     const [connection, config] = configure(settings, {
-      machineClass: Connection,
+      createMachine: (options: ConnectionOptions) => new Connection(options),
       machineOptions: Object.keys(CONNECTION_OPTIONS),
     });
     connection.skipToCorrelationId(FIRST_LOGIN_CORRELATION_ID);
@@ -140,23 +140,27 @@ export class BrokerLink {
 
   /** Releases the socket at once. It can be called at any time. */
   close(): void {
-    this.#fail({ reason: "CLOSED", why: "the connection was closed" });
+    this.#endSetup({ reason: "CLOSED", why: "the connection was closed" });
     this.#driver.handle({ type: "close" });
   }
 
   #setUp(action: string, input: ConnectionInput): Promise<unknown> {
-    const setup = this.#setup = new Operation(0, action);
-    setup.onSettled(() => {
-      this.#setup = undefined;
-      this.#driver.wakeBy(Infinity);
+    return new Promise<void>((resolve, reject) => {
+      this.#setup = { action, resolve, reject };
+      if (!this.#driver.handle(input).ok) this.close();
     });
-    if (!this.#driver.handle(input).ok) this.close();
-    return setup.promise;
+  }
+
+  #endSetup(failure?: Failure): void {
+    if (failure) this.#setup?.reject(createFailureError(this.#setup.action, failure));
+    else this.#setup?.resolve();
+    this.#setup = undefined;
+    this.#driver.setTimer();
   }
 
   #finishSetupIfDone(): void {
     const { state, isOpen } = this.#connection.load(this.#config.clock.nowMs());
-    if (this.hasLogin ? isOpen : state === "negotiating") this.#setup?.resolve();
+    if (this.hasLogin ? isOpen : state === "negotiating") this.#endSetup();
   }
 
   #handleEvent(event: ConnectionEvent): void {
@@ -167,16 +171,12 @@ export class BrokerLink {
     const isRepeated = reason === "DNS_FAILED" && !this.#markTried(why);
     // A renewal belongs to its socket, so no other address can help it.
     const isFinal = phase === "ready" || FAILURE_POLICIES[reason].nextAddress === "never";
-    if (isRepeated || isFinal) this.#fail(failure);
+    if (isRepeated || isFinal) this.#endSetup(failure);
   }
 
   /** Returns `false` if this has been tried before. */
   #markTried(key: string): boolean {
     return !this.#tried.has(key) && Boolean(this.#tried.add(key));
-  }
-
-  #fail(failure: Failure): void {
-    if (this.#setup) rejectOperation(this.#setup, failure);
   }
 
   #wrapDialer(dialer: Dialer, checkAddress?: (target: DialTarget) => void): Dialer {
@@ -185,7 +185,7 @@ export class BrokerLink {
       resolve: async (...query) => [...new Set(await dialer.resolve!(...query))],
       open: async (target, signal) => {
         if (!this.#markTried(`${target.address ?? target.host} ${target.port}`)) {
-          this.#fail(this.#lastFailure!);
+          this.#endSetup(this.#lastFailure!);
           throw new Error("Every address has been tried.");
         }
         checkAddress?.(target);

@@ -3,7 +3,7 @@
 //   deno run --allow-net --allow-sys docs/examples/lag.ts localhost:9092 billing
 
 import process from "node:process";
-import { callWithRetries, connectCluster, OffsetSpec } from "kafka-wire";
+import { connectCluster, OffsetSpec, throwOnError } from "kafka-wire";
 import { ListOffsets, OffsetFetch } from "kafka-wire/messages";
 
 const [bootstrapServers, groupId] = process.argv.slice(2);
@@ -11,7 +11,9 @@ if (!bootstrapServers || !groupId) throw new Error("Usage: lag.ts HOST:PORT,… 
 const client = await connectCluster({ bootstrapServers });
 const request = { groupId, topics: null }; // All topics
 const route = { coordinator: "group", key: groupId } as const;
-const { topics } = await callWithRetries(client, OffsetFetch, request, { route });
+const { topics } = throwOnError(
+  await client.call(OffsetFetch, request, { route, idempotent: true }),
+);
 
 console.log("TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG");
 for (const { name, partitions } of topics) {
@@ -28,6 +30,8 @@ async function findEnd(name: string, partition: number): Promise<bigint> {
   const partitions = [{ partitionIndex: partition, timestamp: OffsetSpec.LATEST }];
   const request = { replicaId: -1, topics: [{ name, partitions }] };
   const route = { leader: name, partition };
-  const { topics } = await callWithRetries(client, ListOffsets, request, { route });
+  const { topics } = throwOnError(
+    await client.call(ListOffsets, request, { route, idempotent: true }),
+  );
   return topics[0]!.partitions[0]!.offset;
 }

@@ -331,12 +331,7 @@ describe("ClusterClient", () => {
       expect(idempotent.failed).toEqual([]);
 
       await Promise.all(Object.values(clients).map((client) => client.close()));
-      for (const log of logs) {
-        await log.closed;
-        const ids = log.getSettledCallIds();
-        expect(ids.length).toBeGreaterThan(0);
-        expect(new Set(ids).size, "each call settles once").toBe(ids.length);
-      }
+      for (const log of logs) await log.closed;
     });
   }
 

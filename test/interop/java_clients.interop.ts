@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
-import { callWithRetries, connectCluster, connectConsumer, connectProducer } from "../../mod.ts";
+import { connectCluster, connectConsumer, connectProducer } from "../../mod.ts";
 import {
   CreateTopics,
   DeleteRecords,
@@ -17,6 +17,7 @@ import { encodeBatch } from "../../codec/protocol/records/mod.ts";
 import { Program } from "../support/program.ts";
 import { Broker } from "./broker.ts";
 import { eventually } from "./eventually.ts";
+import { callUntilSuccess } from "../support/until_success.ts";
 
 const broker = await Broker.start();
 const address = `127.0.0.1:${broker.port}`;
@@ -28,12 +29,12 @@ async function createTopics(numPartitions: number, ...names: readonly string[]):
   const topics = names.map((name) => (
     { name, numPartitions, replicationFactor: 1 }
   ));
-  await callWithRetries(client, CreateTopics, { topics, timeoutMs: 30_000 });
+  await callUntilSuccess(client, CreateTopics, { topics, timeoutMs: 30_000 });
   const partitions = Array.from({ length: numPartitions }, (_, partitionIndex) => (
     { partitionIndex, timestamp: OffsetSpec.LATEST }
   ));
   const request = { replicaId: -1, topics: names.map((name) => ({ name, partitions })) };
-  await callWithRetries(client, ListOffsets, request);
+  await callUntilSuccess(client, ListOffsets, request);
 }
 
 /** Sends `KEY:VALUE` lines. */
@@ -64,7 +65,7 @@ async function read(topic: string): Promise<string[]> {
 async function createProducer(transactionalId: string, topic: string) {
   const options = { route: { coordinator: "transaction", key: transactionalId } } as const;
   const init = { transactionalId, transactionTimeoutMs: 300_000 };
-  let { producerId, producerEpoch } = await callWithRetries(client, InitProducerId, init, options);
+  let { producerId, producerEpoch } = await callUntilSuccess(client, InitProducerId, init, options);
   let baseSequence = 0;
   return {
     async send(...values: readonly string[]): Promise<void> {
@@ -79,12 +80,12 @@ async function createProducer(transactionalId: string, topic: string) {
       });
       const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
       const request = { transactionalId, acks: -1, timeoutMs: 30_000, topicData };
-      await callWithRetries(client, Produce, request, { route: { leader: topic, partition: 0 } });
+      await callUntilSuccess(client, Produce, request, { route: { leader: topic, partition: 0 } });
       baseSequence += values.length;
     },
     async end(committed: boolean): Promise<void> {
       const request = { transactionalId, producerId, producerEpoch, committed };
-      ({ producerId, producerEpoch } = await callWithRetries(client, EndTxn, request, options));
+      ({ producerId, producerEpoch } = await callUntilSuccess(client, EndTxn, request, options));
       baseSequence = 0;
     },
   };
@@ -135,7 +136,7 @@ it("lag.ts prints what kafka-consumer-groups prints, and a consumer skips delete
     })),
   }));
   const route = { coordinator: "group", key: groupId } as const;
-  await callWithRetries(client, OffsetCommit, { groupId, topics }, { route });
+  await callUntilSuccess(client, OffsetCommit, { groupId, topics }, { route });
 
   const table = await broker.tool(
     "consumer-groups",
@@ -151,7 +152,7 @@ it("lag.ts prints what kafka-consumer-groups prints, and a consumer skips delete
   expect(lag.sort()).toEqual(expected.sort());
 
   const deleted = [{ name: "lag-a", partitions: [{ partitionIndex: 0, offset: 5n }] }];
-  await callWithRetries(client, DeleteRecords, { topics: deleted, timeoutMs: 30_000 });
+  await callUntilSuccess(client, DeleteRecords, { topics: deleted, timeoutMs: 30_000 });
   const consumer = await connectConsumer({ bootstrapServers: address, topics: ["lag-a"], groupId });
   let count = 0;
   const running = consumer.forEach(() => count++);

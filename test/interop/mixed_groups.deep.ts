@@ -4,7 +4,6 @@ import { Buffer } from "node:buffer";
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import {
-  callWithRetries,
   connectBroker,
   connectCluster,
   connectProducer,
@@ -34,6 +33,7 @@ import {
 } from "./mixed_groups/members.ts";
 import { storedZstd } from "./stored_zstd.ts";
 import { fetchRecords } from "./topics.ts";
+import { callUntilSuccess } from "../support/until_success.ts";
 
 const PARTITIONS = [0, 1, 2, 3, 4, 5];
 /** Many clients run at the same time, so one of them can take long on a busy machine. */
@@ -50,16 +50,16 @@ const jvm = new JavaClients(broker);
 const client = await connectCluster({ bootstrapServers });
 const producer = await connectProducer({ bootstrapServers });
 // This creates the offsets topic, for which kafkajs would not wait long enough on a busy machine.
-await callWithRetries(client, FindCoordinator, { coordinatorKeys: ["any"] });
+await callUntilSuccess(client, FindCoordinator, { coordinatorKeys: ["any"] });
 
 /** Creates a topic and waits until the broker serves all of its partitions. */
 async function createTopic(name: string, numPartitions: number): Promise<void> {
   const topics = [{ name, numPartitions, replicationFactor: 1 }];
-  await callWithRetries(client, CreateTopics, { topics, timeoutMs: 30_000 });
+  await callUntilSuccess(client, CreateTopics, { topics, timeoutMs: 30_000 });
   const partitions = Array.from({ length: numPartitions }, (_, partitionIndex) => (
     { partitionIndex, timestamp: OffsetSpec.LATEST }
   ));
-  await callWithRetries(client, ListOffsets, { replicaId: -1, topics: [{ name, partitions }] });
+  await callUntilSuccess(client, ListOffsets, { replicaId: -1, topics: [{ name, partitions }] });
 }
 
 /** Returns the member ID of a classic group's leader, which only the broker's log reveals. */
@@ -71,7 +71,7 @@ function findLeader(groupId: string): string | undefined {
 async function readCommitted(groupId: string, partitionIndexes: number[]): Promise<bigint[]> {
   const groups = [{ groupId, topics: [{ name: groupId, partitionIndexes }] }];
   const route = { coordinator: "group", key: groupId } as const;
-  const response = await callWithRetries(client, OffsetFetch, { groups }, { route });
+  const response = await callUntilSuccess(client, OffsetFetch, { groups }, { route });
   return response.groups[0]!.topics[0]!.partitions.map(({ committedOffset }) => committedOffset);
 }
 

@@ -62,7 +62,7 @@ describe("a bundle", () => {
   }
 
   const CLIENTS: [names: string, folders: string[]][] = [
-    ["connectBroker, connectCluster, callWithRetries", []],
+    ["connectBroker, connectCluster, throwOnError", []],
     ["connectProducer", ["producer"]],
     ["connectConsumer", ["consumer"]],
   ];

@@ -59,8 +59,8 @@ describe("A response fault", () => {
     [{ kind: "truncate", bytes: 0 }, "PEER_CLOSED maybe", 0],
     [{ kind: "close" }, "PEER_CLOSED maybe", 0],
     [{ kind: "reset" }, "PEER_RESET ECONNRESET maybe", 0],
-    [{ kind: "garbage" }, "CONNECTION_LOST PROTOCOL_ERROR maybe", 0],
-    [{ kind: "wrongCorrelationId" }, "CONNECTION_LOST PROTOCOL_ERROR maybe", 0],
+    [{ kind: "garbage" }, "CONNECTION_LOST TOO_LARGE maybe", 0],
+    [{ kind: "wrongCorrelationId" }, "CONNECTION_LOST CORRELATION_MISMATCH maybe", 0],
     [{ kind: "throttle", throttleTimeMs: 300 }, "ok", 0],
   ];
   for (const [fault, outcome, tookMs] of rows) {

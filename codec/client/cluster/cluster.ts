@@ -25,7 +25,7 @@
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { throwOnErrors } from "../../protocol/options/validate.ts";
 import { LENIENT_DECODING } from "../connection/calls.ts";
-import type { ConnectionEffect, ResponseEvent } from "../connection/effects.ts";
+import type { ConnectionEffect, ResponseEvent, VersionTable } from "../connection/effects.ts";
 import { isRetriable } from "../connection/failure.ts";
 import type { Disconnected } from "../connection/rejected_logins.ts";
 import { findConflicts } from "../connection/settings.ts";
@@ -34,6 +34,7 @@ import { OK } from "../machine/engine.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import type { CommandResult, Machine } from "../machine/machine.ts";
 import type { Redirector } from "../redirect/decision.ts";
+import type { Command, RequestCall } from "./call.ts";
 import { ConnectionPool } from "./connection_pool.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { EffectQueue } from "./effect_queue.ts";
@@ -44,13 +45,13 @@ import type { ClusterInput } from "./inputs.ts";
 import { MetadataCache } from "./metadata_cache.ts";
 import { MetadataUpdater, type RefreshFailure } from "./metadata_updater.ts";
 import { isInternalEffect, type NodeConnection } from "./node_connection.ts";
-import { type NodeFailure, NodeHealth } from "./node_health.ts";
+import { NodeHealth } from "./node_health.ts";
 import { NodeSelector } from "./node_selector.ts";
-import type { ClusterOptions } from "./options.ts";
+import type { ClusterOptions, NodeOptions } from "./options.ts";
 import { listPartitionResults } from "./partition_results.ts";
 import { RedirectMonitor } from "./redirect_monitor.ts";
 import { RefreshSchedule } from "./refresh_schedule.ts";
-import { hasRequest, type RequestCall, RequestQueue } from "./request_queue.ts";
+import { RequestQueue } from "./request_queue.ts";
 import { type ClusterSettings, resolveClusterOptions } from "./settings.ts";
 import { validateInput } from "./validate_input.ts";
 import type { ClusterView } from "./view.ts";
@@ -117,11 +118,14 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
    *
    * @throws {OptionsError} If any option is unknown or invalid. The error lists all of them.
    */
-  constructor(options: ClusterOptions) {
+  constructor(options: ClusterOptions);
+  /** @internal Creates a cluster of one node, for `connectBroker`. It needs no bootstrap list. */
+  constructor(options: ClusterOptions, onlyNode: NodeOptions);
+  constructor(options: ClusterOptions, onlyNode?: NodeOptions) {
     const effects = this.#effects;
     const queue = this.#queue;
     const health = this.#health;
-    const settings = this.#settings = resolveClusterOptions(options);
+    const settings = this.#settings = resolveClusterOptions(options, onlyNode);
     const engine = this.#engine = new ClusterEngine(settings.seed);
     const cache = this.#cache = new MetadataCache(settings, engine, effects);
     const schedule = this.#schedule = new RefreshSchedule(settings, engine);
@@ -176,10 +180,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#cache.createView();
   }
 
-  /** @internal If every node has failed in a way that is final, the failure of one of them. */
-  get rejection(): NodeFailure | undefined {
-    const failures = this.#cache.knownNodes.map(({ id }) => this.#health.findFinalFailure(id));
-    return failures.includes(undefined) ? undefined : failures[0];
+  /** @internal Returns the API versions of a node, if a call to it would be written at once. */
+  findVersionsIfReady(nodeId: number): VersionTable | undefined {
+    const connection = this.#state === "open" ? this.#pool.find(nodeId) : undefined;
+    return connection && this.#dispatcher.isReady(connection) ? connection.versions : undefined;
   }
 
   /** @internal Why the last metadata refresh failed, if it did. */
@@ -202,11 +206,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     switch (input.type) {
       case "call":
       case "awaitRoute":
-        if (this.#state === "draining") return { ok: false, reason: "DRAINING" };
-        if (this.#queue.get(input.id)) return { ok: false, reason: "DUPLICATE_ID" };
-        this.#health.forgetRejections();
-        this.#dispatcher.start(input);
-        break;
+        return this.#start({ ...input });
       case "abortCall": {
         const call = this.#queue.get(input.id);
         if (call) this.#dispatcher.fail(call, "ABORTED", "the call was aborted");
@@ -217,8 +217,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         break;
       case "refreshMetadata":
         this.#health.forgetRejections();
-        this.#schedule.forceRefresh(input.id);
-        break;
+        this.#schedule.forceRefresh();
+        if (input.id === undefined) break;
+        return this.#start({ type: input.type, id: input.id, route: "any" });
       case "setRedirector":
         this.#applyRedirector(input.redirector);
         break;
@@ -231,7 +232,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         if (this.#state === "draining") break;
         this.#state = "draining";
         for (const call of this.#queue.all()) {
-          if (!hasRequest(call)) this.#dispatcher.failAsClosed(call);
+          if (!call.hasRequest()) this.#dispatcher.failAsClosed(call);
         }
         const timeoutMs = input.timeoutMs ?? this.#settings.requestTimeoutMs;
         this.#engine.timers.set("drainTimeout", this.#engine.nowMs + timeoutMs);
@@ -240,6 +241,14 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case "close":
         this.#close();
     }
+    return OK;
+  }
+
+  #start(command: Command): CommandResult {
+    if (this.#state === "draining") return { ok: false, reason: "DRAINING" };
+    if (this.#queue.get(command.id)) return { ok: false, reason: "DUPLICATE_ID" };
+    this.#health.forgetRejections();
+    this.#dispatcher.start(command);
     return OK;
   }
 
@@ -358,16 +367,17 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       const failure = { sent: "maybe", reason: connection.invalidatedBy } as const;
       return this.#dispatcher.handleRequestFailure(call, failure, this.#state === "closed");
     }
-    let response;
+    const { api } = call.command;
+    let response, throttleMs, errorCodes;
     try {
-      response = call.api.decodeResponse(event.body, event.apiVersion, LENIENT_DECODING);
-      addTopicNames(call.api, call.sentMessage, response, (id) => this.#cache.findTopicName(id));
+      response = api.decodeResponse(event.body, event.apiVersion, LENIENT_DECODING);
+      addTopicNames(api, call.sentMessage, response, (id) => this.#cache.findTopicName(id));
+      throttleMs = getThrottleMs(api, event.apiVersion, response);
+      errorCodes = collectErrorCodes(response);
     } catch (error) {
       return this.#dispatcher.handleDecodeError(call, error);
     }
-    const throttleMs = getThrottleMs(call.api, event.apiVersion, response);
     if (throttleMs > 0) connection.handle({ type: "throttle", throttleMs });
-    const errorCodes = collectErrorCodes(response);
     const isStale = errorCodes.some(isStaleMetadataError);
     // Most responses have no errors, and nothing needs their partitions.
     const results = isStale || this.#redirects.hasDoubts(connection)
@@ -375,7 +385,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       : [];
     if (isStale) {
       this.#schedule.requestRefresh();
-      if (call.api.key === ApiKey.Produce || call.api.key === ApiKey.Fetch) {
+      if (api.key === ApiKey.Produce || api.key === ApiKey.Fetch) {
         this.#updater.applyLeaderHints(results, response);
       }
     }
@@ -391,11 +401,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       this.#queue.rerouteBacklog(connection);
     }
     if (
-      call.api.key === ApiKey.Metadata && response?.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED
+      api.key === ApiKey.Metadata && response?.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED
     ) {
       this.#updater.rebootstrap("error-129");
     }
-    this.#dispatcher.handleResponse(call, event, response, errorCodes, results);
+    this.#dispatcher.handleResponse(call, response, errorCodes, results);
   }
 
   #handleReady(connection: NodeConnection): void {
@@ -415,7 +425,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     }
     if (ORDERLY_DISCONNECTS.includes(reason)) return;
     this.#updater.handleDisconnect(event);
-    if (detail.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED) {
+    if (detail.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED && !this.#settings.onlyNode) {
       // The broker is not the expected node (KIP-1242). If a redirect rule led there, a rebootstrap
       // would only lead there again.
       if (this.#redirects.isRedirected(connection)) {

@@ -123,7 +123,7 @@ export class ConnectionPool {
     const cache = this.#cache;
     const isBootstrap = node.id < 0;
     let purpose: RedirectInput["purpose"] = kind === "main" ? "broker" : "coordinator";
-    if (isBootstrap) purpose = "bootstrap";
+    if (isBootstrap && !settings.onlyNode) purpose = "bootstrap";
     else if (settings.usesControllers) purpose = "controller";
     // Brokers reject a wrong ID with REBOOTSTRAP_REQUIRED (KIP-1242), so only send the IDs if the
     // client can act on that. A cluster ID that is not short ASCII text is never sent back.
@@ -138,6 +138,7 @@ export class ConnectionPool {
       purpose,
       seed: settings.seed + Math.imul(++this.#createdCount, SEED_STEP) | 0,
       clusterId: verifiesIdentity ? cache.clusterId : null,
+      ...settings.onlyNode,
     }, {
       get redirector() {
         return getRedirector();
@@ -163,23 +164,14 @@ export class ConnectionPool {
     this.#canVerifyIdentity ||= version >= FIRST_VERSION_WITH_IDS;
   }
 
-  /**
-   * Sends a request on a connection that can accept one. Returns its `send` command, or
-   * `undefined` if it is too large for a frame. Throws what the API's encoder throws.
-   */
-  send<Request>(
-    connection: NodeConnection,
+  /** Returns the `send` command for a request on this connection. Throws what the encoder throws. */
+  encode<Request>(
+    { versions }: NodeConnection,
     api: Api<Request, unknown>,
     message: Request,
     timeoutMs: number = this.#settings.requestTimeoutMs,
-  ): SendCommand | undefined {
-    const command = createSendCommand(api, {
-      id: this.#nextRequestId++,
-      message,
-      versions: connection.versions,
-      timeoutMs,
-    });
-    return connection.handle(command).ok ? command : undefined;
+  ): SendCommand {
+    return createSendCommand(api, { id: this.#nextRequestId++, message, versions, timeoutMs });
   }
 
   /** Updates the connections after a metadata update. The caller must reroute the waiting calls. */

@@ -1,16 +1,14 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { CoordinatorType } from "../../protocol/enums.ts";
-import {
-  FindCoordinator,
-  type FindCoordinatorResponse,
-} from "../../protocol/messages/find-coordinator.ts";
+import type { FindCoordinatorResponse } from "../../protocol/messages/find-coordinator.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import { describeUnsupportedApi, findCommonVersion, hasResponse } from "../connection/calls.ts";
-import type { FailureDetail, RequestFailureReason, ResponseEvent } from "../connection/effects.ts";
+import type { FailureDetail, RequestFailureReason } from "../connection/effects.ts";
 import { addTopicIds, listRequiredLookups } from "../connection/topic_ids.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import { type FatalReason, getMessage } from "../machine/failure.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
+import { Call, type Command, createLookup, type RequestCall } from "./call.ts";
 import type { ConnectionPool } from "./connection_pool.ts";
 import type { EffectQueue } from "./effect_queue.ts";
 import type { CallFailedEvent } from "./effects.ts";
@@ -29,13 +27,7 @@ import type { NodeHealth } from "./node_health.ts";
 import type { NodeSelector } from "./node_selector.ts";
 import type { PartitionResult } from "./partition_results.ts";
 import type { RefreshSchedule } from "./refresh_schedule.ts";
-import {
-  type Backlog,
-  type Call,
-  hasRequest,
-  type RequestCall,
-  type RequestQueue,
-} from "./request_queue.ts";
+import type { Backlog, RequestQueue } from "./request_queue.ts";
 import { describeRoute, isRoleRoute, listGroupNodes, resolveRoute } from "./routes.ts";
 import type { ClusterSettings } from "./settings.ts";
 import { aTopicName } from "./validate_input.ts";
@@ -85,41 +77,16 @@ export class Dispatcher {
 
   // Routing
 
-  start(
-    command: Partial<Omit<CallCommand, "type">> & Pick<Call, "id" | "route">,
-    lookup?: CoordinatorRoute,
-  ): void {
-    const { id, api, message, route, idempotent = false, retries = Infinity, timeoutMs } = command;
-    const { defaultApiTimeoutMs, requestTimeoutMs } = this.#settings;
-    const { nowMs } = this.#engine;
-    const nodeId = typeof route === "object" && "node" in route ? route.node : undefined;
-    const call: Call = {
-      id,
-      api,
-      message,
-      route,
-      idempotent,
-      lookup,
-      orderedNodeId: retries === 0 || !api ? nodeId : undefined,
-      startMs: nowMs,
-      deadlineMs: nowMs + (timeoutMs ?? defaultApiTimeoutMs),
-      extendsRequestTimeout: !lookup && timeoutMs !== undefined && timeoutMs > requestTimeoutMs,
-      maxRetries: retries,
-      startGeneration: this.#cache.generation,
-      retryCount: 0,
-      backoffUntilMs: nowMs,
-      minRefreshCount: 0,
-      sentMessage: undefined,
-      sentVersion: -1,
-      topicLookupGeneration: undefined,
-      sent: "no",
-      nodeId,
-      lastFailure: undefined,
-      errorCode: undefined,
-      location: undefined,
-      connection: undefined,
-    };
-    this.#queue.add(call);
+  start(command: Command): void {
+    const { defaultApiTimeoutMs, onlyNode } = this.#settings;
+    const call = new Call(
+      onlyNode ? { ...command, route: { node: -1 } } : command,
+      this.#engine.nowMs,
+      command.timeoutMs ?? defaultApiTimeoutMs,
+      this.#cache.generation,
+    );
+    if (command.type === "refreshMetadata") call.minRefreshCount = this.#schedule.nextEndedCount;
+    this.#queue.add(call, !!onlyNode || command.type !== "call" || command.retries === 0);
     this.#engine.wakeBy("callDeadline", call.deadlineMs);
   }
 
@@ -129,7 +96,14 @@ export class Dispatcher {
   }
 
   #route(call: Call): void {
-    const { route } = call;
+    const { command, route } = call;
+    if (command.type === "refreshMetadata") {
+      if (this.#schedule.lastFullSuccessCount < call.minRefreshCount) {
+        return this.#queue.awaitMetadata(call);
+      }
+      this.#queue.remove(call);
+      return this.#effects.emit({ type: "metadataRefreshed", id: command.id });
+    }
     const { usesControllers } = this.#settings;
     const topic = typeof route === "object" && "leader" in route ? route.leader : undefined;
     if (topic !== undefined && !usesControllers) this.#schedule.touchTopic(topic);
@@ -181,30 +155,34 @@ export class Dispatcher {
 
   #awaitCoordinator(call: Call, coordinator: CoordinatorRoute): void {
     if (!this.#queue.awaitCoordinator(call, coordinator)) return;
-    this.start({
-      id: this.#nextLookupId--,
-      api: FindCoordinator,
-      // The message depends on the version, so it is created when the call is sent.
-      message: undefined,
-      route: "any",
-      idempotent: true,
-      timeoutMs: Math.max(call.deadlineMs - this.#engine.nowMs, 1),
-    }, coordinator);
+    const timeoutMs = Math.max(call.deadlineMs - this.#engine.nowMs, 1);
+    this.start(createLookup(this.#nextLookupId--, coordinator, timeoutMs));
   }
 
   // Sending
 
-  /** Sends the calls that can be sent, and opens the connections that the others need. */
-  sendCalls(): void {
-    // A metadata refresh that is due goes first, so that busy connections cannot starve it.
-    const { dueSinceMs } = this.#schedule;
-    const holdUntilMs = (dueSinceMs ?? -Infinity) + this.#settings.requestTimeoutMs;
-    if (this.#engine.nowMs < holdUntilMs && this.#schedule.isDue) {
-      return this.#engine.wakeBy("retry", holdUntilMs);
-    }
+  /** Returns whether a call to this connection would be written at once. */
+  isReady(connection: NodeConnection): boolean {
+    const { isOpen, probe } = connection.load;
+    return isOpen && probe === "none" && !this.#queue.hasUnsentCalls(connection.nodeId) &&
+      this.#holdUntilMs <= this.#engine.nowMs;
+  }
+
+  /** Until when no call is sent. */
+  get #holdUntilMs(): number {
     // Until new metadata arrives, a call could be executed by another cluster.
     const hasRebootstrapped = this.#cache.isBootstrapping && this.#cache.clusterId !== null;
-    if (hasRebootstrapped || this.#health.hasForeignNode) return;
+    if (hasRebootstrapped || this.#health.hasForeignNode) return Infinity;
+    // A metadata refresh that is due goes first, so that busy connections cannot starve it.
+    const { dueSinceMs } = this.#schedule;
+    const isDue = dueSinceMs !== undefined && this.#schedule.isDue;
+    return isDue ? dueSinceMs + this.#settings.requestTimeoutMs : -Infinity;
+  }
+
+  /** Sends the calls that can be sent, and opens the connections that the others need. */
+  sendCalls(): void {
+    const holdUntilMs = this.#holdUntilMs;
+    if (this.#engine.nowMs < holdUntilMs) return this.#engine.wakeBy("retry", holdUntilMs);
     for (const connection of this.#pool.all()) {
       const backlog = this.#queue.findBacklog(connection);
       if (backlog && (backlog.wait || backlog.calls.size > 0)) {
@@ -249,17 +227,14 @@ export class Dispatcher {
     call.nodeId = connection.nodeId;
     // Its timeout was postponed after a pause. Sending it now would only make the outcome unknown.
     if (call.deadlineMs < this.#engine.nowMs) return this.fail(call, "CALL_TIMEOUT");
-    if (!hasRequest(call)) {
+    if (!call.hasRequest()) {
       this.#queue.remove(call);
-      const { nodeId, versions } = connection;
-      return this.#effects.emit({
-        type: "routeReady",
-        id: call.id,
-        nodeId: Math.max(nodeId, -1),
-        versions,
-      });
+      const { id } = call.command;
+      const nodeId = Math.max(connection.nodeId, -1);
+      return this.#effects.emit({ type: "routeReady", id, nodeId, versions: connection.versions });
     }
-    const { api } = call;
+    const { command } = call;
+    const { api } = command;
     const version = findCommonVersion(api, connection.versions);
     if (version === undefined) {
       const node = this.#cache.describeNode(connection.nodeId);
@@ -267,29 +242,32 @@ export class Dispatcher {
       return this.fail(call, "UNSUPPORTED_VERSION", detail);
     }
     let timeoutMs = this.#settings.requestTimeoutMs;
-    if (call.extendsRequestTimeout) {
+    if (command.type === "call" && (command.timeoutMs ?? 0) > timeoutMs) {
       // One extra millisecond lets the call fail as CALL_TIMEOUT before the connection is closed.
       const remainingMs = Math.ceil(call.deadlineMs - this.#engine.nowMs) + 1;
       timeoutMs = Math.min(Math.max(timeoutMs, remainingMs), MAX_TIMEOUT_MS);
     }
-    let command;
+    let request;
     try {
-      if (!lookup && !this.#addTopicIds(call, connection)) return;
-      const message = lookup ? createLookupRequest(lookup, version) : call.sentMessage;
-      command = this.#pool.send(connection, api, message, timeoutMs);
+      if (command.type === "lookup") call.sentMessage = createLookupRequest(lookup!, version);
+      else if (!this.#addTopicIds(call, command, connection)) return;
+      request = this.#pool.encode(connection, api, call.sentMessage, timeoutMs);
+      if (!connection.handle(request).ok) {
+        return this.fail(
+          call,
+          "FRAME_TOO_LARGE",
+          "the request is larger than receiveMaxFrameBytes",
+        );
+      }
     } catch (error) {
       return this.fail(call, "ENCODE", getMessage(error), { error });
     }
-    if (!command) {
-      return this.fail(call, "FRAME_TOO_LARGE", "the request is larger than receiveMaxFrameBytes");
-    }
-    call.sentVersion = command.apiVersion;
-    this.#queue.markInFlight(call, connection, command.id);
+    call.sentVersion = request.apiVersion;
+    this.#queue.markInFlight(call, connection, request.id);
   }
 
   /** Sets `sentMessage`. Returns `false` if the call has failed, or must wait for its topic IDs. */
-  #addTopicIds(call: RequestCall, { versions }: NodeConnection): boolean {
-    const { api, message } = call;
+  #addTopicIds(call: Call, { api, message }: CallCommand, { versions }: NodeConnection): boolean {
     // Without a response, a stale ID would go unnoticed, so such a request prefers names.
     const usesIds = hasResponse(api, message) ||
       listRequiredLookups(api, message, versions).length > 0;
@@ -297,7 +275,8 @@ export class Dispatcher {
       ? addTopicIds(api, message, (name) => this.#cache.findTopicId(name))
       : message;
     const missing = listRequiredLookups(api, call.sentMessage, versions).filter(aTopicName.test);
-    if (missing.length === 0 || this.#settings.usesControllers) return true;
+    const { usesControllers, onlyNode } = this.#settings;
+    if (missing.length === 0 || usesControllers || onlyNode) return true;
     if (missing.some((topic) => this.#failIfUnavailable(call, topic))) return false;
     // If newer metadata still lacks a topic, encoding fails and names it.
     call.topicLookupGeneration ??= this.#cache.generation;
@@ -399,7 +378,7 @@ export class Dispatcher {
 
   // Results and retries
 
-  handleDecodeError(call: Call, error: unknown): void {
+  handleDecodeError(call: RequestCall, error: unknown): void {
     if (!this.#queue.isPending(call)) return;
     if (call.lookup) this.#retryAfterError(call, ErrorCode.UNKNOWN_SERVER_ERROR);
     else this.fail(call, "DECODE", getMessage(error), { error });
@@ -408,21 +387,22 @@ export class Dispatcher {
   /** Completes or retries a pending call. */
   handleResponse(
     call: RequestCall,
-    event: ResponseEvent,
     response: unknown,
     errorCodes: readonly number[],
     results: readonly PartitionResult[],
   ): void {
-    const { apiVersion, body } = event;
-    if (isRetriableResponse(call, errorCodes, this.#settings.usesControllers)) {
+    const { usesControllers, onlyNode } = this.#settings;
+    if (!onlyNode && isRetriableResponse(call, errorCodes, usesControllers)) {
       return this.#retryAfterError(call, errorCodes[0]!, this.#isRedirected(call, results));
     }
     if (call.lookup) {
       const found = response as FindCoordinatorResponse;
-      const coordinator = apiVersion >= BATCHED_LOOKUP_VERSION ? found.coordinators[0] : found;
+      const coordinator = call.sentVersion >= BATCHED_LOOKUP_VERSION
+        ? found.coordinators[0]
+        : found;
       return this.#handleLookupResult(call, call.lookup, coordinator);
     }
-    this.#complete(call, response, body);
+    this.#complete(call, response);
   }
 
   /** Returns whether a response names another leader for the call's route, and the cache agrees. */
@@ -437,25 +417,24 @@ export class Dispatcher {
 
   /** Completes a call whose request has no response. */
   handleFlushed(call: RequestCall): void {
-    if (this.#queue.isPending(call)) this.#complete(call, undefined, new Uint8Array(0));
+    if (this.#queue.isPending(call)) this.#complete(call, undefined);
   }
 
-  #complete(call: RequestCall, response: unknown, body: Uint8Array): void {
+  #complete(call: RequestCall, response: unknown): void {
     this.#queue.remove(call);
     this.#effects.emit({
       type: "callCompleted",
-      id: call.id,
+      id: call.command.id,
       nodeId: call.nodeId! < 0 ? null : call.nodeId!,
-      apiKey: call.api.key,
+      apiKey: call.command.api.key,
       apiVersion: call.sentVersion,
       response,
-      body,
       latencyMs: this.#engine.nowMs - call.startMs,
     });
   }
 
   #handleLookupResult(
-    call: Call,
+    call: RequestCall,
     lookup: CoordinatorRoute,
     { errorCode, nodeId }: { readonly errorCode: number; readonly nodeId: number } = {
       errorCode: ErrorCode.UNKNOWN_SERVER_ERROR,
@@ -482,7 +461,7 @@ export class Dispatcher {
 
   /** Handles a request that has ended without a response. */
   handleRequestFailure(
-    call: Call,
+    call: RequestCall,
     { sent, reason }: { readonly sent: "no" | "maybe"; readonly reason: RequestFailureReason },
     isClosed: boolean,
   ): void {
@@ -494,11 +473,11 @@ export class Dispatcher {
     if (sent === "maybe") call.sent = sent;
     if (isClosed) this.failAsClosed(call);
     else if (sent === "no") return;
-    else if (call.idempotent) this.#retry(call);
+    else if (call.command.idempotent) this.#retry(call);
     else this.fail(call, "OUTCOME_UNKNOWN");
   }
 
-  #retryAfterError(call: Call, errorCode: number, isRedirected = false): void {
+  #retryAfterError(call: RequestCall, errorCode: number, isRedirected = false): void {
     this.#queue.reroute(call);
     call.sent = "maybe";
     call.lastFailure = undefined;
@@ -510,13 +489,13 @@ export class Dispatcher {
       this.#cache.invalidateCoordinator(call.route);
     }
     if (errorCode === ErrorCode.NOT_CONTROLLER) this.#cache.invalidateController();
-    if (isRedirected && call.retryCount < call.maxRetries) call.retryCount++;
+    if (isRedirected && call.retryCount !== call.command.retries) call.retryCount++;
     else this.#retry(call);
   }
 
   /** Delays a call that was just rerouted, or fails it if it has no retries left. */
-  #retry(call: Call): void {
-    if (call.retryCount >= call.maxRetries) return this.fail(call, "RETRIES_EXHAUSTED");
+  #retry(call: RequestCall): void {
+    if (call.retryCount === call.command.retries) return this.fail(call, "RETRIES_EXHAUSTED");
     const { retryBackoffMs, retryBackoffMaxMs } = this.#settings;
     const { nowMs, random } = this.#engine;
     call.backoffUntilMs = nowMs +
@@ -570,7 +549,7 @@ export class Dispatcher {
     detail: string = this.#describeFailure(call),
     thrown?: { readonly error: unknown },
   ): void {
-    const { id, lookup, nodeId } = call;
+    const { command: { id }, lookup, nodeId } = call;
     const failure = nodeId === undefined ? undefined : this.#health.findFailure(nodeId);
     const wasWaiting = reason === "CALL_TIMEOUT" && !this.#queue.isInFlight(call);
     const lastFailure = call.lastFailure ?? (wasWaiting ? failure?.reason : undefined);
@@ -615,6 +594,9 @@ export class Dispatcher {
 
   #describeFailure(call: Call): string {
     const { route, nodeId, lastFailure } = call;
+    if (call.command.type === "refreshMetadata") {
+      return `no response within ${this.#settings.defaultApiTimeoutMs} ms`;
+    }
     const { usesControllers } = this.#settings;
     const status = describeRoute(route, this.#cache, this.#pool, this.#health, usesControllers);
     const node = nodeId === undefined ? "a broker" : this.#cache.describeNode(nodeId);

@@ -24,7 +24,7 @@ export type ClusterConnectionEvent =
 
 /**
  * A call has received its response, which can still contain Kafka error codes. Produce with
- * `acks: 0` completes when it has been flushed, with an undefined `response` and an empty `body`.
+ * `acks: 0` completes when it has been flushed, with an undefined `response`.
  */
 export interface CallCompletedEvent {
   /** The type of this event. */
@@ -41,8 +41,6 @@ export interface CallCompletedEvent {
   readonly apiVersion: number;
   /** The response, decoded by the `api` of the call. */
   readonly response: unknown;
-  /** The bytes of the response, without its header. */
-  readonly body: Uint8Array;
   /** The duration of the whole call in milliseconds, including queueing and retries. */
   readonly latencyMs: number;
 }
@@ -126,7 +124,7 @@ export type ClusterEvent =
       readonly moved: readonly number[];
       readonly removed: readonly number[];
     }
-    /** The `refreshMetadata` command with this `id`, and every earlier one, has completed. */
+    /** The `refreshMetadata` command with this `id` has completed. */
     | { readonly type: "metadataRefreshed"; readonly id: number }
     /** The pod of a node, or the confidence in it, has changed. See `ClusterView.podOf`. */
     | {

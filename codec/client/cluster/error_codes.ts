@@ -3,7 +3,8 @@
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
-import type { CallCommand, Route } from "./inputs.ts";
+import type { RequestCall } from "./call.ts";
+import type { Route } from "./inputs.ts";
 
 /** The errors that are an `InvalidMetadataException` in the Java client. */
 const INVALID_METADATA: readonly number[] = /* @__PURE__ */ (() => [
@@ -92,22 +93,18 @@ export function collectErrorCodes(value: unknown, codes: number[] = []): number[
  * every part of it to have failed, because a retry would repeat the parts that succeeded.
  */
 export function isRetriableResponse(
-  call: Pick<CallCommand, "api" | "route" | "idempotent"> & {
-    readonly retryCount: number;
-    readonly message?: unknown;
-    readonly sentMessage?: unknown;
-  },
+  { command, retryCount, sentMessage }: RequestCall,
   codes: readonly number[],
   usesControllers: boolean,
 ): boolean {
   return codes.length > 0 && codes.every((code) => {
     if (isTopicIdError(code)) {
-      if (call.retryCount >= MAX_TOPIC_ID_RETRIES) return false;
+      if (retryCount >= MAX_TOPIC_ID_RETRIES) return false;
       // The IDs came from the cache, and the topic may have been recreated since.
-      if (call.sentMessage !== call.message) return true;
+      if (command.type === "call" && sentMessage !== command.message) return true;
     }
-    return isRoutingError(code, call.route) &&
-      (call.idempotent || !mayHaveSucceeded(code, call.api.key, usesControllers));
+    return isRoutingError(code, command.route) &&
+      (command.idempotent || !mayHaveSucceeded(code, command.api.key, usesControllers));
   });
 }
 

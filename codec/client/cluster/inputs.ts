@@ -62,8 +62,9 @@ export type ClusterInput =
   /** Sets the topics to fetch metadata for, in addition to those in routes. `null` means all. */
   | { readonly type: "useTopics"; readonly topics: readonly string[] | null }
   /**
-   * Refreshes the metadata as soon as the retry backoff allows. With an `id`, a `metadataRefreshed`
-   * event follows once a Metadata request sent after this command has succeeded.
+   * Refreshes the metadata as soon as the retry backoff allows. With an `id` it is a call, which
+   * ends with `metadataRefreshed` once a Metadata request sent after this command has succeeded, or
+   * with `callFailed`.
    */
   | { readonly type: "refreshMetadata"; readonly id?: number }
   /** Changes the redirector, and replaces the connections that it would send elsewhere. */

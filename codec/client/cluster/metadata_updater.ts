@@ -152,14 +152,15 @@ export class MetadataUpdater {
       );
       this.#cache.pruneFailedTopics((topic) => schedule.isInUse(topic));
     }
-    const command = this.#pool.send(connection, this.#api, schedule.listTopics(isFull));
-    if (command) schedule.recordSent(command.id, isFull);
+    const request = this.#pool.encode(connection, this.#api, schedule.listTopics(isFull));
+    if (connection.handle(request).ok) schedule.recordSent(request.id, isFull);
     else this.#failRefresh();
   }
 
   /** Fails a bootstrap connection whose peer turns out not to support the metadata API. */
   handleReady(connection: NodeConnection): void {
-    if (connection.nodeId < 0 && !this.#supportsApi(connection)) this.#rejectBootstrap(connection);
+    const isBootstrap = connection.nodeId < 0 && !this.#settings.onlyNode;
+    if (isBootstrap && !this.#supportsApi(connection)) this.#rejectBootstrap(connection);
   }
 
   #rejectBootstrap(connection: NodeConnection): void {
@@ -266,7 +267,7 @@ export class MetadataUpdater {
 
   #apply(update: MetadataUpdate, sourceId: number): void {
     const cache = this.#cache;
-    const { isFull, commandId } = this.#schedule.inFlight!;
+    const { isFull } = this.#schedule.inFlight!;
     const { isBootstrapping: wasBootstrapping, generation } = cache;
     this.#failure = undefined;
     this.#health.forgetForeign();
@@ -294,7 +295,6 @@ export class MetadataUpdater {
     if (update.isIncomplete) this.#schedule.requestRefresh();
     this.#queue.rerouteAwaitingMetadata();
     this.#queue.rerouteAfterUpdate();
-    if (commandId !== undefined) this.#effects.emit({ type: "metadataRefreshed", id: commandId });
   }
 
   /** Applies the new leaders in a Produce or Fetch response (KIP-951). */
@@ -313,7 +313,7 @@ export class MetadataUpdater {
    */
   rebootstrap(cause: "no-node" | "trigger" | "error-129"): boolean {
     const { nowMs, random } = this.#engine;
-    if (this.#settings.metadataRecoveryStrategy === "none") return false;
+    if (this.#settings.metadataRecoveryStrategy === "none" || this.#settings.onlyNode) return false;
     if (nowMs < this.#nextRebootstrapMs) return false;
     this.#nextRebootstrapMs = nowMs + exponentialBackoff(
       this.#rebootstrapCount++,

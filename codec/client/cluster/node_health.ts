@@ -22,7 +22,7 @@ export class NodeHealth {
   readonly #foreignSinceMs = new Map<number, number>();
   readonly #rejectedLogins = new RejectedLogins();
 
-  /** Returns when the last connection attempt started. */
+  /** Returns when the last connection attempt started, or when it failed. */
   getLastAttemptMs(nodeId: number): number {
     return this.#lastAttemptsMs.get(nodeId) ?? -Infinity;
   }
@@ -121,6 +121,7 @@ export class NodeHealth {
     const isFinal = this.#rejectedLogins.recordFailure(nodeId, event, nowMs);
     this.#failures.set(nodeId, { reason, detail, isFinal });
     this.#down.add(nodeId);
+    this.recordAttempt(nodeId, nowMs);
     if (reason !== "CLUSTER_MISMATCH") this.#foreignSinceMs.delete(nodeId);
     if (isFinal) this.#failedFinally.add(nodeId);
     else this.#failedFinally.delete(nodeId);

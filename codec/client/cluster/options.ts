@@ -1,5 +1,11 @@
 import type { ConnectionOptions } from "../connection/options.ts";
 
+/** The options of a connection that describe its node. */
+export type NodeOptions = Pick<
+  ConnectionOptions,
+  "host" | "port" | "nodeId" | "purpose" | "rack" | "pod" | "clusterId"
+>;
+
 /**
  * The options of a cluster. The inherited options apply to each of its connections.
  *

@@ -7,8 +7,6 @@ export interface Refresh {
   readonly requestId: number;
   /** Whether it lists every topic in use, rather than only the new ones. */
   readonly isFull: boolean;
-  /** The ID of the latest `refreshMetadata` command that it completes. */
-  readonly commandId: number | undefined;
 }
 
 /**
@@ -30,11 +28,11 @@ export class RefreshSchedule {
 
   #needsFull = true;
   #needsPartial = false;
-  #commandId: number | undefined;
   #inFlight: Refresh | undefined;
   /** Whether another refresh must follow the one in flight. */
   #followUp: "no" | "ifUnchanged" | "always" = "no";
   #endedCount = 0;
+  #lastFullSuccessCount = 0;
 
   #dueSinceMs: number | undefined;
   #lastEndMs = -Infinity;
@@ -63,6 +61,11 @@ export class RefreshSchedule {
     return this.#endedCount + (this.#inFlight ? 2 : 1);
   }
 
+  /** The value that `endedCount` had after the latest full refresh that succeeded. */
+  get lastFullSuccessCount(): number {
+    return this.#lastFullSuccessCount;
+  }
+
   /** When the client started trying to refresh, or `undefined` if its last attempt succeeded. */
   get dueSinceMs(): number | undefined {
     return this.#dueSinceMs;
@@ -75,6 +78,7 @@ export class RefreshSchedule {
 
   /** When the next refresh is due. */
   get dueMs(): number {
+    if (this.#settings.onlyNode) return Infinity;
     const expiryMs = this.#lastFullSuccessMs + this.#settings.metadataMaxAgeMs;
     const isRequested = this.#needsFull || this.#needsPartial;
     const requestedMs = isRequested ? this.#lastEndMs + this.#unchangedDelayMs : Infinity;
@@ -102,8 +106,7 @@ export class RefreshSchedule {
   }
 
   /** Requests a full refresh that is sent after this moment, for a `refreshMetadata` command. */
-  forceRefresh(commandId: number | undefined): void {
-    this.#commandId = commandId ?? this.#commandId;
+  forceRefresh(): void {
     this.#resetUnchanged();
     if (this.#inFlight) this.#followUp = "always";
     else this.#needsFull = true;
@@ -166,7 +169,7 @@ export class RefreshSchedule {
 
   recordSent(requestId: number, isFull: boolean): void {
     if (this.#isExpired) this.#resetUnchanged();
-    this.#inFlight = { requestId, isFull, commandId: isFull ? this.#commandId : undefined };
+    this.#inFlight = { requestId, isFull };
     if (isFull) this.#needsFull = false;
     this.#needsPartial = false;
     this.#newTopics.clear();
@@ -174,12 +177,14 @@ export class RefreshSchedule {
 
   /** @param isCached Returns whether the response, or an earlier one, contained a topic. */
   recordSuccess(hasChanged: boolean, isCached: (topic: string) => boolean): void {
-    const { isFull, commandId } = this.#inFlight!;
+    const { isFull } = this.#inFlight!;
     const needsFollowUp = this.#followUp === "always" ||
       this.#followUp === "ifUnchanged" && !(isFull && hasChanged);
     this.#recordEnd();
-    if (commandId === this.#commandId) this.#commandId = undefined;
-    if (isFull) this.#lastFullSuccessMs = this.#engine.nowMs;
+    if (isFull) {
+      this.#lastFullSuccessMs = this.#engine.nowMs;
+      this.#lastFullSuccessCount = this.#endedCount;
+    }
     this.#needsFull = needsFollowUp || !isFull && this.#needsFull;
     for (const topic of this.#newTopics) {
       if (isCached(topic)) this.#newTopics.delete(topic);

@@ -1,52 +1,7 @@
-import type { RequestFailureReason } from "../connection/effects.ts";
-import type { CallCommand, Route } from "./inputs.ts";
+import type { Call, RequestCall } from "./call.ts";
+import type { Route } from "./inputs.ts";
 import { type CoordinatorRoute, toCoordinatorKey } from "./metadata_cache.ts";
 import type { NodeConnection } from "./node_connection.ts";
-
-/** A call of the application, or a FindCoordinator request that the cluster makes for such calls. */
-export interface Call extends Required<Pick<CallCommand, "message" | "route" | "idempotent">> {
-  /** `undefined` for an `awaitRoute` command, which has no request. */
-  readonly api: CallCommand["api"] | undefined;
-  /** Negative for the cluster's own calls. */
-  readonly id: number;
-  /** For the cluster's own calls, the coordinator to find. */
-  readonly lookup: CoordinatorRoute | undefined;
-  /** If the call must not overtake other such calls to its node, the ID of that node. */
-  readonly orderedNodeId: number | undefined;
-  readonly startMs: number;
-  readonly deadlineMs: number;
-  /** Whether the call's own timeout is longer than `requestTimeoutMs`, and so replaces it. */
-  readonly extendsRequestTimeout: boolean;
-  readonly maxRetries: number;
-  /** The metadata generation when the call started. */
-  readonly startGeneration: number;
-  retryCount: number;
-  backoffUntilMs: number;
-  /** The call is not routed until this many metadata refreshes have ended. */
-  minRefreshCount: number;
-  /** The request of the latest attempt. It is a copy of `message` if topic IDs were added. */
-  sentMessage: unknown;
-  sentVersion: number;
-  /** The metadata generation when the call began to wait for topic IDs, if it has. */
-  topicLookupGeneration: number | undefined;
-  /** Whether an earlier attempt may have reached a broker. */
-  sent: "no" | "maybe";
-  /** The details of the latest attempt, for `callFailed`. */
-  nodeId: number | undefined;
-  lastFailure: RequestFailureReason | undefined;
-  errorCode: number | undefined;
-  /** The state of a pending call, or the set in which it waits. Only `RequestQueue` changes it. */
-  location: "inFlight" | "backingOff" | "awaitingMetadata" | Set<Call> | undefined;
-  /** The connection that the call waits for or is in flight on. Only `RequestQueue` changes it. */
-  connection: NodeConnection | undefined;
-}
-
-/** A call that has a request. */
-export type RequestCall = Call & Pick<CallCommand, "api">;
-
-export function hasRequest(call: Call): call is RequestCall {
-  return call.api !== undefined;
-}
 
 /** The routes that several nodes can serve. */
 export type GroupRoute = "any" | "bootstrap" | Extract<Route, { readonly pod: string }>;
@@ -69,7 +24,7 @@ export class RequestQueue {
   readonly #awaitingCoordinator = new Map<string, Set<Call>>();
   readonly #groups = new Map<string, { readonly route: GroupRoute; readonly calls: Set<Call> }>();
   #backlogs = new WeakMap<NodeConnection, Backlog & { readonly calls: Set<Call> }>();
-  /** The calls that have an `orderedNodeId`, by that ID and oldest first. */
+  /** The calls that must not overtake each other, by the node ID in their route and oldest first. */
   readonly #ordered = new Map<number, Set<Call>>();
   /** Calls by request ID. An entry outlives a call that times out or is aborted in flight. */
   readonly #requests = new Map<number, RequestCall>();
@@ -116,26 +71,34 @@ export class RequestQueue {
    * that is in flight on a retired connection, where the broker may not have read it yet.
    */
   wouldOvertake(call: Call): boolean {
-    if (call.orderedNodeId === undefined) return false;
-    for (const earlier of this.#ordered.get(call.orderedNodeId)!) {
+    const ordered = this.#ordered.get(call.nodeId!);
+    if (!ordered?.has(call)) return false;
+    for (const earlier of ordered) {
       if (earlier === call) break;
       if (!this.isInFlight(earlier) || earlier.connection !== call.connection) return true;
     }
     return false;
   }
 
-  add(call: Call): void {
-    this.#calls.set(call.id, call);
-    const nodeId = call.orderedNodeId;
-    if (nodeId !== undefined) {
+  /** Returns whether an ordered call to this node has yet to be sent. */
+  hasUnsentCalls(nodeId: number): boolean {
+    for (const call of this.#ordered.get(nodeId) ?? []) if (!this.isInFlight(call)) return true;
+    return false;
+  }
+
+  /** @param isOrdered Whether the call keeps its place among such calls, if its route names a node. */
+  add(call: Call, isOrdered: boolean): void {
+    const { command, nodeId } = call;
+    this.#calls.set(command.id, call);
+    if (isOrdered && nodeId !== undefined) {
       this.#ordered.set(nodeId, (this.#ordered.get(nodeId) ?? new Set<Call>()).add(call));
     }
     this.reroute(call);
   }
 
   remove(call: Call): void {
-    this.#calls.delete(call.id);
-    if (call.orderedNodeId !== undefined) this.#ordered.get(call.orderedNodeId)!.delete(call);
+    this.#calls.delete(call.command.id);
+    this.#ordered.get(call.nodeId!)?.delete(call);
     this.#move(call, undefined);
   }
 

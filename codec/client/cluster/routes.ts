@@ -31,7 +31,10 @@ export function resolveRoute(
     return usesControllers ? { type: "group", route: "any" } : { type: "unsupported" };
   }
   if (route === "controller") return toNode(cache, cache.controllerId) ?? { type: "unknown" };
-  if ("node" in route) return toNode(cache, route.node) ?? { type: "unlisted" };
+  if ("node" in route) {
+    const node = cache.findNode(route.node);
+    return node ? { type: "node", node, kind: "main" } : { type: "unlisted" };
+  }
   if (usesControllers) return { type: "unsupported" };
   if ("leader" in route) {
     const leaderId = cache.findPartition(route.leader, route.partition)?.leaderId ?? -1;
@@ -95,6 +98,10 @@ export function describeRoute(
   if (route === "controllerQuorum") {
     if (!usesControllers) return 'the route "controllerQuorum" requires bootstrapControllers';
     route = "any";
+  }
+  if (typeof route === "object" && "node" in route && route.node < 0) {
+    return health.findFailure(route.node)?.detail.message ??
+      `${cache.describeNode(route.node)} is ${describeState(pool, route.node, "main")}`;
   }
   if (cache.isBootstrapping) return `no metadata yet; ${describeFailures(cache.bootstrapNodes)}`;
   if (route === "any" || route === "bootstrap") {

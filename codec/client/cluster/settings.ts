@@ -26,7 +26,7 @@ import {
 import type { Endpoint } from "../redirect/decision.ts";
 import type { SaslOptions } from "../connection/sasl_options.ts";
 import { parseBootstrapList } from "./bootstrap.ts";
-import type { ClusterOptions } from "./options.ts";
+import type { ClusterOptions, NodeOptions } from "./options.ts";
 
 /** The options that keep `undefined` as their default. */
 type Optional =
@@ -42,6 +42,8 @@ export interface ClusterSettings
   readonly bootstrapAddresses: readonly Endpoint[];
   /** Whether the nodes are controllers rather than brokers. */
   readonly usesControllers: boolean;
+  /** If set, every call goes to this node, in order, and the cluster fetches no metadata. */
+  readonly onlyNode: NodeOptions | undefined;
 }
 
 const BOOTSTRAP_PROPERTIES = [
@@ -85,12 +87,21 @@ export const CLUSTER_SETTINGS: SettingsTable<ClusterOptions> = /* @__PURE__ */ (
  *
  * @throws {OptionsError} If any option is unknown or invalid. The error lists all of them.
  */
-export function resolveClusterOptions(options: ClusterOptions): ClusterSettings {
-  throwOnErrors([...findOptionIssues(options, CLUSTER_SETTINGS), ...findClusterConflicts(options)]);
+export function resolveClusterOptions(
+  options: ClusterOptions,
+  onlyNode?: NodeOptions,
+): ClusterSettings {
+  throwOnErrors([
+    ...findOptionIssues(options, CLUSTER_SETTINGS),
+    ...(onlyNode ? findConflicts : findClusterConflicts)(options),
+  ]);
   const list = options.bootstrapServers ?? options.bootstrapControllers!;
   return {
     ...applyDefaults<ClusterSettings>(CLUSTER_SETTINGS, options),
-    bootstrapAddresses: parseBootstrapList(list, "bootstrapServers").addresses,
+    bootstrapAddresses: onlyNode
+      ? [onlyNode]
+      : parseBootstrapList(list, "bootstrapServers").addresses,
+    onlyNode,
     usesControllers: options.bootstrapControllers !== undefined,
   };
 }

@@ -71,7 +71,6 @@ const COMMANDS: { readonly [type: string]: Fields } = /* @__PURE__ */ (() => ({
   call: {
     id: required(aCount),
     api: required(anApi),
-    message: required({ expected: "an object", test: isObject, secret: true }),
     route: required(aRoute),
     idempotent: aBoolean,
     retries: aCount,

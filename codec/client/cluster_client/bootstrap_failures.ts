@@ -6,13 +6,21 @@ type Disconnected = Extract<ClusterConnectionEvent, { readonly type: "disconnect
 
 const MAX_SERVERS_IN_MESSAGE = 10;
 
-/** Collects the failures of the bootstrap servers while `connectCluster` is pending. */
+/** Collects the failures of the addresses while a client connects, and decides when it gives up. */
 export class BootstrapFailures {
+  readonly #client: "broker" | "cluster";
+  readonly #retryConnect: boolean;
   /** The latest failure of each address. The most recent one is last. */
   readonly #failures = new Map<string, Disconnected>();
   #areAllDown = false;
 
-  handleEvent(event: ClusterEvent | ClusterConnectionEvent): void {
+  constructor(client: "broker" | "cluster", retryConnect: boolean) {
+    this.#client = client;
+    this.#retryConnect = retryConnect;
+  }
+
+  /** Returns a failure if all servers have failed and, with `retryConnect`, none in a retriable way. */
+  handleEvent(event: ClusterEvent | ClusterConnectionEvent): Failure | undefined {
     if (event.type === "allNodesDown") this.#areAllDown = true;
     else if (event.type === "ready") this.#areAllDown = false;
     else if (event.type === "disconnected") {
@@ -20,12 +28,10 @@ export class BootstrapFailures {
       this.#failures.delete(`${host}:${port}`);
       this.#failures.set(`${host}:${port}`, event);
     }
-  }
-
-  /** Returns whether all servers have failed and, with `retryConnect`, none of them in a retriable way. */
-  shouldGiveUp(retryConnect: boolean): boolean {
-    if (!this.#areAllDown) return false;
-    return !retryConnect || ![...this.#failures.values()].some(({ reason }) => isRetriable(reason));
+    const isRetried = this.#retryConnect &&
+      [...this.#failures.values()].some(({ reason }) => isRetriable(reason));
+    if (!this.#areAllDown || isRetried) return undefined;
+    return { reason: "ALL_NODES_DOWN", why: "no bootstrap server is usable" };
   }
 
   /**
@@ -37,22 +43,15 @@ export class BootstrapFailures {
     const fatal = all.filter(({ reason }) => !isRetriable(reason)).at(-1);
     const last = fatal ?? all.at(-1);
     if (!last) return failure;
+    const { reason, phase, detail: { message, ...details } } = last;
+    const isCause = failure.reason === "ALL_NODES_DOWN" || failure.reason === reason;
+    if (isCause && this.#client === "broker") return { reason, phase, why: message, ...details };
     const lines = all.slice(-MAX_SERVERS_IN_MESSAGE)
       .map(({ detail }) => detail.message.replace(/\.$/, ""));
     if (all.length > lines.length) lines.push(`and ${all.length - lines.length} more`);
-    const { code, errorCode, advertised, dialled } = last.detail;
-    const why = `${failure.why}. Connection failures: ${lines.join("; ")}`;
-    const isReason = fatal &&
-      (failure.reason === "ALL_NODES_DOWN" || failure.reason === fatal.reason);
-    const reasons = isReason ? { reason: fatal.reason } : { lastFailure: last.reason };
-    return {
-      ...failure,
-      why,
-      ...reasons,
-      ...(errorCode !== undefined && { errorCode }),
-      code,
-      advertised,
-      dialled,
-    };
+    const summary = isCause ? "no bootstrap server is usable" : failure.why;
+    const why = `${summary}. Connection failures: ${lines.join("; ")}`;
+    const reasons = fatal && isCause ? { reason } : { lastFailure: reason };
+    return { ...failure, why, phase, ...reasons, ...details };
   }
 }

@@ -1,15 +1,17 @@
 import { trackRequest } from "../../platform/workers.ts";
-import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { aNumber, validateOptions } from "../../protocol/options/validate.ts";
-import type { Api } from "../../protocol/wire/mod.ts";
-import type { Route } from "../cluster/inputs.ts";
-import type { ConnectionAction } from "../connection/effects.ts";
-import { type Machine, MAX_TIMEOUT_MS, type Tick } from "../machine/machine.ts";
-import { Driver, type MachineEvent } from "../driver/driver.ts";
-import type { Failure } from "../errors/advice.ts";
+import { type Api, EncodeError } from "../../protocol/wire/mod.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { CallFailedEvent, ClusterConnectionEvent, ClusterEvent } from "../cluster/effects.ts";
+import type { ClusterInput, Route } from "../cluster/inputs.ts";
+import { Driver } from "../driver/driver.ts";
 import { EventHub } from "../driver/event_hub.ts";
-import { AbortListeners, Call, Deadlines, estimateSize, Operation } from "./operation.ts";
-import { CALL_OPTIONS, type CallOptions, type ClientConfig } from "./options.ts";
+import { createFailureError, type Failure, withLastFailure } from "../errors/advice.ts";
+import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
+import { AbortListeners } from "./abort_listeners.ts";
+import type { BootstrapFailures } from "./bootstrap_failures.ts";
+import { createCallCommand, estimateSize } from "./call_command.ts";
+import type { CallOptions, ClientConfig } from "./options.ts";
 
 /** Supports `await using`, if the compiler's libraries declare `Symbol.asyncDispose`. */
 export type AsyncDisposal = SymbolConstructor extends
@@ -24,13 +26,22 @@ export function makeDisposable<T extends { close(): Promise<void> }>(target: T):
   return Object.assign(target, disposal as AsyncDisposal);
 }
 
+/**
+ * An event of a client. Events of its connections have a `connection` field. The end of a call is not
+ * an event, because its promise reports that.
+ */
+export type ClientEvent = Exclude<ClusterEvent, CallEvent> | ClusterConnectionEvent;
+
+type MachineEvent = ClusterEvent | ClusterConnectionEvent;
+type CallEvent = Extract<ClusterEvent, { readonly id: number }>;
+
 /** What a broker client and a cluster client have in common. */
-export interface Client<Event = unknown> extends AsyncDisposal {
+export interface Client extends AsyncDisposal {
   /**
    * Sends a request and returns the response. Do not modify `message` until the call has settled.
    *
    * Topics need only their names, also in versions that identify them by ID (KIP-516). The client
-   * adds the IDs to a copy of `message`, or uses a version that has names.
+   * uses a version that has names, or a cluster client adds the IDs to a copy of `message`.
    *
    * Kafka's error codes are not thrown. Check the `errorCode` fields of the response.
    *
@@ -52,9 +63,9 @@ export interface Client<Event = unknown> extends AsyncDisposal {
   send<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<void>;
   /**
    * Returns the client's events from now until it is closed. A reader that falls behind by more than
-   * 1,000 events or 64 MiB of responses loses the oldest ones, which shows as a gap in `seq`.
+   * 1,000 events loses the oldest ones, which shows as a gap in `seq`.
    */
-  events(): AsyncIterableIterator<Event>;
+  events(): AsyncIterableIterator<ClientEvent>;
   /**
    * Closes all connections and fails the pending calls. It can be called more than once. A socket
    * that does not close within a second is destroyed.
@@ -65,11 +76,22 @@ export interface Client<Event = unknown> extends AsyncDisposal {
   close(options?: { readonly drainTimeoutMs?: number }): Promise<void>;
 }
 
-/** The inputs that both state machines accept. */
-type CommonInput = Tick | { readonly type: "close" } | {
-  readonly type: "drain";
-  readonly timeoutMs?: number;
-};
+/** A command that ends with one event, and so with one promise. */
+export type Command =
+  & Extract<ClusterInput, { readonly type: "call" | "awaitRoute" | "refreshMetadata" }>
+  & { readonly id: number; readonly route?: Route };
+
+/** A command that the machine is working on. */
+interface Operation {
+  readonly command: Command;
+  readonly signal: AbortSignal | undefined;
+  /** The estimated size of its request. */
+  readonly size: number;
+  readonly resolve: (value: unknown) => void;
+  readonly reject: (error: unknown) => void;
+  /** Why the client has aborted it, if it has. */
+  abortedBy: Failure | undefined;
+}
 
 /** The limits above which new calls fail with `QUEUE_FULL`. */
 const MAX_PENDING_CALLS = 10_000;
@@ -77,242 +99,242 @@ const MAX_PENDING_BYTES = 64 << 20;
 /** Smaller requests are limited only by their number, so that large ones cannot block heartbeats. */
 const MIN_LIMITED_BYTES = 4096;
 
-export const CLOSED: Failure = { reason: "CLOSED", why: "the client is closed" };
+const CLOSED: Failure = { reason: "CLOSED", why: "the client is closed" };
 
 const OTHER_REQUEST: Failure = {
   reason: "OTHER_REQUEST",
   why: "the client was connected while the Worker handled another request",
 };
 
-/** What the Java consumer adds to the rebalance timeout when it waits for a JoinGroup response. */
-const JOIN_GROUP_MARGIN_MS = 5_000;
-
-/** The coordinator delays its JoinGroup response until the rebalance ends. */
-function getJoinTimeoutMs(message: unknown, defaultMs: number): number {
-  const { rebalanceTimeoutMs, sessionTimeoutMs } = Object(message);
-  const delayMs = [rebalanceTimeoutMs, sessionTimeoutMs].find(aNumber(0).test) ?? 0;
-  return Math.min(Math.max(delayMs + JOIN_GROUP_MARGIN_MS, defaultMs), MAX_TIMEOUT_MS);
-}
-
 /**
- * Turns a state machine into promises. This class validates calls and handles their timeouts, abort
- * signals and the shutdown. Subclasses decide how a call reaches a broker.
+ * Turns the commands of a `Cluster` into promises. The machine queues them, retries them and times
+ * them out. This class adds abort signals, a limit on what is pending, and the errors.
  */
-export abstract class BaseClient<Input, Event extends MachineEvent> {
-  protected readonly driver: Driver<Input | CommonInput, Event>;
-  protected readonly deadlines: Deadlines = new Deadlines();
-  /** Only the driver gets the credentials, because `protected` hides nothing at run time. */
-  protected readonly config: Pick<ClientConfig, "clock" | "defaultApiTimeoutMs" | "retryConnect">;
+export class BaseClient {
+  readonly #machine: Cluster;
+  readonly #driver: Driver<ClusterInput, MachineEvent>;
+  readonly #defaultApiTimeoutMs: number;
   readonly #isOtherRequest = trackRequest();
-  readonly #events = new EventHub<Event>();
-  readonly #abortListeners = new AbortListeners((operations, signal) => {
-    for (const operation of operations) this.#abort(operation, signal);
-    this.update();
-  });
+  readonly #events = new EventHub<ClientEvent>();
+  readonly #operations = new Map<number, Operation>();
+  readonly #abortListeners = new AbortListeners((id, signal) => this.#abort(id, toAbort(signal)));
+  #connecting: { readonly id: number; readonly failures: BootstrapFailures } | undefined;
   #closing: Promise<void> | undefined;
   #onMachineClosed = () => {};
   #nextId = 0;
-  #pendingCount = 0;
   #pendingBytes = 0;
-  #isUpdating = false;
-  #needsUpdate = false;
 
-  constructor(
-    machine: Machine<Input | CommonInput, Event | ConnectionAction>,
-    config: ClientConfig,
-  ) {
-    const { clock, defaultApiTimeoutMs, retryConnect } = config;
-    this.config = { clock, defaultApiTimeoutMs, retryConnect };
-    this.driver = new Driver<Input | CommonInput, Event>(
+  constructor(machine: Cluster, config: ClientConfig) {
+    this.#machine = machine;
+    this.#driver = new Driver<ClusterInput, MachineEvent>(
       machine,
       config,
-      (event) => this.#emit(event),
-      () => this.update(),
+      (event) => this.#handleEvent(event),
     );
+    this.#defaultApiTimeoutMs = config.defaultApiTimeoutMs;
   }
 
-  /** Starts connecting, and resolves `operation` once calls can be made. */
-  protected abstract startConnecting(operation: Operation): void;
-  /** Sends or queues a call. */
-  protected abstract startCall(call: Call, timeoutMs: number): void;
-  /** Withdraws an operation and rejects it, adding what is known about the connection. */
-  protected abstract fail(operation: Operation, failure: Failure): void;
-  /** Handles an event of the machine. More events from the same input may follow. */
-  protected abstract handleEvent(event: Event): void;
-  /** Advances the pending operations, and returns the latest time at which to call it again. */
-  protected abstract advance(): number;
-
-  protected get isClosing(): boolean {
-    return this.#closing !== undefined;
-  }
-
-  /** Resolves when the client is usable. Closes the client if it cannot connect. */
-  async connect(signal: AbortSignal | undefined): Promise<this & AsyncDisposal> {
+  /** Resolves when the client's first command has succeeded. Closes the client if it fails. */
+  async connect(
+    command: Command,
+    failures: BootstrapFailures,
+    signal: AbortSignal | undefined,
+  ): Promise<this & AsyncDisposal> {
+    this.#connecting = { id: command.id, failures };
     try {
-      await this.run("connect", signal, (operation) => this.startConnecting(operation));
+      await this.start(command, signal);
       return makeDisposable(this);
     } catch (error) {
       await this.close();
       throw error;
+    } finally {
+      this.#connecting = undefined;
     }
   }
 
   call<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<Res> {
-    return this.#request(api, message, options, true) as Promise<Res>;
+    try {
+      const id = this.createId();
+      const command = createCallCommand(
+        "call",
+        id,
+        api,
+        message,
+        this.#defaultApiTimeoutMs,
+        options,
+      );
+      return this.start(command, options?.signal) as Promise<Res>;
+    } catch (error) {
+      return Promise.reject(error);
+    }
   }
 
-  send<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<void> {
-    return this.#request(api, message, options, false) as Promise<void>;
+  async send<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<void> {
+    const id = this.createId();
+    const command = createCallCommand("send", id, api, message, this.#defaultApiTimeoutMs, options);
+    await this.start(command, options?.signal);
   }
 
-  events(): AsyncIterableIterator<Event> {
+  events(): AsyncIterableIterator<ClientEvent> {
     return this.#events.subscribe();
   }
 
   close(options: { readonly drainTimeoutMs?: number } = {}): Promise<void> {
     try {
       validateOptions(options, { drainTimeoutMs: aNumber(0) });
-      this.driver.checkNotBusy();
+      this.#driver.checkNotBusy();
     } catch (error) {
       return Promise.reject(error);
     }
     this.#closing ??= new Promise<void>((resolve) => this.#onMachineClosed = resolve)
-      .then(() => this.driver.waitForTransports());
+      .then(() => this.#driver.waitForTransports());
     const timeoutMs = Math.min(options.drainTimeoutMs ?? 0, MAX_TIMEOUT_MS);
-    this.driver.handle(timeoutMs > 0 ? { type: "drain", timeoutMs } : { type: "close" });
-    this.update();
+    this.#driver.handle(timeoutMs > 0 ? { type: "drain", timeoutMs } : { type: "close" });
     return this.#closing;
   }
 
-  #request(
-    api: Api<unknown, unknown>,
-    message: unknown,
-    options: CallOptions | undefined,
-    expectResponse: boolean,
-  ): Promise<unknown> {
-    try {
-      if (options !== undefined) validateOptions(options, CALL_OPTIONS);
-      const completed = { ...options };
-      if (completed.timeoutMs === undefined && api?.key === ApiKey.JoinGroup) {
-        completed.timeoutMs = getJoinTimeoutMs(message, this.config.defaultApiTimeoutMs);
-      }
-      const call = new Call(this.#nextId++, api, message, completed, expectResponse);
-      const { signal, timeoutMs = this.config.defaultApiTimeoutMs } = call.options;
-      return this.#start(call, signal, () => this.startCall(call, timeoutMs));
-    } catch (error) {
-      return Promise.reject(error);
-    }
+  createId(): number {
+    return this.#nextId++;
   }
 
-  /** Runs an operation other than a call. */
-  protected run(
-    action: string,
-    signal: AbortSignal | undefined,
-    start: (operation: Operation) => void,
-    route?: Route,
-  ): Promise<unknown> {
-    const operation = new Operation(this.#nextId++, action, route);
-    return this.#start(operation, signal, () => start(operation));
+  /** Passes an input that has no result to the machine. */
+  protected handle(input: ClusterInput): void {
+    this.#driver.handle(input);
   }
 
-  #start(
-    operation: Operation,
-    signal: AbortSignal | undefined,
-    start: () => void,
-  ): Promise<unknown> {
-    try {
-      if (this.isClosing) this.fail(operation, CLOSED);
-      else if (this.#isOtherRequest()) {
-        this.fail(operation, OTHER_REQUEST);
-        return operation.promise; // An update would touch the sockets of the other request.
-      } else if (this.#admit(operation)) {
-        // The signal is checked last, because reading the message can run code that aborts it.
-        if (signal?.aborted) this.#abort(operation, signal);
-        else {
-          if (signal) this.#abortListeners.add(signal, operation);
-          start();
-        }
-      }
-    } catch (error) {
-      operation.reject(error);
-    }
-    this.update();
-    return operation.promise;
+  /** Observes the client's events as they occur. */
+  protected observe(_event: ClientEvent): void {}
+
+  /** Returns the failure of a call in the terms of this kind of client. */
+  protected describe(failure: Failure, route: Route | undefined): Failure {
+    return { route, ...failure };
   }
 
-  /** Counts an operation as pending until it settles, or fails it if too much is pending. */
-  #admit(operation: Operation): boolean {
-    const bytes = operation instanceof Call
-      ? estimateSize(operation.message, MAX_PENDING_BYTES)
-      : 0;
-    // A request of any size is accepted while little else is pending.
-    const isTooLarge = Math.min(bytes, this.#pendingBytes) >= MIN_LIMITED_BYTES &&
-      this.#pendingBytes + bytes > MAX_PENDING_BYTES;
-    if (isTooLarge || this.#pendingCount >= MAX_PENDING_CALLS) {
-      const limit = isTooLarge ? "64 MiB" : `${MAX_PENDING_CALLS} calls`;
-      this.fail(operation, {
-        reason: "QUEUE_FULL",
-        why: `the pending calls are limited to ${limit}`,
-      });
-      return false;
-    }
-    this.#pendingCount++;
-    this.#pendingBytes += bytes;
-    operation.onSettled(() => {
-      this.#pendingCount--;
-      this.#pendingBytes -= bytes;
+  /** Passes a command to the machine. Resolves with the response of a call, or else with the event. */
+  protected start(command: Command, signal: AbortSignal | undefined): Promise<unknown> {
+    // Reading the message can run code that closes the client or aborts the signal, so it is first.
+    const size = command.type === "call" ? estimateSize(command.message, MAX_PENDING_BYTES) : 0;
+    const failure = signal?.aborted ? toAbort(signal) : this.#findObstacle(size);
+    if (failure) throw this.#createError(command, failure);
+    let operation!: Operation;
+    const promise = new Promise((resolve, reject) => {
+      operation = { command, signal, size, resolve, reject, abortedBy: undefined };
     });
-    return true;
+    this.#operations.set(command.id, operation);
+    this.#pendingBytes += size;
+    if (signal) this.#abortListeners.add(signal, command.id);
+    try {
+      this.#driver.handle(command);
+    } catch (error) {
+      this.#take(command.id)?.reject(error);
+    }
+    return promise;
   }
 
-  /** Rejects with a `ClientError` and not the signal's reason, so that `sent` is always available. */
-  #abort(operation: Operation, { reason: cause }: AbortSignal): void {
-    const why = `the signal was aborted${cause instanceof Error ? ` (${cause.message})` : ""}`;
-    this.fail(operation, { reason: "ABORTED", why, cause });
+  /** Returns why no operation of this size can start now, if there is a reason. */
+  #findObstacle(size: number): Failure | undefined {
+    if (this.#closing) return CLOSED;
+    if (this.#isOtherRequest()) return OTHER_REQUEST;
+    // A request of any size is accepted while little else is pending.
+    const isTooLarge = Math.min(size, this.#pendingBytes) >= MIN_LIMITED_BYTES &&
+      this.#pendingBytes + size > MAX_PENDING_BYTES;
+    if (!isTooLarge && this.#operations.size < MAX_PENDING_CALLS) return undefined;
+    const limit = isTooLarge ? "64 MiB" : `${MAX_PENDING_CALLS} calls`;
+    return { reason: "QUEUE_FULL", why: `the pending calls are limited to ${limit}` };
   }
 
-  #emit(event: Event): void {
+  #take(id: number): Operation | undefined {
+    const operation = this.#operations.get(id);
+    if (!operation) return undefined;
+    this.#operations.delete(id);
+    this.#pendingBytes -= operation.size;
+    if (operation.signal) this.#abortListeners.remove(operation.signal, id);
+    return operation;
+  }
+
+  /** The machine ends the operation, because only it knows whether the request was sent. */
+  #abort(id: number, failure: Failure): void {
+    const operation = this.#operations.get(id);
+    if (!operation) return;
+    operation.abortedBy = failure;
+    // If an encoder, decoder or redirector has aborted the signal, the machine cannot be entered.
+    if (this.#driver.isBusy) void Promise.resolve().then(() => this.#abort(id, failure));
+    else this.#driver.handle({ type: "abortCall", id });
+  }
+
+  #handleEvent(event: MachineEvent): void {
+    switch (event.type) {
+      case "callCompleted":
+        return this.#take(event.id)?.resolve(event.response);
+      case "routeReady":
+      case "metadataRefreshed":
+        return this.#take(event.id)?.resolve(event);
+      case "callFailed": {
+        const operation = this.#take(event.id);
+        return operation?.reject(this.#toError(operation, event));
+      }
+    }
     this.#events.emit(event);
-    this.handleEvent(event);
+    this.observe(event);
+    const failure = this.#connecting?.failures.handleEvent(event);
+    if (failure) this.#abort(this.#connecting!.id, failure);
     if (event.type === "closed" && event.connection === undefined) {
       this.#events.end();
       this.#onMachineClosed();
     }
   }
 
-  /**
-   * Runs after every input. Dialers and encoders can call back into the client from here, so a
-   * nested update only makes the outer one repeat.
-   */
-  protected update(): void {
-    this.#needsUpdate = true;
-    if (this.#isUpdating) return;
-    this.#isUpdating = true;
-    let wakeMs = Infinity;
-    try {
-      while (this.#needsUpdate) {
-        this.#needsUpdate = false;
-        this.#expire();
-        wakeMs = this.advance();
-      }
-    } finally {
-      this.#isUpdating = false;
+  #toError({ command, abortedBy }: Operation, event: CallFailedEvent): unknown {
+    const { reason, sent, detail, nodeId, errorCode, lastFailure, connectionFailure } = event;
+    if (reason === "ENCODE" || reason === "DECODE") return event.error;
+    if (reason === "ABORTED") return this.#createError(command, { ...abortedBy!, sent });
+    if (reason === "UNSUPPORTED_VERSION") {
+      return new EncodeError(
+        `${(command as { api: { name: string } }).api.name}Request`,
+        [],
+        detail,
+      );
     }
-    this.driver.wakeBy(Math.min(wakeMs, this.#nextExpiryMs));
+    const { code, advertised, dialled, message } = connectionFailure ?? {};
+    const why = withLastFailure(detail, message);
+    const failure = {
+      reason,
+      sent,
+      why,
+      lastFailure,
+      nodeId,
+      errorCode,
+      code,
+      advertised,
+      dialled,
+    };
+    return this.#createError(command, this.#addRefreshFailure(failure));
   }
 
-  get #nextExpiryMs(): number {
-    return Math.max(this.deadlines.nextCheckMs, this.driver.graceEndMs);
+  /** Explains a timeout that has no cause of its own with the failure to fetch metadata, if any. */
+  #addRefreshFailure(failure: Failure): Failure {
+    const { refreshFailure } = this.#machine;
+    const hasCause = failure.sent === "maybe" || failure.lastFailure || failure.errorCode;
+    if (failure.reason !== "CALL_TIMEOUT" || !refreshFailure || hasCause) return failure;
+    // While the client connects, its errors list the connection failures anyway.
+    if (refreshFailure.lastFailure && this.#connecting) return failure;
+    const { message, ...details } = refreshFailure;
+    const why = `${failure.why}; the last attempt to fetch metadata ${message}`;
+    return { ...failure, ...details, why };
   }
 
-  #expire(): void {
-    if (this.deadlines.nextCheckMs === Infinity || this.driver.isBusy) return;
-    const nowMs = this.config.clock.nowMs();
-    if (nowMs < this.#nextExpiryMs) return;
-    this.driver.handle({ type: "tick" }); // If the deadline was missed, this postpones it.
-    if (nowMs < this.#nextExpiryMs) return;
-    for (const [operation, timeoutMs] of this.deadlines.takeExpired(nowMs)) {
-      this.fail(operation, { reason: "CALL_TIMEOUT", why: `no response within ${timeoutMs} ms` });
+  #createError(command: Command, failure: Failure): Error {
+    if (this.#connecting) {
+      return createFailureError("connect", this.#connecting.failures.addTo(failure));
     }
+    if (command.type === "refreshMetadata") return createFailureError("refresh metadata", failure);
+    const action = command.type === "call" ? `call ${command.api.name}` : "wait for a node";
+    return createFailureError(action, this.describe(failure, command.route));
   }
+}
+
+/** An abort is a `ClientError` and not the signal's reason, so that `sent` is always available. */
+function toAbort({ reason: cause }: AbortSignal): Failure {
+  const why = `the signal was aborted${cause instanceof Error ? ` (${cause.message})` : ""}`;
+  return { reason: "ABORTED", why, cause };
 }

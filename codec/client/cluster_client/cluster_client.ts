@@ -5,10 +5,8 @@ import {
   required,
   validateOptions,
 } from "../../protocol/options/validate.ts";
-import { EncodeError } from "../../protocol/wire/mod.ts";
 import { Cluster } from "../cluster/cluster.ts";
-import type { CallFailedEvent, ClusterConnectionEvent, ClusterEvent } from "../cluster/effects.ts";
-import type { ClusterInput, Route } from "../cluster/inputs.ts";
+import type { Route } from "../cluster/inputs.ts";
 import type { ClusterOptions } from "../cluster/options.ts";
 import type { ClusterView } from "../cluster/view.ts";
 import { CLUSTER_SETTINGS } from "../cluster/settings.ts";
@@ -16,9 +14,7 @@ import { aRoute, aTopicName } from "../cluster/validate_input.ts";
 import type { VersionTable } from "../connection/effects.ts";
 import { aRedirector } from "../connection/settings.ts";
 import { BootstrapFailures } from "./bootstrap_failures.ts";
-import { BaseClient, type Client, CLOSED } from "./client.ts";
-import { type Failure, rejectOperation, withLastFailure } from "../errors/advice.ts";
-import { Call, type Operation } from "./operation.ts";
+import { type AsyncDisposal, BaseClient, type Client, type Command } from "./client.ts";
 import {
   aSignal,
   CALL_OPTIONS,
@@ -36,9 +32,6 @@ export interface ClusterClientOptions
   readonly topics?: readonly string[] | null;
 }
 
-/** An event of a cluster client. Events of its connections have a `connection` field. */
-export type ClusterClientEvent = ClusterEvent | ClusterConnectionEvent;
-
 /**
  * A client for a cluster. It keeps the metadata up to date, sends each call to the node that its
  * `route` selects, and opens connections as they are needed.
@@ -47,7 +40,7 @@ export type ClusterClientEvent = ClusterEvent | ClusterConnectionEvent;
  * other request is not resent if a broker may have processed it. Each call is retried on its own, so
  * concurrent calls can reach a broker in another order than they were made in.
  */
-export interface ClusterClient extends Client<ClusterClientEvent> {
+export interface ClusterClient extends Client {
   /** Returns a snapshot of the cached metadata. */
   view(): ClusterView;
   /**
@@ -105,35 +98,46 @@ export interface ClusterClient extends Client<ClusterClientEvent> {
 export async function connectCluster(
   options: ClusterClientOptions,
 ): Promise<ClusterClient> {
+  return await connectClusterClient(options);
+}
+
+/** Like `connectCluster`, for the producer and the consumer, which use more of the client. */
+export async function connectClusterClient(
+  options: ClusterClientOptions,
+): Promise<ClusterClientImpl & AsyncDisposal> {
   const [machine, config] = configure(options, {
-    machineClass: Cluster,
+    createMachine: (options: ClusterOptions) => new Cluster(options),
     machineOptions: Object.keys(CLUSTER_SETTINGS),
     extraChecks: { topics: aTopicList },
   });
-  return await new ClusterClientImpl(machine, config, options.topics).connect(options.signal);
+  const client = new ClusterClientImpl(machine, config);
+  const { topics, signal } = options;
+  if (topics !== undefined && !signal?.aborted) client.useTopics(topics);
+  const command = { type: "refreshMetadata", id: client.createId() } as const;
+  return await client.connect(
+    command,
+    new BootstrapFailures("cluster", config.retryConnect),
+    signal,
+  );
 }
 
 const aTopicList: Check = /* @__PURE__ */ (() => nullable(anArrayOf(aTopicName)))();
 
-class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
+export class ClusterClientImpl extends BaseClient {
   readonly #machine: Cluster;
-  readonly #initialTopics: ClusterClientOptions["topics"];
-  /** The calls that the machine is working on, including those of `ready`, by ID. */
-  readonly #calls = new Map<number, Operation>();
-  /** The operations that wait for metadata. */
-  readonly #refreshes = new Set<Operation>();
-  #bootstrapFailures: BootstrapFailures | undefined;
-  /** Whether the call that the machine aborted last may have been sent. */
-  #abortedCallSent: "no" | "maybe" = "no";
 
-  constructor(machine: Cluster, config: ClientConfig, topics: ClusterClientOptions["topics"]) {
+  constructor(machine: Cluster, config: ClientConfig) {
     super(machine, config);
     this.#machine = machine;
-    this.#initialTopics = topics;
   }
 
   view(): ClusterView {
     return this.#machine.view();
+  }
+
+  /** Returns the API versions of a node, if `ready` would resolve at once. */
+  findVersionsIfReady(nodeId: number): VersionTable | undefined {
+    return this.#machine.findVersionsIfReady(nodeId);
   }
 
   async ready(
@@ -143,164 +147,26 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
     validateOptions({ route }, { route: required(aRoute) });
     validateOptions(options, { signal: aSignal, timeoutMs: CALL_OPTIONS.timeoutMs });
     const { signal, timeoutMs } = options;
-    const start = (operation: Operation) =>
-      this.#submit(
-        operation,
-        { type: "awaitRoute", id: operation.id, route, timeoutMs } as ClusterInput,
-      );
-    return await (this.run("wait for a node", signal, start, route) as ReturnType<
-      ClusterClient["ready"]
-    >);
+    const command = { type: "awaitRoute", id: this.createId(), route, timeoutMs } as Command;
+    const { nodeId, versions } =
+      await (this.start(command, signal) as ReturnType<ClusterClient["ready"]>);
+    return { nodeId, versions };
   }
 
   async refreshMetadata(options: { readonly signal?: AbortSignal } = {}): Promise<ClusterView> {
     validateOptions(options, { signal: aSignal });
-    const start = (operation: Operation) => this.#startRefresh(operation);
-    return await this.run("refresh metadata", options.signal, start) as ClusterView;
+    await this.start({ type: "refreshMetadata", id: this.createId() }, options.signal);
+    return this.view();
   }
 
   useTopics(topics: readonly string[] | null): void {
     validateOptions({ topics }, { topics: required(aTopicList) });
-    this.driver.handle({ type: "useTopics", topics });
+    this.handle({ type: "useTopics", topics });
   }
 
   setRedirector(option: ClientOptions["redirector"] = null): void {
     const redirector = toRedirector(option);
     validateOptions({ redirector }, { redirector: aRedirector });
-    this.driver.handle({ type: "setRedirector", redirector });
-  }
-
-  protected override startConnecting(operation: Operation): void {
-    this.#bootstrapFailures = new BootstrapFailures();
-    operation.onSettled(() => this.#bootstrapFailures = undefined);
-    if (this.#initialTopics !== undefined) this.useTopics(this.#initialTopics);
-    if (!operation.isSettled) this.#startRefresh(operation);
-  }
-
-  #startRefresh(operation: Operation): void {
-    this.#refreshes.add(operation);
-    operation.onSettled(() => this.#refreshes.delete(operation));
-    this.deadlines.add(operation, this.config.clock.nowMs(), this.config.defaultApiTimeoutMs);
-    this.driver.handle({ type: "refreshMetadata", id: operation.id });
-  }
-
-  /** The machine enforces the call's timeout, because it knows what the call was waiting for. */
-  protected override startCall(call: Call): void {
-    const { id, api, route, options: { idempotent, retries, timeoutMs } } = call;
-    // The machine accepts only objects. `call.api` encodes the original, whatever its type.
-    const message = Object(call.message);
-    const command = { type: "call", id, api, message, route, idempotent, retries, timeoutMs };
-    this.#submit(call, command as ClusterInput);
-  }
-
-  #submit(call: Operation, command: ClusterInput): void {
-    this.#calls.set(call.id, call);
-    try {
-      this.driver.handle(command);
-    } catch (error) {
-      this.#calls.delete(call.id);
-      throw error;
-    }
-  }
-
-  protected override advance(): number {
-    let failure: Failure | undefined;
-    if (this.isClosing) failure = CLOSED;
-    else if (this.#bootstrapFailures?.shouldGiveUp(this.config.retryConnect)) {
-      failure = { reason: "ALL_NODES_DOWN", why: "no bootstrap server is usable" };
-    } else if (this.#refreshes.size > 0 && this.#machine.rejection) {
-      const { reason, detail: { message, ...details } } = this.#machine.rejection;
-      failure = { reason, why: message, ...details };
-    }
-    if (failure) { for (const operation of this.#refreshes) this.fail(operation, failure); }
-    return Infinity;
-  }
-
-  protected override handleEvent(event: ClusterClientEvent): void {
-    this.#bootstrapFailures?.handleEvent(event);
-    switch (event.type) {
-      case "metadataRefreshed":
-        for (const operation of this.#refreshes) {
-          if (operation.id <= event.id) operation.resolve(this.view());
-        }
-        break;
-      case "clusterReplaced":
-        for (const operation of this.#refreshes) {
-          this.fail(operation, { reason: "CLUSTER_MISMATCH", why: event.detail });
-        }
-        break;
-      case "callCompleted":
-        this.#takeCall(event.id).resolve(event.response);
-        break;
-      case "routeReady":
-        this.#takeCall(event.id).resolve({ nodeId: event.nodeId, versions: event.versions });
-        break;
-      case "callFailed":
-        this.#handleCallFailed(this.#takeCall(event.id), event);
-    }
-  }
-
-  #takeCall(id: number): Operation {
-    const call = this.#calls.get(id)!;
-    this.#calls.delete(id);
-    return call;
-  }
-
-  #handleCallFailed(call: Operation, event: CallFailedEvent): void {
-    const { reason, sent, detail, nodeId, errorCode, lastFailure, connectionFailure } = event;
-    if (reason === "ABORTED") this.#abortedCallSent = sent;
-    else if (reason === "ENCODE" || reason === "DECODE") call.reject(event.error);
-    else if (reason === "UNSUPPORTED_VERSION") {
-      call.reject(new EncodeError(`${(call as Call).api.name}Request`, [], detail));
-    } else {
-      const { code, advertised, dialled, message } = connectionFailure ?? {};
-      const why = withLastFailure(detail, message);
-      this.fail(call, {
-        reason,
-        sent,
-        why,
-        lastFailure,
-        nodeId,
-        errorCode,
-        code,
-        advertised,
-        dialled,
-      });
-    }
-  }
-
-  protected override fail(operation: Operation, failure: Failure): void {
-    if (failure.reason === "CALL_TIMEOUT") failure = this.#addRefreshFailure(failure);
-    if (operation.route === undefined) {
-      return rejectOperation(operation, this.#bootstrapFailures?.addTo(failure) ?? failure);
-    }
-    const sent = this.#calls.has(operation.id) ? this.#abortCall(operation) : "no";
-    rejectOperation(operation, { sent, route: operation.route, ...failure });
-  }
-
-  /** Explains a timeout that has no cause of its own with the failure to fetch metadata, if any. */
-  #addRefreshFailure(failure: Failure): Failure {
-    const { refreshFailure } = this.#machine;
-    const hasCause = failure.sent === "maybe" || failure.lastFailure || failure.errorCode;
-    // While the client connects, its errors list the connection failures anyway.
-    if (!refreshFailure || hasCause || refreshFailure.lastFailure && this.#bootstrapFailures) {
-      return failure;
-    }
-    const { message, ...details } = refreshFailure;
-    const why = `${failure.why}; the last attempt to fetch metadata ${message}`;
-    return { ...failure, ...details, why };
-  }
-
-  /** Removes a call from the machine, and returns whether its request may have been sent. */
-  #abortCall(call: Operation): "no" | "maybe" {
-    const abort = () => this.driver.handle({ type: "abortCall", id: call.id });
-    if (this.driver.isBusy) {
-      // An encoder, decoder or redirector aborted the signal, and the machine is not reentrant.
-      void Promise.resolve().then(abort);
-    } else {
-      abort();
-      if (!this.#calls.has(call.id)) return this.#abortedCallSent;
-    }
-    return call instanceof Call && call.wasEncoded ? "maybe" : "no";
+    this.handle({ type: "setRedirector", redirector });
   }
 }

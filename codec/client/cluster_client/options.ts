@@ -23,6 +23,7 @@ import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { socketDialer } from "../dialers/socket_dialer.ts";
 import type { TlsOptions } from "../dialers/tls.ts";
 import { workersDialer } from "../dialers/workers_dialer.ts";
+import type { DriverConfig } from "../driver/driver.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { settingError } from "../machine/settings.ts";
 import { getFileNote } from "../properties/file_note.ts";
@@ -71,10 +72,7 @@ export interface ClientOptions {
   readonly seed?: number;
 }
 
-/**
- * The options of one call. A broker client has one destination and never resends a request, so it
- * ignores `route`, `idempotent` and `retries`.
- */
+/** The options of one call. A broker client has one destination, so it ignores `route`. */
 export interface CallOptions {
   /**
    * The time limit for the whole call in milliseconds, including queueing, throttling and retries.
@@ -138,11 +136,8 @@ type CommonOptions =
   & Pick<ConnectionOptions, "requestTimeoutMs">;
 
 /** Validated options with defaults filled in. */
-export interface ClientConfig {
-  readonly sasl: SaslOptions | undefined;
+export interface ClientConfig extends DriverConfig {
   readonly retryConnect: boolean;
-  readonly dialer: Dialer;
-  readonly clock: Clock;
   readonly defaultApiTimeoutMs: number;
 }
 
@@ -156,7 +151,7 @@ export interface ClientConfig {
 export function configure<MachineOptions, Machine>(
   givenOptions: CommonOptions,
   spec: {
-    readonly machineClass: new (options: MachineOptions) => Machine;
+    readonly createMachine: (options: MachineOptions) => Machine;
     readonly machineOptions: readonly string[];
     readonly extraChecks?: { readonly [name: string]: Check };
   },
@@ -191,7 +186,7 @@ export function configure<MachineOptions, Machine>(
   };
   const entries = Object.entries(completed).filter(([name]) => spec.machineOptions.includes(name));
   try {
-    const machine = new spec.machineClass(Object.fromEntries(entries) as MachineOptions);
+    const machine = spec.createMachine(Object.fromEntries(entries) as MachineOptions);
     if (dialer && issues.length === 0) {
       return [machine, { dialer, sasl, clock, defaultApiTimeoutMs, retryConnect }];
     }

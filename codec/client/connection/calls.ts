@@ -1,6 +1,12 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { Path } from "../../protocol/wire/errors.ts";
-import { type Api, DecodeError, type DecodeOptions, EncodeError } from "../../protocol/wire/mod.ts";
+import {
+  type Api,
+  DecodeError,
+  type DecodeOptions,
+  EncodeError,
+  isBytes,
+} from "../../protocol/wire/mod.ts";
 import { findVersionsOfField } from "../../protocol/wire/write.ts";
 import type { VersionTable } from "./effects.ts";
 import type { SendCommand } from "./inputs.ts";
@@ -43,6 +49,9 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
     throw new EncodeError(`${api.name}Request`, [], problem);
   }
   const { apiVersion, body } = encodeRequest(api, message, range!, highest);
+  if (!isBytes(body)) {
+    throw new TypeError(`Cannot call ${api.name}: encodeRequest() must return a Uint8Array.`);
+  }
   const command: { -readonly [Field in keyof SendCommand]: SendCommand[Field] } = {
     type: "send",
     id,

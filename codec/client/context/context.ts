@@ -15,7 +15,7 @@ import { MAX_TIMEOUT_MS, timerDelayMs } from "../machine/machine.ts";
 import { Random } from "../machine/random.ts";
 import { type AsyncDisposal, makeDisposable } from "../cluster_client/client.ts";
 import { type Clock, createClientClock } from "../driver/clock.ts";
-import { type ClusterClient, connectCluster } from "../cluster_client/cluster_client.ts";
+import { type ClusterClientImpl, connectClusterClient } from "../cluster_client/cluster_client.ts";
 import { ADVICE } from "../errors/advice.ts";
 import { EventHub } from "../driver/event_hub.ts";
 import { randomSeed } from "../cluster_client/options.ts";
@@ -37,7 +37,7 @@ const MAX_REMEMBERED_FAILURES = 100;
  */
 export class Context<Settings extends CommonSettings, Event extends { readonly seq: number }> {
   readonly settings: Settings;
-  readonly client: ClusterClient;
+  readonly client: ClusterClientImpl;
   readonly clock: Clock;
   readonly random: Random;
   /** Called when `view` has changed. */
@@ -69,7 +69,10 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
     start: (context: Context<Settings, Event>) => Promise<Client>,
   ): Promise<Client & AsyncDisposal> {
     const { signal } = settings.cluster;
-    const context = new Context<Settings, Event>(settings, await connectCluster(settings.cluster));
+    const context = new Context<Settings, Event>(
+      settings,
+      await connectClusterClient(settings.cluster),
+    );
     let client: Client | undefined;
     const close = () => void (client ?? context).close().catch(() => {});
     signal?.addEventListener("abort", close);
@@ -87,7 +90,7 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
     return makeDisposable(client);
   }
 
-  private constructor(settings: Settings, client: ClusterClient) {
+  private constructor(settings: Settings, client: ClusterClientImpl) {
     this.settings = settings;
     this.client = client;
     this.clock = settings.cluster.clock ?? createClientClock();
@@ -123,8 +126,11 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
 
   /** Runs a task in the background, and passes its error to `onFailure`. */
   spawn(task: () => Promise<unknown>): void {
-    task().catch((error) => this.#isClosed || this.onFailure(error));
+    task().catch(this.fail);
   }
+
+  /** Reports the error of a background task. After `close`, such errors are expected. */
+  readonly fail = (error: unknown): void => void (this.#isClosed || this.onFailure(error));
 
   /** Checks the conditions that others wait for. */
   notify(): void {
@@ -297,7 +303,6 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
 
   async #forwardEvents(): Promise<void> {
     for await (const event of this.client.events()) {
-      if (event.type === "callCompleted" || event.type === "callFailed") continue;
       if (event.type === "topicsChanged") this.#updateView();
       if (event.type === "disconnected" && !ORDERLY_DISCONNECTS.includes(event.reason)) {
         const failure = { ...event.detail, reason: event.reason, atMs: this.clock.nowMs() };

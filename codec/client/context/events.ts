@@ -1,13 +1,13 @@
 import type { ClientError } from "../errors/client_error.ts";
 import type { DynamicConfigEvent } from "../dynamic_config/events.ts";
-import type { ClusterClientEvent } from "../cluster_client/cluster_client.ts";
+import type { ClientEvent } from "../cluster_client/client.ts";
 
 /**
  * An event of a producer or a consumer. It includes the events of its cluster client, such as
- * `disconnected` and `allNodesDown`, except those of single calls.
+ * `disconnected` and `allNodesDown`.
  */
 export type CommonEvent =
-  | Exclude<ClusterClientEvent, { readonly type: "callCompleted" | "callFailed" }>
+  | ClientEvent
   /** A request has failed, and will be sent again. */
   | { readonly type: "retrying"; readonly seq: number; readonly error: ClientError }
   /** The cluster has set an option, or a value was not applied (KIP-649). */

@@ -71,20 +71,53 @@ export function sleep(clock: Clock, delayMs: number, signal?: AbortSignal): Prom
   });
 }
 
+/** The grace period for a deadline is as long as the deadline was missed by, within these limits. */
+const MIN_GRACE_MS = 5;
+const MAX_GRACE_MS = 1000;
+/** Without a limit, nothing would ever time out in a process that is always busy. */
+const MAX_GRACE_RENEWALS = 3;
+
 /** A timer for a deadline that changes often. It may fire early, but never late. */
 export class DeadlineTimer {
   readonly #clock: Clock;
   readonly #callback: () => void;
+  #deadlineMs = Infinity;
   #armedForMs = Infinity;
   #cancel: () => void = () => {};
+  #graceEndMs = -Infinity;
+  #graceRenewals = 0;
 
   constructor(clock: Clock, callback: () => void) {
     this.#clock = clock;
     this.#callback = callback;
   }
 
+  /** Until when the owner of this timer should not act on its timeouts. */
+  get graceEndMs(): number {
+    return this.#graceEndMs;
+  }
+
+  /**
+   * Starts a grace period if the deadline was missed, and returns whether it has.
+   *
+   * A missed deadline means that the process was not running: it was busy, stopped in a debugger or
+   * frozen by its platform. Runtimes fire timers before they read sockets, so what a timeout waits
+   * for may have happened long ago. Each deadline gets one grace period to find out, unless the
+   * process is paused again before that has ended, as a short serverless invocation is.
+   */
+  startGraceIfLate(nowMs: number): boolean {
+    if (nowMs <= this.#deadlineMs) return false;
+    if (this.#deadlineMs > this.#graceEndMs) this.#graceRenewals = 0;
+    else if (nowMs <= this.#graceEndMs + MAX_GRACE_MS) return false;
+    else if (++this.#graceRenewals > MAX_GRACE_RENEWALS) return false;
+    const latenessMs = nowMs - this.#deadlineMs;
+    this.#graceEndMs = nowMs + Math.min(Math.max(latenessMs, MIN_GRACE_MS), MAX_GRACE_MS);
+    return true;
+  }
+
   /** Sets the deadline. `Infinity` cancels the timer. */
   set(deadlineMs: number): void {
+    this.#deadlineMs = deadlineMs;
     // Most changes postpone the deadline. Keeping the earlier timer saves 8 % of an awaited send.
     if (deadlineMs >= this.#armedForMs && deadlineMs !== Infinity) return;
     this.#cancel();

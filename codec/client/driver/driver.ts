@@ -4,8 +4,9 @@ import type { ConnectionAction, ConnectionState } from "../connection/effects.ts
 import { getMessage } from "../machine/failure.ts";
 import type { CommandResult, Machine } from "../machine/machine.ts";
 import { startExchange } from "../sasl/mechanisms.ts";
-import { DeadlineTimer } from "./clock.ts";
-import type { ClientConfig } from "../cluster_client/options.ts";
+import type { SaslOptions } from "../connection/sasl_options.ts";
+import type { Dialer } from "../dialers/dialer.ts";
+import { type Clock, DeadlineTimer } from "./clock.ts";
 import { type ActionOf, type Report, Transport } from "./transport.ts";
 
 /** The fields of a `Connection` or `Cluster` event that the driver reads. */
@@ -17,16 +18,17 @@ export interface MachineEvent {
   readonly to?: ConnectionState;
 }
 
+/** What a driver performs I/O with. */
+export interface DriverConfig {
+  readonly dialer: Dialer;
+  readonly clock: Clock;
+  readonly sasl: SaslOptions | undefined;
+}
+
 type Action = ConnectionAction & { readonly connection?: string };
 
 /** How long `waitForTransports` waits before it destroys sockets that have not closed. */
 const LINGER_MS = 1000;
-
-/** The grace period for a deadline is as long as the deadline was missed by, within these limits. */
-const MIN_GRACE_MS = 5;
-const MAX_GRACE_MS = 1000;
-/** Without a limit, nothing would ever time out in a process that is always busy. */
-const MAX_GRACE_RENEWALS = 3;
 
 const ACTION_TYPES: { readonly [Type in ConnectionAction["type"]]: true } = {
   redirect: true,
@@ -44,17 +46,13 @@ const STATES_WITHOUT_TRANSPORT: readonly ConnectionState[] = ["idle", "backoff",
 /** Performs the I/O of a `Connection` or `Cluster` machine and runs its timer. */
 export class Driver<Input, Event extends MachineEvent> {
   readonly #machine: Machine<Input, Event | Action>;
-  readonly #config: ClientConfig;
+  readonly #config: DriverConfig;
   readonly #timer: DeadlineTimer;
   readonly #onEvent: (event: Event) => void;
   readonly #afterInput: () => void;
   /** The transport of each connection's current attempt. */
   readonly #transports = new Map<string | undefined, Transport>();
   readonly #closingTransports = new Map<Transport, Promise<void>>();
-  #wakeMs = Infinity;
-  #deadlineMs = Infinity;
-  #graceEndMs = -Infinity;
-  #graceRenewals = 0;
   #isBusy = false;
 
   /**
@@ -63,9 +61,9 @@ export class Driver<Input, Event extends MachineEvent> {
    */
   constructor(
     machine: Machine<Input, Event | Action>,
-    config: ClientConfig,
+    config: DriverConfig,
     onEvent: (event: Event) => void,
-    afterInput: () => void,
+    afterInput: () => void = () => {},
   ) {
     this.#machine = machine;
     this.#config = config;
@@ -80,11 +78,6 @@ export class Driver<Input, Event extends MachineEvent> {
   /** Whether the machine is running, which application code can observe from its callbacks. */
   get isBusy(): boolean {
     return this.#isBusy;
-  }
-
-  /** Until when timeouts are postponed. */
-  get graceEndMs(): number {
-    return this.#graceEndMs;
   }
 
   checkNotBusy(): void {
@@ -102,7 +95,10 @@ export class Driver<Input, Event extends MachineEvent> {
     this.#isBusy = true;
     try {
       const nowMs = this.#config.clock.nowMs();
-      if (nowMs > this.#deadlineMs) this.#postponeTimeouts(nowMs);
+      if (this.#timer.startGraceIfLate(nowMs)) {
+        const delayMs = this.#timer.graceEndMs - nowMs;
+        this.#machine.handle({ type: "postponeTimeouts", delayMs } as Input, nowMs);
+      }
       result = this.#machine.handle(input, nowMs);
     } finally {
       this.#isBusy = false;
@@ -111,30 +107,13 @@ export class Driver<Input, Event extends MachineEvent> {
       if (ACTION_TYPES[effect.type as Action["type"]]) this.#perform(effect as Action);
       else this.#handleEvent(effect as Event);
     }
-    this.wakeBy(this.#wakeMs);
+    this.setTimer();
     return result;
   }
 
-  /**
-   * A missed deadline means that the process was not running: it was busy, stopped in a debugger or
-   * frozen by its platform. Runtimes fire timers before they read sockets, so what a timeout waits
-   * for may have happened long ago. Each deadline gets one grace period to find out, unless the
-   * process is paused again before that has ended, as a short serverless invocation is.
-   */
-  #postponeTimeouts(nowMs: number): void {
-    if (this.#deadlineMs > this.#graceEndMs) this.#graceRenewals = 0;
-    else if (nowMs <= this.#graceEndMs + MAX_GRACE_MS) return;
-    else if (++this.#graceRenewals > MAX_GRACE_RENEWALS) return;
-    const delayMs = getGraceMs(nowMs - this.#deadlineMs);
-    this.#graceEndMs = nowMs + delayMs;
-    this.#machine.handle({ type: "postponeTimeouts", delayMs } as Input, nowMs);
-  }
-
-  /** Makes the timer fire no later than `wakeMs`, even if the machine does not need it. */
-  wakeBy(wakeMs: number): void {
-    this.#wakeMs = wakeMs;
-    this.#deadlineMs = Math.min(this.#machine.deadlineMs ?? Infinity, wakeMs);
-    this.#timer.set(this.#deadlineMs);
+  /** Sets the timer to the machine's deadline. `handle` does so after every input. */
+  setTimer(): void {
+    this.#timer.set(this.#machine.deadlineMs ?? Infinity);
   }
 
   /** Waits for the transports that are closing, and aborts those that take too long. */
@@ -229,8 +208,4 @@ export class Driver<Input, Event extends MachineEvent> {
     const closing = transport[method]().then(() => void this.#closingTransports.delete(transport));
     this.#closingTransports.set(transport, closing);
   }
-}
-
-export function getGraceMs(latenessMs: number): number {
-  return Math.min(Math.max(latenessMs, MIN_GRACE_MS), MAX_GRACE_MS);
 }

@@ -1,8 +1,7 @@
 import type { Unnumbered } from "../machine/engine.ts";
 
-// A subscriber that falls further behind than these limits loses its oldest events.
+/** A subscriber that falls further behind than this loses its oldest events. */
 const MAX_BUFFERED_EVENTS = 1000;
-const MAX_BUFFERED_BYTES = 64 << 20;
 
 interface SequencedEvent {
   readonly seq: number;
@@ -47,7 +46,6 @@ class Subscription<Event extends SequencedEvent>
   readonly #unsubscribe: () => void;
   readonly #buffer: Event[] = [];
   readonly #pendingReads: ((result: IteratorResult<Event, undefined>) => void)[] = [];
-  #bufferedBytes = 0;
   #hasEnded = false;
 
   constructor(unsubscribe: () => void) {
@@ -57,11 +55,7 @@ class Subscription<Event extends SequencedEvent>
   push(event: Event): void {
     const resolve = this.#pendingReads.shift();
     if (resolve) return resolve({ done: false, value: event });
-    this.#buffer.push(event);
-    this.#bufferedBytes += getBodySize(event);
-    while (this.#buffer.length > MAX_BUFFERED_EVENTS || this.#bufferedBytes > MAX_BUFFERED_BYTES) {
-      this.#takeOldest();
-    }
+    if (this.#buffer.push(event) > MAX_BUFFERED_EVENTS) this.#buffer.shift();
   }
 
   end(): void {
@@ -70,7 +64,7 @@ class Subscription<Event extends SequencedEvent>
   }
 
   next(): Promise<IteratorResult<Event, undefined>> {
-    const value = this.#takeOldest();
+    const value = this.#buffer.shift();
     if (value) return Promise.resolve({ done: false, value });
     if (this.#hasEnded) return Promise.resolve({ done: true, value: undefined });
     return new Promise((resolve) => this.#pendingReads.push(resolve));
@@ -86,15 +80,4 @@ class Subscription<Event extends SequencedEvent>
   [Symbol.asyncIterator](): this {
     return this;
   }
-
-  #takeOldest(): Event | undefined {
-    const event = this.#buffer.shift();
-    if (event) this.#bufferedBytes -= getBodySize(event);
-    return event;
-  }
-}
-
-/** Returns the size of the response that an event carries, or 0. */
-function getBodySize(event: SequencedEvent & { readonly body?: Uint8Array }): number {
-  return event.body?.length ?? 0;
 }

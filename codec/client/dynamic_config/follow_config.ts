@@ -13,8 +13,7 @@ import { exponentialBackoff } from "../machine/backoff.ts";
 import { timerDelayMs } from "../machine/machine.ts";
 import { Random } from "../machine/random.ts";
 import type { Client } from "../cluster_client/client.ts";
-import { sleep } from "../driver/clock.ts";
-import { getGraceMs } from "../driver/driver.ts";
+import { DeadlineTimer, sleep } from "../driver/clock.ts";
 import { EventHub } from "../driver/event_hub.ts";
 import { EffectiveConfig } from "./effective_config.ts";
 import type { DynamicConfigEvent, EventOf } from "./events.ts";
@@ -49,7 +48,7 @@ export interface ConfigFollower {
 }
 
 /** The broker or cluster client through which {@linkcode followConfig} sends its requests. */
-export type ConfigClient = Pick<Client<{ readonly type: string }>, "call" | "events">;
+export type ConfigClient = Pick<Client, "call" | "events">;
 
 /**
  * Polls the cluster for a client's configuration (KIP-649) over the client's own connections.
@@ -128,26 +127,21 @@ class Follower implements ConfigFollower {
 
   #closeGate(): Promise<void> {
     const { clock, requestTimeoutMs } = this.#options;
-    const timeoutMs = Math.min(GATE_TIMEOUT_MS, requestTimeoutMs);
-    const deadlineMs = clock.nowMs() + timeoutMs;
     return new Promise((resolve) => {
-      let cancel = clock.schedule(timeoutMs, () => {
-        // After the process was paused, timers fire before a waiting response is read.
-        const latenessMs = clock.nowMs() - deadlineMs;
-        if (latenessMs > 0) cancel = clock.schedule(getGraceMs(latenessMs), resolve);
+      const timer = new DeadlineTimer(clock, () => {
+        if (timer.startGraceIfLate(clock.nowMs())) timer.set(timer.graceEndMs);
         else resolve();
       });
+      timer.set(clock.nowMs() + Math.min(GATE_TIMEOUT_MS, requestTimeoutMs));
       this.#openGate = () => {
-        cancel();
+        timer.set(Infinity);
         resolve();
       };
     });
   }
 
   async #watchClient(): Promise<void> {
-    // A `for await` loop would keep the last event, and with it a response, until the next one.
-    const readType = () => this.#clientEvents.next().then(({ value }) => value?.type);
-    for (let type; (type = await readType()) !== undefined;) {
+    for await (const { type } of this.#clientEvents) {
       if (type === "rebootstrapped") this.#restart();
     }
     this.stop();

@@ -2,7 +2,6 @@
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError, type ClientErrorReason } from "./client_error.ts";
-import { Call, type Operation } from "../cluster_client/operation.ts";
 
 /** A failure that has not been attributed to an operation yet. */
 export type Failure = ConstructorParameters<typeof ClientError>[1] & {
@@ -10,7 +9,7 @@ export type Failure = ConstructorParameters<typeof ClientError>[1] & {
   readonly why: string;
 };
 
-export const NOT_SENT = "The request was not sent.";
+const NOT_SENT = "The request was not sent.";
 
 const CHECK_ADDRESS = "Check the address and the network, or add a redirect rule.";
 const CHECK_LISTENER =
@@ -59,17 +58,20 @@ export const ERROR_ADVICE: { readonly [code: number]: string } = /* @__PURE__ */
   [ErrorCode.ILLEGAL_SASL_STATE]: CHECK_LISTENER,
 }))();
 
-/** Rejects an operation with a {@linkcode ClientError} whose message includes a remedy. */
-export function rejectOperation(operation: Operation, { why, ...details }: Failure): void {
-  if (operation.isSettled) return;
+/**
+ * Returns a {@linkcode ClientError} whose message includes a remedy.
+ *
+ * @param action What has failed, after "Cannot": `connect`, or `call Metadata`.
+ */
+export function createFailureError(action: string, { why, ...details }: Failure): ClientError {
   const { reason, sent } = details;
-  const sentences = [`Cannot ${operation.action} (${reason}): ${why.replace(/\.$/, "")}.`];
-  if (operation instanceof Call) {
+  const sentences = [`Cannot ${action} (${reason}): ${why.replace(/\.$/, "")}.`];
+  if (action.startsWith("call ")) {
     sentences.push(sent === "maybe" ? "The broker may have received the request." : NOT_SENT);
   }
-  const advice = findAdvice(details, why, operation.action !== "connect");
+  const advice = findAdvice(details, why, action !== "connect");
   if (advice) sentences.push(advice);
-  operation.reject(new ClientError(sentences.join(" "), details));
+  return new ClientError(sentences.join(" "), details);
 }
 
 function findAdvice(

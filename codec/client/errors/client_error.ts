@@ -20,7 +20,7 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `ALL_NODES_DOWN` | Every bootstrap server failed in a retriable way. |
  * | `QUEUE_FULL` | Too many calls or bytes are pending. |
  * | `FRAME_TOO_LARGE` | The request, or a consumer's response, is larger than `receiveMaxFrameBytes`. |
- * | `ERROR_RESPONSE` | The lookup of a topic or coordinator was rejected, or `throwOnError` or `callWithRetries` found an error code. |
+ * | `ERROR_RESPONSE` | The lookup of a topic or coordinator was rejected, or `throwOnError` found an error code. |
  * | `OTHER_REQUEST` | In a Cloudflare Worker, the client belongs to another request. |
  * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. |
  * | `CLOSED` | The client is closed. |
@@ -87,7 +87,7 @@ export class ClientError extends Error {
   declare readonly reason: ClientErrorReason;
   /** Whether a broker may have received the request. After `"no"` it is always safe to resend. */
   readonly sent: "no" | "maybe" = "no";
-  /** For a broker client, what the connection was doing, such as `"tcp"` or `"sasl"`. */
+  /** If connecting failed, what the connection was doing, such as `"tcp"` or `"sasl"`. */
   declare readonly phase?: ConnectionPhase | undefined;
   /** A more specific code from the runtime or this library, such as `ECONNREFUSED`. */
   declare readonly code?: string | undefined;
@@ -109,7 +109,7 @@ export class ClientError extends Error {
   declare readonly partition?: number | undefined;
   /** The offset in that partition. */
   declare readonly offset?: bigint | undefined;
-  /** For `throwOnError` and `callWithRetries`, every error in the response. */
+  /** For `throwOnError`, every error in the response. */
   declare readonly errors?: readonly ResponseError[] | undefined;
 
   /** Creates the error. `details` sets its properties, and `sent` defaults to `"no"`. */

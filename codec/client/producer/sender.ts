@@ -6,8 +6,8 @@ import { ClientError, isTransient } from "../errors/client_error.ts";
 import { createResponseError, toClientError } from "../errors/causes.ts";
 import { nestByTopic } from "../context/topics.ts";
 import { coalesce } from "../context/coalesce.ts";
+import type { VersionTable } from "../connection/effects.ts";
 import { DeadlineTimer } from "../driver/clock.ts";
-import { getGraceMs } from "../driver/driver.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { Acknowledgement, Compression, ProducerBatch } from "./batch.ts";
 import type { ProducerContext } from "./context.ts";
@@ -72,8 +72,6 @@ const NO_OFFSET: Acknowledgement = { baseOffset: -1n, logAppendTimeMs: -1n };
  * round trip.
  */
 const MAX_DEFAULT_LINGER_MS = 5;
-/** A timer that is later than this shows that the process was paused. */
-const MAX_TIMER_DELAY_MS = 100;
 
 /**
  * Takes batches from the accumulator to their leaders, and expires those that take too long.
@@ -92,8 +90,6 @@ export class Sender {
   readonly #busyNodes = new Set<number>();
   /** The number of requests in flight to each broker that has any. */
   readonly #inFlightCounts = new Map<number, number>();
-  #wakeMs = Infinity;
-  #graceEndMs = -Infinity;
 
   constructor(
     context: ProducerContext,
@@ -124,23 +120,21 @@ export class Sender {
     const context = this.#context;
     if (context.isClosed) return;
     const nowMs = context.clock.nowMs();
-    // After a pause, timers fire before sockets are read. The responses may have arrived long ago.
-    if (nowMs > this.#wakeMs + MAX_TIMER_DELAY_MS && this.#wakeMs > this.#graceEndMs) {
-      this.#graceEndMs = nowMs + getGraceMs(nowMs - this.#wakeMs);
-    }
+    this.#timer.startGraceIfLate(nowMs);
+    const { graceEndMs } = this.#timer;
+    const dueNodes = new Set<number>();
     let wakeMs = Infinity;
     for (const queue of this.#accumulator.activeQueues) {
-      if (nowMs >= this.#graceEndMs) this.#expire(queue, nowMs);
+      if (nowMs >= graceEndMs) this.#expire(queue, nowMs);
       const [oldest] = queue.batches;
       if (!oldest) continue;
-      wakeMs = Math.min(wakeMs, Math.max(oldest.first.deadlineMs, this.#graceEndMs));
+      wakeMs = Math.min(wakeMs, Math.max(oldest.first.deadlineMs, graceEndMs));
       const readyMs = queue.leaderId < 0 ? nowMs : this.#getReadyMs(queue, nowMs);
       if (readyMs > nowMs) wakeMs = Math.min(wakeMs, readyMs);
-      else if (!this.#busyNodes.has(queue.leaderId)) {
-        context.spawn(() => this.#serve(queue.leaderId));
-      }
+      else if (!this.#busyNodes.has(queue.leaderId)) dueNodes.add(queue.leaderId);
     }
-    this.#timer.set(this.#wakeMs = wakeMs);
+    this.#timer.set(wakeMs);
+    for (const nodeId of dueNodes) this.#send(nodeId).catch(context.fail);
     context.notify();
   }
 
@@ -184,44 +178,79 @@ export class Sender {
     }
   }
 
-  /**
-   * Sends one request to a broker, as soon as its connection can take it. Node -1 stands for the
-   * partitions without a leader. Nothing is sent for those, but their records fail if no broker accepts
-   * the login, because no new metadata can arrive then.
-   */
-  async #serve(nodeId: number): Promise<void> {
+  /** Sends one request to a broker, as soon as its connection can take it, and applies the result. */
+  async #send(nodeId: number): Promise<void> {
     const context = this.#context;
+    const { client } = context;
     this.#busyNodes.add(nodeId);
-    try {
-      if (nodeId < 0) await context.sleep(context.settings.retryBackoffMaxMs);
-      const { versions } = await context.client.ready(nodeId < 0 ? "any" : { node: nodeId }, {
-        timeoutMs: context.settings.requestTimeoutMs,
-      });
-      const maxVersion = versions[Produce.key]?.max ?? 0;
-      if (this.#compression?.codec === "zstd" && maxVersion < FIRST_ZSTD_VERSION) {
-        const message = `zstd needs Kafka 2.1 or later, and node ${nodeId} is older. ` +
-          "Choose another compressionType.";
-        throw new ClientError(message, { reason: "UNSUPPORTED_VERSION" });
-      }
-      let entries = this.#drain(nodeId);
-      if (entries.length > 0) {
-        this.#countInFlight(nodeId, 1);
-        if (this.#compression) entries = await this.#compress(entries, this.#compression);
-        context.spawn(() => this.#send(nodeId, entries));
-      }
-    } catch (thrown) {
-      const error = toClientError(thrown);
-      if (isTransient(error)) {
-        context.emit({ type: "retrying", error });
-        await context.sleep(context.getBackoffMs(0));
-      } else {
-        for (const queue of this.#accumulator.activeQueues) {
-          if (queue.leaderId === nodeId) queue.failAll(error);
-        }
-      }
+    const versions = client.findVersionsIfReady(nodeId) ?? await this.#waitForNode(nodeId);
+    let entries = versions && this.#checkCompression(nodeId, versions) ? this.#drain(nodeId) : [];
+    this.#countInFlight(nodeId, 1);
+    if (this.#compression && entries.length > 0) {
+      entries = await this.#compress(entries, this.#compression);
     }
     this.#busyNodes.delete(nodeId);
     this.wake();
+    if (entries.length === 0) return this.#countInFlight(nodeId, -1);
+
+    let getResult: (entry: Entry) => Acknowledgement | ClientError = () => NO_OFFSET;
+    try {
+      const request = this.#createRequest(entries);
+      // The queues do the retries, because those of the client would let batches overtake each other.
+      const options = { route: { node: nodeId }, retries: 0, timeoutMs: request.timeoutMs };
+      if (request.acks === 0) await client.send(Produce, request, options);
+      else {
+        const { produceApi } = this.policy;
+        getResult = indexResults(
+          await client.call(produceApi, request, { ...options, idempotent: true }),
+        );
+      }
+    } catch (thrown) {
+      const error = toClientError(thrown);
+      getResult = () => error;
+    }
+    this.#applyResults(entries, getResult);
+    this.#countInFlight(nodeId, -1);
+    this.wake();
+  }
+
+  /**
+   * Returns a broker's API versions once it can take a request, or `undefined` after a failure. Node
+   * -1 stands for the partitions without a leader. Nothing is sent for those, but their records fail
+   * if no broker accepts the login, because no new metadata can arrive then.
+   */
+  async #waitForNode(nodeId: number): Promise<VersionTable | undefined> {
+    const context = this.#context;
+    const { retryBackoffMaxMs, requestTimeoutMs: timeoutMs } = context.settings;
+    try {
+      if (nodeId < 0) await context.sleep(retryBackoffMaxMs);
+      const { versions } = await context.client.ready(nodeId < 0 ? "any" : { node: nodeId }, {
+        timeoutMs,
+      });
+      return nodeId < 0 ? undefined : versions;
+    } catch (thrown) {
+      const error = toClientError(thrown);
+      if (!isTransient(error)) return void this.#failQueues(nodeId, error);
+      context.emit({ type: "retrying", error });
+      await context.sleep(context.getBackoffMs(0));
+      return undefined;
+    }
+  }
+
+  /** Fails a broker's records and returns `false` if it is too old for their compression. */
+  #checkCompression(nodeId: number, versions: VersionTable): boolean {
+    const maxVersion = versions[Produce.key]?.max ?? 0;
+    if (this.#compression?.codec !== "zstd" || maxVersion >= FIRST_ZSTD_VERSION) return true;
+    const message = `zstd needs Kafka 2.1 or later, and node ${nodeId} is older. ` +
+      "Choose another compressionType.";
+    this.#failQueues(nodeId, new ClientError(message, { reason: "UNSUPPORTED_VERSION" }));
+    return false;
+  }
+
+  #failQueues(leaderId: number, error: ClientError): void {
+    for (const queue of this.#accumulator.activeQueues) {
+      if (queue.leaderId === leaderId) queue.failAll(error);
+    }
   }
 
   /** Starts the next batch of each partition that the broker leads, including those that linger. */
@@ -278,16 +307,11 @@ export class Sender {
     });
   }
 
-  async #send(nodeId: number, entries: readonly Entry[]): Promise<void> {
+  #applyResults(
+    entries: readonly Entry[],
+    getResult: (entry: Entry) => Acknowledgement | ClientError,
+  ): void {
     const context = this.#context;
-    let getResult: (entry: Entry) => Acknowledgement | ClientError;
-    try {
-      const response = entries.length > 0 ? await this.#request(nodeId, entries) : undefined;
-      getResult = response ? indexResults(response) : () => NO_OFFSET;
-    } catch (thrown) {
-      const error = toClientError(thrown);
-      getResult = () => error;
-    }
     const nowMs = context.clock.nowMs();
     let retriedError: ClientError | undefined;
     for (const entry of entries) {
@@ -299,8 +323,6 @@ export class Sender {
       } else queue.handleSuccess(batch, result, nowMs);
     }
     if (retriedError) context.emit({ type: "retrying", error: retriedError });
-    this.#countInFlight(nodeId, -1);
-    this.wake();
   }
 
   #countInFlight(nodeId: number, change: number): void {
@@ -309,8 +331,8 @@ export class Sender {
     else this.#inFlightCounts.delete(nodeId);
   }
 
-  async #request(nodeId: number, entries: readonly Entry[]): Promise<ProduceResponse | void> {
-    const { client, settings } = this.#context;
+  #createRequest(entries: readonly Entry[]) {
+    const { settings } = this.#context;
     const { compressionType, transactionalId = null, requestTimeoutMs: timeoutMs } = settings;
     const acks = this.#getAcks();
     const topicIds = new Map(entries.map(({ topic, topicId }) => [topic, topicId]));
@@ -324,11 +346,7 @@ export class Sender {
         partitionData,
       }),
     );
-    const request = { transactionalId, acks, timeoutMs, topicData };
-    const route = { node: nodeId };
-    return acks === 0
-      ? await client.send(Produce, request, { route, retries: 0, timeoutMs })
-      : await this.#context.call(this.policy.produceApi, request, route);
+    return { transactionalId, acks, timeoutMs, topicData };
   }
 }
 

@@ -27,7 +27,6 @@ describe("Cluster call results", () => {
       apiKey: 16,
       apiVersion: 5,
       response: { throttleTimeMs: 0, errorCode: 0, groups: [] },
-      body: expect.any(Uint8Array),
       latencyMs: expect.any(Number),
     });
     expect(decodes).toBe(1);

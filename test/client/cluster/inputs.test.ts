@@ -16,7 +16,6 @@ describe("Cluster.handle with malformed input", () => {
     }],
     "an invalid call ID": [...toCalls("id", [undefined, -1, 1.5, "1"]), { type: "abortCall" }],
     "an invalid API": toCalls("api", [undefined, 16, { key: 16 }]),
-    "an invalid message": toCalls("message", [undefined, null, "x"]),
     "an invalid route": toCalls("route", [
       undefined,
       "all",

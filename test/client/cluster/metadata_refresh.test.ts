@@ -162,11 +162,13 @@ describe("Cluster refreshes its metadata", () => {
 });
 
 describe("The metadataRefreshed event", () => {
-  it("follows a refresh that was sent after refreshMetadata, and has the ID of the latest command", () => {
+  it("follows a refresh that was sent after refreshMetadata, for each command", () => {
     const h = connectToOne();
     for (const id of [1, 2, 3]) h.handle({ type: "refreshMetadata", id });
     expect(h.run(50).events("metadataRefreshed")).toEqual([{ id: 1 }]);
-    expect(h.run(500).refresh().events("metadataRefreshed")).toEqual([{ id: 1 }, { id: 3 }]);
+    expect(h.run(500).refresh().events("metadataRefreshed")).toEqual(
+      [1, 2, 3].map((id) => ({ id })),
+    );
   });
 
   it("is emitted only after a refresh succeeds, even across a rebootstrap", () => {

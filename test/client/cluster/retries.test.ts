@@ -1,12 +1,8 @@
 import { describe, expect, it } from "vitest";
-import {
-  collectErrorCodes,
-  isRetriableResponse,
-} from "../../../codec/client/cluster/error_codes.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
 import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
 import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { Produce } from "../../../codec/protocol/messages/produce.ts";
+import { Produce, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
 import {
   expectAbout,
   intervals,
@@ -127,19 +123,23 @@ describe("Cluster retries after an error code", () => {
   }
 
   it("NOT_LEADER_OR_FOLLOWER for Produce is returned unless the call is idempotent", () => {
-    const api = { ...ListGroups, key: Produce.key };
-    const retries = (idempotent: boolean) =>
-      isRetriableResponse({ api, route: LEADER, idempotent, retryCount: 0 }, [6], false);
-    expect([retries(false), retries(true)]).toEqual([false, true]);
+    const message = { acks: -1, timeoutMs: 1_000, topicData: [] };
+    for (const [idempotent, errorCode] of [[true, 0], [false, 6]] as const) {
+      let attempts = 0;
+      const decodeResponse = () => ({ errorCode: attempts++ === 0 ? 6 : 0 });
+      const h = startCluster().connect(1);
+      h.broker(1).on(ProduceServer, () => ({ responses: [] }));
+      const call = h.call(LEADER, { api: { ...Produce, decodeResponse }, message, idempotent });
+      expect(h.finish(call)).toMatchObject({ response: { errorCode } });
+    }
   });
 
   it("a response is not retried if any of its parts succeeded", () => {
-    const codes = collectErrorCodes({
-      errorCode: 0,
-      partitions: [{ errorCode: 6 }, { errorCode: 0 }],
-    });
-    const call = { api: ListGroups, route: LEADER, idempotent: true, retryCount: 0 };
-    expect([codes, isRetriableResponse(call, codes, false)]).toEqual([[6, 0], false]);
+    const response = { errorCode: 0, partitions: [{ errorCode: 6 }, { errorCode: 0 }] };
+    const responses = [response, { errorCode: 0 }];
+    const api = { ...ListGroups, decodeResponse: () => responses.shift() };
+    const h = startCluster().connect(1);
+    expect(h.finish(h.call(LEADER, { api, idempotent: true }))).toMatchObject({ response });
   });
 
   it("a partition's error leads to a retry although the top-level error code is 0", () => {

@@ -9,7 +9,6 @@ import {
 } from "../../../codec/protocol/messages/produce.ts";
 import { FakeBroker } from "../../../codec/testing/mod.ts";
 import {
-  ADVERTISED,
   connected,
   createNetwork,
   Echo,
@@ -18,11 +17,10 @@ import {
   flush,
   getDetails,
   getRejection,
+  LOST,
   track,
   TrackedAbortController,
 } from "./kit.ts";
-
-const COMMON = { advertised: ADVERTISED, dialled: ADVERTISED };
 
 describe("BrokerClient.call", () => {
   it("rejects with EncodeError for an invalid message or an unsupported version", async () => {
@@ -51,10 +49,8 @@ describe("BrokerClient.call", () => {
     await flush();
     expect(calls.map(({ state }) => state)).toEqual(["resolved", "rejected", "resolved"]);
     expect(getDetails(calls[1]!.error)).toEqual({
-      ...COMMON,
       reason: "FRAME_TOO_LARGE",
       sent: "no",
-      phase: "ready",
     });
     expect(network.socket.bodies).toEqual(["a", "b"]);
     await client.close();
@@ -127,21 +123,9 @@ describe("BrokerClient timeouts", () => {
     await clock.advance(999);
     expect(calls.map(({ state }) => state)).toEqual(["pending", "pending"]);
     await clock.advance(1);
-    expect(calls.map(({ error }) => getDetails(error))).toEqual([
-      {
-        ...COMMON,
-        reason: "REQUEST_TIMEOUT",
-        sent: "maybe",
-        phase: "ready",
-      },
-      {
-        ...COMMON,
-        reason: "CONNECTION_LOST",
-        sent: "maybe",
-        phase: "ready",
-        lastFailure: "REQUEST_TIMEOUT",
-      },
-    ]);
+    expect(calls.map(({ error }) => getDetails(error))).toEqual(
+      ["REQUEST_TIMEOUT", "CONNECTION_LOST"].map((reason) => ({ ...LOST, reason })),
+    );
     expect(network.socket.ends).toBe(1);
     await end(world);
   });
@@ -156,7 +140,7 @@ describe("BrokerClient timeouts", () => {
     socket.release();
     await clock.advance(50);
     expect(calls.slice(1, 3).map(({ error }) => getDetails(error))).toEqual(
-      ["maybe", "no"].map((sent) => ({ ...COMMON, reason: "CALL_TIMEOUT", sent, phase: "ready" })),
+      ["maybe", "no"].map((sent) => ({ reason: "CALL_TIMEOUT", sent })),
     );
     socket.release();
     await flush();

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Dial } from "../../../codec/client/dialers/dialer.ts";
 import {
-  ADVERTISED,
   collect,
   connected,
   connecting,
@@ -12,18 +11,14 @@ import {
   flush,
   getDetails,
   getFailure,
+  LOST,
   never,
   Pipe,
   piped,
   track,
 } from "./kit.ts";
 
-const COMMON = { advertised: ADVERTISED, dialled: ADVERTISED };
-const CLOSED = {
-  ...COMMON,
-  reason: "CLOSED",
-  sent: "no",
-};
+const CLOSED = { reason: "CLOSED", sent: "no" };
 
 describe("BrokerClient.close", () => {
   it("fails in-flight and queued calls in order, and releases everything", async () => {
@@ -37,12 +32,7 @@ describe("BrokerClient.close", () => {
     });
     await flush();
     await client.close();
-    const local = {
-      ...COMMON,
-      reason: "LOCAL_CLOSE",
-      sent: "maybe",
-      phase: "ready",
-    };
+    const local = { reason: "LOCAL_CLOSE", sent: "maybe" };
     expect(calls.map(({ error }) => getDetails(error))).toEqual([local, local, CLOSED, CLOSED]);
     expect(settled).toEqual(["a", "b", "c", "d"]);
     expectNothingLeft(world);
@@ -114,13 +104,13 @@ describe("BrokerClient.close", () => {
 });
 
 describe("BrokerClient.close with drainTimeoutMs", () => {
-  it("waits for requests in flight and fails the queued ones", async () => {
+  it("waits for requests in flight and for queued ones", async () => {
     const world = await connected({ maxInFlightRequestsPerConnection: 1 });
-    const [inFlight, queued] = ["a", "b"].map((text) => world.client.call(Echo, text));
+    const calls = ["a", "b"].map((text) => world.client.call(Echo, text));
     void world.client.close({ drainTimeoutMs: 1000 });
-    expect(await getFailure(queued!)).toEqual(CLOSED);
+    world.network.held.clear();
     world.network.socket.release();
-    expect(await inFlight).toBe("a");
+    expect(await Promise.all(calls)).toEqual(["a", "b"]);
     await end(world);
   });
 
@@ -132,12 +122,7 @@ describe("BrokerClient.close with drainTimeoutMs", () => {
     world.network.socket.close();
     await flush();
     expect(closing.state).toBe("resolved");
-    expect(getDetails(call.error)).toEqual({
-      ...COMMON,
-      reason: "PEER_CLOSED",
-      sent: "maybe",
-      phase: "draining",
-    });
+    expect(getDetails(call.error)).toEqual({ ...LOST, reason: "PEER_CLOSED" });
     expectNothingLeft(world);
   });
 

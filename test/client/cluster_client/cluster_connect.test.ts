@@ -73,6 +73,7 @@ describe("connectCluster when the bootstrap servers fail", () => {
     expect(details).toEqual({
       reason: "ALL_NODES_DOWN",
       sent: "no",
+      phase: "tcp",
       ...(host === "b2"
         ? { lastFailure: "CONNECT_TIMEOUT" }
         : { lastFailure: "CONNECT_REFUSED", code: "ECONNREFUSED" }),

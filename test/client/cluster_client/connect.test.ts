@@ -59,8 +59,11 @@ describe("connectBroker", () => {
         connectTimeoutMs: null,
         socketConnectionSetupTimeoutMaxMs: 30_000,
       };
-      const { clock } = await connecting({ ...options, dialer: never });
-      clock.step(Infinity);
+      const { clock, connecting: attempt } = await connecting({ ...options, dialer: never });
+      while (attempt.state === "pending") {
+        clock.step(Infinity);
+        await flush();
+      }
       waits.add(clock.nowMs());
     }
     expect(waits.size).toBeGreaterThan(4);

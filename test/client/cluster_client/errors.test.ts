@@ -1,14 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ClientError } from "../../../codec/client/errors/client_error.ts";
-import { type Failure, rejectOperation } from "../../../codec/client/errors/advice.ts";
-import { Operation } from "../../../codec/client/cluster_client/operation.ts";
-import { connected, connecting, Echo, flush, getRejection } from "./kit.ts";
-
-async function getMessage(failure: Failure): Promise<string> {
-  const operation = new Operation(0, "connect");
-  rejectOperation(operation, failure);
-  return (await getRejection(operation.promise) as Error).message;
-}
+import { createFailureError } from "../../../codec/client/errors/advice.ts";
+import { connected, connecting, Echo, flush, getRejection, track } from "./kit.ts";
 
 describe("ClientError", () => {
   it("has only the properties that are known", () => {
@@ -31,9 +24,12 @@ describe("ClientError", () => {
     );
     await clock.advance(100);
     expect((await Promise.all(errors)).map(String)).toEqual(
-      ["The broker may have received the request.", "The request was not sent."].map((sent) =>
-        "ClientError: Cannot call Echo (CALL_TIMEOUT): broker b1.internal:9092: " +
-        `no response within 100 ms. ${sent} Check the broker, or increase the timeout.`
+      [
+        "has not responded. The broker may have received the request.",
+        "is connected. The request was not sent.",
+      ].map((text) =>
+        `ClientError: Cannot call Echo (CALL_TIMEOUT): b1.internal:9092 ${text} ` +
+        `Check the broker, or increase the timeout.`
       ),
     );
     await client.close();
@@ -41,11 +37,12 @@ describe("ClientError", () => {
 
   it("includes the last connection failure when a queued call times out", async () => {
     const { client, network, clock } = await connected();
+    track(client.call(Echo, "lost"));
     network.socket.close("ECONNRESET");
     await flush();
     const error = getRejection(client.call(Echo, "a", { timeoutMs: 10 }));
     await clock.advance(10);
-    expect(String(await error)).toMatch(/within 10 ms\. Last connection failure: .*b1\.internal/);
+    expect(String(await error)).toMatch(/CALL_TIMEOUT.*b1\.internal.* reset/);
     await client.close();
   });
 
@@ -59,8 +56,8 @@ describe("ClientError", () => {
       [{ reason: "CALL_TIMEOUT", route: { pod: "p" } }, " Check the name of the pod"],
     ] as const
   ) {
-    it(`suggests the remedy for the cause of ${JSON.stringify(failure)}`, async () => {
-      const message = await getMessage({ ...failure, why: "failed." });
+    it(`suggests the remedy for the cause of ${JSON.stringify(failure)}`, () => {
+      const { message } = createFailureError("connect", { ...failure, why: "failed." });
       expect(message).toContain(`Cannot connect (${failure.reason}): failed.${advice}`);
       expect(message.endsWith("failed.")).toBe(advice === "");
     });

@@ -1,16 +1,17 @@
 import { describe, expect, it } from "vitest";
-import type { ConnectionEvent } from "../../../codec/client/connection/mod.ts";
+import type { ClientEvent } from "kafka-wire";
 import { EventHub } from "../../../codec/client/driver/event_hub.ts";
 import { collect, connected, Echo, flush, track, type World } from "./kit.ts";
 
-function types(events: readonly ConnectionEvent[]): string[] {
+function types(events: readonly ClientEvent[]): string[] {
   return events.map((event) => event.type === "stateChanged" ? `to ${event.to}` : event.type);
 }
 
-/** Completes a number of calls in sequence. */
-async function completeCalls({ client, network }: World, count: number): Promise<void> {
+/** Causes one `throttled` event after another. */
+async function throttle({ client, network, clock }: World, count: number): Promise<void> {
   network.held.clear();
-  for (let i = 0; i < count; i++) await client.call(Echo, `${i}`);
+  const api = { ...Echo, throttlesFrom: 0, decodeResponse: () => ({ throttleTimeMs: 1 }) };
+  for (let i = 0; i < count; i++) await clock.run(client.call(api, `${i}`));
 }
 
 describe("Client.events", () => {
@@ -19,15 +20,22 @@ describe("Client.events", () => {
     const { client } = world;
     const slow = client.events();
     const fast = collect(client);
-    await completeCalls(world, 3);
+    await throttle(world, 3);
     const late = client.events();
     await client.close();
     await flush();
-    expect(types(fast)).toEqual(["response", "response", "response", "to closed", "closed"]);
-    const read: ConnectionEvent[] = [];
+    expect(types(fast)).toEqual([
+      "throttled",
+      "throttled",
+      "throttled",
+      "to closed",
+      "closed",
+      "closed",
+    ]);
+    const read: ClientEvent[] = [];
     for await (const event of slow) read.push(event);
     expect(read).toEqual(fast);
-    const lateEvents: ConnectionEvent[] = [];
+    const lateEvents: ClientEvent[] = [];
     for await (const event of late) lateEvents.push(event);
     expect(lateEvents).toEqual(fast.slice(3));
   });
@@ -37,12 +45,12 @@ describe("Client.events", () => {
     const { client } = world;
     const others = collect(client);
     const events = client.events();
-    await completeCalls(world, 2);
+    await throttle(world, 2);
     for await (const event of events) {
-      expect(event.type).toBe("response");
+      expect(event.type).toBe("throttled");
       break; // calls `return`
     }
-    await completeCalls(world, 1);
+    await throttle(world, 1);
     expect(await events.next()).toEqual({ done: true, value: undefined });
     expect(await events.return!()).toEqual({ done: true, value: undefined });
     await flush();
@@ -54,13 +62,14 @@ describe("Client.events", () => {
     const { client } = await connected();
     const leaving = client.events();
     const staying = client.events();
-    const waits = [leaving.next(), leaving.next(), staying.next(), staying.next(), staying.next()]
+    const waits = [leaving.next(), leaving.next(), ...[1, 2, 3, 4].map(() => staying.next())]
       .map(track);
     await leaving.return!();
     await flush();
     expect(waits.map(({ state }) => state)).toEqual([
       "resolved",
       "resolved",
+      "pending",
       "pending",
       "pending",
       "pending",
@@ -71,6 +80,7 @@ describe("Client.events", () => {
       "done",
       "done",
       "stateChanged",
+      "closed",
       "closed",
       "done",
     ]);
@@ -83,14 +93,6 @@ describe("Client.events", () => {
     expect((await events.next()).value).toEqual({ seq: 0 });
     for (let i = 0; i < 3; i++) hub.emit({ seq: 0 });
     expect((await events.next()).value).toEqual({ seq: 3 });
-  });
-
-  it("drops the oldest responses beyond 64 MiB", async () => {
-    const hub = new EventHub<{ seq: number; body: Uint8Array }>();
-    const events = hub.subscribe();
-    const body = new Uint8Array(1 << 20);
-    for (let i = 0; i < 70; i++) hub.emit({ seq: 0, body });
-    expect((await events.next()).value.seq).toBe(70 - 64);
   });
 
   it("yields nothing after the client is closed", async () => {

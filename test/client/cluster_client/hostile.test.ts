@@ -404,7 +404,7 @@ describe("BrokerClient.call with a custom Api object", () => {
         get throttleTimeMs(): never {
           return throwing();
         },
-      }), { state: "resolved", value: expect.anything() }],
+      }), { state: "rejected", error: expect.any(Error) }],
       [() => {
         throw "text";
       }, { state: "rejected", error: "text" }],

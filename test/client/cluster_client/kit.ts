@@ -7,8 +7,8 @@ import {
   type BrokerOptions,
   type Client,
   ClientError,
+  type ClientEvent,
   type ClusterClient,
-  type ClusterClientEvent,
   type ClusterClientOptions,
   connectBroker,
   connectCluster,
@@ -49,6 +49,8 @@ const EchoServer: ServerApi<string, { text: string }> = {
 
 /** The advertised address of the broker. */
 export const ADVERTISED = { host: "b1.internal", port: 9092 };
+/** The properties of the error for a request that was in flight when its connection ended. */
+export const LOST: object = { sent: "maybe", advertised: ADVERTISED, dialled: ADVERTISED };
 /** The IP address of the first host that is resolved. */
 export const ADDRESS = "10.0.0.1";
 
@@ -175,7 +177,7 @@ export class ClusterWorld {
   readonly network: Network = new Network(this.brokers);
   readonly clock: VirtualClock = this.network.clock;
   /** The client's events so far. */
-  events: ClusterClientEvent[] = [];
+  events: ClientEvent[] = [];
   client!: ClusterClient;
 
   constructor(options: FakeNodeOptions = {}, nodes: readonly FakeNodeOptions[] = [{}, {}, {}]) {
@@ -309,8 +311,8 @@ export async function getFailure(promise: Promise<unknown>): Promise<Record<stri
 }
 
 /** Returns an array that fills with the client's events. */
-export function collect<Event>(client: Client<Event>): Event[] {
-  const events: Event[] = [];
+export function collect(client: Client): ClientEvent[] {
+  const events: ClientEvent[] = [];
   const take = async () => {
     for await (const event of client.events()) events.push(event);
   };

@@ -9,6 +9,7 @@ import {
   end,
   flush,
   getDetails,
+  LOST,
   track,
 } from "./kit.ts";
 
@@ -37,13 +38,7 @@ describe("a BrokerClient that loses its connection", () => {
         "pending",
       ]);
       expect(calls.slice(1, 6).map(({ error }) => getDetails(error))).toEqual(
-        Array(5).fill({
-          ...COMMON,
-          reason,
-          sent: "maybe",
-          phase: "ready",
-          ...(code && { code }),
-        }),
+        Array(5).fill({ ...LOST, reason, ...(code && { code }) }),
       );
       expect(network.sockets.length).toBe(1); // Still in the backoff.
       await clock.advance(50);
@@ -81,11 +76,8 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
     const call = (text: string) => void track(client.call(Echo, text));
     network.socket.close();
     await flush();
-    const encodeRequest = (
-      text: string,
-      version: number,
-    ) => (call("c"), Echo.encodeRequest(text, version));
-    track(client.call({ ...Echo, encodeRequest }, "a"));
+    network.onRequest = ({ body }) => void (`${body}` === "a" && call("c"));
+    call("a");
     call("b");
     await clock.advance(100);
     expect(network.socket.bodies).toEqual(["a", "b", "c"]);
@@ -107,7 +99,6 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
       ...COMMON,
       reason: "CALL_TIMEOUT",
       sent: "no",
-      phase: "tcp",
       code: "ECONNREFUSED",
       lastFailure: "CONNECT_REFUSED",
     });
@@ -129,13 +120,7 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
     await flush();
     const call = track(client.call(Echo, "x", { timeoutMs: 1000 }));
     await clock.advance(1000);
-    expect(getDetails(call.error)).toEqual({
-      ...COMMON,
-      reason: "CALL_TIMEOUT",
-      sent: "no",
-      phase: "tcp",
-      lastFailure: "PEER_IDLE_CLOSE",
-    });
+    expect(getDetails(call.error)).toEqual({ reason: "CALL_TIMEOUT", sent: "no" });
     await clock.advance(3_600_000);
     expect(network.dials.length).toBe(2); // No attempt follows the one in progress.
     expect(clock.pending).toBe(0);
@@ -153,12 +138,7 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
     expect(network.socket.bodies).toEqual(["a"]);
     await clock.advance(50);
     expect(first.state).toBe("pending");
-    expect(getDetails(second.error)).toEqual({
-      ...COMMON,
-      reason: "CALL_TIMEOUT",
-      sent: "no",
-      phase: "ready",
-    });
+    expect(getDetails(second.error)).toEqual({ reason: "CALL_TIMEOUT", sent: "no" });
     await end(world);
   });
 

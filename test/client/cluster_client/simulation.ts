@@ -29,7 +29,7 @@ const MAX_GRACE_MS = 1_001;
 /** The only failures if nothing is wrong but pauses and a load balancer that drops idle connections. */
 const HARMLESS = ["ABORTED", "CALL_TIMEOUT", "CLOSED", "DRAIN_TIMEOUT", "LOCAL_CLOSE"];
 
-type AnyClient = Client<{ readonly type: string; readonly seq: number }>;
+type AnyClient = Client;
 
 class Run {
   readonly #random: Random;

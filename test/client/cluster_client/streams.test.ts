@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import type { ConnectionEvent } from "../../../codec/client/connection/mod.ts";
+import type { ClientEvent } from "kafka-wire";
 
 import {
-  ADVERTISED,
   collect,
   connected,
   Echo,
   end,
   flush,
   getDetails,
+  LOST,
   type Pipe,
   piped,
   track,
@@ -16,7 +16,7 @@ import {
 } from "./kit.ts";
 import { createSocketError } from "../../support/network.ts";
 
-function disconnects(events: readonly ConnectionEvent[]): readonly unknown[] {
+function disconnects(events: readonly ClientEvent[]): readonly unknown[] {
   return events.filter(({ type }) => type === "disconnected");
 }
 
@@ -64,12 +64,9 @@ describe("the bytes from a dialer", () => {
       pipe.source.enqueue(chunk as never);
       await flush();
       expect(getDetails(call.error)).toEqual({
+        ...LOST,
         reason: "PEER_CLOSED",
-        sent: "maybe",
-        phase: "ready",
         code: "NOT_BYTES",
-        advertised: ADVERTISED,
-        dialled: ADVERTISED,
       });
       expect(disconnects(events).length).toBe(1);
       expect(pipe.ended.free).toBe(1);
@@ -122,11 +119,7 @@ describe("the end of a dialer's streams", () => {
       await flush();
       stop(pipe);
       await flush();
-      expect({ reason: getDetails(call.error)["reason"], code: getDetails(call.error)["code"] })
-        .toEqual({
-          reason,
-          code,
-        });
+      expect(getDetails(call.error)).toEqual({ ...LOST, reason, code });
       expect(disconnects(events).length).toBe(1);
       expect(pipe.ended.free).toBe(1);
       await client.close();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ConnectionEvent } from "../../../codec/client/connection/mod.ts";
+import type { ClientEvent } from "kafka-wire";
 import type { BrokerOptions } from "../../../codec/client/cluster_client/broker_client.ts";
 import type { Api } from "../../../codec/protocol/wire/mod.ts";
 import { collect, connected, Echo, end, flush, track } from "./kit.ts";
@@ -15,7 +15,7 @@ const Throttled: Api<string, { text: string; throttleTimeMs: number }> = {
   },
 };
 
-function throttled(events: readonly ConnectionEvent[]): unknown[] {
+function throttled(events: readonly ClientEvent[]): unknown[] {
   return events.filter(({ type }) => type === "throttled");
 }
 
@@ -32,9 +32,7 @@ describe("a throttled BrokerClient (KIP-219)", () => {
     socket.release(1);
     await flush();
     expect(first.value).toEqual({ text: "250", throttleTimeMs: 250 });
-    expect(throttled(events)).toEqual([
-      { type: "throttled", seq: expect.any(Number), untilMs: clock.nowMs() + 250 },
-    ]);
+    expect(throttled(events)).toMatchObject([{ untilMs: clock.nowMs() + 250 }]);
     const calls = ["a", "b"].map((text) => track(client.call(Echo, text)));
     await clock.advance(249);
     expect(socket.bodies).toEqual(["250"]);
@@ -78,7 +76,7 @@ describe("a throttled BrokerClient (KIP-219)", () => {
       expect((await call).text).toBe(text);
     }
     await clock.advance(0);
-    expect(events.map(({ type }) => type)).toEqual(cases.map(() => "response"));
+    expect(events).toEqual([]);
     await client.close();
   });
 

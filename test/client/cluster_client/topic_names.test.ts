@@ -60,108 +60,114 @@ function recreateTopic({ cluster }: ClusterWorld): void {
   expect(cluster.createTopic({ name: "orders", partitions: 3 }).topicId).not.toBe(topicId);
 }
 
-for (const kind of ["broker", "cluster"] as const) {
-  describe(`a ${kind} client`, () => {
-    it("produces and fetches by topic name in every version", () =>
-      withClient(kind, async (world, client) => {
-        for (let version = 3; version <= Produce.maxVersion; version++) {
-          const { responses } = await world.run(client.call(Produce, produce(), { version }));
-          expect(responses).toMatchObject([{
-            name: "orders",
-            partitionResponses: [{ errorCode: 0, baseOffset: BigInt(version - 3) }],
-          }]);
-          expect(listVersions(world, Produce).at(-1)).toBe(version);
-        }
-        for (let version = 4; version <= Fetch.maxVersion; version++) {
-          const { responses } = await world.run(client.call(Fetch, FETCH, { version }));
-          expect(responses).toMatchObject([{ topic: "orders", partitions: [{ errorCode: 0 }] }]);
-        }
-      }));
-
-    it("uses a version with names when it has no ID", () =>
-      withClient(kind, async (world, client) => {
-        const { responses } = await world.run(client.call(Produce, produce({ name: "missing" })));
-        expect(responses[0]!.partitionResponses[0]!.errorCode)
-          .toBe(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-        expect(listVersions(world, Produce)).toEqual([12]);
-      }));
-
-    it("looks up the ID if the broker has no version with names, and keeps the order", () =>
-      withClient(kind, async (world, client) => {
-        const calls = [0, 1, 2].map(() => client.call(Produce, produce()));
-        const offsets = (await world.run(Promise.all(calls)))
-          .map(({ responses }) => responses[0]!.partitionResponses[0]!.baseOffset);
-        expect(offsets).toEqual([0n, 1n, 2n]);
-      }, { versions: { Produce: { min: 13 } } }));
-
-    it("follows a topic that was deleted and recreated", () =>
-      withClient(kind, async (world, client) => {
-        await world.run(client.call(Produce, produce(), { version: 13 }));
-        recreateTopic(world);
-        const { responses } = await world.run(client.call(Produce, produce(), { version: 13 }));
-        expect(responses[0]!.partitionResponses).toMatchObject([{ errorCode: 0, baseOffset: 0n }]);
-      }));
-
-    it("sends the caller's own topic ID, even if it is stale", () =>
-      withClient(kind, async (world, client) => {
-        const { topicId } = world.cluster.topic("orders")!;
-        recreateTopic(world);
-        const request = produce({ name: "orders", topicId });
-        const { responses } = await world.run(client.call(Produce, request));
+describe("a cluster client", () => {
+  it("produces and fetches by topic name in every version", () =>
+    withClient("cluster", async (world, client) => {
+      for (let version = 3; version <= Produce.maxVersion; version++) {
+        const { responses } = await world.run(client.call(Produce, produce(), { version }));
         expect(responses).toMatchObject([{
           name: "orders",
-          partitionResponses: [{ errorCode: ErrorCode.UNKNOWN_TOPIC_ID }],
+          partitionResponses: [{ errorCode: 0, baseOffset: BigInt(version - 3) }],
         }]);
-      }));
+        expect(listVersions(world, Produce).at(-1)).toBe(version);
+      }
+      for (let version = 4; version <= Fetch.maxVersion; version++) {
+        const { responses } = await world.run(client.call(Fetch, FETCH, { version }));
+        expect(responses).toMatchObject([{ topic: "orders", partitions: [{ errorCode: 0 }] }]);
+      }
+    }));
 
-    it("throws instead of sending a zero ID or an empty name", () =>
-      withClient(kind, async (world, client) => {
-        const { topicId } = world.cluster.topic("orders")!;
-        for (
-          const [topic, options, expected] of [
-            [{ name: "missing" }, { version: 13 }, 'the ID of "missing" is unknown'],
-            [{ topicId }, { version: 12 }, "version 12 identifies topics by name"],
-            [{}, {}, "topicData[0]: set name to the name of the topic"],
-          ] as const
-        ) {
-          const error = await getRejection(
-            world.run(client.call(Produce, produce(topic), options)),
-          );
-          expect(error).toBeInstanceOf(EncodeError);
-          expect(`${error}`).toContain(expected);
-        }
-        expect(listVersions(world, Produce)).toEqual([]);
-      }));
+  it("uses a version with names when it has no ID", () =>
+    withClient("cluster", async (world, client) => {
+      const { responses } = await world.run(client.call(Produce, produce({ name: "missing" })));
+      expect(responses[0]!.partitionResponses[0]!.errorCode)
+        .toBe(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+      expect(listVersions(world, Produce)).toEqual([12]);
+    }));
 
-    it("looks up the ID again after losing the connection", () =>
-      withClient(kind, async (world, client) => {
-        world.broker(1).injectFault({ kind: "close", api: "Metadata" });
-        const { responses } = await world.run(client.call(Produce, produce(), { version: 13 }));
-        expect(responses[0]!.partitionResponses[0]!.errorCode).toBe(0);
-      }));
+  it("looks up the ID if the broker has no version with names, and keeps the order", () =>
+    withClient("cluster", async (world, client) => {
+      const calls = [0, 1, 2].map(() => client.call(Produce, produce()));
+      const offsets = (await world.run(Promise.all(calls)))
+        .map(({ responses }) => responses[0]!.partitionResponses[0]!.baseOffset);
+      expect(offsets).toEqual([0n, 1n, 2n]);
+    }, { versions: { Produce: { min: 13 } } }));
 
-    it("names a topic that only an earlier request of a fetch session listed", () =>
-      withClient(kind, async (world, client) => {
-        await world.run(client.call(Fetch, FETCH, { version: 17 }));
-        const { topicId } = world.cluster.topic("orders")!;
-        world.broker(1).on(FetchServer, () => ({ responses: [{ topicId, partitions: [] }] }));
-        const next = { ...FETCH, sessionId: 1, sessionEpoch: 1, topics: [] };
-        const { responses } = await world.run(client.call(Fetch, next, { version: 17 }));
-        expect(responses[0]!.topic).toBe("orders");
-      }));
+  it("follows a topic that was deleted and recreated", () =>
+    withClient("cluster", async (world, client) => {
+      await world.run(client.call(Produce, produce(), { version: 13 }));
+      recreateTopic(world);
+      const { responses } = await world.run(client.call(Produce, produce(), { version: 13 }));
+      expect(responses[0]!.partitionResponses).toMatchObject([{ errorCode: 0, baseOffset: 0n }]);
+    }));
 
-    it("sends Produce with acks=0 by name, because a stale ID would go unnoticed", () =>
-      withClient(kind, async (world, client) => {
-        await world.run(client.call(Fetch, FETCH, { route }));
-        recreateTopic(world);
-        const sent = client.send(Produce, produce({ name: "orders" }, 0), { route });
-        expect(await world.run(sent)).toBeUndefined();
-        const { responses } = await world.run(client.call(Fetch, FETCH, { route }));
-        expect(responses[0]!.partitions[0]!.highWatermark).toBe(1n);
-        expect(listVersions(world, Produce)).toEqual([12]);
-      }));
-  });
-}
+  it("sends the caller's own topic ID, even if it is stale", () =>
+    withClient("cluster", async (world, client) => {
+      const { topicId } = world.cluster.topic("orders")!;
+      recreateTopic(world);
+      const request = produce({ name: "orders", topicId });
+      const { responses } = await world.run(client.call(Produce, request));
+      expect(responses).toMatchObject([{
+        name: "orders",
+        partitionResponses: [{ errorCode: ErrorCode.UNKNOWN_TOPIC_ID }],
+      }]);
+    }));
+
+  it("throws instead of sending a zero ID or an empty name", () =>
+    withClient("cluster", async (world, client) => {
+      const { topicId } = world.cluster.topic("orders")!;
+      for (
+        const [topic, options, expected] of [
+          [{ name: "missing" }, { version: 13 }, 'the ID of "missing" is unknown'],
+          [{ topicId }, { version: 12 }, "version 12 identifies topics by name"],
+          [{}, {}, "topicData[0]: set name to the name of the topic"],
+        ] as const
+      ) {
+        const error = await getRejection(
+          world.run(client.call(Produce, produce(topic), options)),
+        );
+        expect(error).toBeInstanceOf(EncodeError);
+        expect(`${error}`).toContain(expected);
+      }
+      expect(listVersions(world, Produce)).toEqual([]);
+    }));
+
+  it("looks up the ID again after losing the connection", () =>
+    withClient("cluster", async (world, client) => {
+      world.broker(1).injectFault({ kind: "close", api: "Metadata" });
+      const { responses } = await world.run(client.call(Produce, produce(), { version: 13 }));
+      expect(responses[0]!.partitionResponses[0]!.errorCode).toBe(0);
+    }));
+
+  it("names a topic that only an earlier request of a fetch session listed", () =>
+    withClient("cluster", async (world, client) => {
+      await world.run(client.call(Fetch, FETCH, { version: 17 }));
+      const { topicId } = world.cluster.topic("orders")!;
+      world.broker(1).on(FetchServer, () => ({ responses: [{ topicId, partitions: [] }] }));
+      const next = { ...FETCH, sessionId: 1, sessionEpoch: 1, topics: [] };
+      const { responses } = await world.run(client.call(Fetch, next, { version: 17 }));
+      expect(responses[0]!.topic).toBe("orders");
+    }));
+
+  it("sends Produce with acks=0 by name, because a stale ID would go unnoticed", () =>
+    withClient("cluster", async (world, client) => {
+      await world.run(client.call(Fetch, FETCH, { route }));
+      recreateTopic(world);
+      const sent = client.send(Produce, produce({ name: "orders" }, 0), { route });
+      expect(await world.run(sent)).toBeUndefined();
+      const { responses } = await world.run(client.call(Fetch, FETCH, { route }));
+      expect(responses[0]!.partitions[0]!.highWatermark).toBe(1n);
+      expect(listVersions(world, Produce)).toEqual([12]);
+    }));
+});
+
+it("a broker client uses a version with names, and never looks up an ID", () =>
+  withClient("broker", async (world, client) => {
+    await world.run(client.call(Produce, produce()));
+    const error = await getRejection(client.call(Produce, produce(), { version: 13 }));
+    expect(`${error}`).toContain("set topicId, or use a version below 13");
+    expect([listVersions(world, Produce), world.requests(1)]).toEqual([[12], ["Produce"]]);
+  }));
 
 describe("a cluster client with cached topic IDs", () => {
   it("uses the highest version", async () => {

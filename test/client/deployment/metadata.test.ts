@@ -114,17 +114,15 @@ describe("an error code of a lookup", () => {
     });
   }
 
-  for (const connect of BOTH_CLIENTS) {
-    it(`fails a call of ${connect} that needs the ID of a denied topic`, async () => {
-      const site = new Deployment();
-      const client = await site[connect]();
-      site.kafka.injectFault({ kind: "error", api: "Metadata", errorCode: 29, times: 99 });
-      const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1 }];
-      const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "t", partitions }] };
-      const error = await getError(site.clock.run(client.call(Fetch, request, { version: 17 })));
-      expect(error).toMatchObject({ reason: "ERROR_RESPONSE", errorCode: 29 });
-    });
-  }
+  it("fails a call that needs the ID of a denied topic", async () => {
+    const site = new Deployment();
+    const client = await site.connectCluster();
+    site.kafka.injectFault({ kind: "error", api: "Metadata", errorCode: 29, times: 99 });
+    const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1 }];
+    const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "t", partitions }] };
+    const error = await getError(site.clock.run(client.call(Fetch, request, { version: 17 })));
+    expect(error).toMatchObject({ reason: "ERROR_RESPONSE", errorCode: 29 });
+  });
 
   for (const route of [{ leader: "typo", partition: 0 }, { leader: "t", partition: 7 }]) {
     it(`explains the timeout of a call to ${route.leader}-${route.partition}`, async () => {

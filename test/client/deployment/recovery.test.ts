@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import {
-  callWithRetries,
   type Dialer,
   type Duplex,
   ErrorCode,
@@ -154,38 +153,6 @@ describe("a timeout of a cluster client", () => {
       expect((await getError(site.connectCluster())).message).toContain(text);
     });
   }
-});
-
-it("callWithRetries does not deny that an earlier attempt was sent", async () => {
-  const site = new Deployment();
-  const { clock } = site;
-  const client = await site.connectBroker();
-  const errorCode = ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND;
-  site.kafka.injectFault({ kind: "error", api: "Produce", errorCode });
-  const failure = getError(callWithRetries(client, Produce, createProduce(-1), { clock }));
-  await clock.advance(10);
-  await clock.run(client.close());
-  const error = await clock.run(failure);
-  expect(error).toMatchObject({ reason: "CLOSED", sent: "maybe", errorCode });
-  expect(error.message).not.toContain("not sent");
-});
-
-it("callWithRetries makes no attempt after a pause has used up its time", async () => {
-  const site = new Deployment();
-  const client = await site.connectBroker();
-  let pausedMs = 0;
-  const clock = {
-    nowMs: () => site.clock.nowMs() + pausedMs,
-    schedule(delayMs: number, callback: () => void) {
-      pausedMs = 100_000;
-      return site.clock.schedule(delayMs, callback);
-    },
-  };
-  const errorCode = ErrorCode.NOT_ENOUGH_REPLICAS;
-  site.kafka.injectFault({ kind: "error", api: "Produce", errorCode });
-  const call = callWithRetries(client, Produce, createProduce(-1), { clock });
-  expect((await getError(site.clock.run(call))).errorCode).toBe(errorCode);
-  expect(site.count("Produce")).toBe(1);
 });
 
 it("a broker client resolves the host again after its address had a wrong certificate", async () => {

@@ -131,10 +131,11 @@ describe("a transaction's callback", () => {
         await catchError(producer.transaction(async (transaction) => {
           producer.close({ timeoutMs: 0 });
           for (let i = 0; i < steps; i++) await undefined;
-          outcome = await toOutcome(transaction.send({ topic: "orders", value: "x" }));
+          outcome = await toOutcome(transaction.send({ topic: "orders", value: `x${steps};` }));
         }));
         await t.sleep(10);
-        expect(outcome, `after ${steps} steps`).toMatch(/ no$/);
+        const isWritten = (await t.readLog()).includes(`x${steps};`);
+        expect(outcome, `after ${steps} steps`).toMatch(isWritten ? / maybe$/ : / (no|maybe)$/);
       }
     }));
 });

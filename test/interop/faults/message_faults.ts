@@ -3,7 +3,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
-import { callWithRetries, type ClusterClient, connectCluster, ErrorCode } from "../../../mod.ts";
+import { type ClusterClient, connectCluster, ErrorCode } from "../../../mod.ts";
 import { CreateTopics, OffsetCommit, OffsetFetch } from "../../../codec/protocol/catalog/mod.ts";
 import { type ProxyAction, type ProxyExchange, startProxy } from "../../../codec/proxy/mod.ts";
 import type { History, HistoryEvent } from "../../client/history/history.ts";
@@ -12,6 +12,7 @@ import { eventually } from "../eventually.ts";
 import { readLogs } from "./observer.ts";
 import { consume, type Context, produce } from "./recording_clients.ts";
 import { nowMs, type Workload } from "./workloads.ts";
+import { callUntilSuccess } from "../../support/until_success.ts";
 
 type ErrorName = keyof typeof ErrorCode;
 type Role = "producer" | "copy" | "classic" | "consumer";
@@ -84,7 +85,7 @@ export async function runScenarios(
   const configs = [{ name: "min.insync.replicas", value: "1" }];
   const sizes = { numPartitions: PARTITIONS.length, replicationFactor: 1, configs };
   const topics = names.map((name) => ({ name, ...sizes }));
-  await callWithRetries(admin, CreateTopics, { topics, timeoutMs: 60_000 });
+  await callUntilSuccess(admin, CreateTopics, { topics, timeoutMs: 60_000 });
   const outcomes = await Promise.allSettled(
     scenarios.map((scenario, i) => runScenario(scenario, groups[i]!, bootstrapServers, admin)),
   );

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { callWithRetries, type ClusterClient } from "../../../mod.ts";
+import type { ClusterClient } from "../../../mod.ts";
 import { CreateTopics, ListOffsets, OffsetSpec } from "../../../codec/protocol/catalog/mod.ts";
 import {
   type Consumer,
@@ -10,6 +10,7 @@ import {
   type TransactionalClient,
 } from "../clients.ts";
 import { eventually } from "../eventually.ts";
+import { callUntilSuccess } from "../../support/until_success.ts";
 
 export const PARTITIONS = [0, 1, 2];
 /** Many programs start at the same time, so one of them can take long on a busy machine. */
@@ -79,12 +80,12 @@ export async function createTopics(
     numPartitions: PARTITIONS.length,
     replicationFactor,
   }));
-  await callWithRetries(admin, CreateTopics, { topics, timeoutMs: 60_000 });
+  await callUntilSuccess(admin, CreateTopics, { topics, timeoutMs: 60_000 });
   await Promise.all(names.flatMap((name) =>
     PARTITIONS.map((partition) => {
       const partitions = [{ partitionIndex: partition, timestamp: OffsetSpec.LATEST }];
       const request = { replicaId: -1, topics: [{ name, partitions }] };
-      return callWithRetries(admin, ListOffsets, request, { route: { leader: name, partition } });
+      return callUntilSuccess(admin, ListOffsets, request, { route: { leader: name, partition } });
     })
   ));
 }

@@ -1,6 +1,6 @@
 // The checks that every runtime runs against the installed package. They use only web APIs.
 
-import { callWithRetries, connectConsumer, connectProducer } from "kafka-wire";
+import { connectConsumer, connectProducer, throwOnError } from "kafka-wire";
 import { formatJson } from "kafka-wire/json";
 import { Fetch, findMessage, findShape, Produce } from "kafka-wire/messages";
 import { encodeBatch, readFetchedRecords } from "kafka-wire/records";
@@ -22,17 +22,17 @@ export function checkVectors(vectors) {
  * the codecs whose record it has fetched unchanged.
  */
 export async function checkBroker(client) {
-  const options = { route: { leader: "orders", partition: 0 } };
+  const options = { route: { leader: "orders", partition: 0 }, idempotent: true };
   const createValue = (codec) => `${codec} `.repeat(20_000);
   for (const codec of ["none", "gzip", "snappy", "lz4"]) {
     const [key, value] = [codec, createValue(codec)].map((text) => new TextEncoder().encode(text));
     const records = await encodeBatch({ codec, records: [{ timestamp: 0n, key, value }] });
     const topicData = [{ name: "orders", partitionData: [{ index: 0, records }] }];
-    await callWithRetries(client, Produce, { acks: -1, timeoutMs: 10_000, topicData }, options);
+    throwOnError(await client.call(Produce, { acks: -1, timeoutMs: 10_000, topicData }, options));
   }
   const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1 << 20 }];
   const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "orders", partitions }] };
-  const { responses } = await callWithRetries(client, Fetch, request, options);
+  const { responses } = throwOnError(await client.call(Fetch, request, options));
   await client.close();
   const codecs = [];
   for await (const { key, value } of readFetchedRecords(responses[0].partitions[0], 0n)) {

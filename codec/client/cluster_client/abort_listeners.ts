@@ -1,0 +1,26 @@
+/** Adds one listener per signal, however many operations share it. Node warns above ten. */
+export class AbortListeners {
+  readonly #entries = new Map<AbortSignal, { ids: Set<number>; listener(): void }>();
+  readonly #onAbort: (id: number, signal: AbortSignal) => void;
+
+  constructor(onAbort: (id: number, signal: AbortSignal) => void) {
+    this.#onAbort = onAbort;
+  }
+
+  add(signal: AbortSignal, id: number): void {
+    const entry = this.#entries.get(signal);
+    if (entry) return void entry.ids.add(id);
+    const ids = new Set([id]);
+    const listener = () => ids.forEach((id) => this.#onAbort(id, signal));
+    signal.addEventListener("abort", listener);
+    this.#entries.set(signal, { ids, listener });
+  }
+
+  remove(signal: AbortSignal, id: number): void {
+    const { ids, listener } = this.#entries.get(signal)!;
+    ids.delete(id);
+    if (ids.size > 0) return;
+    signal.removeEventListener("abort", listener);
+    this.#entries.delete(signal);
+  }
+}

@@ -1,0 +1,83 @@
+// Checks the arguments of `call` and `send`, and turns them into a command for the machine.
+
+import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { aNumber, validateOptions } from "../../protocol/options/validate.ts";
+import type { Api } from "../../protocol/wire/mod.ts";
+import type { CallCommand } from "../cluster/inputs.ts";
+import { hasResponse } from "../connection/calls.ts";
+import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
+import { CALL_OPTIONS, type CallOptions } from "./options.ts";
+
+/** What the Java consumer adds to the rebalance timeout when it waits for a JoinGroup response. */
+const JOIN_GROUP_MARGIN_MS = 5_000;
+
+/**
+ * @throws {OptionsError} If an option is unknown or invalid.
+ * @throws {TypeError} If `api` is not an API, or the request is one for the other method.
+ */
+export function createCallCommand(
+  method: "call" | "send",
+  id: number,
+  api: Api<unknown, unknown>,
+  message: unknown,
+  defaultTimeoutMs: number,
+  options: CallOptions = {},
+): CallCommand {
+  validateOptions(options, CALL_OPTIONS);
+  checkRequest(api, message, method === "call");
+  const { route = "any", version, idempotent, retries } = options;
+  const timeoutMs = options.timeoutMs ??
+    (api.key === ApiKey.JoinGroup ? getJoinTimeoutMs(message, defaultTimeoutMs) : undefined);
+  if (version !== undefined) api = limitToVersion(api, version);
+  return { type: "call", id, api, message, route, idempotent, retries, timeoutMs } as CallCommand;
+}
+
+/** A missing response, or an unexpected one, would end the connection for all other calls. */
+function checkRequest(api: Api<unknown, unknown>, message: unknown, expectResponse: boolean): void {
+  if (typeof api?.encodeRequest !== "function") {
+    throw new TypeError(
+      'Cannot call: the first argument must be an API, such as Metadata from "kafka-wire/messages/metadata".',
+    );
+  }
+  if (hasResponse(api, message) === expectResponse) return;
+  throw new TypeError(
+    !expectResponse
+      ? `Cannot send ${api.name}: send() is only for Produce with acks=0. Use call() instead.`
+      : "Cannot call Produce with acks=0: the broker sends no response. Use send() instead.",
+  );
+}
+
+/** The coordinator delays its JoinGroup response until the rebalance ends. */
+function getJoinTimeoutMs(message: unknown, defaultMs: number): number {
+  const { rebalanceTimeoutMs, sessionTimeoutMs } = Object(message);
+  const delayMs = [rebalanceTimeoutMs, sessionTimeoutMs].find(aNumber(0).test) ?? 0;
+  return Math.min(Math.max(delayMs + JOIN_GROUP_MARGIN_MS, defaultMs), MAX_TIMEOUT_MS);
+}
+
+/** Copies the members one by one, because a custom API can be an instance of a class. */
+function limitToVersion(api: Api<unknown, unknown>, version: number): Api<unknown, unknown> {
+  const { name, key, flexibleFrom, throttlesFrom, topicIds } = api;
+  return {
+    ...{ name, key, flexibleFrom, throttlesFrom, topicIds } as Api<unknown, unknown>,
+    minVersion: version,
+    maxVersion: version,
+    encodeRequest: (...args) => api.encodeRequest(...args),
+    decodeResponse: (...args) => api.decodeResponse(...args),
+  };
+}
+
+/** Deeper than any Kafka message. It ends the walk through a message that contains itself. */
+const MAX_DEPTH = 16;
+
+/** Estimates the size of a message in bytes without encoding it. It stops counting at `maxBytes`. */
+export function estimateSize(value: unknown, maxBytes: number, depth: number = 0): number {
+  if (typeof value === "string") return value.length + 2;
+  if (typeof value !== "object" || value === null || depth > MAX_DEPTH) return 4;
+  if (ArrayBuffer.isView(value)) return value.byteLength + 4;
+  let size = 4;
+  for (const member of Array.isArray(value) ? value : Object.values(value)) {
+    size += estimateSize(member, maxBytes - size, depth + 1);
+    if (size >= maxBytes) break;
+  }
+  return size;
+}
