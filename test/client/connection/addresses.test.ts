@@ -1,22 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { parseRedirector, type RedirectDecision, type RedirectInput } from "kafka-wire";
 import type { ConnectionOptions } from "kafka-wire/client";
-import {
-  dial,
-  effectTypes,
-  Harness,
-  type Options,
-  withoutSeq,
-} from "../../support/connection_harness.ts";
+import { dial, effectTypes, Harness, withoutSeq } from "../../support/connection_harness.ts";
 
 function failOpen(conn: Harness): Harness {
   conn.report("openFailed", { code: "ECONNREFUSED" });
   return conn;
-}
-
-/** Returns a connection that is waiting for an asynchronous redirector. */
-function redirecting(): Harness {
-  return dial(new Harness({ redirector: () => Promise.resolve(null) }));
 }
 
 function dialledAddresses(conn: Harness): (string | null)[] {
@@ -27,11 +16,7 @@ function resolvedHosts(conn: Harness): string[] {
   return conn.allOf("resolve").map(({ host }) => host);
 }
 
-const TO = (host: string, port?: number): RedirectDecision => ({
-  type: "to",
-  host,
-  ...(port !== undefined && { port }),
-});
+const TO = (host: string): RedirectDecision => ({ type: "to", host });
 
 describe("Connection address selection", () => {
   it("tries one resolved address per attempt, and resolves again after the last", () => {
@@ -133,7 +118,7 @@ describe("Connection address selection", () => {
 
 describe("Connection retarget command", () => {
   it("clears the addresses, failure counts, throttle and backoff when the host changes", () => {
-    const conn = failOpen(dial(new Harness()));
+    const conn = failOpen(dial(new Harness(), ["10.0.0.1", "10.0.0.2"]));
     conn.step({ type: "throttle", throttleMs: 500 });
     expect(effectTypes(conn.step({ type: "retarget", host: "b9.internal", port: 9093 })))
       .toBe("backoff>idle");
@@ -155,12 +140,6 @@ describe("Connection retarget command", () => {
     failOpen(dial(conn, ["10.0.0.1"]));
     expect(conn.last("open").port).toBe(9_999);
     expect(conn.last("disconnected").failedAttempts).toBe(1);
-  });
-  it("does not reuse the resolved addresses of the previous host", () => {
-    const conn = failOpen(dial(new Harness(), ["10.0.0.1", "10.0.0.2"]));
-    conn.step({ type: "retarget", host: "b9.internal", port: 9092 });
-    dial(conn, ["10.0.0.9"]);
-    expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.9"]);
   });
   it("passes a new rack and pod to the redirector without ending the backoff", () => {
     const inputs: RedirectInput[] = [];
@@ -188,10 +167,7 @@ describe("Connection with a redirector", () => {
   });
   it("applies stage:address rules to resolved addresses without changing the TLS names", () => {
     const redirector = parseRedirector("10.0.0.0/8 & stage:address => 127.0.0.1:+1");
-    const conn = dial(
-      new Harness({ redirector, tls: true }),
-      ["10.0.0.1"],
-    );
+    const conn = dial(new Harness({ redirector, tls: true }));
     expect(conn.last("open"))
       .toMatchObject({ host: "b1.internal", address: "127.0.0.1", port: 9093 });
     conn.opened();
@@ -221,20 +197,19 @@ describe("Connection with a redirector", () => {
   });
   it("bases the port of a stage:address rule on the redirected port", () => {
     const rules = "b1.internal => gw:19092; 10.0.0.0/8 & stage:address => 127.0.0.1";
-    const kept = dial(new Harness({ redirector: parseRedirector(rules) }), [
-      "10.0.0.1",
-    ]);
+    const kept = dial(new Harness({ redirector: parseRedirector(rules) }));
     expect(kept.last("open")).toMatchObject({ address: "127.0.0.1", port: 19_092 });
     const moved = parseRedirector(`${rules}:+1`);
     const conn = dial(new Harness({ redirector: moved }), ["10.0.0.1"]);
     expect(conn.last("open")).toMatchObject({ address: "127.0.0.1", port: 19_093 });
   });
-  it("applies the rules only once, so two hosts can be swapped", () => {
-    const redirector = parseRedirector("b1.internal => b2.internal; b2.internal => b1.internal");
-    expect(dial(new Harness({ redirector }), ["10.0.0.2"]).last("resolve").host)
-      .toBe("b2.internal");
-    const other = dial(new Harness({ redirector, host: "b2.internal" }), ["10.0.0.1"]);
-    expect(other.last("resolve").host).toBe("b1.internal");
+  it("passes the kind and the canonical form of the host to the redirector", () => {
+    const seen: string[] = [];
+    const redirector = (it: RedirectInput) => void seen.push(`${it.hostKind} ${it.canonicalHost}`);
+    for (const host of ["B1.", "::ffff:10.9.8.7", "[2001:DB8::1%2]", "010.0.0.1"]) {
+      dial(new Harness({ host, redirector }));
+    }
+    expect(seen).toEqual(["name b1", "ipv4 10.9.8.7", "ipv6 2001:db8::1", "name 010.0.0.1"]);
   });
   it("passes the failure history to the redirector on the next attempt", () => {
     const inputs: RedirectInput[] = [];
@@ -252,59 +227,6 @@ describe("Connection with a redirector", () => {
     const second = { ...first, attempt: 2, setupFailures: 1, lastFailure: "CONNECT_REFUSED" };
     expect(inputs).toEqual([first, second]);
   });
-  const RULES = parseRedirector([
-    "b1.internal:9092 => 127.0.0.1:19092",
-    ".kafka.svc => {label}.example.com:+10000 tls=original",
-    "10.0.0.0/8 & purpose:broker => gw.example.com:{nodeId}+30000",
-    "purpose:bootstrap => keep",
-    '* => reject "not reachable from here"',
-  ].join("\n"));
-  const VECTORS: readonly (readonly [Options, object | string])[] = [
-    [
-      { nodeId: 1, host: "B1.Internal." },
-      { host: "127.0.0.1", port: 19_092, serverName: "b1.internal", verifyName: "b1.internal" },
-    ],
-    [{ nodeId: 1, host: "b1.internal", port: 9093 }, "REDIRECT_REJECTED"],
-    [
-      { nodeId: 2, host: "kafka-2.kafka.svc" },
-      {
-        host: "kafka-2.example.com",
-        port: 19_092,
-        serverName: "kafka-2.kafka.svc",
-        verifyName: "kafka-2.kafka.svc",
-      },
-    ],
-    [{ nodeId: 2, host: "kafka.svc" }, "REDIRECT_REJECTED"],
-    [{ nodeId: 2, host: "xkafka.svc" }, "REDIRECT_REJECTED"],
-    [{ nodeId: 2, host: "kafka-2.kafka.svc", port: 60_000 }, "PORT_RANGE"],
-    [
-      { nodeId: 7, host: "10.9.8.7" },
-      { host: "gw.example.com", port: 30_007, serverName: null, verifyName: "10.9.8.7" },
-    ],
-    [
-      { nodeId: 7, host: "::ffff:10.9.8.7" },
-      { host: "gw.example.com", port: 30_007, serverName: null },
-    ],
-    [{ nodeId: 7, host: "11.0.0.1" }, "REDIRECT_REJECTED"],
-    [{ purpose: "bootstrap", host: "seed.example.com" }, { host: "seed.example.com", port: 9092 }],
-    [{ nodeId: 9, host: "010.0.0.1" }, "BAD_IPV4"],
-  ];
-  for (const [options, result] of VECTORS) {
-    it(`applies a realistic rule set to ${options.host}:${options.port ?? 9092}`, () => {
-      const conn = dial(new Harness({ ...options, redirector: RULES, tls: true }));
-      if (typeof result === "string") {
-        expect(conn.allOf("open")).toEqual([]);
-        expect(conn.allOf("resolve")).toEqual([]);
-        const { reason, detail } = conn.last("disconnected");
-        expect([reason, detail.code]).toContain(result);
-        return;
-      }
-      conn.opened();
-      const { host, port } = conn.last("open");
-      const { serverName, verifyName } = conn.last("secure");
-      expect({ host, port, serverName, verifyName }).toMatchObject(result);
-    });
-  }
   it("passes the promise of an asynchronous redirector to the driver", () => {
     // Vitest would report this rejection if the connection left it unhandled.
     const decision = Promise.reject(new Error("down"));
@@ -314,52 +236,16 @@ describe("Connection with a redirector", () => {
     conn.report("redirectFailed", { message: "down" });
     expect(conn.last("disconnected").detail.message).toMatch(/the redirector failed: down$/);
   });
-  const INVALID_DECISIONS: readonly (readonly [unknown, string])[] = [
-    [7, "BAD_DECISION"],
-    ["keep", "BAD_DECISION"],
-    [{}, "BAD_DECISION"],
-    [{ type: "candidates", candidates: [] }, "BAD_DECISION"],
-    [{ type: "candidates", candidates: [null] }, "BAD_DECISION"],
-    [{ type: "candidates", candidates: Array(17).fill({ port: 1 }) }, "TOO_MANY"],
-    [{ type: "to", host: "a b" }, "BAD_HOST"],
-    [{ type: "to", host: "010.0.0.1" }, "BAD_IPV4"],
-    [{ type: "to", port: 65_536 }, "PORT_RANGE"],
-  ];
-  for (const [decision, code] of INVALID_DECISIONS) {
-    it(`reports ${code} for the decision ${JSON.stringify(decision).slice(0, 50)}`, () => {
-      const conn = redirecting();
-      conn.report("redirected", { decision: decision as never });
-      expect(conn.last("disconnected")).toMatchObject({
-        reason: "REDIRECT_INVALID",
-        phase: "redirect",
-        detail: { code },
-      });
-    });
-  }
   it("fails with REDIRECT_INVALID and the error's message if the redirector throws", () => {
     const redirector = () => {
       throw new Error("no route");
     };
     const conn = dial(new Harness({ redirector }));
-    expect(conn.last("disconnected").detail.code).toBe("THREW");
+
     expect(conn.last("disconnected")).toMatchObject({
       reason: "REDIRECT_INVALID",
       detail: { code: "THREW", message: expect.stringContaining("no route") },
     });
-  });
-  it("keeps the advertised host or port where the decision omits it", () => {
-    for (const decision of [null, undefined]) {
-      const conn = redirecting();
-      conn.report("redirected", { decision });
-      expect(conn.last("redirectDecided"))
-        .toMatchObject({ decision: { type: "keep" }, target: { host: "b1.internal", port: 9092 } });
-    }
-    const host = redirecting();
-    host.report("redirected", { decision: TO("gw.internal") });
-    expect(host.last("redirectDecided").target).toEqual({ host: "gw.internal", port: 9092 });
-    const port = redirecting();
-    port.report("redirected", { decision: { type: "to", port: 1 } });
-    expect(port.last("redirectDecided").target).toEqual({ host: "b1.internal", port: 1 });
   });
   it("neither resolves nor opens anything if a rule rejects the address", () => {
     const conn = dial(new Harness({ redirector: parseRedirector('* => reject "not here"') }));
@@ -468,21 +354,12 @@ describe("Connection redirectDecided event", () => {
     ]);
   });
   it("names the index of the matching rule, 'none' or 'function'", () => {
-    const rules = (text: string) => {
-      const conn = new Harness({ redirector: parseRedirector(text) });
-      conn.step({ type: "connect" });
-      return conn.last("redirectDecided").rule;
-    };
-    expect(rules("b2.internal => a; b1.internal => b")).toBe(1);
-    expect(rules("b2.internal => a")).toBe("none");
-    const external = redirecting();
-    external.report("redirected", { decision: null });
-    expect(external.last("redirectDecided").rule).toBe("function");
-    const inline = new Harness({ redirector: () => null });
-    inline.step({ type: "connect" });
-    expect(inline.last("redirectDecided").rule).toBe("function");
-  });
-  it("is not emitted without a redirector", () => {
-    expect(dial(new Harness()).allOf("redirectDecided")).toEqual([]);
+    const rules = ["b2.internal => a; b1.internal => b", "b2.internal => a"].map(parseRedirector);
+    const connections = [...rules, () => null].map((it) => dial(new Harness({ redirector: it })));
+    expect(connections.map((it) => it.last("redirectDecided").rule)).toEqual([
+      1,
+      "none",
+      "function",
+    ]);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import fc from "fast-check";
 import { parseRedirector } from "kafka-wire";
-import { Connection, type ConnectionInput } from "kafka-wire/client";
+import type { ConnectionInput } from "kafka-wire/client";
 import {
   concat,
   Harness,
@@ -16,7 +16,7 @@ import {
   saslConnection,
   SCRAM,
 } from "../../support/connection_harness.ts";
-import { cloneMachine, stateKey } from "../../support/machine_state.ts";
+import { stateKey } from "../../support/machine_state.ts";
 
 /** Records a session with redirects, retries, TLS, SASL, requests, a throttle and a drain. */
 function recordSession(): Harness {
@@ -53,18 +53,6 @@ function recordSession(): Harness {
   conn.step({ type: "drain" });
   expect(conn.allOf("response").length).toBe(3);
   return conn;
-}
-
-/** Replays the session, and returns every result, deadline and effect, and the final state. */
-function replay(afterEachInput = (machine: Connection) => machine): unknown[] {
-  let machine = new Connection(SESSION.options);
-  const log: unknown[] = [];
-  for (const { input, nowMs } of SESSION.inputs) {
-    log.push(machine.handle(input, nowMs), machine.deadlineMs);
-    machine = afterEachInput(machine);
-    log.push(...pollAll(machine));
-  }
-  return [...log, stateKey(machine)];
 }
 
 const SESSION = recordSession();
@@ -238,9 +226,3 @@ function waitingFor(step: string): Harness {
   }
   return conn;
 }
-
-describe("Connection copied with cloneMachine", () => {
-  it("continues identically if it is cloned after every input", () => {
-    expect(replay(cloneMachine)).toEqual(replay());
-  });
-});

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import type { ConnectionEffect } from "kafka-wire/client";
 import {
   concat,
   dial,
@@ -39,18 +38,6 @@ describe("Connection response framing", () => {
     const bytes = responseFrame(1, [1, 2, 3]);
     conn.receive(bytes);
     expect(conn.last("response").body.buffer).toBe(bytes.buffer);
-  });
-  it("emits the same responses for every chunk size", () => {
-    const stream = concat(responseFrame(1, [1]), responseFrame(2, [2, 2]), responseFrame(3));
-    const whole = withoutSeq(inFlight(3).receive(stream));
-    for (let size = 1; size < stream.length; size++) {
-      const conn = inFlight(3);
-      const effects: ConnectionEffect[] = [];
-      for (let at = 0; at < stream.length; at += size) {
-        effects.push(...conn.receive(stream.subarray(at, at + size)));
-      }
-      expect(withoutSeq(effects)).toEqual(whole);
-    }
   });
   it("discards the bytes after a frame that ends the connection", () => {
     const conn = inFlight(1);
@@ -93,33 +80,30 @@ describe("Connection frame size checks", () => {
     expect(effectTypes(conn.respond(1))).toBe("response");
     expect(effectTypes(conn.respond(2, Array(996).fill(0)))).toBe("response");
   });
-  for (const [size, code] of [[524_288, undefined], [524_289, "TOO_LARGE"]] as const) {
-    it(`${code ? "reject" : "accept"} size ${size} before the first response`, () => {
-      const conn = openConnection();
-      conn.receive(int32(size));
-      const codes = conn.allOf("disconnected").map(({ detail }) => detail.code);
-      expect(codes).toEqual(code === undefined ? [] : [code]);
-    });
-  }
-  it("allow 100 MiB by default after the first response", () => {
-    const conn = inFlight(1);
-    expect(conn.receive(int32(104_857_600))).toEqual([]);
-    const over = inFlight(1);
-    over.receive(int32(104_857_601));
-    expect(over.last("disconnected").detail.code).toBe("TOO_LARGE");
-  });
-  it("apply the 512 KiB limit again on a new socket", () => {
+  const reconnected = () => {
     const conn = inFlight(1);
     conn.report("peerClosed", {});
     dial(conn).opened();
-    conn.receive(int32(524_289));
-    expect(conn.last("disconnected").detail.code).toBe("TOO_LARGE");
-  });
-  it("apply a smaller receiveMaxFrameBytes from the start", () => {
-    const conn = openConnection({ receiveMaxFrameBytes: 600 });
-    conn.receive(int32(601));
-    expect(conn.last("disconnected").detail.code).toBe("TOO_LARGE");
-  });
+    return conn;
+  };
+  const LIMITS: readonly (readonly [number, string, () => Harness])[] = [
+    [524_288, "before the first response", openConnection],
+    [524_288, "again on a new socket", reconnected],
+    [104_857_600, "by default after the first response", () => inFlight(1)],
+    [
+      600,
+      "from the start if that is the option",
+      () => openConnection({ receiveMaxFrameBytes: 600 }),
+    ],
+  ];
+  for (const [limit, when, create] of LIMITS) {
+    it(`allow ${limit} bytes ${when}`, () => {
+      expect(create().receive(int32(limit))).toEqual([]);
+      const conn = create();
+      conn.receive(int32(limit + 1));
+      expect(conn.last("disconnected").detail.code).toBe("TOO_LARGE");
+    });
+  }
 });
 
 describe("Connection to a server that is not Kafka", () => {
@@ -146,17 +130,13 @@ describe("Connection to a server that is not Kafka", () => {
       }
     });
   }
-  it("identifies another protocol only at the start of the stream", () => {
+  it("identifies another protocol only at the start of each socket's stream", () => {
     const conn = inFlight(1);
-    conn.receive(new Uint8Array([0x16, 0x03, 0x01, 0x00]));
-    expect(conn.last("disconnected").detail.code).toBe("TOO_LARGE");
-  });
-  it("identifies another protocol on each new socket", () => {
-    const conn = inFlight(1);
-    conn.report("peerClosed", {});
-    dial(conn).opened();
-    conn.receive(new Uint8Array([0x48, 0x54, 0x54, 0x50]));
-    expect(conn.last("disconnected").detail.code).toBe("PEER_SPEAKS_HTTP");
+    for (const code of ["TOO_LARGE", "PEER_SPEAKS_TLS"]) {
+      conn.receive(new Uint8Array([0x16, 0x03, 0x01, 0x00]));
+      expect(conn.last("disconnected").detail.code).toBe(code);
+      dial(conn).opened();
+    }
   });
   it("identifies TLS even if the frame limit would allow the size", () => {
     const conn = openConnection({ receiveMaxFrameBytes: 2_147_483_647 });

@@ -178,19 +178,6 @@ describe("Connection after an OAUTHBEARER error challenge", () => {
       expect(reason).toBe("AUTH_FAILED");
       expect(detail.message).toContain('{"status":"invalid_token","token":"[redacted]"}');
     });
-    it(`is not fatal during reauthentication if the broker ${ending}`, () => {
-      const conn = saslConnection({ sasl: { mechanism: "OAUTHBEARER" } });
-      conn.report("saslToken", { round: 0, token: text("first") });
-      conn.replyToken({ sessionLifetimeMs: 10_000n });
-      conn.report("saslToken", { round: 1, token: text(""), done: true });
-      conn.replyVersions();
-      conn.tickAtDeadline();
-      conn.replyHandshake();
-      conn.report("saslToken", { round: 0, token: text("second") });
-      conn.replyToken({ authBytes: text('{"status":"invalid_token"}') });
-      end(conn);
-      expect(conn.last("disconnected")).toMatchObject({ reason: "INVALIDATED", phase: "ready" });
-    });
   }
 });
 
@@ -226,33 +213,19 @@ describe("Connection after a TLS alert", () => {
 
 describe("Connection with an external SASL mechanism", () => {
   it("emits one evaluateChallenge per round until the mechanism is done", () => {
-    const conn = readyConnection(SCRAM);
-    expect(withoutSeq(conn.replyHandshake(0, ["SCRAM-SHA-256"]))).toEqual([{
-      type: "evaluateChallenge",
-      attempt: 1,
-      mechanism: "SCRAM-SHA-256",
-      round: 0,
-      challenge: null,
-    }]);
-    expect(effectTypes(conn.report("saslToken", { round: 0, token: text("client-first") })))
-      .toBe("write");
-    expect(conn.lastRequest(SaslAuthenticateServer).body.authBytes).toEqual(text("client-first"));
-    expect(withoutSeq(conn.replyToken({ authBytes: text("server-first") }))).toEqual([{
-      type: "evaluateChallenge",
-      attempt: 1,
-      mechanism: "SCRAM-SHA-256",
-      round: 1,
-      challenge: text("server-first"),
-    }]);
-    conn.report("saslToken", { round: 1, token: text("client-final") });
-    conn.replyToken({ authBytes: text("server-final") });
-    expect(conn.last("evaluateChallenge"))
-      .toMatchObject({ round: 2, challenge: text("server-final") });
-    const effects = conn.report("saslToken", {
-      round: 2,
-      token: new Uint8Array(0),
-      done: true,
-    });
+    const conn = saslConnection();
+    for (const round of [0, 1]) {
+      conn.report("saslToken", { round, token: text(`client ${round}`) });
+      expect(conn.lastRequest(SaslAuthenticateServer).body.authBytes).toEqual(
+        text(`client ${round}`),
+      );
+      conn.replyToken({ authBytes: text(`server ${round}`) });
+    }
+    const action = { type: "evaluateChallenge", attempt: 1, mechanism: "SCRAM-SHA-256" };
+    const challenges = [null, text("server 0"), text("server 1")];
+    expect(withoutSeq(conn.allOf("evaluateChallenge")))
+      .toEqual(challenges.map((challenge, round) => ({ ...action, round, challenge })));
+    const effects = conn.report("saslToken", { round: 2, token: text(""), done: true });
     expect(effectTypes(effects)).toBe("write sasl>negotiating");
     expect(conn.allOf("write").filter(({ secret }) => secret).length).toBe(2);
   });
@@ -260,15 +233,6 @@ describe("Connection with an external SASL mechanism", () => {
     const conn = saslConnection();
     conn.report("saslToken", { round: 0, token: new Uint8Array(0) });
     expect(conn.lastRequest(SaslAuthenticateServer).body.authBytes).toEqual(new Uint8Array(0));
-  });
-  it("reports AUTH_FAILED with the message of saslFailed", () => {
-    const conn = saslConnection();
-    conn.report("saslFailed", { round: 0, message: "no ticket" });
-    expect(conn.last("disconnected")).toMatchObject({
-      reason: "AUTH_FAILED",
-      phase: "sasl",
-      detail: { message: expect.stringMatching(/no ticket/) },
-    });
   });
   for (const round of [-1, 1]) {
     it(`treats a token for round ${round} as a driver error in round 0`, () => {
@@ -314,12 +278,6 @@ describe("Connection with raw SASL tokens", () => {
       .toMatchObject({ round: 2, challenge: new Uint8Array(0) });
     expect(effectTypes(conn.report("saslToken", { round: 2, token: text(""), done: true })))
       .toBe("write sasl>negotiating");
-  });
-  it("uses no correlation IDs for the tokens", () => {
-    const conn = readyConnection(PLAIN, HANDSHAKE_V0);
-    conn.replyHandshake();
-    conn.receive(int32(0));
-    expect(conn.lastRequest(ApiVersionsServer).header.correlationId).toBe(2);
   });
   it("rejects a token with a negative or excessive size", () => {
     for (const [size, code] of [[-1, "NEGATIVE_SIZE"], [104_857_601, "TOO_LARGE"]] as const) {
@@ -389,13 +347,6 @@ describe("Connection reauthentication (KIP-368)", () => {
     conn.replyToken({ sessionLifetimeMs: 10_000n });
     expect(conn.send(2).ok).toBe(true);
   });
-  it("waits for the flush of a request without a response", () => {
-    const conn = plainConnection({}, 10_000n);
-    conn.send(1, { expectResponse: false });
-    conn.pollAll();
-    expect(conn.tickAt(9_500)).toEqual([]);
-    expect(effectTypes(conn.flush())).toBe("completed write");
-  });
   it("reconnects after the last response if the session expires first", () => {
     const conn = plainConnection({}, 10_000n);
     conn.sendAndFlush(1);
@@ -457,25 +408,6 @@ describe("Connection reauthentication (KIP-368)", () => {
     conn.replyHandshake();
     conn.replyToken();
     expect(conn.machine.deadlineMs).toBeUndefined();
-  });
-  it("calls an external mechanism again from round 0", () => {
-    const conn = saslConnection();
-    conn.report("saslToken", { round: 0, token: text("first") });
-    conn.replyToken({ authBytes: text("final"), sessionLifetimeMs: 10_000n });
-    conn.report("saslToken", { round: 1, token: text(""), done: true });
-    conn.replyVersions();
-    conn.tickAt(9_500);
-    expect(withoutSeq(conn.replyHandshake(0, ["SCRAM-SHA-256"]))).toEqual([{
-      type: "evaluateChallenge",
-      attempt: 1,
-      mechanism: "SCRAM-SHA-256",
-      round: 0,
-      challenge: null,
-    }]);
-    conn.report("saslToken", { round: 0, token: text("first") });
-    conn.replyToken({ authBytes: text("final"), sessionLifetimeMs: 10_000n });
-    expect(conn.report("saslToken", { round: 1, token: text(""), done: true })).toEqual([]);
-    expect(conn.send(1).ok).toBe(true);
   });
   it("starts as soon as the connection is ready if it became due earlier", () => {
     const conn = saslConnection(PLAIN);

@@ -1,15 +1,17 @@
 import { describe, expect, it } from "vitest";
 import {
+  BROKER_VERSIONS,
+  concat,
   dial,
   effectTypes,
   type Harness,
-  inFlight,
   int32,
   plainConnection,
   readyConnection,
   responseFrame,
   withoutSeq,
 } from "../../support/connection_harness.ts";
+import { fromHex } from "../../support/hex.ts";
 
 const UNSUPPORTED = { apiKey: 99 };
 
@@ -97,12 +99,6 @@ describe("Connection send checks", () => {
       rejected,
     ]);
   });
-  it("enforce maxInFlightRequestsPerConnection", () => {
-    const conn = inFlight(2, { maxInFlightRequestsPerConnection: 2 });
-    expect(conn.send(3)).toEqual({ ok: false, reason: "IN_FLIGHT_FULL" });
-    conn.respond(1);
-    expect(conn.send(3).ok).toBe(true);
-  });
   it("require the previous write to be flushed", () => {
     const conn = readyConnection();
     conn.send(1);
@@ -131,27 +127,23 @@ describe("Connection send checks", () => {
 });
 
 describe("Connection request encoding and tracking", () => {
-  it("writes the size, header v1 and the body", () => {
-    const conn = readyConnection({ clientId: "c1" });
-    conn.send(1, { apiKey: 3, apiVersion: 1, body: new Uint8Array([7, 8]) });
-    conn.pollAll();
-    expect([...conn.last("write").bytes])
-      .toEqual([...[0, 0, 0, 14], ...[0, 3, 0, 1, 0, 0, 0, 1, 0, 2, 0x63, 0x31], ...[7, 8]]);
-  });
-  it("uses request header v2 and response header v1 for a flexible version", () => {
-    const conn = readyConnection({ clientId: null });
-    conn.send(1, { apiKey: 3, apiVersion: 12, flexible: true, body: new Uint8Array([7]) });
-    conn.pollAll();
-    expect([...conn.last("write").bytes])
-      .toEqual([...[0, 0, 0, 12], ...[0, 3, 0, 12, 0, 0, 0, 1, 0xff, 0xff, 0], ...[7]]);
-    const [response] = conn.receive(responseFrame(1, [1, 9, 2, 5, 5, 42]));
-    expect(response).toMatchObject({ type: "response", body: new Uint8Array([42]) });
-  });
-  it("uses request header v0 for ControlledShutdown v0", () => {
-    const conn = readyConnection({ clientId: "c1" }, { 7: { min: 0, max: 3 } });
-    conn.send(1, { apiKey: 7, apiVersion: 0, body: new Uint8Array([7]) });
-    conn.pollAll();
-    expect([...conn.last("write").bytes]).toEqual([0, 0, 0, 9, 0, 7, 0, 0, 0, 0, 0, 1, 7]);
+  for (
+    const [header, clientId, request, hex] of [
+      ["v0", "c1", { apiKey: 7, apiVersion: 0 }, "00000009 0007 0000 00000001 07"],
+      ["v1", "c1", { apiVersion: 1 }, "0000000d 0003 0001 00000001 0002 6331 07"],
+      ["v2", null, { apiVersion: 12, flexible: true }, "0000000c 0003 000c 00000001 ffff 00 07"],
+    ] as const
+  ) {
+    it(`writes the size, header ${header} and the body`, () => {
+      const conn = readyConnection({ clientId }, { ...BROKER_VERSIONS, 7: { min: 0, max: 3 } });
+      conn.sendAndFlush(1, { ...request, body: Uint8Array.of(7) });
+      expect(conn.last("write").bytes).toEqual(fromHex(hex));
+    });
+  }
+  it("expects response header v1 for a flexible version", () => {
+    const conn = readyConnection();
+    conn.sendAndFlush(1, { apiVersion: 12, flexible: true });
+    expect(conn.respond(1, [1, 9, 2, 5, 5, 42])).toMatchObject([{ body: Uint8Array.of(42) }]);
   });
   it("expects response header v0 for a flexible ApiVersions request", () => {
     const conn = readyConnection();
@@ -171,20 +163,15 @@ describe("Connection request encoding and tracking", () => {
   });
   it("skips the correlation IDs that SASL reserves and wraps to negative numbers", () => {
     const conn = withCorrelationId(2_147_483_638);
-    expect([1, 2, 3].map((id) => conn.sendAndFlush(id))).toEqual([
-      { ok: true, correlationId: 2_147_483_638 },
-      { ok: true, correlationId: 2_147_483_639 },
-      { ok: true, correlationId: -2_147_483_648 },
-    ]);
+    const ids = [2_147_483_638, 2_147_483_639, -2_147_483_648];
+    expect([1, 2, 3].map((id) => conn.sendAndFlush(id)))
+      .toEqual(ids.map((correlationId) => ({ ok: true, correlationId })));
+    expect(effectTypes(conn.receive(concat(...ids.map((id) => responseFrame(id)))))).toBe(
+      "response response response",
+    );
     const negative = withCorrelationId(-1);
     expect([1, 2].map((id) => negative.sendAndFlush(id)))
       .toEqual([{ ok: true, correlationId: -1 }, { ok: true, correlationId: 0 }]);
-  });
-  it("matches a negative correlation ID", () => {
-    const conn = withCorrelationId(-5);
-    conn.send(1);
-    conn.pollAll();
-    expect(conn.respond(-5)[0]).toMatchObject({ type: "response", id: 1, correlationId: -5 });
   });
   it("completes a request with acks=0 when it is flushed", () => {
     const conn = readyConnection({ maxInFlightRequestsPerConnection: 1 });

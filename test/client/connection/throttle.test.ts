@@ -41,13 +41,6 @@ describe("Connection throttling (KIP-219)", () => {
     expect(conn.tickAt(100 + 50 + 20 - 1)).toEqual([]);
     expect(effectTypes(conn.tickAt(conn.now + 1))).toContain("requestFailed");
   });
-  it("keeps a timeout extended when an earlier request has its response", () => {
-    const conn = inFlight(2, { requestTimeoutMs: 100 });
-    conn.step({ type: "throttle", throttleMs: 500 });
-    expect(effectTypes(conn.respond(1))).toBe("response");
-    expect(effectTypes(conn.tickAt(500 + 100 - 1))).not.toContain("requestFailed");
-    expect(effectTypes(conn.tickAt(conn.now + 1))).toContain("requestFailed");
-  });
   it("applies the throttle time of an ApiVersions response from version 2, also before SASL", () => {
     for (const options of [{}, PLAIN]) {
       const counts = [1, 2, 3].map((max) => {

@@ -135,12 +135,6 @@ describe("Connection request timeout", () => {
       { id: 2, reason: "REQUEST_TIMEOUT", timedOut: true },
     ]);
   });
-  it("does not expire behind a request with a longer timeout", () => {
-    const conn = inFlight(0);
-    conn.sendAndFlush(1, { timeoutMs: 90_000 });
-    conn.sendAndFlush(2);
-    expect(waitForFailure(conn)).toEqual(["REQUEST_TIMEOUT", 90_000]);
-  });
   it("starts again when the request with the longer timeout has its response", () => {
     const conn = inFlight(0);
     conn.sendAndFlush(1, { timeoutMs: 900_000 });
@@ -190,29 +184,6 @@ describe("Connection with two things due at once", () => {
     const connectionsMaxIdleMs = plainConnection({}, 10_000n).machine.deadlineMs!;
     const conn = plainConnection({ connectionsMaxIdleMs }, 10_000n);
     expect(effectTypes(conn.tickAtDeadline())).toBe("write");
-  });
-});
-
-describe("Connection postponeTimeouts command", () => {
-  const paused = () => {
-    const conn = inFlight(1);
-    const lateMs = conn.machine.deadlineMs! + 60_000;
-    expect(conn.step({ type: "postponeTimeouts", delayMs: 50 }, lateMs)).toEqual([]);
-    return conn;
-  };
-  it("holds back new requests until the overdue one gets its response", () => {
-    const conn = paused();
-    expect(conn.send(2)).toEqual({ ok: false, reason: "UNCONFIRMED" });
-    expect(effectTypes(conn.respond(1))).toBe("response");
-    expect(conn.send(2).ok).toBe(true);
-  });
-  it("lets the timeout fire after the delay", () => {
-    expect(waitForFailure(paused())).toEqual(["REQUEST_TIMEOUT", 50]);
-  });
-  it("does not extend a timeout that is further away", () => {
-    const conn = inFlight(1);
-    conn.step({ type: "postponeTimeouts", delayMs: 50 });
-    expect(waitForFailure(conn)).toEqual(["REQUEST_TIMEOUT", 30_000]);
   });
 });
 

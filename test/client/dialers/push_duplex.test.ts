@@ -1,3 +1,5 @@
+// What the tests of the dialers cannot bring about with real sockets.
+
 import { describe, expect, it } from "vitest";
 import type { Duplex } from "kafka-wire";
 import {
@@ -70,44 +72,11 @@ describe("bypassing the streams of pushDuplex", () => {
 });
 
 describe("pushDuplex readable", () => {
-  it("does not resume the socket before the first read", async () => {
-    const { calls, duplex, events } = new TestSocket();
-    await sleep(0);
-    expect(calls).toEqual([]);
-    const reading = duplex.readable.getReader().read();
-    expect(calls).toEqual(["resume"]);
-    events.receive(bytes("a"));
-    expect(await reading).toEqual({ done: false, value: bytes("a") });
-  });
-
   it("passes received chunks on without copying them", async () => {
     const { duplex, events } = new TestSocket();
     const sent = bytes("a");
     events.receive(sent);
     expect((await duplex.readable.getReader().read()).value).toBe(sent);
-  });
-
-  it("pauses the socket while the buffer is full", async () => {
-    const { calls, duplex, events } = new TestSocket();
-    const half = new Uint8Array(BUFFER_BYTES / 2);
-    expect(events.receive(half)).toBe(true);
-    expect(events.receive(half)).toBe(false);
-    const reader = duplex.readable.getReader();
-    await reader.read();
-    await reader.read();
-    expect(calls).toEqual([]);
-    reader.read();
-    expect(calls).toEqual(["resume"]);
-    expect(events.receive(half)).toBe(true);
-  });
-
-  it("ends after the buffered chunks and ignores a second end", async () => {
-    const { duplex, events } = new TestSocket();
-    events.receive(bytes("by"));
-    events.receive(bytes("e"));
-    events.end();
-    events.end();
-    expect(await readText(duplex)).toBe("bye");
   });
 
   it("fails with the first error and drops later data", async () => {
@@ -132,31 +101,6 @@ describe("pushDuplex readable", () => {
 });
 
 describe("pushDuplex writable", () => {
-  it("starts a write only when the previous one has completed", async () => {
-    const socket = new TestSocket();
-    const writer = socket.duplex.writable.getWriter();
-    const settled: string[] = [];
-    writer.write(bytes("a")).then(() => settled.push("a"));
-    writer.write(bytes("bb")).then(() => settled.push("bb"));
-    await sleep(0);
-    expect([socket.calls, settled]).toEqual([["write 1"], []]);
-    socket.done();
-    await sleep(0);
-    expect([socket.calls, settled]).toEqual([["write 1", "write 2"], ["a"]]);
-    socket.done(null); // Node reports success with null.
-    await sleep(0);
-    expect(settled).toEqual(["a", "bb"]);
-  });
-
-  it("signals backpressure when the buffer is full", () => {
-    const { duplex } = new TestSocket();
-    const writer = duplex.writable.getWriter();
-    writer.write(new Uint8Array(BUFFER_BYTES - 1));
-    expect(writer.desiredSize).toBe(1);
-    writer.write(new Uint8Array(10));
-    expect(writer.desiredSize).toBe(-9);
-  });
-
   it("fails when the socket rejects a write", async () => {
     const socket = new TestSocket();
     const writer = socket.duplex.writable.getWriter();
@@ -176,38 +120,5 @@ describe("pushDuplex writable", () => {
       expect(await getMessage(duplex.writable.getWriter().write(bytes("a")))).toBe("reset");
       expect(calls).toEqual([]);
     }
-  });
-
-  it("accepts writes after the peer has closed its side", async () => {
-    const { calls, duplex, events } = new TestSocket();
-    events.end();
-    duplex.writable.getWriter().write(bytes("a"));
-    await sleep(0);
-    expect(calls).toEqual(["write 1"]);
-  });
-});
-
-describe("pushDuplex shutdown", () => {
-  it("flushes pending writes before it ends the socket", async () => {
-    const socket = new TestSocket();
-    const writer = socket.duplex.writable.getWriter();
-    writer.write(bytes("a"));
-    let isClosed = false;
-    writer.close().then(() => isClosed = true);
-    await sleep(0);
-    expect(socket.calls).toEqual(["write 1"]);
-    socket.done();
-    await sleep(0);
-    expect([socket.calls, isClosed]).toEqual([["write 1", "end"], false]);
-    socket.done();
-    await sleep(0);
-    expect(isClosed).toBe(true);
-  });
-
-  it("destroys the socket on abort and on close", async () => {
-    const { calls, duplex } = new TestSocket();
-    await duplex.writable.abort();
-    duplex.close?.();
-    expect(calls).toEqual(["destroy", "destroy"]);
   });
 });

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker, type DialTarget, webSocketDialer, type WebSocketLike } from "kafka-wire";
-import { BUFFER_BYTES } from "../../../codec/client/dialers/push_duplex.ts";
 import { failed, getFailure, getMessage, readText, sleep } from "./probe.ts";
 
 type Listener = ((event: never) => unknown) | null;
@@ -52,6 +51,8 @@ class TestSocket implements WebSocketLike {
   }
 }
 
+/** How much may wait in a socket before a write is delayed. */
+const BUFFER_BYTES = 65_536;
 const target: DialTarget = { host: "b1.internal", address: null, port: 9092 };
 const { signal } = new AbortController();
 const dialer = webSocketDialer(
@@ -59,29 +60,22 @@ const dialer = webSocketDialer(
   ({ host, port }) => `ws://tunnel.example/${host}/${port}`,
 );
 
-async function opened() {
+async function opened(to = target) {
   sockets = [];
-  const opening = dialer.open(target, signal);
+  const opening = dialer.open(to, signal);
   const [socket] = sockets;
   socket!.open();
   return { socket: socket!, duplex: await opening };
 }
 
 describe("webSocketDialer.open", () => {
-  it("puts an IPv6 host in brackets", async () => {
-    const opening = dialer.open({ ...target, host: "::1" }, signal);
-    sockets.at(-1)!.open();
-    await opening;
-    expect(sockets.at(-1)!.url).toBe("ws://tunnel.example/[::1]/9092");
-  });
-
-  it("connects to the tunnel URL and requests binary messages", async () => {
-    const { socket } = await opened();
-    expect([socket.url, socket.binaryType]).toEqual([
-      "ws://tunnel.example/b1.internal/9092",
-      "arraybuffer",
-    ]);
-    expect(socket.closes).toBe(0);
+  it("connects to the tunnel URL, with an IPv6 host in brackets, for binary messages", async () => {
+    const { socket } = await opened({ ...target, host: "::1" });
+    expect(socket).toMatchObject({
+      url: "ws://tunnel.example/[::1]/9092",
+      binaryType: "arraybuffer",
+      closes: 0,
+    });
   });
 
   it("leaves DNS and TLS to the tunnel", () => {

@@ -65,18 +65,10 @@ const names = { serverName: "b1.internal", verifyName: "b1.internal" };
 const { signal } = new AbortController();
 
 describe("workersDialer.open", () => {
-  it("puts an IPv6 address in brackets", async () => {
-    const platform = new Platform();
-    const opening = workersDialer(platform.connect).open({ ...target, address: "::1" }, signal);
-    platform.socket.open();
-    await opening;
-    expect(platform.calls).toMatchObject([[{ hostname: "[::1]", port: 9093 }, {}]]);
-  });
-
   it("opens a STARTTLS socket to a host name or address", async () => {
     const platform = new Platform();
     const dialer = workersDialer(platform.connect);
-    for (const address of [null, "10.0.0.1"]) {
+    for (const address of [null, "10.0.0.1", "::1"]) {
       const opening = dialer.open({ ...target, address }, signal);
       platform.socket.open();
       expect(await roundTrip(await opening, "hello")).toBe("hello");
@@ -85,6 +77,7 @@ describe("workersDialer.open", () => {
     expect(platform.calls).toEqual([
       [{ hostname: "b1.internal", port: 9093 }, options],
       [{ hostname: "10.0.0.1", port: 9093 }, options],
+      [{ hostname: "[::1]", port: 9093 }, options],
     ]);
     expect(dialer.resolve).toBe(undefined);
   });

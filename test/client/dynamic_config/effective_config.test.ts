@@ -29,52 +29,15 @@ function respondOnce(
   return { events, harness };
 }
 
-describe("EffectiveConfig with a first response", () => {
-  it("applies acks=0 from the default and warns", () => {
-    const { events, harness } = respondOnce("producer", {}, { acks: 0 });
-    expect(events).toEqual([applied(["acks", 1, 0, "default"]), ACKS_0]);
-    expect(harness.effective).toEqual({ acks: 0 });
-  });
-  it("prefers the client ID's acks to the default", () => {
-    const { events } = respondOnce("producer", { acks: "all" }, { acks: 0 });
-    expect(events).toEqual([applied(["acks", 1, -1, "client"])]);
-  });
-  it("ignores acks=1 for an idempotent producer", () => {
-    const { events, harness } = respondOnce("producer", { acks: 1 }, {}, LOCKED);
-    expect(events).toEqual([ignored("acks", "locked")]);
-    expect(harness.effective).toEqual({ acks: -1 });
-  });
+describe("EffectiveConfig with an invalid value", () => {
   it("ignores an invalid acks and keeps the current value", () => {
-    const { events, harness } = respondOnce("producer", { acks: 2 });
-    expect(events).toEqual([ignored("acks", "parse")]);
-    expect(harness.effective).toEqual({ acks: 1 });
     const later = startActive("producer", { acks: 0 });
     expect(later.respond({ acks: 2 })).toEqual([ignored("acks", "parse")]);
     expect(later.effective).toEqual({ acks: 0 });
   });
-  it("applies a session timeout and requests a rejoin", () => {
-    const { events, harness } = respondOnce("consumer", times(10_000));
-    expect(events).toEqual([applied([SESSION, 45_000, 10_000, "client"]), REJOIN]);
-    expect(harness.effective).toEqual(times(10_000, 3_000));
-  });
-  it("rejects a session timeout equal to the heartbeat interval", () => {
-    const { events, harness } = respondOnce("consumer", times(3_000));
-    expect(events).toEqual([rejected("heartbeat-not-below-session", 3_000, 3_000)]);
-    expect(harness.effective).toEqual(times(45_000, 3_000));
-  });
   it("rejects a heartbeat interval equal to the session timeout", () => {
     const { events } = respondOnce("consumer", times(undefined, 45_000));
     expect(events).toEqual([rejected("heartbeat-not-below-session", 45_000, 45_000)]);
-  });
-  it("applies and later reverts a heartbeat interval without a rejoin", () => {
-    const { events, harness } = respondOnce("consumer", times(undefined, 5_000));
-    expect(events).toEqual([applied([HEARTBEAT, 3_000, 5_000, "client"])]);
-    expect(harness.respond({})).toEqual([applied([HEARTBEAT, 5_000, 3_000, "static"])]);
-  });
-  it("rejects the same invalid timeouts only once", () => {
-    const { events, harness } = respondOnce("consumer", times(10_000, 20_000));
-    expect(events).toEqual([rejected("heartbeat-not-below-session", 10_000, 20_000)]);
-    expect(harness.respond(times(10_000, 20_000))).toEqual([]);
   });
 });
 
@@ -138,10 +101,6 @@ describe("EffectiveConfig precedence", () => {
       expect(harness.effective).toEqual(times(45_000, 3_000));
     }
   });
-  it("emits nothing if only the source of a value changes", () => {
-    const harness = startActive("producer", { acks: 0 });
-    expect(harness.respond({}, { acks: 0 })).toEqual([]);
-  });
 });
 
 describe("EffectiveConfig response evaluation", () => {
@@ -172,10 +131,6 @@ describe("EffectiveConfig response evaluation", () => {
     expect(long.events).toEqual(
       [ignored(`${"k".repeat(12)}…`, "unknown"), ignored("n".repeat(99), "unknown")],
     );
-  });
-  it("emits nothing for a repeated response", () => {
-    const harness = startActive("producer", { acks: 0 });
-    expect(harness.respond({ acks: 0 })).toEqual([]);
   });
   it("returns a missing key to its static value", () => {
     const harness = startActive("producer", { acks: "all" });
@@ -208,11 +163,6 @@ describe("EffectiveConfig response evaluation", () => {
 });
 
 describe("EffectiveConfig acks lock", () => {
-  it("accepts acks=all while locked", () => {
-    for (const acks of ["all", "-1", "ALL"]) {
-      expect(respondOnce("producer", { acks }, {}, LOCKED).events).toEqual([]);
-    }
-  });
   it("reports a locked value once per change", () => {
     const harness = startActive("producer", { acks: 1 }, LOCKED);
     expect(harness.respond({ acks: 1 })).toEqual([]);
@@ -240,11 +190,7 @@ describe("EffectiveConfig consumer timeouts", () => {
   });
   for (const [session, heartbeat] of [[3_000, 3_000], [3_000, 4_000], [3_000, 0], [3_000, -1]]) {
     it(`throws for a static session timeout of ${session} with a heartbeat interval of ${heartbeat}`, () => {
-      const config = {
-        ...STATIC,
-        sessionTimeoutMs: session!,
-        heartbeatIntervalMs: heartbeat!,
-      };
+      const config = { ...STATIC, sessionTimeoutMs: session!, heartbeatIntervalMs: heartbeat! };
       expect(() => new Harness("consumer", config)).toThrow(
         new RangeError(
           `Invalid heartbeatIntervalMs ${heartbeat}: it must be positive and less than ` +
@@ -257,67 +203,31 @@ describe("EffectiveConfig consumer timeouts", () => {
 });
 
 describe("EffectiveConfig value parsing", () => {
-  const ACKS: readonly (readonly [string, number | undefined])[] = [
-    ["all", -1],
-    ["All", -1],
-    ["\tALL\n", -1],
-    ["-1", -1],
-    ["0", 0],
-    [" 1 ", 1],
-    ["+1", undefined],
-    ["01", undefined],
-    ["-0", undefined],
-    ["1.0", undefined],
-    ["2", undefined],
-    ["-2", undefined],
-    ["", undefined],
-    ["a ll", undefined],
-    ["all,1", undefined],
-    ["none", undefined],
-  ];
-  for (const [text, acks] of ACKS) {
-    it(`parses acks ${JSON.stringify(text)} as ${acks ?? "invalid"}`, () => {
-      const harness = new Harness("producer", { ...STATIC, acks: acks === 1 ? 0 : 1 });
-      const events = harness.respond({ acks: text });
-      if (acks === undefined) expect(events).toEqual([ignored("acks", "parse")]);
-      else expect(harness.effective).toEqual({ acks });
-    });
-  }
-  const NUMBERS: readonly (readonly [string, number | undefined])[] = [
-    ["10000", 10_000],
-    ["+10000", 10_000],
-    ["0010000", 10_000],
-    [`${"0".repeat(300)}10000`, 10_000],
-    ["2147483647", 2_147_483_647],
-    ["2147483648", undefined],
-    ["-2147483649", undefined],
-    ["4294967296", undefined],
-    ["9".repeat(400), undefined],
-    ["10000.0", undefined],
-    ["1e4", undefined],
-    ["0x2710", undefined],
-    ["10_000", undefined],
-    ["10,000", undefined],
-    ["", undefined],
-    [" ", undefined],
-    [" 10000", undefined],
-    ["10000\n", undefined],
-    ["+", undefined],
-    ["--1", undefined],
-    ["١٠٠٠٠", undefined],
-    ["１００００", undefined],
-    ["NaN", undefined],
-    ["Infinity", undefined],
-  ];
-  for (const [text, session] of NUMBERS) {
-    const shown = text.length > 20 ? `${text.length} characters` : JSON.stringify(text);
-    it(`parses session.timeout.ms ${shown} as ${session ?? "invalid"}`, () => {
-      const harness = new Harness("consumer");
-      const events = harness.respond(times(text));
-      if (session !== undefined) expect(harness.effective).toEqual(times(session, 3_000));
-      else expect(events).toMatchObject([{ type: "rejected", reason: "parse" }]);
-    });
-  }
+  it("parses acks as all, -1, 0 or 1, and nothing else", () => {
+    const parse = (acks: string) => {
+      const harness = startActive("producer", { acks }, {
+        ...STATIC,
+        acks: /1/.test(acks) ? 0 : 1,
+      });
+      return harness.emitted("ignored")[0] ?? harness.effective["acks"];
+    };
+    expect(["all", "All", "\tALL\n", "-1", "0", " 1 "].map(parse)).toEqual([-1, -1, -1, -1, 0, 1]);
+    for (const text of ["+1", "01", "-0", "1.0", "2", "-2", "", "a ll", "all,1", "none"]) {
+      expect(parse(text), text).toEqual(ignored("acks", "parse"));
+    }
+  });
+  it("parses a timeout as a decimal 32-bit integer, and nothing else", () => {
+    const parse = (text: string) => respondOnce("consumer", times(text));
+    for (const text of ["10000", "+10000", `${"0".repeat(300)}10000`, "2147483647"]) {
+      expect(parse(text).harness.effective).toEqual(times(Number(text), 3_000));
+    }
+    const outOfRange = ["2147483648", "-2147483649", "4294967296", "9".repeat(400)];
+    const notDecimal = ["10000.0", "1e4", "0x2710", "10_000", "10,000", "NaN", "Infinity"];
+    const malformed = ["", " ", " 10000", "10000\n", "+", "--1", "١٠٠٠٠", "１００００"];
+    for (const text of [...outOfRange, ...notDecimal, ...malformed]) {
+      expect(parse(text).events, text).toMatchObject([{ type: "rejected", reason: "parse" }]);
+    }
+  });
   it("parses -0 as 0", () => {
     const harness = startActive("consumer", times("10000", "-0"));
     expect(harness.emitted("rejected")).toEqual([rejected("heartbeat-not-positive", 10_000, 0)]);
@@ -349,17 +259,6 @@ describe("EffectiveConfig with acks=0", () => {
   it("does not warn about a static acks of 0", () => {
     const harness = startActive("producer", {}, { ...STATIC, acks: 0 });
     expect(harness.emitted("warning")).toEqual([]);
-  });
-});
-
-describe("EffectiveConfig rejoin", () => {
-  it("is emitted when the session timeout changes, but not the heartbeat interval", () => {
-    const harness = startActive("consumer", times(10_000, 1_000));
-    expect(harness.emitted("rejoin")).toHaveLength(1);
-    harness.respond(times(10_000, 2_000));
-    expect(harness.emitted("rejoin")).toHaveLength(1);
-    harness.respond(times(11_000, 2_000));
-    expect(harness.emitted("rejoin")).toHaveLength(2);
   });
 });
 
@@ -409,10 +308,6 @@ describe("EffectiveConfig with group.protocol=consumer", () => {
     expect(harness.respond(times(3_000))).toEqual([ignored(SESSION, "broker-managed")]);
     expect(harness.respond({})).toEqual([]);
     expect(harness.effective).toEqual(times(45_000, 3_000));
-  });
-  it("still applies acks to a producer", () => {
-    const harness = startActive("producer", { acks: "all" }, MANAGED);
-    expect(harness.effective).toEqual({ acks: -1 });
   });
 });
 

@@ -21,17 +21,13 @@ export const STATIC: Required<StaticConfig> = {
 };
 
 /** An idempotent producer, which requires `acks=all`. */
-export const LOCKED: Required<StaticConfig> = {
-  ...STATIC,
-  acks: -1,
-  acksLocked: true,
-};
+export const LOCKED: Required<StaticConfig> = { ...STATIC, acks: -1, acksLocked: true };
 
 /** A consumer whose timeouts the broker controls (KIP-848). */
 export const MANAGED: Required<StaticConfig> = { ...STATIC, groupProtocol: "consumer" };
 
 /** Returns response entries with the client ID's values, followed by the defaults. */
-export function toEntries(client: Values, defaults: Values = {}): ConfigEntry[] {
+function toEntries(client: Values, defaults: Values = {}): ConfigEntry[] {
   const convert = (values: Values, configSource: number) =>
     Object.entries(values).map(([name, value]) => ({
       name,

@@ -54,6 +54,22 @@ describe("explainRedirect", () => {
     });
   });
 
+  for (
+    const [host, dialled, isIpAddress, serverName, verifyName] of [
+      ["bücher.example", "bücher.example", false, "xn--bcher-kva.example", "xn--bcher-kva.example"],
+      ["[FE80::1%eth0]", "FE80::1%eth0", true, null, "fe80::1"],
+      ["010.0.0.1", "010.0.0.1", false, null, "010.0.0.1"],
+      ["10.0.0.1.", "10.0.0.1.", false, null, "10.0.0.1"],
+      ["my host.", "my host.", false, "my host", "my host"],
+      ["", "", false, null, ""],
+    ] as const
+  ) {
+    it(`keeps the advertised host ${JSON.stringify(host)} and any port without rules`, () => {
+      expect(explainRedirect(parseRedirector(""), { host, port: 70_000 }).targets)
+        .toEqual([{ host: dialled, port: 70_000, isIpAddress, serverName, verifyName }]);
+    });
+  }
+
   it("returns no targets for a reject rule", () => {
     const decision = { type: "reject", message: "not reachable from here" };
     for (const host of ["b1.internal", "kafka.svc", "xkafka.svc", "11.0.0.1"]) {
@@ -283,6 +299,13 @@ describe("RedirectRules.evaluate", () => {
       expect(evaluate(rules, { host }).decision.type).toBe("reject");
     }
     expect(evaluate(rules).decision.type).toBe("keep");
+  });
+
+  it("does not backtrack through the many wildcards of a glob", () => {
+    const rules = `${"*a".repeat(30)}*b => keep; ${"**.a.".repeat(40)}b => keep`;
+    for (const host of ["a".repeat(63), `${"a.".repeat(120)}c`]) {
+      expect(evaluate(rules, { host }).rule).toBe("none");
+    }
   });
 
   // With quadratic work, this test would time out.

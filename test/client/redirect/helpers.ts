@@ -1,5 +1,4 @@
 import { type OptionIssue, OptionsError, parseRedirector, type RedirectInput } from "kafka-wire";
-import { describeHost } from "../../../codec/client/redirect/host.ts";
 
 export type Overrides = Partial<Omit<RedirectInput, "hostKind" | "canonicalHost">>;
 
@@ -8,6 +7,10 @@ export function createInput(overrides: Overrides = {}): RedirectInput {
   return {
     purpose: "broker",
     nodeId: 1,
+    host: "b1.internal",
+    // Only a redirector function reads these two. Rules parse the host themselves.
+    hostKind: "name",
+    canonicalHost: "",
     port: 9092,
     rack: null,
     pod: null,
@@ -16,7 +19,6 @@ export function createInput(overrides: Overrides = {}): RedirectInput {
     setupFailures: 0,
     generation: 0,
     ...overrides,
-    ...describeHost(overrides.host ?? "b1.internal"),
   };
 }
 

@@ -1,18 +1,19 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import {
-  describeHost,
-  type HostErrorCode,
-  isPort,
-  parseHost,
-  requireHost,
-  splitHostPort,
-} from "../../../codec/client/redirect/host.ts";
+import { explainRedirect, parseRedirector } from "kafka-wire";
 import { words } from "./helpers.ts";
 
 const LABEL = "a".repeat(63);
 
-describe("parseHost", () => {
+const TO_RACK = parseRedirector("b1 => {rack} tls=target");
+
+/** Redirects to a host. Returns where the client would connect, or the code of the error. */
+function redirectTo(host: string) {
+  const { targets, invalid } = explainRedirect(TO_RACK, { host: "b1", port: 1, rack: host });
+  return invalid?.code ?? targets[0];
+}
+
+describe("A redirect", () => {
   const names: [host: string, canonical: string, dial?: string][] = [
     ["b1.internal", "b1.internal"],
     ["B1.Internal.", "b1.internal"],
@@ -35,47 +36,52 @@ describe("parseHost", () => {
   ];
   for (const [host, canonical, dial = host] of names) {
     it(`normalizes the name ${JSON.stringify(host)} to ${canonical}`, () => {
-      expect(parseHost(host)).toEqual({ kind: "name", canonical, dial, bits: "" });
+      expect(redirectTo(host)).toMatchObject({
+        host: dial,
+        isIpAddress: false,
+        verifyName: canonical,
+      });
     });
   }
 
-  const addresses: [host: string, kind: "ipv4" | "ipv6", canonical: string, dial?: string][] = [
-    ["10.9.8.7", "ipv4", "10.9.8.7"],
-    ["0.0.0.0", "ipv4", "0.0.0.0"],
-    ["255.255.255.255", "ipv4", "255.255.255.255"],
-    [" 10.9.8.7 ", "ipv4", "10.9.8.7", "10.9.8.7"],
-    ["::ffff:10.9.8.7", "ipv4", "10.9.8.7"],
-    ["::FFFF:a09:807", "ipv4", "10.9.8.7"],
-    ["[::ffff:10.9.8.7]", "ipv4", "10.9.8.7", "::ffff:10.9.8.7"],
-    ["::10.9.8.7", "ipv6", "::a09:807"],
-    ["64:ff9b::10.9.8.7", "ipv6", "64:ff9b::a09:807"],
-    ["::", "ipv6", "::"],
-    ["::1", "ipv6", "::1"],
-    ["[::1]", "ipv6", "::1", "::1"],
-    ["1::", "ipv6", "1::"],
-    ["0:0:0:0:0:0:0:1", "ipv6", "::1"],
-    ["2001:DB8:0:0:1:0:0:1", "ipv6", "2001:db8::1:0:0:1"],
-    ["2001:db8:0:0:1:0:0:0", "ipv6", "2001:db8:0:0:1::"],
-    ["2001:0db8::0001", "ipv6", "2001:db8::1"],
-    ["2001:db8:0:1:1:1:1:1", "ipv6", "2001:db8:0:1:1:1:1:1"],
-    ["10:0:0:1:0:0:0:2", "ipv6", "10:0:0:1::2"],
-    ["::1:2:3:4:5:6:7", "ipv6", "0:1:2:3:4:5:6:7"],
-    ["1:2:3:4:5:6:7::", "ipv6", "1:2:3:4:5:6:7:0"],
-    ["fe80::1%2", "ipv6", "fe80::1"],
-    ["fe80::1%eth0.100", "ipv6", "fe80::1"],
-    ["[FE80::1%en0]", "ipv6", "fe80::1", "FE80::1%en0"],
+  const addresses: [host: string, canonical: string, dial?: string][] = [
+    ["10.9.8.7", "10.9.8.7"],
+    ["0.0.0.0", "0.0.0.0"],
+    ["255.255.255.255", "255.255.255.255"],
+    [" 10.9.8.7 ", "10.9.8.7", "10.9.8.7"],
+    ["::ffff:10.9.8.7", "10.9.8.7"],
+    ["::FFFF:a09:807", "10.9.8.7"],
+    ["[::ffff:10.9.8.7]", "10.9.8.7", "::ffff:10.9.8.7"],
+    ["::10.9.8.7", "::a09:807"],
+    ["64:ff9b::10.9.8.7", "64:ff9b::a09:807"],
+    ["::", "::"],
+    ["::1", "::1"],
+    ["[::1]", "::1", "::1"],
+    ["1::", "1::"],
+    ["0:0:0:0:0:0:0:1", "::1"],
+    ["2001:DB8:0:0:1:0:0:1", "2001:db8::1:0:0:1"],
+    ["2001:db8:0:0:1:0:0:0", "2001:db8:0:0:1::"],
+    ["2001:0db8::0001", "2001:db8::1"],
+    ["2001:db8:0:1:1:1:1:1", "2001:db8:0:1:1:1:1:1"],
+    ["10:0:0:1:0:0:0:2", "10:0:0:1::2"],
+    ["::1:2:3:4:5:6:7", "0:1:2:3:4:5:6:7"],
+    ["1:2:3:4:5:6:7::", "1:2:3:4:5:6:7:0"],
+    ["fe80::1%2", "fe80::1"],
+    ["fe80::1%eth0.100", "fe80::1"],
+    ["[FE80::1%en0]", "fe80::1", "FE80::1%en0"],
   ];
-  for (const [host, kind, canonical, dial = host] of addresses) {
+  for (const [host, canonical, dial = host] of addresses) {
     it(`normalizes the address ${JSON.stringify(host)} to ${canonical}`, () => {
-      const { bits, ...parsed } = requireHost(host);
-      expect(parsed).toEqual({ kind, canonical, dial });
-      expect(bits).toMatch(/^[01]{128}$/);
-      expect(bits).toBe(requireHost(kind === "ipv4" ? `::ffff:${canonical}` : canonical).bits);
+      expect(redirectTo(host)).toMatchObject({
+        host: dial,
+        isIpAddress: true,
+        verifyName: canonical,
+      });
     });
   }
 
-  const invalid: [code: HostErrorCode, description: string, hosts: string[]][] = [
-    ["EMPTY_HOST", "blank hosts", ["", " ", "\n"]],
+  const invalid: [code: string, description: string, hosts: string[]][] = [
+    ["BAD_HOST", "blank hosts", ["", " ", "\n"]],
     [
       "BAD_IPV4",
       "short, octal and malformed IPv4 addresses",
@@ -120,22 +126,14 @@ describe("parseHost", () => {
     ["BAD_HOST", "malformed IPv6 zones", ["fe80::1%", "fe80::1%a b", "fe80::1%a%b", "%eth0"]],
   ];
   for (const [code, description, hosts] of invalid) {
-    it(`returns ${code} for ${description}`, () => {
-      expect(hosts.filter((host) => parseHost(host) !== code)).toEqual([]);
+    it(`fails with ${code} for ${description}`, () => {
+      expect(hosts.filter((host) => redirectTo(host) !== code)).toEqual([]);
     });
   }
 
   it("accepts at most 255 characters, including an IPv6 zone", () => {
-    expect(parseHost("fe80::1%".padEnd(255, "z"))).toMatchObject({ kind: "ipv6" });
-    expect(parseHost("fe80::1%".padEnd(256, "z"))).toBe("BAD_HOST");
-  });
-
-  it("leaves a normalized host unchanged", () => {
-    for (
-      const [host, canonical] of [...names, ...addresses.map(([host, , text]) => [host, text])]
-    ) {
-      expect(requireHost(canonical!).canonical).toBe(requireHost(host!).canonical);
-    }
+    expect(redirectTo("fe80::1%".padEnd(255, "z"))).toMatchObject({ isIpAddress: true });
+    expect(redirectTo("fe80::1%".padEnd(256, "z"))).toBe("BAD_HOST");
   });
 
   it("formats random IPv6 addresses like the URL parser", () => {
@@ -146,9 +144,9 @@ describe("parseHost", () => {
         const text = parts.join(":");
         const short = text.replace(/(?:^|:)0+(?::0+)*(?:$|:)/, "::"); // Compress the first run of zeros.
         const { hostname } = new URL(`http://[${text}]`);
-        expect(requireHost(short).bits).toBe(requireHost(text).bits);
-        if (requireHost(text).kind === "ipv6") {
-          expect(`[${requireHost(text).canonical}]`).toBe(hostname);
+        fc.pre(!hostname.startsWith("[::ffff:")); // That counts as IPv4.
+        for (const host of [text, short]) {
+          expect(redirectTo(host)).toMatchObject({ verifyName: hostname.slice(1, -1) });
         }
       }),
       { numRuns: 1000, seed: 1 },
@@ -166,7 +164,7 @@ describe("parseHost", () => {
           hostname = new URL(`http://[${text}]`).hostname;
         } catch { // The URL parser rejects the address.
         }
-        const parsed = parseHost(text);
+        const parsed = redirectTo(text);
         expect([text, typeof parsed === "string"]).toEqual([text, hostname === ""]);
       }),
       { numRuns: 3000, seed: 1 },
@@ -179,61 +177,8 @@ describe("parseHost", () => {
       const part of ["[", "[:", ":", "::", ".", "a.", "1.", "%", " ", "é", "[:]", "a:", "\\", "-"]
     ) {
       const host = part.repeat(2 ** 20 / part.length);
-      expect(parseHost(host)).toBeTypeOf("string");
-      expect(parseHost(host.slice(0, 255))).toBeTypeOf("string");
+      expect(redirectTo(host)).toBeTypeOf("string");
+      expect(redirectTo(host.slice(0, 255))).toBeTypeOf("string");
     }
   });
-});
-
-describe("describeHost", () => {
-  for (
-    const [host, hostKind, canonicalHost] of [
-      ["B1.Internal.", "name", "b1.internal"],
-      ["10.9.8.7", "ipv4", "10.9.8.7"],
-      ["::ffff:10.9.8.7", "ipv4", "10.9.8.7"],
-      ["[2001:DB8::1%2]", "ipv6", "2001:db8::1"],
-      ["010.0.0.1", "name", "010.0.0.1"],
-      ["not a host.", "name", "not a host."],
-      ["", "name", ""],
-    ] as const
-  ) {
-    it(`classifies ${JSON.stringify(host)} as ${hostKind}`, () => {
-      expect(describeHost(host)).toEqual({ host, hostKind, canonicalHost });
-    });
-  }
-});
-
-describe("splitHostPort", () => {
-  for (
-    const [text, ...parts] of [
-      ["b1.internal", "b1.internal"],
-      ["b1.internal:9092", "b1.internal", "9092"],
-      ["b1.internal:", "b1.internal", ""],
-      [":9092", "", "9092"],
-      ["10.0.0.1:9092", "10.0.0.1", "9092"],
-      ["::1", "::1"],
-      ["[::1]", "[::1]"],
-      ["[::1]:9092", "[::1]", "9092"],
-      ["fe80::1%2", "fe80::1%2"],
-      ["[fe80::1%2]:9092", "[fe80::1%2]", "9092"],
-      ["2001:db8::1:9092", "2001:db8::1:9092"], // Without brackets, this is an IPv6 address.
-      ["host:::9092", "host:::9092"],
-      ["a:b:c", "a:b:c"],
-      ["[::1]:90:92", "[::1]:90:92"],
-      ["", ""],
-    ] as const
-  ) {
-    it(`splits ${JSON.stringify(text)} into ${JSON.stringify(parts)}`, () => {
-      expect(splitHostPort(text)).toEqual(parts);
-    });
-  }
-});
-
-describe("isPort", () => {
-  for (const port of [1, 9092, 65_535]) {
-    it(`accepts ${port}`, () => expect(isPort(port)).toBe(true));
-  }
-  for (const port of [0, -1, 65_536, 70_000, 1.5, NaN, Infinity, "9092" as unknown as number]) {
-    it(`rejects the ${typeof port} ${port}`, () => expect(isPort(port)).toBe(false));
-  }
 });

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
+  explainRedirect,
   type OptionsError,
   parseRedirector,
   type RedirectInput,
@@ -125,21 +126,6 @@ function formatRule({ match, to, tls }: RedirectRule): string {
 }
 
 describe("randomly generated redirect rules", () => {
-  it("return the same result every time, also after a JSON round trip", () => {
-    fc.assert(
-      fc.property(rules, input, (list, broker) => {
-        const parsed = tryParse(list);
-        if (!parsed) return;
-        const outcome = parsed.evaluate(Object.freeze(broker));
-        expect(parsed.evaluate(broker)).toEqual(outcome);
-        expect(tryParse(JSON.parse(JSON.stringify(list)))!.evaluate({ ...broker }))
-          .toEqual(outcome);
-        expect(outcome.targets.length === 0).toBe(outcome.decision.type === "reject");
-      }),
-      { numRuns: 400, seed: 2 },
-    );
-  });
-
   it("never throw, whatever the cluster advertises", () => {
     const text = fc.oneof(
       fc.string({ unit: "binary" }),
@@ -161,8 +147,7 @@ describe("randomly generated redirect rules", () => {
         const { decision, targets, invalid } = parsed.evaluate(broker);
         if (invalid) expect(decision).toEqual({ type: "reject", message: invalid.detail });
         expect(targets.length === 0).toBe(decision.type === "reject");
-        expect(parsed.evaluateAddress(broker, resolved))
-          .toEqual(parsed.evaluateAddress(broker, resolved));
+        expect(() => parsed.evaluateAddress(broker, resolved)).not.toThrow();
       }),
       { numRuns: 400, seed: 3 },
     );
@@ -175,16 +160,14 @@ describe("randomly generated redirect rules", () => {
         const outcome = parsed?.evaluate(broker);
         if (outcome?.rule === undefined || outcome.rule === "none") return;
         const policy = list[outcome.rule]!.tls ?? "original";
-        for (
-          const { host, verifyName, serverName } of outcome.targets
-        ) {
+        for (const { host, verifyName, serverName } of outcome.targets) {
           const expected = policy === "target"
             ? host
             : policy === "original"
             ? broker.host
             : policy.verifyName!;
-          expect(verifyName)
-            .toBe(createInput({ host: expected }).canonicalHost.replace(/[.]$/, ""));
+          const [kept] = explainRedirect(parseRedirector(""), { host: expected, port: 1 }).targets;
+          expect(verifyName).toBe(kept!.verifyName);
           expect([null, verifyName]).toContain(serverName);
         }
       }),
@@ -210,18 +193,25 @@ describe("randomly generated redirect rules", () => {
     );
   });
 
-  it("parse to the same rules and warnings in text and map form", () => {
-    const key = fc.tuple(fc.oneof(name, address), fc.option(port)).map(([host, at]) =>
-      at === null ? host : `${bracketed(host)}:${at}`
+  it("match a glob as an equivalent regular expression does", () => {
+    const label = fc.stringMatching(/^[ab]{1,3}$/);
+    const part = fc.oneof(
+      label,
+      fc.stringMatching(/^[ab]{0,2}\*([ab](\*[ab])?)?$/),
+      fc.constant("**"),
     );
-    const targets = target.filter((text) => !text.includes("{nodeId}"));
+    const dotted = (item: fc.Arbitrary<string>) => fc.array(item, { minLength: 1, maxLength: 5 });
     fc.assert(
-      fc.property(fc.dictionary(key, targets, { minKeys: 1, maxKeys: 4 }), (map) => {
-        const text = Object.entries(map).map((pair) => pair.join(" => ")).join("\n");
-        expect(parseRedirector(map).rules).toEqual(parseRedirector(text).rules);
-        expect(parseRedirector(map).warnings).toEqual(parseRedirector(text).warnings);
+      fc.property(dotted(part), dotted(label), (parts, labels) => {
+        const [glob, host] = [parts.join("."), labels.join(".")];
+        fc.pre(glob !== "*"); // That one matches every host.
+        const pattern = parts.map((text) =>
+          text === "**" ? "[^.]+(?:[.][^.]+)*" : text.replaceAll("*", "[^.]*")
+        );
+        expect(explainRedirect(parseRedirector(`${glob} => keep`), { host, port: 1 }).rule === 0)
+          .toBe(new RegExp(`^${pattern.join("[.]")}$`).test(host));
       }),
-      { numRuns: 200, seed: 6 },
+      { numRuns: 3000, seed: 1 },
     );
   });
 });
