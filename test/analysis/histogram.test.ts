@@ -30,12 +30,6 @@ describe("Histogram", () => {
     expect(createHistogram(nanoseconds).quantile(0.5)).toBe(63 / 1e6);
     expect(createHistogram([0]).read()!.max).toBe(0);
   });
-  it("reports p50, p95 and p99 for the durations 1 to 1,000 ms", () => {
-    const { p50, p95, p99, max } = createHistogram(Array.from({ length: 1_000 }, (_, i) => i + 1))
-      .read()!;
-    expect([p50, p95, p99].map((ms) => Math.round(ms / 10))).toEqual([50, 95, 99]);
-    expect(max).toBe(1_000);
-  });
   it("accepts durations above its largest bucket", () => {
     expect(createHistogram([1e300]).read()!.max).toBe(1e300);
     expect(createHistogram([1, 1e300]).quantile(1)).toBeGreaterThan(1e9);

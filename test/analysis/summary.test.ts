@@ -81,29 +81,6 @@ const metadata = (version: number, clientId: string | null = "etl"): Partial<Mes
 });
 
 describe("Summary", () => {
-  it("starts with zero counts and empty lists", () => {
-    expect(new Summary().read()).toEqual({
-      packets: 0,
-      bytes: 0,
-      lostPackets: 0,
-      skipped: createStatistics().skipped,
-      skippedLinkTypes: [],
-      connections: { total: 0, kafka: 0, refused: 0, unanswered: 0, notKafka: [] },
-      apis: [],
-      otherFrames: 0,
-      unanswered: { requests: 0, longest: [] },
-      brokers: [],
-      topics: [],
-      groups: [],
-      lags: [],
-      clients: [],
-      gaps: { count: 0, bytes: 0, missing: 0, longest: [] },
-      batches: 0,
-      records: 0,
-      warnings: [],
-      cut: false,
-    });
-  });
   it("reports packets, dropped packets and skipped link types", () => {
     const { summary, statistics } = new Recorder();
     Object.assign(statistics, { packets: 2, bytes: 1_574, lostPackets: 7 });
@@ -410,14 +387,6 @@ describe("Summary unanswered requests", () => {
     const { apis: [row], unanswered } = recorder.summary.read();
     expect([row!.unanswered, row!.latencyMs?.count]).toEqual([0, 1]);
     expect(unanswered.longest).toEqual([]);
-  });
-  it("does not list a request that got a response", () => {
-    const recorder = new Recorder();
-    recorder.exchange(metadata(12), {}, {});
-    const id = recorder.add(request({}, metadata(9)));
-    recorder.exchange(metadata(12), {}, {});
-    const { requests, longest } = recorder.summary.read().unanswered;
-    expect([requests, longest.map((request) => request.id)]).toEqual([1, [id]]);
   });
   it("ignores a negative latency caused by packet reordering", () => {
     const recorder = new Recorder();

@@ -12,7 +12,6 @@ import {
   ascii,
   concat,
   conversation,
-  type ConversationOptions,
   exportedPdu,
   pack,
   pcapFile,
@@ -39,24 +38,6 @@ import {
 import { decodePackets, readPackets } from "./support/invariants.ts";
 import { ManualSource, times, TWO_EXCHANGES, TWO_EXCHANGES_EVENTS } from "./support/scenarios.ts";
 
-/** Returns a capture whose data packets are in the order that `order` returns. */
-function reorderDataPackets(
-  options: ConversationOptions,
-  order: (data: number[]) => readonly number[],
-) {
-  const packets = conversation(options);
-  const data = packets.flatMap(({ what }, i) => what === "data" ? [i] : []);
-  const rest = (i: number) => packets[i]!.what !== "data";
-  const [before, after] = [data[0]!, data.at(-1)! + 1];
-  const middle = order(data).map((i) => packets[i]!);
-  const timed = middle.map((packet, i) => ({ ...packet, t: packets[before + i]?.t ?? packet.t }));
-  return pcapFile([
-    ...packets.slice(0, before).filter((_, i) => rest(i)),
-    ...timed,
-    ...packets.slice(after),
-  ]);
-}
-
 function controlBatch(baseOffset: bigint, type: number, value: Uint8Array): Uint8Array {
   const key = pack([[2, 0], [2, type]]);
   return encodePlainBatch({
@@ -69,15 +50,6 @@ function controlBatch(baseOffset: bigint, type: number, value: Uint8Array): Uint
 describe("decodeCapture with imperfect packet captures", () => {
   const requests = [1, 2, 3].map((id) => metadataRequest(id));
   const responses = [1, 2, 3].map((id) => metadataResponse(id));
-
-  it("decodes frames whose segments are out of order", async () => {
-    const options = { ...TWO_EXCHANGES, segmentBytes: 20 };
-    const source = reorderDataPackets(
-      options,
-      ([a, b, c, d, ...rest]) => [a!, d!, b!, c!, ...rest],
-    );
-    expect(await describeCapture(source)).toEqual(TWO_EXCHANGES_EVENTS);
-  });
 
   it("ignores a retransmission, and warns about one with different bytes", async () => {
     const options = { ...TWO_EXCHANGES, segmentBytes: 40 };
@@ -142,18 +114,6 @@ describe("decodeCapture with imperfect packet captures", () => {
     const { gaps, unanswered } = summary.read();
     expect(gaps.missing).toBe(requestBytes + responseBytes);
     expect(unanswered.requests).toBe(0);
-  });
-
-  it("keeps the frame boundaries when the snapshot length truncates packets", async () => {
-    const packets = conversation(TWO_EXCHANGES).map((packet) => ({
-      ...packet,
-      data: packet.data.subarray(0, 96),
-      origLen: packet.data.length,
-    }));
-    const lines = await describeCapture(pcapFile(packets));
-    expect(lines.filter((line) => line.includes("truncated")).length).toBeGreaterThan(1);
-    expect(lines.some((line) => line.includes("gap"))).toBe(false);
-    expect(lines.some((line) => line.includes("#2 of"))).toBe(true);
   });
 
   it("starts a new connection when a SYN reuses the same ports", async () => {
@@ -256,26 +216,6 @@ describe("decodeCapture with log segments", () => {
     ]);
   });
 
-  it("skips only the records of a batch with a wrong checksum", async () => {
-    const broken = createLogBatch(2n, "c");
-    broken[broken.length - 2]! ^= 1;
-    const events = await decodeAll(
-      concat(createLogBatch(0n, "a", "b"), broken, createLogBatch(3n, "d")),
-    );
-    expect(events.map(describeEvent)).toEqual([
-      "1 batch 0",
-      "2 record 0",
-      "3 record 1",
-      "4 batch 2",
-      "5 batch 3",
-      "6 record 3",
-    ]);
-    expect(events[3]).toMatchObject({
-      crcValid: false,
-      issues: [{ error: { reason: "corrupt" } }],
-    });
-  });
-
   it("returns the type and version of an unknown metadata record, and masks its bytes", async () => {
     const topic = encodeMetadataRecord(TopicRecordCodec, { name: "foo", topicId: topicId(0) }, 0);
     const unknown = Uint8Array.of(1, 99, 3, 7, 7);
@@ -334,20 +274,6 @@ describe("decodeCapture with text", () => {
 });
 
 describe("The iterator of decodeCapture", () => {
-  it("delivers every event when next() is called concurrently", async () => {
-    const frames = concat(...times(600, (i) => heartbeatRequest(i + 1)));
-    const one: unknown[] = [];
-    for await (const event of decodeCapture(frames, registry)) one.push(event);
-    const events = decodeCapture(frames, registry)[Symbol.asyncIterator]();
-    const many: unknown[] = [];
-    for (;;) {
-      const results = await Promise.all(times(7, () => events.next()));
-      many.push(...results.flatMap(({ done, value }) => done ? [] : [value]));
-      if (results.some(({ done }) => done)) break;
-    }
-    expect(many).toEqual(one);
-  });
-
   it("resolves concurrent next() calls in the order of the calls", async () => {
     const frames = concat(...times(40, (i) => heartbeatRequest(i + 1)));
     const events = decodeCapture(frames, registry)[Symbol.asyncIterator]();

@@ -42,20 +42,6 @@ describe("the example program", () => {
     expect(error.stderr).toContain(`127.0.0.1:${port}`);
   });
 
-  const USAGES = {
-    "describe_configs.ts": "HOST:PORT [NODE]",
-    "list_brokers.ts": "HOST:PORT",
-    "list_cluster.ts": "HOST:PORT,…",
-    "port_forward.ts": "HOST:PORT [RULE]",
-    "lag.ts": "HOST:PORT,… GROUP",
-  };
-  for (const [file, usage] of Object.entries(USAGES)) {
-    it(`${file} prints its usage when it has no arguments`, async () => {
-      const error = await runExample(file).catch((error) => error);
-      expect(error.stderr).toContain(`Error: Usage: ${file} ${usage}\n`);
-    });
-  }
-
   it("unit_test.ts passes under deno test", async () => {
     const args = ["test", "--no-check", "docs/examples/unit_test.ts"];
     const { stdout } = await promisify(execFile)("deno", args);

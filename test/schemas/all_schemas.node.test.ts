@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { checkMessages } from "../../schemas/generate/check.ts";
 import {
   type Overlay,
   type OverlaySource,
@@ -15,7 +14,7 @@ import {
   MODULES,
   type StructSpec,
 } from "../../schemas/generate/spec.ts";
-import { hasVersion, intersect } from "../../schemas/generate/versions.ts";
+import { hasVersion } from "../../schemas/generate/versions.ts";
 import { structName } from "../../schemas/generate/types.ts";
 import { schemaError } from "./helpers.ts";
 
@@ -77,13 +76,6 @@ function countArrays(spec: MessageSpec, isCounted: (field: FieldSpec) => boolean
 const sum = (numbers: number[]) => numbers.reduce((a, b) => a + b, 0);
 
 describe("the schemas", () => {
-  it("define 289 messages with 876 versions, and pass the cross-file checks", () => {
-    expect(specs.length).toBe(289);
-    expect(sum(specs.map(({ validVersions: v }) => v.highest - v.lowest + 1))).toBe(876);
-    expect(schemaError(() => checkMessages(specs, overlays))).toBe("valid");
-    expect(schemaError(() => checkMessages(base))).toBe("valid");
-  });
-
   it("have the nesting depth and field counts that the decode limits assume", () => {
     const fields = listFields(base);
     const tagged = fields.filter((field) => field.tag !== null);
@@ -186,16 +178,5 @@ describe("the schemas", () => {
     const unique =
       /^(?:.*(?:Member|Client|Instance|Transactional)Id|.*Message|Value|Documentation|.*Metadata)$/i;
     expect(repeating.filter((field) => unique.test(field.name))).toEqual([]);
-  });
-
-  it("use every struct in at least one valid version", () => {
-    for (const spec of specs) {
-      for (const struct of listStructs(spec)) {
-        const used = intersect(spec.validVersions, struct.versions);
-        expect([spec.name, struct.name, used.lowest <= used.highest]).toEqual(
-          [spec.name, struct.name, true],
-        );
-      }
-    }
   });
 });

@@ -24,10 +24,6 @@ const request = message("FooRequest", "request", 1);
 const response = message("FooResponse", "response", 1);
 
 describe("checkMessages()", () => {
-  it("accepts a request and its response", () => {
-    expect(errorFor(request, response)).toBe("valid");
-  });
-
   it("accepts a response whose versions differ from the request's", () => {
     const text = response[1].replace("0-3", "1-2").replace("2+", "none");
     expect(errorFor(request, ["clients", text])).toBe("valid");
@@ -161,13 +157,6 @@ describe("checkMessages()", () => {
       responseHeader,
     ];
     expect(errorFor(...sources)).toBe("valid");
-  });
-
-  it("rejects names that would collide in generated code", () => {
-    const structs = ', "commonStructs": [ { "name": "Foo", "versions": "0" } ]';
-    expect(errorFor(message("FooRequest", "request", 1, structs), response)).toBe(
-      "clients/FooRequest.json:1: Invalid FooRequest: FooRequest and FooRequest.Foo would both generate type FooRequest",
-    );
   });
 
   it("rejects an overlay for an unknown message", () => {

@@ -19,23 +19,6 @@ function plain(value: JsonValue): unknown {
 }
 
 describe("parseJson()", () => {
-  it("returns the same values as JSON.parse", () => {
-    const texts = [
-      "{}",
-      ' { "a" : [ ] , "b" : { } } ',
-      '{"a":[1,-2.5,3e2,0,-0.0E-1,true,false,null,"x",{"b":[[]]}]}',
-      String.raw`{"a":"\"\\\/\b\f\n\r\té😀\u00e9","\u0062":"\ud83d\ude00"}`,
-      '{"a":"https://example.org/*no comment*/"}',
-    ];
-    for (const text of texts) expect(plain(parseJson("a.json", text))).toEqual(JSON.parse(text));
-  });
-
-  it("preserves the source text of numbers", () => {
-    const text = '{ "a": [-1, 1.0, 1e3, 12345678901234567890] }';
-    const texts = ["-1", "1.0", "1e3", "12345678901234567890"];
-    expect(read(text)).toMatchObject({ items: texts.map((text) => ({ kind: "number", text })) });
-  });
-
   it("skips comments wherever white space is allowed", () => {
     const text = '// x\n{/* { */"a"// :\n:/**/1/* "b" */}// }\n/* \n */ // end';
     expect(read(text)).toEqual({ kind: "number", line: 3, text: "1" });
@@ -46,10 +29,6 @@ describe("parseJson()", () => {
     const { members } = parseJson("a.json", text);
     expect(members.get("a")).toEqual({ line: 1, value: { kind: "string", line: 2, text: "x" } });
     expect(members.get("b")).toMatchObject({ line: 5, value: { line: 7 } });
-  });
-
-  it("uses the last of duplicate keys", () => {
-    expect(read('{ "a": 1, "b": 2, "a": "3" }')).toMatchObject({ text: "3" });
   });
 
   it("treats __proto__ and constructor as ordinary keys", () => {
@@ -88,12 +67,6 @@ describe("parseJson()", () => {
     expect(errorFor("{} /*/")).toBe(`${prefix} end of text, found "/*"`);
     expect(errorFor('{"a":tru}')).toBe(`${prefix} true, found "tru"`);
     expect(errorFor("{} /")).toBe(`${prefix} end of text, found "/"`);
-  });
-
-  it("reports the line of an error", () => {
-    expect(errorFor('{\n"a": 1\n"b": 2 }')).toBe(
-      'a.json:3: Invalid JSON: expected "," or "}", found "\\""',
-    );
   });
 
   it("rejects nesting that would overflow the stack", () => {

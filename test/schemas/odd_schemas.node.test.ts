@@ -65,17 +65,21 @@ describe("a generated codec", () => {
     expect(decodeM(encodeM({ a: 1, hasA: 2 }, 1), 1)).toEqual({ a: 1, hasA: 2 });
   });
 
-  const names = ["AtFirst", "WriteMS", "NewMS", "IsDefaultMS", "Length", "ToJSON"];
-  for (const name of names) {
-    it(`encodes a field named ${name}`, async () => {
+  // Keywords, and the names of parameters, locals and imports in the generated code.
+  const names =
+    "Class Version R ReadInt8 Flexible List N I AtFirst WriteMS NewMS IsDefaultMS Length ToJSON";
+  for (const name of names.split(" ")) {
+    it(`encodes a field named ${name}, also in an array and as a tagged field`, async () => {
       const { encodeM, decodeM } = await load(
         field("First", "int8"),
         field(name, "int8"),
-        field("Outer", "S", { ...TAGGED, fields: [field("A", "int8")] }),
+        field("Rows", "[]Row", { fields: [field(name, "string")] }),
+        field("Outer", "S", { ...TAGGED, fields: [field(name, "int8", TAGGED)] }),
       );
-      const message = { first: 1, [name[0]!.toLowerCase() + name.slice(1)]: 2 };
-      expect(decodeM(encodeM(message, 0), 0)).toEqual({ ...message, outer: { a: 0 } });
-      const full = { ...message, outer: { a: 3 } };
+      const key = name[0]!.toLowerCase() + name.slice(1);
+      const message = { first: 1, [key]: 2, rows: [{ [key]: "a" }, { [key]: "b" }] };
+      expect(decodeM(encodeM(message, 0), 0)).toEqual({ ...message, outer: { [key]: 0 } });
+      const full = { ...message, outer: { [key]: 3 } };
       expect(decodeM(encodeM(full, 1), 1)).toEqual(full);
     });
   }

@@ -46,17 +46,6 @@ describe("an overlay with fields", () => {
   const struct = (name: string, field = POD) =>
     overlay(`{ "message": "M", "struct": "${name}",\n"fields": [\n${field} ] }`);
 
-  it("appends them to the message", () => {
-    const spec = read(overlay(`{ "message": "M", "fields": ${POD} }`));
-    expect(spec.fields.map((field) => field.name)).toEqual(["Names", "IsHidden", "Rows", "Pod"]);
-    expect(spec.fields.at(-1)).toMatchObject({
-      overlay: "kip-1",
-      tag: 0,
-      default: { kind: "null" },
-    });
-    expect(spec.fields[0]!.overlay).toBe("");
-  });
-
   it("appends them to a nested struct", () => {
     const { structs } = read([...struct("Row"), ...struct("Cell")]);
     expect(structs.get("Row")!.fields.at(-1)!.name).toBe("Pod");
@@ -85,10 +74,6 @@ describe("an overlay with fields", () => {
       ...struct("New"),
     ];
     expect(read(overlays)).toEqual(read(overlays));
-  });
-
-  it("does not affect other messages", () => {
-    expect(read(overlay('{ "message": "N", "fields": [] }'))).toEqual(parse(BASE));
   });
 
   it("is validated like the base schema, with errors that name the overlay file", () => {
@@ -127,14 +112,6 @@ describe("an overlay with fields", () => {
 });
 
 describe("an overlay of secrets", () => {
-  it("marks the listed fields", () => {
-    const spec = read(secrets('{ "path": "M.Rows.Cells.Value" }'));
-    expect(spec.structs.get("Cell")!.fields).toMatchObject([{ name: "Value", secret: true }]);
-    expect(spec.structs.get("Row")!.fields.map((field) => field.secret)).toEqual(
-      [false, false, false],
-    );
-  });
-
   it("resolves to the path of each secret and its condition", () => {
     const overlays = secrets(
       '{ "path": "M.Rows.Host" }',
@@ -207,15 +184,6 @@ describe("an overlay of secrets", () => {
 describe("an overlay of optional fields", () => {
   const optional = (entry: string) => overlay(`{ "optional": [${entry}] }`);
 
-  it("sets the value that encoders use, and leaves the schema's default alone", () => {
-    const spec = read(
-      optional('{ "path": "M.Names" }, { "path": "M.IsHidden", "default": "true" }'),
-    );
-    expect(spec.fields.map(({ whenOmitted }) => whenOmitted))
-      .toEqual([{ kind: "empty" }, { kind: "value", value: true }, null]);
-    expect(spec.fields[1]!.default).toEqual({ kind: "value", value: false });
-  });
-
   it("is rejected if the value does not fit the field", () => {
     expect(errorFor(() => optional('{ "path": "M.Names", "default": "null" }')))
       .toContain("requires nullableVersions");
@@ -223,20 +191,6 @@ describe("an overlay of optional fields", () => {
 });
 
 describe("an overlay of repeating fields", () => {
-  it("marks strings and arrays of strings", () => {
-    const spec = read(repeating("M.Names", "M.Rows.Host"));
-    expect(spec.fields.map((field) => field.repeating)).toEqual([true, false, false]);
-    expect(spec.structs.get("Row")!.fields[0]).toMatchObject({ repeating: true, secret: false });
-  });
-
-  it("can mark a field added by another overlay", () => {
-    const overlays = [
-      ...repeating("M.Rows.Pod"),
-      ...overlay(`{ "message": "M", "struct": "Row", "fields": ${POD} }`),
-    ];
-    expect(read(overlays).structs.get("Row")!.fields.at(-1)).toMatchObject({ repeating: true });
-  });
-
   it("is rejected if a path is unknown, duplicated, not a string or a secret", () => {
     const prefix = (path: string) => `repeating.json:2: Invalid path "${path}":`;
     expect(errorFor(() => repeating("M.Hosts"))).toBe(

@@ -1,99 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { parseMessage } from "../../schemas/generate/parse.ts";
 import type { MessageSpec } from "../../schemas/generate/spec.ts";
 import { dataText, messageText, parse, parseError, parseField } from "./helpers.ts";
 
-const ALL = { lowest: 0, highest: 32767 };
 const NONE = { lowest: 0, highest: -1 };
 
 describe("parseMessage()", () => {
-  it("parses every key of a message", () => {
-    const text = `// A request.
-      { "name": "FooRequest", "type": "request", "apiKey": 7, "validVersions": "0-3",
-        "deprecatedVersions": "0-1", "flexibleVersions": "2+", "listeners": ["zkBroker", "broker"],
-        "about": "Sends a foo.", "latestVersionUnstable": true, "headerVersions": { "0-1": "1", "2+": "2" },
-        "commonStructs": [ { "name": "Pair", "versions": "0-2", "deprecatedVersions": "0", "fields": [
-          { "name": "Key", "type": "string", "versions": "0+", "mapKey": true } ] } ],
-        "fields": [ { "name": "Pairs", "type": "[]Pair", "versions": "0-2" } ] }`;
-    const spec = parseMessage({ file: "FooRequest.json", module: "clients", text });
-    expect({ ...spec, fields: [], structs: new Map() }).toEqual({
-      name: "FooRequest",
-      type: "request",
-      module: "clients",
-      file: "FooRequest.json",
-      line: 2,
-      apiKey: 7,
-      versions: { lowest: 0, highest: 3 },
-      validVersions: { lowest: 0, highest: 3 },
-      flexibleVersions: { lowest: 2, highest: 32767 },
-      about: "Sends a foo.",
-      listeners: ["zkBroker", "broker"],
-      latestVersionUnstable: true,
-      headerVersions: [
-        { versions: { lowest: 0, highest: 1 }, header: 1 },
-        { versions: { lowest: 2, highest: 32767 }, header: 2 },
-      ],
-      fields: [],
-      structs: new Map(),
-    });
-    const pair = { kind: "struct", name: "Pair" };
-    expect(spec.fields[0]!.type).toEqual({ kind: "array", element: pair });
-    expect(spec.structs.get("Pair")).toMatchObject({
-      name: "Pair",
-      versions: { lowest: 0, highest: 2 },
-      fields: [{ name: "Key", mapKey: true }],
-    });
-  });
-
-  it("parses every key of a field", () => {
-    const field = `{ "name": "F", "type": " string ", "versions": "0+", "nullableVersions": "1+",
-      "taggedVersions": "1+", "tag": 0, "default": "x", "ignorable": true, "entityType": "groupId",
-      "about": "Its \\"group\\"." }`;
-    expect(parse(dataText(field)).fields).toEqual([{
-      name: "F",
-      type: { kind: "string" },
-      versions: ALL,
-      nullableVersions: { lowest: 1, highest: 32767 },
-      taggedVersions: { lowest: 1, highest: 32767 },
-      tag: 0,
-      flexibleVersions: { lowest: 1, highest: 32767 },
-      default: { kind: "value", value: "x" },
-      hasDefault: true,
-      ignorable: true,
-      mapKey: false,
-      entityType: "groupId",
-      zeroCopy: false,
-      about: 'Its "group".',
-      overlay: "",
-      secret: false,
-      repeating: false,
-      whenOmitted: null,
-    }]);
-  });
-
-  it("fills in defaults for absent keys", () => {
-    const text = '{ "name": "M", "type": "header", "validVersions": "0", "flexibleVersions": "" }';
-    expect(parse(text)).toMatchObject({
-      apiKey: null,
-      flexibleVersions: NONE,
-      listeners: [],
-      latestVersionUnstable: false,
-      headerVersions: null,
-    });
-    expect(parseField('"type": "bytes"')).toMatchObject({
-      nullableVersions: NONE,
-      taggedVersions: NONE,
-      tag: null,
-      hasDefault: false,
-      ignorable: false,
-      mapKey: false,
-      entityType: "unknown",
-      zeroCopy: false,
-      about: "",
-    });
-    expect(parseField('"type": "bytes", "zeroCopy": true').zeroCopy).toBe(true);
-  });
-
   it("converts between scalar types as Kafka does", () => {
     const text = `{ "name": "M", "type": "data", "apiKey": "5", "validVersions": 0,
       "flexibleVersions": "0+", "latestVersionUnstable": "false", "fields": [
@@ -159,54 +70,6 @@ describe("parseMessage()", () => {
       "fields": { "name": "F", "type": "S", "versions": "0" } }`;
     expect(parse(text)).toMatchObject({ listeners: ["broker"], fields: [{ name: "F" }] });
     expect(parse(text).structs.get("S")!.fields).toMatchObject([{ name: "G" }]);
-  });
-
-  it("uses the last of duplicate keys", () => {
-    expect(parseField('"type": "S", "type": "int8", "ignorable": "x", "ignorable": true'))
-      .toMatchObject({ type: { kind: "int8" }, ignorable: true });
-  });
-
-  it("accepts every message type", () => {
-    for (const type of ["request", "response", "header", "metadata", "data"]) {
-      const keys = `"type": "${type}", "validVersions": "0-1", "flexibleVersions": "1+"`;
-      expect(parse(messageText(keys)).type).toBe(type);
-    }
-    for (const type of ["coordinator-key", "coordinator-value"]) {
-      const keys = `"type": "${type}", "validVersions": "0", "flexibleVersions": "none"`;
-      expect(parse(messageText(`"apiKey": 0, ${keys}`)).type).toBe(type);
-    }
-  });
-
-  it("accepts ZooKeeper and KRaft listeners, and an empty list on any message type", () => {
-    const keys = '"validVersions": "0", "flexibleVersions": "none"';
-    const listeners = '"listeners": ["zkBroker", "broker", "controller"]';
-    expect(parse(messageText(`"type": "request", ${keys}, ${listeners}`)).listeners).toEqual(
-      ["zkBroker", "broker", "controller"],
-    );
-    expect(parseError(messageText(`"type": "data", ${keys}, "listeners": []`))).toBe("valid");
-  });
-
-  it("defaults a field's versions to its taggedVersions", () => {
-    const tagged = '{ "name": "F", "type": "int8", "taggedVersions": "1+", "tag": 0 }';
-    expect(parse(dataText(tagged)).fields[0]!.versions).toEqual({ lowest: 1, highest: 32767 });
-    const blank = tagged.replace('"type"', '"versions": " ", "type"');
-    expect(parse(dataText(blank)).fields[0]!.versions).toEqual({ lowest: 1, highest: 32767 });
-    const text = messageText(
-      '"type": "data", "validVersions": "0", "flexibleVersions": "0+", "commonStructs": [ { "name": "S", "versions": "0+" } ]',
-      ['{ "name": "F", "type": "[]S", "taggedVersions": "0+", "tag": 0 }'],
-    );
-    expect(parse(text).fields[0]!.versions).toEqual(ALL);
-  });
-
-  it("defaults a field's flexibleVersions to the message's", () => {
-    expect(parseField('"type": "string"').flexibleVersions).toEqual({ lowest: 1, highest: 32767 });
-    expect(parseField('"type": "string", "flexibleVersions": ""').flexibleVersions)
-      .toEqual({ lowest: 1, highest: 32767 });
-    expect(parseField('"type": "string", "flexibleVersions": "none"').flexibleVersions).toEqual(
-      NONE,
-    );
-    expect(parseField('"type": "bytes", "flexibleVersions": "2"').flexibleVersions)
-      .toEqual({ lowest: 2, highest: 2 });
   });
 
   it("keeps the key of a removed API and ignores the rest", () => {

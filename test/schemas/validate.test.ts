@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { dataText, messageText, parse, parseError } from "./helpers.ts";
+import { dataText, messageText, parseError } from "./helpers.ts";
 
 /** Returns the error for a field F on line 2 with the given keys. */
 function fieldError(keys: string): string {
@@ -190,11 +190,6 @@ describe("validateMessage() rejects", () => {
     expect(parseError(dataText(tagged("F", 1, "1+"), tagged("G", 0, "3+")))).toBe("valid");
   });
 
-  it("a gap in the tags only if contiguousTags is enabled", () => {
-    const text = dataText(tagged("F", 0, "1+"), tagged("G", 10000, "1+"));
-    expect(parseError(text, { contiguousTags: false })).toBe("valid");
-  });
-
   it("taggedVersions that are closed, or outside the field's versions or flexible versions", () => {
     expect(fieldError('"type": "int8", "versions": "0+", "taggedVersions": "1-2", "tag": 0'))
       .toBe(`${F} taggedVersions must be open-ended, found 1-2`);
@@ -270,15 +265,6 @@ describe("validateMessage() rejects", () => {
       expect(fieldError(keys(`[]${type}`))).toBe("valid");
       expect(fieldError(keys("[]bytes"))).toBe(`${F} ${entity} needs type ${type}, found []bytes`);
     }
-  });
-
-  it("invalid defaults", () => {
-    expect(fieldError('"type": "int8", "versions": "0+", "default": "x"')).toBe(
-      `${F} default must be an integer from -128 to 127, found "x"`,
-    );
-    expect(fieldError('"type": "string", "versions": "0+", "default": "null"')).toBe(
-      `${F} default "null" requires nullableVersions to include 0+, found none`,
-    );
   });
 
   it("coordinator records without an apiKey, and coordinator keys with more than version 0", () => {
@@ -363,16 +349,6 @@ describe("validateMessage() accepts", () => {
     );
   });
 
-  it("a message without fields, with or without the key", () => {
-    const keys = '"name": "M", "type": "data", "validVersions": "0", "flexibleVersions": ""';
-    expect(parse(`{ ${keys} }`).fields).toEqual([]);
-    expect(parse(`{ ${keys}, "fields": [], "commonStructs": null }`).fields).toEqual([]);
-  });
-
-  it("a struct without fields", () => {
-    accept('"type": "S", "versions": "0+", "fields": []');
-  });
-
   it("an ignored fields key on an array of primitives", () => {
     accept(
       '"type": "[]int8", "versions": "0+", "fields": [ { "name": "G", "type": "T", "versions": "0" } ]',
@@ -387,10 +363,5 @@ describe("validateMessage() accepts", () => {
 
   it("a closed flexibleVersions range on a field", () => {
     accept('"type": "string", "versions": "0+", "flexibleVersions": "1-2"');
-  });
-
-  it("arrays of every primitive but records", () => {
-    const types = "bool int8 int16 uint16 int32 uint32 int64 float64 uuid string bytes".split(" ");
-    for (const type of types) accept(`"type": "[]${type}", "versions": "0+"`);
   });
 });

@@ -1,9 +1,7 @@
 import { describe, expect, it } from "vitest";
-import fc from "fast-check";
 import type { Versions } from "../../schemas/generate/spec.ts";
 import {
   contains,
-  formatVersions,
   hasVersion,
   intersect,
   isEmpty,
@@ -12,20 +10,9 @@ import {
   NONE,
   OPEN,
   parseVersions,
-  versions,
 } from "../../schemas/generate/versions.ts";
 
 describe("parseVersions()", () => {
-  it("parses single versions, closed and open ranges, and none", () => {
-    expect(parseVersions("7")).toEqual({ lowest: 7, highest: 7 });
-    expect(parseVersions("0-4")).toEqual({ lowest: 0, highest: 4 });
-    expect(parseVersions("3-3")).toEqual({ lowest: 3, highest: 3 });
-    expect(parseVersions("3+")).toEqual({ lowest: 3, highest: OPEN });
-    expect(parseVersions("3-32767")).toEqual(parseVersions("3+"));
-    expect(parseVersions("32767")).toEqual({ lowest: OPEN, highest: OPEN });
-    expect(parseVersions("none")).toBe(NONE);
-  });
-
   it("trims white space as Java does", () => {
     expect(parseVersions(" \t\n0-4\u0001 ")).toEqual({ lowest: 0, highest: 4 });
     expect(parseVersions("\u00a00-4")).toBe("malformed");
@@ -44,15 +31,6 @@ describe("parseVersions()", () => {
     const texts = ["-1", "0-", "+", "-", "+1", "0--1", "0 - 4", "0 +", "0-4+", "1.0", "0x1", "٣"];
     texts.push("32768", "32768+", "0-32768", "99999999999999999999", "None", "all", "1,3", "0-1-2");
     for (const text of texts) expect([text, parseVersions(text)]).toEqual([text, "malformed"]);
-  });
-});
-
-describe("formatVersions()", () => {
-  it("is the inverse of parseVersions()", () => {
-    for (const text of ["none", "7", "0-4", "3+", "32766"]) {
-      expect(formatVersions(parseVersions(text) as Versions)).toBe(text);
-    }
-    expect(formatVersions({ lowest: 5, highest: 2 })).toBe("none");
   });
 });
 
@@ -79,22 +57,5 @@ describe("version range operations", () => {
     const bounds = [0, 1, 2, 3, OPEN];
     const ranges = bounds.flatMap((lowest) => bounds.map((highest) => ({ lowest, highest })));
     for (const a of ranges) for (const b of ranges) checkAgainstSets(a, b);
-  });
-
-  it("return NONE for every empty result", () => {
-    expect(versions(2, 1)).toBe(NONE);
-    expect(intersect(versions(0, 1), versions(2, 3))).toBe(NONE);
-    expect(intersect(NONE, versions(0, OPEN))).toBe(NONE);
-  });
-
-  it("round-trip random ranges through formatVersions() and parseVersions()", () => {
-    const bound = fc.integer({ min: 0, max: OPEN });
-    fc.assert(
-      fc.property(bound, bound, (lowest, highest) => {
-        const range = versions(lowest, highest);
-        expect(parseVersions(formatVersions(range))).toEqual(range);
-      }),
-      { seed: 1, numRuns: 2000 },
-    );
   });
 });

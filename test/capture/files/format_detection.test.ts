@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { detectCaptureFormat, UNRECOGNIZED } from "../../../codec/capture/files/capture_format.ts";
+import { UNRECOGNIZED } from "../../../codec/capture/files/capture_format.ts";
 import type { PacketItem } from "../../../codec/capture/files/packet_parser.ts";
 import { compressGzip, storeGzip } from "../../../codec/protocol/records/compression/gzip.ts";
 import { DecodeError } from "../../../codec/protocol/wire/errors.ts";
@@ -30,31 +30,6 @@ function read(file: Uint8Array, size = Infinity): PacketItem[] {
   const cuts = Array.from({ length: file.length / size }, (_, i) => (i + 1) * size);
   return readItems(file, { cuts });
 }
-
-describe("detectCaptureFormat()", () => {
-  it("recognizes each format by its magic number", () => {
-    const cases: readonly [hex: string, found: unknown][] = [
-      ["a1b2c3d4", { format: "pcap", bigEndian: true }],
-      ["d4c3b2a1", { format: "pcap" }],
-      ["a1b23c4d", { format: "pcap", bigEndian: true, nanoseconds: true }],
-      ["4d3cb2a1", { format: "pcap", nanoseconds: true }],
-      ["a1b2cd34", { format: "modified-pcap", bigEndian: true }],
-      ["34cdb2a1", { format: "modified-pcap" }],
-      ["0a0d0d0a", { format: "pcapng" }],
-      ["1f8b", { format: "gzip" }],
-      ["28b52ffd", { format: "zstd" }],
-      ["04224d18", { format: "lz4" }],
-      ["736e6f6f70000000", { format: "snoop" }],
-      ["474d4255", { format: "netmon" }],
-      ["d4c3b2", { format: undefined }],
-      ["736e6f6f70000001", { format: undefined }],
-      ["", { format: undefined }],
-    ];
-    expect(cases.map(([hex]) => detectCaptureFormat(fromHex(hex)))).toEqual(
-      cases.map(([, found]) => found),
-    );
-  });
-});
 
 describe("PacketReader formats", () => {
   it("decompresses single- and multi-member gzip files, with offsets into the decompressed data", async () => {

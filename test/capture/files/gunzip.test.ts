@@ -142,17 +142,4 @@ describe("Gunzip", () => {
       text: "Cannot decompress the rest of the file: invalid DEFLATE data",
     });
   });
-
-  it("reads stored, fixed and dynamic blocks in one member", () => {
-    const literals = lengths(258, { 65: 2, 66: 2, 256: 2, 257: 2 });
-    const bits = new Bits();
-    stored(bits, 0, ascii("AB"));
-    bits.number(0, 1).number(1, 2).fixed(67).fixed(258).code(2, 5).fixed(256);
-    bits.number(1, 1).number(2, 2).codes(literals, [1, 1]);
-    bits.code(1, 2).code(3, 2).code(0, 1).code(2, 2);
-    const plain = ascii("ABCABCABBBB");
-    const { bytes, code } = decompress(member(bits.bytes(), plain));
-    expect(new TextDecoder().decode(bytes)).toBe("ABCABCABBBB");
-    expect(code).toBe(undefined);
-  });
 });

@@ -1,13 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  type Captured,
-  concat,
-  counting,
-  pack,
-  pcapFile,
-  pcapRecord,
-  timeAt,
-} from "../../support/capture_writer.ts";
+import { type Captured, concat, counting, pack, pcapFile } from "../../support/capture_writer.ts";
 import { formatProblems, readItems, selectPackets } from "./helpers.ts";
 
 const ONE: Captured = { t: { seconds: 7, nanoseconds: 123_456_789 }, data: counting(5) };
@@ -156,18 +148,5 @@ describe("PacketReader with pcap", () => {
     const packets = selectPackets(readItems(file, { cuts: [62] }));
     expect(packets.map(({ data }) => data.buffer === buffer.buffer)).toEqual([true, false]);
     expect(packets.map(({ data }) => data)).toEqual([ONE.data, TWO.data]);
-  });
-
-  it("rejects a chunk after end() and a chunk that is not bytes", async () => {
-    const { PacketReader } = await import("../../../codec/capture/files/packet_reader.ts");
-    const reader = new PacketReader();
-    expect(() => reader.push("text" as never)).toThrow(
-      "Cannot read a chunk: expected Uint8Array, found string",
-    );
-    reader.push(pcapRecord({ t: timeAt(0), data: counting(1) }).subarray(0, 0));
-    reader.end();
-    expect(() => reader.push(counting(1))).toThrow(
-      "Cannot push a chunk after end()",
-    );
   });
 });

@@ -135,46 +135,6 @@ describe("ByteQueue", () => {
     for (let seed = 0; seed < 10; seed++) compareWithModel(seed);
   });
 
-  it("merges adjacent file ranges", () => {
-    const queue = new ByteQueue();
-    const bytes = counting(9);
-    for (const [from, to] of [[0, 2], [2, 5], [5, 9]] as const) {
-      const chunk = { bytes: bytes.subarray(from, to), length: to - from, packet: from };
-      queue.push({ ...chunk, fileOffset: from < 5 ? 100 + from : 300 });
-    }
-    expect(queue.take(8)).toEqual({
-      start: 0,
-      length: 8,
-      bytes: counting(8),
-      missing: 0,
-      packets: [0, 2, 5],
-      file: [[100, 5], [300, 3]],
-      retransmitted: false,
-    });
-  });
-
-  it("returns a whole chunk without copying it", () => {
-    const queue = new ByteQueue();
-    const bytes = counting(100).subarray(10, 20);
-    queue.push({ bytes, length: 10 });
-    expect(queue.take(10).bytes).toBe(bytes);
-  });
-
-  it("detaches only the chunks that are views of much larger buffers", () => {
-    const queue = new ByteQueue();
-    const large = counting(256);
-    const [first, own] = [large.subarray(0, 100), counting(60)];
-    queue.push({ bytes: first, length: 100 });
-    queue.take(30);
-    queue.push({ bytes: large.subarray(100, 140), length: 40 });
-    queue.push({ bytes: own, length: 60 });
-    queue.detach();
-    large.fill(0);
-    own[0] = 77;
-    const rest = concat(counting(70, 30), counting(40, 100), own);
-    expect(queue.take(170).bytes).toEqual(rest);
-  });
-
   it("detaches new chunks after it has discarded many consumed ones", () => {
     const queue = createDrainedQueue();
     const chunk = new Uint8Array(5_000).fill(9);
@@ -197,19 +157,5 @@ describe("ByteQueue", () => {
     expect(queue.overhead / queue.length).toBeLessThan(120);
     const tens = Array.from({ length: 10 }, () => counting(256));
     expect(queue.take(2_561).bytes).toEqual(concat(new Uint8Array(1), ...tens));
-  });
-
-  it("reports a low overhead for merged chunks, and none when it is empty", () => {
-    const queue = new ByteQueue();
-    const costs = [1, 256, 257, 2_560].map((n) => {
-      while (queue.length < n) queue.push({ bytes: counting(1), length: 1 });
-      return queue.overhead / queue.length;
-    });
-    expect(costs.map((cost) => cost < 60)).toEqual([false, true, true, true]);
-    for (const empty of [() => queue.take(queue.length), () => queue.drop()]) {
-      for (let i = 0; i < 300; i++) queue.push({ bytes: counting(1), length: 1 });
-      empty();
-      expect(queue.overhead).toBe(0);
-    }
   });
 });

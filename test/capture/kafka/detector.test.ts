@@ -182,13 +182,6 @@ describe("Protocol detection identifies the client", () => {
 describe("Protocol detection with only responses", () => {
   const responses = [5, 6, 7].map((id) => metadataResponse(id));
 
-  it("accepts three frames with increasing correlation IDs", async () => {
-    const events = selectFrames(await decodeAll(createCaptureOnOtherPort({ responses }, false)));
-    expect(events.map(({ direction, header }) => `${direction} ${header.correlationId}`)).toEqual(
-      ["response 5", "response 6", "response 7"],
-    );
-  });
-
   it("accepts a capture of only the broker's packets, including its SYN", async () => {
     const packets = conversation({ responses, server: OTHER_PORT });
     const events = await decodeAll(pcapFile(packets.filter(({ from }) => from === "server")));

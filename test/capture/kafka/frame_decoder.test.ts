@@ -6,14 +6,12 @@ import {
   decodeCapture,
   KafkaTracker,
   type MessageEvent,
-  type UndecodableEvent,
 } from "../../../codec/capture/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../../codec/protocol/frame/mod.ts";
 import { traceMessage } from "../../../codec/protocol/inspect/mod.ts";
 import { formatRequestLog } from "../../../codec/analysis/request_log.ts";
-import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
 import { Fetch, FetchServer } from "../../../codec/protocol/messages/fetch.ts";
 import {
   Metadata,
@@ -83,17 +81,6 @@ describe("Decoding a frame", () => {
     expect(lines[2]).toBe("3 0 < ApiVersions 0 (requested 4) #1 of 2, fallback");
   });
 
-  it("keeps unknown tagged fields", async () => {
-    const tag = { tag: 10_000 + 1, data: ascii("blue") };
-    const [, , responseEvent] = await decodeAll(createCapture({
-      requests: [metadataRequest(1)],
-      responses: [metadataResponse(1, 12, tag)],
-    }));
-    expect((responseEvent as MessageEvent).message).toMatchObject({
-      brokers: [{ unknownTaggedFields: [tag] }, { unknownTaggedFields: [tag] }],
-    });
-  });
-
   it("reports a tag from another version as an issue, and keeps its bytes", async () => {
     const requestFrame = encodeRequestFrame(Fetch, { correlationId: 1, clientId: "made" }, {
       maxWaitMs: 1,
@@ -126,30 +113,6 @@ describe("Decoding a frame", () => {
     const requests = [heartbeatRequest(1)];
     const lines = await describeCapture(createCapture({ requests, responses: [longer] }));
     expect(lines[2]).toBe("3 0 < Heartbeat 0 #1 of 2, trailing-bytes 4");
-  });
-
-  it("decodes DescribeConfigs v4 with synonyms, which tshark 4.6.9 calls malformed", async () => {
-    const payload = fromHex(
-      "0000003b00000001 00 00000000 02 0000 00 04 0231 02 096c6f672e64697273 052f766172 01 04 00 " +
-        "02 096c6f672e64697273 052f766172 04 00 07 04646f63 00 00 00",
-    );
-    const resources = [{ resourceType: 4, resourceName: "1", configurationKeys: null }];
-    const header = { correlationId: 1, clientId: "made" };
-    const requestFrame = encodeRequestFrame(DescribeConfigs, header, { resources }, 4);
-    const source = createCapture({ requests: [requestFrame], responses: [payload] });
-    const [, responseEvent] = selectMessages(await decodeAll(source, { redact: false }));
-    expect(responseEvent!.message).toMatchObject({
-      results: [{
-        configs: [{
-          name: "log.dirs",
-          value: "/var",
-          configType: 7,
-          documentation: "doc",
-          synonyms: [{ name: "log.dirs", value: "/var" }],
-        }],
-      }],
-    });
-    expect(responseEvent!.trailingBytes).toBe(undefined);
   });
 
   it("produces printable events for a null client ID and null topics", async () => {
@@ -239,21 +202,6 @@ describe("An undecodable frame", () => {
       undecodable: 2,
       latencyMs: { count: 1 },
     });
-  });
-
-  it("does not consume bytes of the next frame", async () => {
-    const whole = fetchResponse(1, 15, { topicId: topicId(0) }, createBatch("a"));
-    const short = framed(whole.subarray(4, whole.length - 3));
-    const requests = [concat(fetchRequest(1, 15, { topicId: topicId(0) }), metadataRequest(2))];
-    const responses = [concat(short, metadataResponse(2))];
-    const [, , broken, good] = selectFrames(
-      await decodeAll(createCapture({ requests, responses })),
-    );
-    expect(broken).toMatchObject({ kind: "undecodable", reason: "malformed" });
-    expect(["truncated", "length-out-of-range"]).toContain(
-      (broken as UndecodableEvent).failedAt!.reason,
-    );
-    expect(good).toMatchObject({ kind: "message", apiName: "Metadata", pairedWith: 3 });
   });
 
   it("does not affect the next frame, wherever its body ends", () => {

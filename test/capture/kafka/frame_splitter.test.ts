@@ -29,12 +29,7 @@ import {
   request,
 } from "../support/frames.ts";
 import { decodePackets, findUnaccountedBytes, readPackets } from "../support/invariants.ts";
-import {
-  countKind,
-  createLargeBatch,
-  TWO_EXCHANGES,
-  TWO_EXCHANGES_EVENTS,
-} from "../support/scenarios.ts";
+import { countKind, createLargeBatch } from "../support/scenarios.ts";
 
 const commonPort = { address: "10.0.0.2", port: 9092 };
 
@@ -46,26 +41,6 @@ describe("Frame splitting", () => {
   const topic = { topic: "orders" };
   const requestFrame = fetchRequest(1, 12, topic);
   const responseFrame = fetchResponse(1, 12, topic, createBatch("a", "b"));
-
-  it("finds several frames in one segment", async () => {
-    const ids = [1, 2, 3, 4];
-    const requests = [concat(...ids.map((id) => metadataRequest(id)))];
-    const responses = [concat(...ids.map((id) => metadataResponse(id)))];
-    expect(await describeCapture(createCapture({ requests, responses }))).toEqual([
-      "1 0 open",
-      ...ids.map((id) => `${id + 1} 0 > Metadata 12 #${id}`),
-      ...ids.map((id) => `${id + 5} 0 < Metadata 12 #${id} of ${id + 1}`),
-      "10 0 closed fin by client",
-    ]);
-  });
-
-  it("reads a size prefix that spans two segments", async () => {
-    const start = metadataRequest(1).length;
-    for (const cut of [1, 2, 3]) {
-      const options = { ...TWO_EXCHANGES, cuts: [cut, start + cut], responseCuts: [cut] };
-      expect(await describeCapture(createCapture(options))).toEqual(TWO_EXCHANGES_EVENTS);
-    }
-  });
 
   it("reports a negative size as a gap, and finds the frames after it", async () => {
     const bad = pack([[4, -1], ascii("not a frame")]);

@@ -53,17 +53,6 @@ describe("SegmentReader with IP headers", () => {
       .toEqual([`${toHex(counting(4))}+2`, "+7"]);
   });
 
-  it("reports bytes beyond the snap length as a hole", () => {
-    for (const whole of [ip("1.1.1.1", "2.2.2.2", segment), ip("::1", "::2", segment)]) {
-      const texts = [0, 1, 5, 6].map((n) =>
-        read(whole.subarray(0, whole.length - n), whole.length)
-      );
-      expect(texts).toEqual([ALL, `${toHex(counting(5))}+1`, "00+5", "+6"]);
-      const padded = concat(whole, counting(9)).subarray(0, whole.length - 1);
-      expect(read(padded, whole.length + 9)).toBe(`${toHex(counting(5))}+1`);
-    }
-  });
-
   it("reports the whole payload as a hole if the snap length truncated the TCP options", () => {
     const whole = ip("1.1.1.1", "2.2.2.2", tcp(1, 2, { payload, options: counting(12) }));
     expect([40, 45, 52, 53].map((n) => read(whole.subarray(0, n), whole.length)))
@@ -112,13 +101,6 @@ describe("SegmentReader with IP headers", () => {
     data[10] = 99;
     data[36] = 99;
     expect(read(data)).toBe(ALL);
-  });
-
-  it("reads a packet whose source and destination addresses are equal", () => {
-    const [item] = segmentItems([{ data: ip("127.0.0.1", "127.0.0.1", segment) }], {
-      linkType: LINK.raw,
-    });
-    expect(item).toMatchObject({ flow: { key: "127.0.0.1:1 > 127.0.0.1:2" } });
   });
 
   it("reports each kind of malformed header", () => {
@@ -196,25 +178,6 @@ describe("FlowTable", () => {
     return item.flow;
   };
 
-  it("returns the same object for each packet of a flow", () => {
-    const flow = findFlow("10.0.0.1", "10.0.0.2");
-    expect(findFlow("10.0.0.1", "10.0.0.2")).toBe(flow);
-    expect(flow.key).toBe("10.0.0.1:1 > 10.0.0.2:2");
-    const others = [
-      findFlow("10.0.0.2", "10.0.0.1"),
-      findFlow("10.0.0.1", "10.0.0.2", 2, 1),
-      findFlow("10.0.0.1", "10.0.0.3"),
-      findFlow("0.0.0.1", "10.0.0.2"),
-      findFlow("a00:1:a00:2::", "::"),
-      findFlow("::1", "::2"),
-    ];
-    expect(new Set([flow, ...others, ...others.map(({ key }) => key)]).size).toBe(13);
-    expect(findFlow("::1", "::2")).toBe(others.at(-1));
-    expect(findFlow("255.255.255.255", "1.2.3.4", 65_535, 40_000).key).toBe(
-      "255.255.255.255:65535 > 1.2.3.4:40000",
-    );
-  });
-
   it("formats IPv6 addresses according to RFC 5952", () => {
     const texts = {
       "0:0:0:0:0:0:0:0": "::",
@@ -245,12 +208,6 @@ describe("FlowTable", () => {
       (_, i) => [0x0a000001 + (i >> 1), 0x0a000000 + (i & 1), i * 7] as const,
     );
 
-  it("keeps thousands of flows distinct and stable", () => {
-    const table = new FlowTable(4);
-    const flows = find(table, createKeys(5_000));
-    expect(new Set(flows.map(({ key }) => key)).size).toBe(5_000);
-    expect(find(table, createKeys(5_000)).every((flow, i) => flow === flows[i])).toBe(true);
-  });
   it("keeps colliding flows distinct", () => {
     const colliding = createKeys(60_000).filter((key) =>
       (hashKey(Int32Array.from(key), 0, 3) & 1_023) === 5

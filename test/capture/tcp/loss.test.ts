@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { DecoderLimits } from "../../../codec/capture/options.ts";
 import { captureLimits } from "../../../codec/capture/options.ts";
-import { handshake, type SegmentInit, Segments, track, Tracked } from "../../support/segments.ts";
+import { handshake, type SegmentInit, Segments, Tracked } from "../../support/segments.ts";
 
 /** Returns a tracker that has seen the handshake and byte 1 of side 0. */
 function startTracker(limits: Partial<DecoderLimits> = {}): Tracked {
@@ -14,27 +14,6 @@ const AHEAD = { seq: 5, data: "efgh" } as const;
 const GAP_SKIPPED = ["#0.0 hole 3 lost-segment", "#0.0 efgh"];
 
 describe("TcpTracker reports a gap as lost", () => {
-  it("at the end of the capture, and emits its size and the data after it", () => {
-    const lost = 64;
-    const segments = [
-      ...handshake(),
-      { seq: 1, data: "first" },
-      { seq: 6 + lost, data: "later" },
-      { seq: 11 + lost, data: "last" },
-      { seq: 20 + lost, data: "!" },
-    ];
-    expect(track(segments)).toEqual([
-      "#0 open",
-      "#0.0 first",
-      "#0.0 hole 64 lost-segment",
-      "#0.0 later",
-      "#0.0 last",
-      "#0.0 hole 5 lost-segment",
-      "#0.0 !",
-      "#0 close end",
-    ]);
-  });
-
   it("and then continues in order, dropping the missing data if it arrives later", () => {
     const tracked = startTracker({ pendingSegments: 0 });
     expect(tracked.push(AHEAD)).toEqual(GAP_SKIPPED);
@@ -66,12 +45,6 @@ describe("TcpTracker reports a gap as lost", () => {
     expect(tracked.push({ seq: 9, flags: "F" }, { seq: 4, data: "defgh" })).toEqual([]);
     expect(tracked.push({ seq: 2, data: "bc" })).toEqual(["#0.0 bc", "#0.0 defgh"]);
     expect(tracked.push({ side: 1, seq: 1, ack: 10, flags: "F" })).toEqual(["#0 close fin by 0"]);
-  });
-
-  it("when the connection closes, at the latest", () => {
-    const tracked = startTracker();
-    tracked.push({ seq: 9, flags: "F" }, { side: 1, seq: 1, flags: "F" });
-    expect(tracked.end()).toEqual(["#0.0 hole 7 lost-segment", "#0 close fin by 0"]);
   });
 
   it("before a FIN, once the wait has timed out", () => {

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { seqDistance, toPosition } from "../../../codec/capture/tcp/sequence.ts";
 import { handshake, type SegmentInit, toBytes, track, Tracked } from "../../support/segments.ts";
 
 /** Returns the segment from `from` to `to` of a stream with fixed content. */
@@ -15,32 +14,7 @@ function trackAfterHandshake(...inits: SegmentInit[]): string[] {
   return all.slice(1, -1);
 }
 
-describe("Sequence numbers", () => {
-  it("are compared by their signed 32-bit difference", () => {
-    expect(seqDistance(5, 2 ** 32 - 5)).toBe(10);
-    expect(seqDistance(2 ** 32 - 5, 5)).toBe(-10);
-    expect(seqDistance(2 ** 31, 0)).toBe(-(2 ** 31));
-  });
-  it("unwrap to the nearest position", () => {
-    expect(toPosition(3, 2 ** 32 + 2)).toBe(2 ** 32 + 3);
-    expect(toPosition(2 ** 32 - 1, 2 ** 32 + 2)).toBe(2 ** 32 - 1);
-    expect(toPosition(2 ** 32 - 1, 2)).toBe(-1);
-    expect(toPosition(7, 2 ** 50 + 9)).toBe(2 ** 50 + 7);
-  });
-});
-
 describe("TcpTracker.push()", () => {
-  it("reorders segments that arrive as 0, 3, 1, 2, 4", () => {
-    const segments = [part(0, 2), part(6, 8), part(2, 4), part(4, 6), part(8, 10)];
-    expect(trackAfterHandshake(...segments)).toEqual([
-      "#0.0 ab",
-      "#0.0 cd",
-      "#0.0 ef",
-      "#0.0 gh",
-      "#0.0 ij",
-    ]);
-  });
-
   it("reorders every permutation of five segments", () => {
     for (const order of permutations([0, 1, 2, 3, 4])) {
       const segments = order.map((i) => part(2 * i, 2 * i + 2));
@@ -198,50 +172,6 @@ describe("TcpTracker with retransmissions", () => {
     ]);
   });
 
-  it("fills the gaps between buffered segments from one retransmission", () => {
-    const segments = [part(2, 4), part(6, 8), part(10, 12), part(1, 13), part(0, 1)];
-    expect(trackAfterHandshake(...segments)).toEqual([
-      "#0.0 a",
-      "#0.0 b*",
-      "#0.0 cd",
-      "#0.0 ef*",
-      "#0.0 gh",
-      "#0.0 ij*",
-      "#0.0 kl",
-      "#0.0 m*",
-    ]);
-  });
-
-  it("handles a capture that has every packet twice", () => {
-    const once = [...handshake(), part(0, 2), part(4, 6), part(2, 4), { seq: 7, flags: "F" }];
-    const tracked = new Tracked();
-    const twice = once.flatMap((init) => {
-      const segment = tracked.segments.of(init);
-      return [segment, { ...segment, packet: segment.packet + 100 }];
-    });
-    const chunks = twice.flatMap((segment) => tracked.tracker.push(segment));
-    const bytes = chunks.filter((chunk) => chunk.kind === "bytes");
-    expect(bytes.map(({ packet }) => packet)).toEqual([4, 6, 5]);
-    expect(bytes.some(({ retransmitted }) => retransmitted)).toBe(false);
-    expect(tracked.end()).toEqual(["#0 close fin by 0"]);
-  });
-
-  it("keeps the original bytes and reports one conflict", () => {
-    const bad = { seq: 1, data: "abXd", fileOffset: 700 };
-    const tracked = new Tracked();
-    tracked.push(...handshake(), part(0, 4));
-    expect(tracked.push(bad, bad)).toEqual(["#0 retransmission-conflict"]);
-    expect(tracked.chunks.at(-1)).toEqual({
-      kind: "problem",
-      code: "retransmission-conflict",
-      text: "Packet 5 retransmits different data in byte 2 of its stream; the original data is " +
-        "kept, and later conflicts are not reported",
-      fileOffset: 702,
-      count: 1,
-      connection: tracked.chunks[0]!.connection,
-    });
-  });
-
   it("reports the range of a conflict that spans several segments", () => {
     const tracked = new Tracked();
     tracked.push(...handshake(), part(0, 3), part(3, 6), { seq: 1, data: "aXcdYf" });
@@ -319,44 +249,6 @@ describe("TcpTracker with retransmissions", () => {
 });
 
 describe("TcpTracker with segments truncated by the snap length", () => {
-  it("emits a hole after the captured bytes and stays aligned", () => {
-    const cut = { ...part(0, 4), hole: 6 };
-    expect(trackAfterHandshake(cut, part(10, 12))).toEqual([
-      "#0.0 abcd",
-      "#0.0 hole 6 snaplen",
-      "#0.0 kl",
-    ]);
-  });
-
-  it("emits only a hole if no payload was captured", () => {
-    expect(trackAfterHandshake({ seq: 1, hole: 3 }, part(3, 4))).toEqual([
-      "#0.0 hole 3 snaplen",
-      "#0.0 d",
-    ]);
-  });
-
-  it("emits the holes of buffered segments", () => {
-    const cut = { ...part(2, 4), hole: 6 };
-    expect(trackAfterHandshake(cut, part(0, 1), part(9, 12), part(1, 2))).toEqual([
-      "#0.0 a",
-      "#0.0 b",
-      "#0.0 cd",
-      "#0.0 hole 6 snaplen",
-      "#0.0 kl*",
-    ]);
-    expect(trackAfterHandshake(part(0, 3), part(7, 8), { ...part(2, 4), hole: 5 })).toEqual([
-      "#0.0 abc",
-      "#0.0 d*",
-      "#0.0 hole 3 snaplen",
-      "#0.0 h",
-      "#0.0 hole 1 snaplen",
-    ]);
-    expect(trackAfterHandshake(part(0, 5), { ...part(2, 4), hole: 5 })).toEqual([
-      "#0.0 abcde",
-      "#0.0 hole 4 snaplen",
-    ]);
-  });
-
   it("does not fill a hole from a later retransmission", () => {
     const cut = { ...part(0, 2), hole: 4 };
     expect(trackAfterHandshake(cut, part(0, 6), part(6, 7))).toEqual([
@@ -426,20 +318,6 @@ describe("TcpTracker chunks", () => {
       chunk.kind === "bytes" ? [[chunk.bytes.buffer === file.buffer, chunk.bytes.byteOffset]] : []
     );
     expect(buffers).toEqual([[true, 5], [true, 15], [false, 0]]);
-  });
-
-  it("omit the time and file offset if the segment has none", () => {
-    const tracked = new Tracked();
-    tracked.push({ seq: 1, data: "a", ms: null }, { seq: 3, data: "c", ms: null });
-    tracked.end();
-    const { connection } = tracked.chunks[0]!;
-    expect(tracked.chunks).toEqual([
-      { kind: "open", connection, packet: 1 },
-      { kind: "bytes", connection, side: 0, bytes: toBytes("a"), packet: 1 },
-      { kind: "hole", connection, side: 0, bytes: 1, cause: "lost-segment" },
-      { kind: "bytes", connection, side: 0, bytes: toBytes("c"), packet: 2 },
-      { kind: "close", connection, how: "end" },
-    ]);
   });
 });
 

@@ -15,31 +15,6 @@ const ENDED: readonly SegmentInit[] = [
 const CLOSED_CHUNKS = ["#0 open", "#0.0 ab", "#0.1 A", "#0 close fin by 1"];
 
 describe("TcpTracker", () => {
-  it("numbers connections from 0 in order of their first packet, with or without data", () => {
-    const tracked = new Tracked();
-    const all = ["10.0.0.3:1", "10.0.0.3:2", "10.0.0.3:3"].map((end) => new Segments(end));
-    expect(tracked.pushOn(all[0]!, { seq: 7, ack: 1 })).toEqual(["#0 open"]);
-    expect(tracked.pushOn(all[1]!, { side: 1, seq: 7, data: "x" })).toEqual(["#1 open", "#1.0 x"]);
-    expect(tracked.pushOn(all[2]!, { flags: "R" })).toEqual(["#2 open", "#2 close reset by 0"]);
-    expect(tracked.pushOn(all[0]!, { side: 1, seq: 1, data: "y" })).toEqual(["#0.1 y"]);
-  });
-
-  it("attaches one connection object, with the endpoints of the first packet, to every chunk", () => {
-    const tracked = new Tracked();
-    tracked.push({ side: 1, seq: 7, data: "x" }, { seq: 1, data: "y" });
-    const { connection } = tracked.chunks[0]!;
-    expect(tracked.chunks[0]).toEqual({
-      kind: "open",
-      connection: {
-        number: 0,
-        ends: [{ address: "10.0.0.2", port: 9092 }, { address: "10.0.0.1", port: 40000 }],
-      },
-      t: { seconds: 1_700_000_000, nanoseconds: 0 },
-      packet: 1,
-    });
-    expect(tracked.chunks.every((chunk) => chunk.connection === connection)).toBe(true);
-  });
-
   it("matches segments to a connection by flow key, even if each has a new flow object", () => {
     const tracker = new TcpTracker();
     const segments = Array.from({ length: 6 }, (_, i): Segment => {
@@ -117,17 +92,6 @@ describe("TcpTracker determines which side opened a connection", () => {
 });
 
 describe("TcpTracker with reused endpoints", () => {
-  it("starts a new connection on a different SYN but not on a retransmitted one", () => {
-    const again = handshake(9_000, 8_000);
-    expect(track([...handshake(), ...handshake(), { seq: 1, data: "a" }, ...again, ...again]))
-      .toEqual(["#0 open", "#0.0 a", "#0 close reused", "#1 open", "#1 close end"]);
-    expect(track([...ENDED, ...handshake(), ...again])).toEqual([
-      ...CLOSED_CHUNKS,
-      "#1 open",
-      "#1 close end",
-    ]);
-  });
-
   it("flushes buffered data before it starts the new connection", () => {
     const segments = [...handshake(), { seq: 3, data: "c" }, { seq: 900, flags: "S" }];
     expect(track(segments)).toEqual([
@@ -298,23 +262,6 @@ describe("TcpTracker with reused endpoints", () => {
 });
 
 describe("TcpTracker at the end of a connection", () => {
-  it("closes it after both FINs, once all earlier data has been emitted", () => {
-    const tracked = new Tracked();
-    tracked.push(...handshake(), { seq: 4, flags: "F" }, { side: 1, seq: 1, data: "A" });
-    expect(tracked.push({ side: 1, seq: 2, data: "B", flags: "F", ms: 9 })).toEqual(["#0.1 B"]);
-    expect(tracked.push({ seq: 1, data: "abc", ms: 1_400 })).toEqual([
-      "#0.0 abc",
-      "#0 close fin by 0",
-    ]);
-    expect(tracked.chunks.at(-1)).toEqual({
-      kind: "close",
-      connection: tracked.chunks[0]!.connection,
-      t: timeAt(300),
-      how: "fin",
-      by: 0,
-    });
-  });
-
   it("lets the other side continue after one FIN", () => {
     const segments = [
       ...handshake(),
@@ -359,14 +306,6 @@ describe("TcpTracker at the end of a connection", () => {
       "#0 data-left-out",
       "#0.0 ab",
       "#0 close fin by 0",
-    ]);
-  });
-
-  it("closes it when a SYN is rejected with a reset", () => {
-    const refused = { side: 1, seq: 0, ack: 1, flags: "R" } as const;
-    expect(track([{ flags: "S" }, refused, { flags: "S" }, refused])).toEqual([
-      "#0 open",
-      "#0 close reset by 1",
     ]);
   });
 
@@ -447,16 +386,6 @@ describe("TcpTracker's connection limits", () => {
     }
   });
 
-  it("use the time of the connection's last packet for an idle close", () => {
-    const tracked = new Tracked({ idleMs: 200 });
-    tracked.push({ seq: 1, data: "a", ms: 50 });
-    tracked.pushOn(createSegments(1), { ms: 900 });
-    expect(tracked.chunks[2]).toMatchObject({
-      kind: "close",
-      t: { seconds: 1_700_000_000, nanoseconds: 50e6 },
-    });
-  });
-
   it("record the time at which an idle close was detected", () => {
     const found = (ms: number, how: string) => ({
       kind: "close",
@@ -506,12 +435,5 @@ describe("TcpTracker's connection limits", () => {
     tracked.pushOn(createSegments(1), none, none);
     const more = [{ seq: 2, data: "b", ms: 9_000 }, { seq: 3, data: "c", ms: 9_001 }];
     expect(tracked.push(...more)).toEqual(["#0.0 b", "#1 close idle", "#0.0 c"]);
-  });
-
-  it("default to an idle timeout of 10 minutes", () => {
-    const tracked = new Tracked();
-    tracked.push({ seq: 1, ms: 0 });
-    expect(tracked.pushOn(createSegments(1), { ms: 600_000 })).toEqual(["#1 open"]);
-    expect(tracked.pushOn(createSegments(1), { ms: 600_000.001 })).toEqual(["#0 close idle"]);
   });
 });

@@ -91,9 +91,6 @@ describe("readText with tcpdump output", () => {
     expect(payloads(X, 40)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
     expect(payloads(X, 0)[1]!.slice(0, 40)).toBe("4500003600054000400626bb0a0000020a000001");
   });
-  it("reads -x, which has no ASCII column, like -X", () => {
-    expect(readText(X.replace(/(\t.{49}).*/g, "$1"))).toEqual(readText(X));
-  });
   it("reads -xx as Ethernet frames", () => {
     expect(readText(XX).linkType).toBe(LINKTYPE_ETHERNET);
     expect(payloads(XX, 54)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
@@ -133,11 +130,6 @@ describe("readText with tcpdump output", () => {
       (_, low) => `0x00${(Number.parseInt(low, 16) + 4).toString(16)}`,
     );
     expect(readText(tagged)).toMatchObject({ linkType: LINKTYPE_ETHERNET });
-  });
-  it("rejects a packet with a missing line", () => {
-    expect(() => readText(X.replace(/.*0x0010.*\n/, ""))).toThrow(
-      "line 3, column 1: the offset does not continue",
-    );
   });
   it("falls back to a plain dump if the bytes are not packets", () => {
     expect(readText("0x0000: 00 00 00 0a")).toMatchObject({

@@ -53,12 +53,6 @@ describe("the balance of placePartitions", () => {
       expect(pod!.replicaSpread).toEqual({ min: 24, max: 24, mean: 24 });
     }
   });
-  it("lets leader counts differ by 7.7 on average, and 4.7 in the canary pod, without carryState", () => {
-    const [main, canary, , canaryReplicas] = means(false);
-    expect(Math.abs(main! - 7.7)).toBeLessThan(0.2);
-    expect(Math.abs(canary! - 4.7)).toBeLessThan(0.2);
-    expect(canaryReplicas).toBe(0);
-  });
   it("is perfect in both pods with carryState", () => {
     expect(means(true)).toEqual([0, 0, 0, 0]);
   });

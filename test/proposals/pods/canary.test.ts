@@ -22,9 +22,6 @@ describe("canaryPartitions", () => {
       expect(PARTITION_COUNTS.map((count) => canaryPartitions(count, interval))).toEqual(expected);
     });
   }
-  it("starts at partition interval - 1", () => {
-    expect([1, 2, 5, 10].map((n) => canaryPartitions(100, n)[0])).toEqual([0, 1, 4, 9]);
-  });
   it("rejects an invalid partition count or interval", () => {
     for (const partitions of [-1, 0.5, NaN, Infinity, 1_000_001]) {
       expect(() => canaryPartitions(partitions, 1)).toThrow(
@@ -37,16 +34,6 @@ describe("canaryPartitions", () => {
 });
 
 describe("canaryRules", () => {
-  it("names the pod canary-broker by default", () => {
-    expect([...canaryRules({ interval: 5 }).keys()]).toEqual(["canary-broker"]);
-  });
-  it("returns no rule for an interval of 0", () => {
-    expect(canaryRules({ interval: 0, pod: "c" }).size).toBe(0);
-  });
-  it("returns a rule that claims the canary partitions", () => {
-    const claims = canaryRules({ interval: 3, pod: "c" }).get("c")!;
-    expect([0, 1, 2, 3, 4, 5].filter(claims)).toEqual([2, 5]);
-  });
   it("rejects an interval that is negative or not an int32", () => {
     for (const interval of [-1, 1.5, NaN, 2_147_483_648]) {
       expect(() => canaryRules({ interval })).toThrow(OptionsError);

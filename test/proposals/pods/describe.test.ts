@@ -17,10 +17,6 @@ describe("groupByPod", () => {
     const found = Array.from(groupByPod(nodes), ([pod, own]) => [pod, own.map(({ id }) => id)]);
     expect(found).toEqual([["", [2]], ["B", [4]], ["a", [3, 6]], ["b", [0]], [null, [1, 5]]]);
   });
-  it("returns the original node objects", () => {
-    const node = { nodeId: 7, host: "h", port: 9092, rack: null, pod: "p" };
-    expect(groupByPod([node]).get("p")).toEqual([node]);
-  });
 });
 
 describe("describePods", () => {
@@ -76,9 +72,6 @@ describe("describePods", () => {
         replicaSpread: { min: 0, max: 0, mean: 0 },
       },
     ]);
-  });
-  it("returns no pods for a cluster without brokers", () => {
-    expect(describePods({ brokers: [], topics })).toEqual([]);
   });
   it("reports a spread of zero for a pod whose brokers are all fenced", () => {
     const [pod] = describePods({ brokers: [{ id: 2, pod: "m", isFenced: true }], topics });

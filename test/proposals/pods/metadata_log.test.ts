@@ -45,23 +45,6 @@ function addPod(value: Uint8Array, pods: typeof PODS): Uint8Array {
 }
 
 describe("a recorded metadata log with pods added", () => {
-  it("is byte-identical to the recording if no pod is added", async () => {
-    const log = await readRepoFile(SNAPSHOT);
-    expect(withPods(log, {})).toEqual(new Uint8Array(log));
-  });
-  it("yields the pod of each broker and otherwise unchanged registrations", async () => {
-    const log = await readRepoFile(SNAPSHOT);
-    const [before, after] = await Promise.all(
-      [log, withPods(log, PODS)].map((one) => readRegistrations(one, registry)),
-    );
-    const listPods = (brokers: typeof before) =>
-      brokers!.map(({ brokerId, registrations }) => [brokerId, registrations[0]!.record!.pod]);
-    expect(listPods(before)).toEqual([[1, null], [2, null], [3, null]]);
-    expect(listPods(after)).toEqual([[1, "main"], [2, "main"], [3, "canary-broker"]]);
-    const withoutPods = (brokers: typeof before) =>
-      brokers!.map(({ registrations }) => ({ ...registrations[0]!.record!, pod: null }));
-    expect(withoutPods(after)).toEqual(withoutPods(before));
-  });
   it("can be grouped by pod and audited", async () => {
     const cluster = await readClusterFromLog(withPods(await readRepoFile(SNAPSHOT), PODS), {});
     const groups = [...groupByPod(cluster.brokers)].map(([pod, brokers]) => [

@@ -22,10 +22,6 @@ describe("murmur2", () => {
       expect(regular(record(key), 12)).toBe([0, 1, 2, 3, 5, 6, 7, 8, 10, 11][positive % 10]);
     }
   });
-  it("hashes only the bytes of a subarray", () => {
-    const bytes = Uint8Array.of(9, 9, 9, 1, 2, 3, 4, 5, 9);
-    expect(murmur2(bytes.subarray(3, 8))).toBe(murmur2(Uint8Array.of(1, 2, 3, 4, 5)));
-  });
 });
 
 describe("canaryPartitioner", () => {

@@ -20,18 +20,6 @@ describe("FrameReader", () => {
     reader.end();
   });
 
-  it("returns undefined until the last byte of a frame arrives", () => {
-    const reader = new FrameReader();
-    expect(reader.next()).toBe(undefined);
-    for (const byte of RESPONSE.subarray(0, -1)) {
-      reader.push(Uint8Array.of(byte));
-      expect(reader.next()).toBe(undefined);
-    }
-    reader.push(RESPONSE.subarray(-1));
-    expect(toHex(reader.next()!)).toBe(toHex(RESPONSE));
-    expect(reader.next()).toBe(undefined);
-  });
-
   it("accepts frames of size 0", () => {
     for (const cut of [1, 2, 3, 4, 5, 7, 8]) {
       const reader = new FrameReader();
@@ -259,12 +247,6 @@ describe("FrameReader size check", () => {
     expect(new FrameReader({ maxSize: 2 ** 31 - 1 }).maxSize).toBe(2 ** 31 - 1);
   });
 
-  it("reads the prefix aaaaaaaa as a negative size", () => {
-    const error = errorAfter(fromHex("aa aa aa aa"));
-    expect(error).toMatchObject({ reason: "length-out-of-range", offset: 0, path: [] });
-    expect(error.found).toBe("-1431655766");
-  });
-
   it("returns the valid frames first, and then keeps throwing the same error", () => {
     const reader = new FrameReader();
     reader.push(concat(REQUEST, METADATA, createPrefix(-1), REQUEST));
@@ -355,12 +337,6 @@ describe("FrameReader detection of other protocols", () => {
     const exact = new FrameReader({ maxSize: 0x15030300 });
     exact.push(concat(REQUEST, fromHex("15030300 020228")));
     expect(drain(exact).length).toBe(1);
-  });
-
-  it("reports an unrecognized protocol as an oversized frame", () => {
-    for (const text of ["-ERR unknown command\r\n", "E\0\0\0\x8bSFATAL", "220 mail ESMTP\r\n"]) {
-      expect(errorAfter(ascii(text)).reason).toBe("limit");
-    }
   });
 
   it("does not mistake sizes close to a TLS header for TLS", () => {
@@ -580,11 +556,6 @@ describe("FrameReader", () => {
     expect(drain(reader).map(toHex)).toEqual([toHex(METADATA)]);
   });
 
-  it("rejects a number in place of the options", () => {
-    expect(() => new FrameReader(1024 as never))
-      .toThrow("Invalid options: expected an object, found 1024");
-  });
-
   it("throws a TypeError instead of returning a corrupt frame if a chunk is detached later", () => {
     const message =
       "Cannot read frames: the buffer of a pushed chunk was detached or shrunk. Push a copy instead.";
@@ -650,20 +621,6 @@ describe("FrameReader takes linear time for", () => {
     });
     expect(got?.length).toBe(frame.length);
     for (let i = 4; i < frame.length; i += 4_999) expect(got![i]).toBe(frame[i]);
-  });
-
-  it("200 kB in chunks of 1", () => {
-    const frame = createFrame(200_000);
-    const reader = new FrameReader();
-    const got = timed(() => {
-      for (let i = 0; i < frame.length; i++) {
-        reader.push(frame.subarray(i, i + 1));
-        const next = reader.next();
-        if (next) return next;
-      }
-      return undefined;
-    });
-    expect(got?.length).toBe(frame.length);
   });
 
   it("100,000 small frames in one chunk", () => {

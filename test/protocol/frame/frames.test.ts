@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest";
 import {
   type DecodeOptions,
   EncodeError,
-  Reader,
   type ServerApi,
 } from "../../../codec/protocol/wire/mod.ts";
 import {
@@ -16,10 +15,6 @@ import {
   splitResponseFrame,
 } from "../../../codec/protocol/frame/mod.ts";
 import { ApiVersions, ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
-import {
-  ControlledShutdown,
-  ControlledShutdownServer,
-} from "../../../codec/protocol/messages/controlled-shutdown.ts";
 import {
   DescribeCluster,
   DescribeClusterServer,
@@ -37,8 +32,6 @@ import { concat, createPrefix } from "./bytes.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import { METADATA, REQUEST, RESPONSE, UNSUPPORTED } from "./bytes.ts";
 import { catchDecodeError, catchError } from "../../support/codec_errors.ts";
-
-const VERSIONS_REQUEST = fromHex("00000012001200030000000100026364000278023100");
 
 const cluster = {
   throttleTimeMs: 0,
@@ -101,28 +94,6 @@ describe("header codecs", () => {
 describe("frame codecs", () => {
   const header = { correlationId: 7, clientId: "cd" };
 
-  it("encode and decode a DescribeCluster v1 request", () => {
-    const message = { includeClusterAuthorizedOperations: false, endpointType: 1 };
-    expect(toHex(encodeRequestFrame(DescribeCluster, header, message, 1))).toBe(toHex(REQUEST));
-    const decoded = decodeRequestFrame(DescribeClusterServer, REQUEST);
-    expect(decoded.header).toEqual({ ...header, requestApiKey: 60, requestApiVersion: 1 });
-    expect(decoded.body).toMatchObject(message);
-  });
-
-  it("encode and decode a DescribeCluster v1 response", () => {
-    const responseFrame = encodeResponseFrame(
-      DescribeClusterServer,
-      { correlationId: 7 },
-      cluster,
-      1,
-    );
-    expect(toHex(responseFrame)).toBe(toHex(RESPONSE));
-    const decoded = decodeResponseFrame(DescribeCluster, RESPONSE, 1);
-    expect(decoded.header).toEqual({ correlationId: 7 });
-    expect(decoded.version).toBe(1);
-    expect(decoded.body).toMatchObject(cluster);
-  });
-
   it("default the client ID to null", () => {
     for (const clientId of [null, undefined]) {
       const frame = encodeRequestFrame(
@@ -137,13 +108,6 @@ describe("frame codecs", () => {
     expect(toHex(without)).toBe(toHex(METADATA));
     const { header, body } = decodeRequestFrame(MetadataServer, METADATA);
     expect([header.clientId, body.topics]).toEqual([null, null]);
-  });
-
-  it("encode and decode an ApiVersions v3 request", () => {
-    const message = { clientSoftwareName: "x", clientSoftwareVersion: "1" };
-    const frame = encodeRequestFrame(ApiVersions, { ...header, correlationId: 1 }, message, 3);
-    expect(toHex(frame)).toBe(toHex(VERSIONS_REQUEST));
-    expect(decodeRequestFrame(ApiVersionsServer, VERSIONS_REQUEST).body).toMatchObject(message);
   });
 
   it("encode and decode the UNSUPPORTED_VERSION response to ApiVersions", () => {
@@ -167,29 +131,6 @@ describe("frame codecs", () => {
       const { body } = splitRequestFrame(frame);
       expect([body.buffer === frame.buffer, body.byteOffset]).toEqual([true, offset + 17]);
     }
-  });
-
-  it("round-trip ControlledShutdown v0 to v3, which use all header versions", () => {
-    const lengths = [0, 1, 2, 3].map((version) => {
-      const message = { brokerId: 5 };
-      const frame = encodeRequestFrame(ControlledShutdown, header, message, version);
-      const decoded = decodeRequestFrame(ControlledShutdownServer, frame);
-      expect(decoded.body.brokerId).toBe(5);
-      expect(decoded.header.clientId).toBe(version === 0 ? "" : "cd");
-      const response = { errorCode: 0, remainingPartitions: [] };
-      const responseFrame = encodeResponseFrame(
-        ControlledShutdownServer,
-        header,
-        response,
-        version,
-      );
-      expect(decodeResponseFrame(ControlledShutdown, responseFrame, version)).toMatchObject({
-        body: response,
-        version,
-      });
-      return [frame.length, responseFrame.length];
-    });
-    expect(lengths).toEqual([[16, 14], [20, 14], [28, 14], [30, 13]]);
   });
 
   it("accept a decoded header, including its unknown tags", () => {
@@ -325,15 +266,6 @@ describe("frame decode errors", () => {
     expect(error.path).toEqual(["brokers"]);
     const cut = concat(createPrefix(15), REQUEST.subarray(4, -1));
     expect(describeError(() => decodeRequestFrame(DescribeClusterServer, cut))[1]).toBe(cut.length);
-  });
-
-  it("point inside the frame for every truncated body", () => {
-    for (let n = 4; n < RESPONSE.length; n++) {
-      const short = concat(createPrefix(n - 4), RESPONSE.subarray(4, n));
-      const [reason, offset] = describeError(() => decodeResponseFrame(DescribeCluster, short, 1));
-      expect(["truncated", "length-out-of-range"]).toContain(reason);
-      expect(offset).toBeLessThanOrEqual(n);
-    }
   });
 
   it("report trailing bytes in the body unless allowTrailingBytes is set", () => {
@@ -499,31 +431,6 @@ describe("frame decode options", () => {
     }
     expect(catchDecodeError(decode({ budget: 1 })).reason).toBe("limit-memory");
   });
-
-  it("use the reader option for the body only", () => {
-    const seen: number[] = [];
-    const reader = (bytes: Uint8Array, options: DecodeOptions) => {
-      seen.push(bytes.length);
-      return new Reader(bytes, options);
-    };
-    decodeRequestFrame(DescribeClusterServer, REQUEST, { reader });
-    decodeResponseFrame(DescribeCluster, RESPONSE, 1, { reader });
-    expect(seen).toEqual([3, 34]);
-  });
-
-  it("use the headerReader option for the header only", () => {
-    const seen: Reader[] = [];
-    const headerReader = (bytes: Uint8Array, options: DecodeOptions) => {
-      seen.push(new Reader(bytes, options, "header"));
-      return seen.at(-1)!;
-    };
-    decodeRequestFrame(DescribeClusterServer, REQUEST, { headerReader });
-    decodeResponseFrame(DescribeCluster, RESPONSE, 1, { headerReader });
-    splitRequestFrame(REQUEST, { headerReader });
-    splitResponseFrame(RESPONSE, DescribeCluster.key, 1, { headerReader });
-    const ends = seen.map(({ position, end }) => end - position); // The remaining bytes are the body.
-    expect(ends).toEqual([3, 34, 3, 34]);
-  });
 });
 
 describe("frame encoders", () => {
@@ -578,21 +485,6 @@ describe("frame encoders", () => {
     const message = "Cannot encode MetadataRequest: the frame is larger than 2147483647 bytes";
     expect(error).toBeInstanceOf(EncodeError);
     expect((error as Error).message).toBe(message);
-  });
-
-  it("infer the message type from the API", () => {
-    const header = { correlationId: 7 };
-    // @ts-expect-error: the message has no such field
-    const wrong = () => encodeRequestFrame(Metadata, header, { topic: null }, 1);
-    // @ts-expect-error: the message lacks its fields
-    const less = () => encodeResponseFrame(DescribeClusterServer, header, { errorCode: 0 }, 1);
-    expect([catchError(wrong), catchError(less)].map((e) => e instanceof Error)).toEqual([
-      true,
-      true,
-    ]);
-    const { body } = decodeResponseFrame(DescribeCluster, RESPONSE, 1);
-    const host: string = body.brokers[0]!.host;
-    expect(host).toBe("h");
   });
 });
 

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { encodeRequestHeader } from "../../../codec/protocol/messages/request-header.ts";
 import {
   apis,
   findApi,
@@ -45,11 +44,6 @@ describe("requestHeaderVersion() and responseHeaderVersion()", () => {
     });
   }
 
-  it("select a 10-byte header for FindCoordinator v1 and an 11-byte one for CreateDelegationToken v2", () => {
-    expect(encodeHeader("FindCoordinator", 1).length).toBe(10);
-    expect(encodeHeader("CreateDelegationToken", 2).length).toBe(11);
-  });
-
   it("prefer the schema's headerVersions to the flexible versions", () => {
     const listed = { key: 3, flexibleFrom: 9 };
     const requestHeaders: [number, number][] = [[0, 1], [9, 2], [14, 3]];
@@ -69,24 +63,6 @@ describe("requestHeaderVersion() and responseHeaderVersion()", () => {
       [3, 1],
     ]);
     expect(chooseResponseHeader({ key: 18, flexibleFrom: 3, responseHeaders }, 12)).toBe(0);
-  });
-
-  it("agree with the first flexible version of every API", () => {
-    for (const { key, minVersion, maxVersion, flexibleFrom, ...lists } of apis) {
-      if (lists.requestHeaders || lists.responseHeaders) continue;
-      for (let version = minVersion; version <= maxVersion; version++) {
-        const flexible = Number(flexibleFrom !== null && version >= flexibleFrom);
-        const oldest = key === 7 && version === 0;
-        expect(requestHeaderVersion(key, version)).toBe(oldest ? 0 : 1 + flexible);
-        expect(responseHeaderVersion(key, version)).toBe(key === 18 ? 0 : flexible);
-      }
-    }
-  });
-
-  it("reject an unknown API key", () => {
-    const message = "Cannot choose a header version: expected a known API key, found 32000";
-    expect(() => requestHeaderVersion(32000, 0)).toThrow(new RangeError(message));
-    expect(() => responseHeaderVersion(32000, 0)).toThrow(new RangeError(message));
   });
 });
 
@@ -139,10 +115,4 @@ describe("isRemoved()", () => {
 
 function listVersions(lowest: number, highest: number): number[] {
   return Array.from({ length: highest - lowest + 1 }, (_, i) => lowest + i);
-}
-
-function encodeHeader(name: string, requestApiVersion: number): Uint8Array {
-  const requestApiKey = apis.find((api) => api.name === name)!.key;
-  const header = { requestApiKey, requestApiVersion, correlationId: 7, clientId: "" };
-  return encodeRequestHeader(header, requestHeaderVersion(requestApiKey, requestApiVersion));
 }

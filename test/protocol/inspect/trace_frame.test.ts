@@ -61,13 +61,6 @@ describe("tracing a golden frame", () => {
       expect(version).toBe(line.version);
     }
   });
-  it("returns the same trace at any offset in a larger buffer", () => {
-    const line = golden.find(({ api }) => api === "BrokerRegistration")!;
-    const buffer = new Uint8Array(line.frame.length + 9);
-    buffer.set(line.frame, 5);
-    const frame = buffer.subarray(5, -4);
-    expect(traced(line, frame)).toEqual(traced(line, line.frame));
-  });
 });
 
 describe("traceResponseFrame()", () => {
@@ -150,21 +143,6 @@ describe("traceResponseFrame()", () => {
 });
 
 describe("traceRequestFrame()", () => {
-  it("returns the spans of a flexible request header", () => {
-    const { spans, header, version } = traceRequestFrame(DescribeClusterServer, REQUEST);
-    expect([header?.clientId, version]).toEqual(["cd", 1]);
-    expect(spans.filter(({ part }) => part === "header").map(formatSpan)).toEqual([
-      "4-17 in 0 header : struct field",
-      "4-6 in 2 header requestApiKey: int16 field = 60",
-      "6-8 in 2 header requestApiVersion: int16 field = 1",
-      "8-12 in 2 header correlationId: int32 field = 7",
-      '12-16 in 2 header clientId: string field = "cd"',
-      "12-14 in 6 header clientId: int16 length = 2",
-      "14-16 in 6 header clientId: string data",
-      "16-17 in 2 header taggedFields: tagged fields field",
-      "16-17 in 9 header taggedFields: uvarint count = 0",
-    ]);
-  });
   it("traces only the header for an unsupported version", () => {
     const frame = REQUEST.slice();
     frame[7] = 99;

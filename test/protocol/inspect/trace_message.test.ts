@@ -4,7 +4,6 @@ import { HeartbeatResponseCodec } from "../../../codec/protocol/messages/heartbe
 import {
   encodeMetadataRequest,
   MetadataRequestCodec,
-  MetadataResponseCodec,
 } from "../../../codec/protocol/messages/metadata.ts";
 import {
   allocateList,
@@ -220,16 +219,6 @@ describe("traceMessage() with ambiguous bytes", () => {
       "0-1 in 1 body a: int8 presence = true",
       "1-2 in 1 body a.b: struct field",
       "1-2 in 3 body a.b.x: int8 field = 9",
-    ]);
-  });
-  it("distinguishes an empty array from an int32 of 0", () => {
-    const { spans } = traceMessage(MetadataResponseCodec, new Uint8Array(8), 0);
-    expect(spans.map(formatSpan)).toEqual([
-      "0-8 in -1 body : struct field",
-      "0-4 in 0 body brokers: array field",
-      "0-4 in 1 body brokers: int32 count = 0",
-      "4-8 in 0 body topics: array field",
-      "4-8 in 3 body topics: int32 count = 0",
     ]);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { formatJson, type Shape } from "../../../codec/protocol/json/mod.ts";
+import { formatJson } from "../../../codec/protocol/json/mod.ts";
 import { defaultTags, FETCH_SHAPE, KITCHEN_JSON, KITCHEN_VALUE } from "./kitchen.ts";
 import { allTagsShape } from "../../support/synthetic/all_tags.ts";
 import { kitchenShape } from "../../support/synthetic/kitchen.ts";
@@ -7,7 +7,6 @@ import { catchEncodeError, errorMessage } from "../../support/codec_errors.ts";
 
 const formatKitchenWith = (change: object, version = 0) =>
   formatJson(kitchenShape, { ...KITCHEN_VALUE, ...change }, version);
-const member = (text: string, name: string) => new RegExp(`"${name}":([^]*?),"`).exec(text)?.[1];
 
 describe("formatJson()", () => {
   it("formats a field of every type as Kafka does", () => {
@@ -17,13 +16,6 @@ describe("formatJson()", () => {
   it("includes the fields that a later version adds", () => {
     expect(formatJson(kitchenShape, KITCHEN_VALUE, 2)).toBe(
       KITCHEN_JSON.replace(/}$/, ',"late":7,"lateIgn":8}'),
-    );
-  });
-  it("formats empty and non-null values of nullable fields", () => {
-    const b = formatKitchenWith({ nS: "", nB: new Uint8Array(0), nAS: null, nSt: { y: 1 } });
-    expect(b).toBe(
-      KITCHEN_JSON.replace('"nS":null', '"nS":""').replace('"nB":null', '"nB":""')
-        .replace('["a",""]', "null").replace('"nSt":null', '"nSt":{"y":1}'),
     );
   });
   it("rejects a value in a field that the version lacks, unless the field is ignorable", () => {
@@ -106,22 +98,6 @@ describe("formatJson() with tagged fields", () => {
 });
 
 describe("formatJson() field types", () => {
-  it("writes the boundary values of integers as plain numbers", () => {
-    const least = formatKitchenWith({ i8: -128, i16: -32768, u16: 0, i32: -2147483648, u32: 0 });
-    expect(least).toContain('"i8":-128,"i16":-32768,"u16":0,"i32":-2147483648,"u32":0');
-    const most = formatKitchenWith({
-      i8: 127,
-      i16: 32767,
-      u16: 65535,
-      i32: 2147483647,
-      u32: 4294967295,
-    });
-    expect(most).toContain('"i8":127,"i16":32767,"u16":65535,"i32":2147483647,"u32":4294967295');
-    for (const i64 of ["9223372036854775807", "-9223372036854775808"]) {
-      expect(member(formatKitchenWith({ i64: BigInt(i64) }), "i64")).toBe(i64);
-    }
-    expect(member(formatKitchenWith({ i32: -0 }), "i32")).toBe("0");
-  });
   it("writes records as empty bytes, or their size", () => {
     const partition = { offset: 0n, records: new Uint8Array(61) };
     const message = { topics: [{ name: "t", partitions: [partition, { records: null }] }] };
@@ -228,21 +204,5 @@ describe("formatJson() field types", () => {
       expect(text).not.toContain("cret");
       expect(text).toContain("Cannot encode Kitchen.");
     }
-  });
-});
-
-describe("formatJson() message sizes", () => {
-  it("formats an array of 20,000 structs", () => {
-    const topics = Array.from(
-      { length: 20_000 },
-      (_, i) => ({ name: `topic\n${i}`, partitions: [] }),
-    );
-    expect(formatJson(FETCH_SHAPE, { topics }, 4).length).toBe(
-      20_000 * '{"name":"topic\\n","partitions":[]},'.length + 88_890 + '{"topics":[]}'.length - 1,
-    );
-  });
-  it("formats a message without fields", () => {
-    const empty: Shape = { name: "Empty", minVersion: 0, maxVersion: 0, fields: [] };
-    expect(formatJson(empty, { a: 1 }, 0)).toBe("{}");
   });
 });

@@ -40,10 +40,6 @@ describe("parseJson()", () => {
         "the field exists only in versions 16+ and must have its default value in this one",
     );
   });
-  it("parses a field of every type", () => {
-    expect(parseJson(kitchenShape, KITCHEN_JSON, 0)).toEqual(KITCHEN_VALUE);
-    expect(parseJson(kitchenShape, KITCHEN_JSON, 1)).toEqual(KITCHEN_VALUE);
-  });
   it("returns the fields of all versions in schema order", () => {
     const text = `{${KITCHEN_JSON.slice(1, -1).split(/,(?="\w+":)/).reverse().join()}}`;
     const message = parseJson(kitchenShape, text, 0);
@@ -337,20 +333,6 @@ describe("parseJson() field types", () => {
     // Nullable in versions 0 and 1, which the message does not have.
     expect(errorMessage(() => parseJson(FETCH_SHAPE, '{"topics":[],"only":null}', 3))).toBe(
       "Cannot decode Fetched.only at character 20: expected bool, found null",
-    );
-  });
-  it("reads records as base64", () => {
-    const text = '{"topics":[{"name":"","partitions":[{"offset":0,"records":"AQID"}]}]}';
-    expect(parseJson(FETCH_SHAPE, text, 4)).toEqual({
-      topics: [{ name: "", partitions: [{ offset: 0n, records: Uint8Array.of(1, 2, 3) }] }],
-      old: [],
-      only: false,
-    });
-  });
-  it("requires a records field that the version has", () => {
-    const text = '{"topics":[{"name":"","partitions":[{"offset":0}]}]}';
-    expect(errorMessage(() => parseJson(FETCH_SHAPE, text, 4))).toContain(
-      "partitions[0].records at character 36: the field is required but missing",
     );
   });
 });

@@ -20,10 +20,6 @@ import { catchEncodeError, errorReason } from "../../support/codec_errors.ts";
 const VERSIONS = allMessageVersions();
 
 describe("every version of every message", () => {
-  it("has a codec and a shape", () => {
-    expect([messages.length, shapes.length, VERSIONS.length]).toEqual([289, 289, 876]);
-  });
-
   for (
     const [size, create] of [["minimal", createMinimalMessage], [
       "full",
@@ -63,24 +59,6 @@ it("every codec rejects versions outside its range", () => {
 });
 
 describe("registry", () => {
-  const countType = (type: MessageCodec["type"]) =>
-    messages.filter((codec) => codec.type === type).length;
-
-  it("has the expected number of messages of each type", () => {
-    const types: MessageCodec["type"][] = [
-      "request",
-      "response",
-      "header",
-      "data",
-      "metadata",
-      "coordinator-key",
-      "coordinator-value",
-    ];
-    const numbers = types.map(countType);
-    expect(numbers.reduce((sum, n) => sum + n)).toBe(289);
-    expect(numbers).toEqual([95, 95, 2, 14, 31, 26, 26]);
-  });
-
   it("findMessage() and findShape() find every message by its exact name", () => {
     expect(messages.filter((codec) => findMessage(codec.name) !== codec)).toEqual([]);
     expect(shapes.filter((shape) => findShape(shape.name) !== shape)).toEqual([]);

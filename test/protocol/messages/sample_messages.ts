@@ -1,9 +1,7 @@
-// The messages that the vectors in sample_vectors.ts encode. The functions ending in `At` return a
-// message as it decodes in one version, with defaults in the fields that the version lacks.
+// Sample messages of the five main APIs. sample_vectors.ts has the bytes of some.
 
 import type {
   BrokerRegistrationRequest,
-  BrokerRegistrationResponse,
 } from "../../../codec/protocol/messages/broker-registration.ts";
 import type { DescribeClusterResponse } from "../../../codec/protocol/messages/describe-cluster.ts";
 import type { DescribeConfigsResponse } from "../../../codec/protocol/messages/describe-configs.ts";
@@ -14,8 +12,6 @@ import type { RegisterBrokerRecord } from "../../../codec/protocol/messages/regi
 export const ID = "AAECAwQFBgcICQoLDA0ODw";
 /** The UUID of bytes 10 to 1f. */
 export const DIR = "EBESExQVFhcYGRobHB0eHw";
-/** The zero UUID. */
-export const ZERO = "AAAAAAAAAAAAAAAAAAAAAA";
 
 const listener = { name: "PLAINTEXT", host: "h", port: 9092, securityProtocol: 0 };
 
@@ -31,18 +27,6 @@ export const REGISTRATION: BrokerRegistrationRequest = {
   logDirs: [DIR],
   previousBrokerEpoch: -1n,
   pod: null,
-};
-
-/** Returns `REGISTRATION` as it decodes in a version. */
-export function registrationAt(version: number): BrokerRegistrationRequest {
-  return { ...REGISTRATION, logDirs: version >= 2 ? [DIR] : [] };
-}
-
-/** A successful registration response. */
-export const REGISTRATION_RESPONSE: BrokerRegistrationResponse = {
-  throttleTimeMs: 0,
-  errorCode: 0,
-  brokerEpoch: 7n,
 };
 
 /** A broker's registration record without a pod. */
@@ -92,21 +76,6 @@ export function metadataResponse(pod: string | null = null): MetadataResponse {
   };
 }
 
-/** Returns `metadataResponse(pod)` as it decodes in a version. */
-export function metadataResponseAt(version: number, pod: string | null = null): MetadataResponse {
-  const [topic] = metadataResponse().topics;
-  return {
-    ...metadataResponse(version >= 11 ? pod : null),
-    clusterId: version >= 2 ? "c" : null,
-    controllerId: version >= 1 ? 1 : -1,
-    topics: [{
-      ...topic!,
-      topicId: version >= 10 ? ID : ZERO,
-      partitions: [{ ...partition, leaderEpoch: version >= 7 ? 5 : -1 }],
-    }],
-  };
-}
-
 /** Returns a DescribeCluster response with one broker. */
 export function clusterResponse(
   isFenced: boolean,
@@ -128,7 +97,7 @@ export function clusterResponse(
 export const CONFIGS_RESPONSE: DescribeConfigsResponse = configsResponseAt(4);
 
 /** Returns `CONFIGS_RESPONSE` as it decodes in a version. */
-export function configsResponseAt(version: number): DescribeConfigsResponse {
+function configsResponseAt(version: number): DescribeConfigsResponse {
   return {
     throttleTimeMs: 0,
     results: [{

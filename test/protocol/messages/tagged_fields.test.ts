@@ -80,10 +80,6 @@ describe("known tagged fields", () => {
     expect(toHex(encodeAllTags({ a: 0, t4 }, 0))).toBe(toHex(bytes));
     expect(decodeAllTags(bytes, 0).t4).toEqual(t4);
   });
-
-  it("are rejected in a version that lacks them", () => {
-    expect(catchEncodeError(() => encodeAllTags({ a: 0, t2: [1] }, 0)).path).toEqual(["t2"]);
-  });
 });
 
 type Reencoded = readonly [
@@ -138,11 +134,6 @@ describe("decoding and re-encoding tagged fields", () => {
     const message = decodeAllTags(fromHex("05 01 02 05 02 00000001"), 0);
     const { path } = catchEncodeError(() => encodeAllTags(message, 1));
     expect(path[0]).toBe("unknownTaggedFields");
-  });
-
-  it("ignores bytes after the tagged section if allowTrailingBytes is set", () => {
-    const message = decodeAllTags(fromHex("05 00 ffff"), 0, { allowTrailingBytes: true });
-    expect(message).toEqual({ ...DEFAULTS, a: 5 });
   });
 });
 

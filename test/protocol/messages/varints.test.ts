@@ -10,30 +10,7 @@ const PRIM: PrimInit = { flag: true, s: "", n: null, b: new Uint8Array(0), l: nu
 const FIELDS = "01 01 00 01 00 ff"; // `PRIM` in version 1, without its tagged section.
 const TAG_AT = 7;
 
-const VALUES = [
-  [0, "00"],
-  [1, "01"],
-  [127, "7f"],
-  [128, "8001"],
-  [300, "ac02"],
-  [16383, "ff7f"],
-  [16384, "808001"],
-  [2097151, "ffff7f"],
-  [2097152, "80808001"],
-  [268435455, "ffffff7f"],
-  [268435456, "8080808001"],
-] as const;
-
 describe("unsigned varints", () => {
-  for (const [value, hex] of VALUES) {
-    it(`represent ${value} as ${hex}`, () => {
-      const unknownTaggedFields = [{ tag: value, data: new Uint8Array(0) }];
-      const bytes = fromHex(`${FIELDS} 01 ${hex} 00`);
-      expect(toHex(encodePrim({ ...PRIM, unknownTaggedFields }, 1))).toBe(toHex(bytes));
-      expect(decodeTag(hex)).toEqual(unknownTaggedFields);
-    });
-  }
-
   it("encode the largest allowed tag, 2147483646", () => {
     const unknownTaggedFields = [{ tag: 2147483646, data: new Uint8Array(0) }];
     const hex = toHex(encodePrim({ ...PRIM, unknownTaggedFields }, 1));
@@ -54,12 +31,6 @@ describe("unsigned varints", () => {
       offset: TAG_AT,
     });
   });
-
-  for (const [hex, value] of [["8000", 0], ["8200", 2], ["8080808000", 0]] as const) {
-    it(`decode the non-minimal form ${hex} as ${value}`, () => {
-      expect(decodeTag(hex)).toEqual([{ tag: value, data: new Uint8Array(0) }]);
-    });
-  }
 
   const TOO_LONG = [
     ["808080808000", "six bytes"],

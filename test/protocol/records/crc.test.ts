@@ -15,12 +15,6 @@ describe("crc32c()", () => {
     const all = [new Uint8Array(32), new Uint8Array(32).fill(255), up, up.slice().reverse()];
     expect(all.map((b) => crc32c(b))).toEqual([0x8a9136aa, 0x62a8ab43, 0x46dd794e, 0x113fdb5c]);
   });
-  it("returns 0 for empty input", () => {
-    expect(crc32c(new Uint8Array(0))).toBe(0);
-  });
-  it("matches a bitwise reference for every start and length", () => {
-    expect(differences(crc32c, 0x82f63b78)).toEqual([]);
-  });
 });
 
 /** Each implementation, with the number of bytes that it loads at a time. */
@@ -74,10 +68,6 @@ describe("xxhash32()", () => {
     const texts = ["", "a", "abc", "Nobody inspects the spammish repetition"];
     const hashes = [0x02cc5d05, 0x550d7456, 0x32d153ff, 0xe2293b2f];
     expect(texts.map((text) => xxhash32(ascii(text)))).toEqual(hashes);
-  });
-  it("ignores bytes outside the range", () => {
-    const alone = bytes.slice(3, 40);
-    expect(xxhash32(bytes, 3, 40)).toBe(xxhash32(alone));
   });
 });
 

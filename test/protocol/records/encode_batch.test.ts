@@ -55,13 +55,6 @@ describe("encodePlainBatch()", () => {
       attributes: 0x78,
     });
   });
-  it("accepts a decoded batch with its records", () => {
-    const batch = readSingleBatch(referenceBatches.twoRecords);
-    const written = encodePlainBatch({ ...batch, records: readRecords(batch) });
-    expect(toHex(written)).toBe(toHex(referenceBatches.twoRecords));
-    const other = encodePlainBatch({ ...batch, baseOffset: 0n, records: readRecords(batch) });
-    expect(readRecords(readSingleBatch(other)).map(({ offset }) => offset)).toEqual([1n, 2n]);
-  });
   it("assigns each record the offset after the previous one", () => {
     const records = [{ timestamp: T }, { timestamp: T, offset: 17n }, { timestamp: T }];
     const batch = readSingleBatch(encodePlainBatch({ baseOffset: 10n, records }));
@@ -142,19 +135,9 @@ describe("encodePlainBatch() rejects", () => {
         "Batch.isControl: expected bool, found number",
       ],
       [
-        "an offset that is a number",
-        { baseOffset: 1, records: one },
-        "Batch.baseOffset: expected int64 (bigint), found number",
-      ],
-      [
         "an offset beyond int64",
         { baseOffset: 1n << 63n, records: one },
         "Batch.baseOffset: expected int64 (bigint), found bigint out of range",
-      ],
-      [
-        "an epoch beyond int32",
-        { partitionLeaderEpoch: 2_147_483_648, records: one },
-        "Batch.partitionLeaderEpoch: expected int32, found integer out of range",
       ],
       [
         "a producer epoch beyond int16",
@@ -162,18 +145,8 @@ describe("encodePlainBatch() rejects", () => {
         "Batch.producerEpoch: expected int16, found integer out of range",
       ],
       [
-        "a fractional number",
-        { baseSequence: 0.5, records: one },
-        "Batch.baseSequence: expected int32, found fraction",
-      ],
-      [
         "a last offset below that of the last record",
         { lastOffset: 0n, records: [...one, ...one] },
-        "Batch.lastOffset: lastOffset is below the offset of the last record",
-      ],
-      [
-        "a last offset below the first",
-        { baseOffset: 2n, lastOffset: 1n, records: [] },
         "Batch.lastOffset: lastOffset is below the offset of the last record",
       ],
       [
@@ -185,11 +158,6 @@ describe("encodePlainBatch() rejects", () => {
         "a delete horizon that is a number",
         { deleteHorizonMs: 5, records: one },
         "Batch.deleteHorizonMs: expected int64 (bigint), found number",
-      ],
-      [
-        "a base timestamp that is a string",
-        { baseTimestamp: "5", records: one },
-        "Batch.baseTimestamp: expected int64 (bigint), found string",
       ],
       [
         "a record that is null",

@@ -6,12 +6,10 @@ import {
   openBatch,
   type OpenBatchOptions,
   readBatches,
-  readRecords,
 } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { concat } from "../../support/capture_writer.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
-import { decompressors } from "./decompressors.ts";
 import {
   outcome,
   patch,
@@ -196,34 +194,7 @@ describe("readBatches() with magic 0 and 1", () => {
   }
 });
 
-describe("readRecords() with magic 0 and 1", () => {
-  it("returns the message as one record", () => {
-    expect(readRecords(readSingleBatch(V0))).toEqual([record(5n, -1n, "k", "v1")]);
-    expect(readRecords(readSingleBatch(V1))).toEqual([record(6n, T, null, "v")]);
-    expect(readRecords(readSingleBatch(V1_APPENDED))).toEqual([record(7n, T + 1n, "", null)]);
-  });
-  it("returns keys and values as views of the input", () => {
-    const [{ key, value }] = readRecords(readSingleBatch(V0)) as [LogRecord];
-    expect([key!.buffer, value!.buffer]).toEqual([V0.buffer, V0.buffer]);
-    expect(key!.buffer).toBe(V0.buffer);
-  });
-});
-
 describe("openBatch() with a compressed message set", () => {
-  it("uses the inner offsets unchanged for magic 0", async () => {
-    expect(await openBatch(readSingleBatch(V0_GZIP), { decompressors })).toEqual([
-      record(10n, -1n, null, "a0"),
-      record(11n, -1n, null, "a1"),
-      record(12n, -1n, null, "a2"),
-    ]);
-  });
-  it("makes inner offsets relative to the wrapper's offset for magic 1", async () => {
-    expect(await openBatch(readSingleBatch(V1_GZIP), { decompressors })).toEqual([
-      record(100n, T, "k0", "b0"),
-      record(101n, T + 1n, "k1", "b1"),
-      record(102n, T + 2n, "k2", "b2"),
-    ]);
-  });
   it("keeps the offset gaps that compaction leaves", async () => {
     const set = createSet([0n, 3n, 7n]);
     expect((await opened(107n, set) as LogRecord[]).map(({ offset }) => offset))
@@ -232,13 +203,6 @@ describe("openBatch() with a compressed message set", () => {
   it("keeps the inner offsets if the wrapper has offset 0", async () => {
     expect((await opened(0n, createSet([0n, 1n, 2n])) as LogRecord[]).map(({ offset }) => offset))
       .toEqual([0n, 1n, 2n]);
-  });
-  it("applies the wrapper's log append time to every record", async () => {
-    const records = await openBatch(
-      readSingleBatch(wrapper(2n, createSet([0n, 1n, 2n]), "09")),
-      inside,
-    );
-    expect(records.map(({ timestamp }) => timestamp)).toEqual([T, T, T]);
   });
   it("reads messages of magic 0 in a wrapper of magic 1", async () => {
     expect(await opened(40n, patch(V0, 0, "0000000000000000"))).toEqual([

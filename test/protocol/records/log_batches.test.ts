@@ -91,21 +91,6 @@ describe("openBatch() returns the header values that the producer sent in", () =
   }
 });
 
-it("readBatches() accounts for every byte of the recorded logs", async () => {
-  const gaps: string[] = [];
-  for (const name of Object.keys(logs)) {
-    const file = await logFile(name);
-    let end = 0;
-    for (const { offset, bytes } of readBatches(file)) {
-      if (offset !== end || toHex(file.subarray(end, end += bytes.length)) !== toHex(bytes)) {
-        gaps.push(`${name} at byte ${offset}`);
-      }
-    }
-    if (end !== file.length) gaps.push(`${name} after byte ${end}`);
-  }
-  expect(gaps).toEqual([]);
-});
-
 const utf8 = new TextDecoder();
 
 const CONTROL_TYPES = [

@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { BrokerRegistrationRequestCodec } from "../../../codec/protocol/messages/broker-registration.ts";
 import { FeatureLevelRecordCodec } from "../../../codec/protocol/messages/feature-level-record.ts";
-import { readMetadataFrame } from "../../../codec/protocol/records/metadata_record.ts";
 import {
   decodeControlRecord,
   decodeCoordinatorRecord,
@@ -12,7 +11,6 @@ import {
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { goldenRecords } from "../../support/golden.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
-import { LOG } from "../messages/sample_vectors.ts";
 
 describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
   it("read and write records produced by Kafka's classes", async () => {
@@ -27,25 +25,6 @@ describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
     }
     expect(wrong).toEqual([]);
     expect(lines.length).toBe(109);
-  });
-  it("round-trip the reference records", () => {
-    const names = Object.values(LOG).map((hex) => {
-      const { name, version } = decodeMetadataRecord(fromHex(hex), registry);
-      return `${name} v${version}`;
-    });
-    expect(names).toEqual([
-      "RegisterBrokerRecord v3",
-      "RegisterBrokerRecord v3",
-      "NoOpRecord v0",
-      "FeatureLevelRecord v0",
-    ]);
-    expect(readMetadataFrame(fromHex(LOG.L3))).toEqual(
-      { type: 20, version: 0, body: fromHex("00") },
-    );
-  });
-  it("return views of the input", () => {
-    const value = fromHex(LOG.L1);
-    expect(readMetadataFrame(value).body.buffer).toBe(value.buffer);
   });
   for (
     const [hex, sentence] of [

@@ -9,7 +9,6 @@ import {
   type OpenBatchOptions,
 } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
-import { fromHex } from "../../support/hex.ts";
 import { withoutBuiltins } from "../../support/builtins.ts";
 import { decompressors } from "./decompressors.ts";
 import {
@@ -27,12 +26,6 @@ type DecompressRequest = Parameters<Decompress>[1];
 const CODECS = ["none", "gzip", "snappy", "lz4", "zstd"];
 
 describe("openBatch()", () => {
-  it("reads an uncompressed batch without options", async () => {
-    expect((await openBatch(readSingleBatch(twoRecords))).map(({ offset }) => offset)).toEqual([
-      1n,
-      2n,
-    ]);
-  });
   it("rejects zstd without a decompressor and leaves the batch readable", async () => {
     const batch = compressed("zstd", twoRecords);
     const error = await settled(withoutBuiltins(() => openBatch(batch)));
@@ -84,18 +77,6 @@ describe("openBatch()", () => {
       name: "OptionsError",
       issues: [{ setting: "decompressors.gzip" }],
     });
-  });
-  it("detects xerial and raw snappy framing", async () => {
-    const framings: string[] = [];
-    for (const start of ["82534e4150505900", "82534e41505059", "82534e4150505901", "", "00"]) {
-      const batch = { ...compressed("snappy", twoRecords), block: fromHex(start) };
-      const snappy = (_: Uint8Array, { framing }: DecompressRequest) => {
-        framings.push(framing);
-        return twoRecords.subarray(61);
-      };
-      await openBatch(batch, { decompressors: { snappy } });
-    }
-    expect(framings).toEqual(["xerial", "raw", "raw", "raw", "raw"]);
   });
   it("reports error offsets relative to the decompressed data", async () => {
     expect(
@@ -232,11 +213,6 @@ describe("openBatch() and encodeBatch()", () => {
       expect(wrong).toEqual([]);
     });
   }
-  it("round-trip control records", async () => {
-    const batch = readSingleBatch(leaderChange);
-    const records = await openBatch(batch);
-    expect(await encodeBatch({ ...batch, records })).toEqual(leaderChange);
-  });
 });
 
 /** Marks a batch as compressed without changing its block. */

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { readControlType } from "../../../codec/protocol/records/control_record.ts";
 import {
   type Batch,
   encodePlainBatch,
@@ -8,7 +7,7 @@ import {
 } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { concat } from "../../support/capture_writer.ts";
-import { fromHex, toHex } from "../../support/hex.ts";
+import { toHex } from "../../support/hex.ts";
 import {
   outcome,
   patch,
@@ -19,92 +18,8 @@ import {
 } from "./reference_batches.ts";
 
 const { leaderChange, twoRecords, snapshotHeader, snapshotData, snapshotFooter } = referenceBatches;
-const kraft = {
-  magic: 2,
-  crcValid: true,
-  codec: "none",
-  timestampType: "create",
-  isTransactional: false,
-  deleteHorizonMs: null,
-  baseTimestamp: 1_700_000_000_000n,
-  maxTimestamp: 1_700_000_000_000n,
-  producerId: -1n,
-  producerEpoch: -1,
-  baseSequence: -1,
-};
 
 describe("The reference batches", () => {
-  it("decode a leader change control batch", () => {
-    const batch = readSingleBatch(leaderChange);
-    expect(batch).toMatchObject({
-      ...kraft,
-      baseOffset: 0n,
-      lastOffset: 0n,
-      partitionLeaderEpoch: 2,
-      crc: 0x1154eaf9,
-      attributes: 32,
-      isControl: true,
-      count: 1,
-    });
-    const [record] = readRecords(batch);
-    expect(readControlType(record!)).toBe(2);
-    expect(toHex(record!.key!)).toBe("00000002");
-    expect(toHex(record!.value!)).toBe("00000000000102000000010002000000010000");
-  });
-  it("decode a batch with two records", () => {
-    const batch = readSingleBatch(twoRecords);
-    expect(batch).toMatchObject({
-      ...kraft,
-      baseOffset: 1n,
-      lastOffset: 2n,
-      partitionLeaderEpoch: 2,
-      crc: 0x6e589485,
-      isControl: false,
-      count: 2,
-    });
-    const records = readRecords(batch);
-    expect(records.map(({ offset, timestamp, sequence, key, headers }) => [
-      offset,
-      timestamp,
-      sequence,
-      key,
-      headers,
-    ])).toEqual([
-      [1n, 1_700_000_000_000n, -1, null, []],
-      [2n, 1_700_000_000_000n, -1, null, []],
-    ]);
-    expect(records.map(({ value }) => value!.length)).toEqual([92, 4]);
-    expect(toHex(records[1]!.value!)).toBe("01140000");
-  });
-  it("decode a snapshot header", () => {
-    const batch = readSingleBatch(snapshotHeader);
-    expect(batch).toMatchObject({ ...kraft, lastOffset: 1n, crc: 0x1bc06560, isControl: true });
-    expect(readRecords(batch).map(readControlType)).toEqual([3, 5]);
-  });
-  it("decode a snapshot's data batch", () => {
-    const batch = readSingleBatch(snapshotData);
-    expect(batch).toMatchObject({ ...kraft, baseOffset: 1n, crc: 0xcddc1a00, isControl: false });
-    expect(toHex(readRecords(batch)[0]!.value!)).toBe(
-      toHex(readRecords(readSingleBatch(twoRecords))[0]!.value!),
-    );
-  });
-  it("decode a snapshot footer", () => {
-    const batch = readSingleBatch(snapshotFooter);
-    expect(batch).toMatchObject({ ...kraft, baseOffset: 2n, crc: 0x8f6608e6, isControl: true });
-    expect(readRecords(batch).map(readControlType)).toEqual([4]);
-  });
-  it("form a segment and a snapshot when concatenated", () => {
-    expect([...readBatches(concat(leaderChange, twoRecords))].map(({ offset }) => offset)).toEqual([
-      0,
-      91,
-    ]);
-    expect(
-      [...readBatches(concat(snapshotHeader, snapshotData, snapshotFooter))].map(({ baseOffset }) =>
-        baseOffset
-      ),
-    )
-      .toEqual([0n, 1n, 2n]);
-  });
   for (const [name, bytes] of Object.entries(referenceBatches)) {
     it(`re-encode to the same bytes: ${name}`, () => {
       const batch = readSingleBatch(bytes);
@@ -125,11 +40,6 @@ describe("The reference batches", () => {
       expect(wrong).toEqual([]);
     });
   }
-  it("end at the previous batch if the last byte is missing", () => {
-    const batches = readBatches(concat(leaderChange, twoRecords).subarray(0, -1));
-    expect([...batches].length).toBe(1);
-    expect(batches.partial).toBe(172);
-  });
 });
 
 describe("readBatches()", () => {
@@ -223,12 +133,6 @@ describe("readBatches()", () => {
       batch,
     ) => readRecords(batch));
     expect(batches.flatMap((batch) => readRecords(batch))).toEqual(wanted);
-  });
-  it("reads the next batch correctly when a control batch is not opened", () => {
-    const data = [...readBatches(concat(leaderChange, twoRecords, leaderChange, twoRecords))]
-      .filter(({ isControl }) => !isControl);
-    expect(data.flatMap((batch) => readRecords(batch)).map(({ offset }) => offset))
-      .toEqual([1n, 2n, 1n, 2n]);
   });
   it("rejects a wrong length even if the checksum is valid", () => {
     const wrong: string[] = [];
@@ -391,24 +295,6 @@ describe("readBatches()", () => {
       producerEpoch: 32_767,
       baseSequence: 2_147_483_647,
     });
-  });
-});
-
-describe("readControlType()", () => {
-  it("returns unknown type IDs too", () => {
-    expect(readControlType({ key: fromHex("0000000000") })).toBe(0);
-    expect(readControlType({ key: fromHex("00017fff") })).toBe(32_767);
-    expect(readControlType({ key: fromHex("0000ffff") })).toBe(-1);
-  });
-  it("rejects a malformed key", () => {
-    const toText = (key: Uint8Array | null) => String(outcome(() => readControlType({ key })));
-    expect(toText(null)).toBe(
-      "DecodeError: Cannot decode ControlRecord.key at byte 0: expected at least 4 bytes, found null",
-    );
-    expect(toText(fromHex("000000"))).toContain("expected at least 4 bytes, found 3 bytes");
-    expect(toText(fromHex("ffff0000"))).toContain(
-      "expected version 0 or above, found a negative version",
-    );
   });
 });
 

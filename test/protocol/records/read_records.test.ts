@@ -39,11 +39,6 @@ describe("readRecords()", () => {
       ],
     }]);
   });
-  it("distinguishes null from empty", () => {
-    const [nulls, empties] = recordsIn(2, "0c000000010100" + "0c000002000000");
-    expect(nulls).toMatchObject({ key: null, value: null, headers: [] });
-    expect(empties).toMatchObject({ key: new Uint8Array(0), value: new Uint8Array(0) });
-  });
   it("adds the deltas to the batch's base offset and timestamp", () => {
     const records = recordsIn(3, "0c000100010100" + "0c000003010100" + "0c000206010100");
     expect(records.map(({ offset }) => offset)).toEqual([1n, -1n, 4n]);

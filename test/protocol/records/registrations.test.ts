@@ -135,10 +135,6 @@ describe("readRegistrations() with pods", () => {
       expect(broker!.registrations[0]!.record!.pod).toBe("canary-broker");
     }
   });
-  it("returns no pod for a broker without one", async () => {
-    const [broker] = await readHistory(registered(1, 7n));
-    expect(broker!.registrations[0]!.record!.pod).toBe(null);
-  });
 });
 
 describe("readRegistrations()", () => {

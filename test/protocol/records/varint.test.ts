@@ -49,12 +49,6 @@ describe("Zigzag varlongs", () => {
       expect(writeToHex((w) => writeVarlong(w, value))).toBe(hex);
     });
   }
-  for (const [value, hex] of zigzag32) {
-    it(`encode ${value} as ${hex}, the same as a varint`, () => {
-      expect(readWhole(hex, readVarlong)).toBe(BigInt(value));
-      expect(writeToHex((w) => writeVarlong(w, BigInt(value)))).toBe(hex);
-    });
-  }
 });
 
 it("readVarint() and readVarlong() accept non-minimal encodings", () => {

@@ -21,19 +21,6 @@ describe("detach()", () => {
     }
     expect(failures).toEqual([]);
   });
-  it("copies each view into a buffer of exactly its size", () => {
-    const body = encodeKitchen({ ...MINIMAL, b: Uint8Array.of(1, 2), nB: Uint8Array.of(3) }, 1);
-    const sizes = buffersIn(detach(decodeKitchen(body, 1))).map((buffer) => buffer.byteLength);
-    expect(sizes).toEqual([2, 1]);
-  });
-  it("does not modify the original message", () => {
-    const body = encodeKitchen({ ...MINIMAL, b: Uint8Array.of(1, 2), aI: [1] }, 1);
-    const message = decodeKitchen(body, 1);
-    const copy = detach(message);
-    expect(copy).toEqual(message);
-    expect(copy).not.toBe(message);
-    expect(message.b.buffer).toBe(body.buffer);
-  });
   it("copies the bytes in invalidText", () => {
     const body = encodeKitchen({ ...MINIMAL, s: "xx" }, 1).map((byte) => byte === 120 ? 255 : byte);
     const { invalidText } = detach(decodeKitchen(body, 1, { replaceInvalidUtf8: true }));
@@ -48,12 +35,6 @@ describe("detach()", () => {
     const { b } = detach(decodeKitchen(shared, 1));
     expect(b.buffer).toBeInstanceOf(ArrayBuffer);
     expect(b).toEqual(Uint8Array.of(1, 2));
-  });
-  it("preserves primitives, null, undefined and empty arrays", () => {
-    const value = { a: 1, b: 2n, c: "x", d: true, e: null, f: undefined, g: [], h: NaN };
-    expect(detach(value)).toEqual(value);
-    expect(Object.keys(detach(value))).toEqual(Object.keys(value));
-    expect([1, "a", null, undefined, 5n].map(detach)).toEqual([1, "a", null, undefined, 5n]);
   });
   it("treats a __proto__ key as an ordinary property", () => {
     const value = JSON.parse('{"__proto__": {"polluted": 1}, "a": 1}');

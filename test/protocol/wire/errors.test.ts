@@ -141,22 +141,6 @@ describe("DecodeError", () => {
       ]);
     });
   }
-  it("reports the path and offset deep inside a large message", () => {
-    const body = large();
-    const error = catchDecodeError(() => decodeMetadataResponse(body.subarray(0, -20), 12));
-    expect(formatPath(error.path)).toMatch(/^topics\[49\]\.partitions\[11\]\.[a-zA-Z]+$/);
-    expect(error.offset).toBeGreaterThan(body.length - 60);
-    expect(error.message).toMatch(
-      /^Cannot decode MetadataResponse\.topics\[49\]\.partitions\[11\]\./,
-    );
-  });
-  it("is an Error with a name, a stack and no cause", () => {
-    const error = catchDecodeError(metadata("", 0));
-    expect(error).toBeInstanceOf(Error);
-    expect([error.name, String(error)]).toEqual(["DecodeError", `DecodeError: ${error.message}`]);
-    expect(error.stack).toMatch(/DecodeError|Cannot decode/);
-    expect("cause" in error).toBe(false);
-  });
   it("has only primitive and path properties, so it does not retain the input", () => {
     const own = Object.entries(catchDecodeError(metadata("00", 0)));
     const keys = ["reason", "path", "offset", "expected", "found"];

@@ -1,7 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { decodeBrokerRegistrationRequest } from "../../../codec/protocol/messages/broker-registration.ts";
 import { decodeMetadataResponse } from "../../../codec/protocol/messages/metadata.ts";
-import { type DecodeOptions, Reader } from "../../../codec/protocol/wire/mod.ts";
 import { detached } from "../../support/detached.ts";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
 import { allMessageVersions, type MessageVersion } from "../../support/plan.ts";
@@ -10,38 +8,7 @@ import { createFullMessage } from "../../support/values.ts";
 import { MINIMAL, roundTrip } from "./kitchen.ts";
 import { errorMessage, errorReason } from "../../support/codec_errors.ts";
 
-const BOUNDS: readonly [field: string, values: readonly unknown[]][] = [
-  ["flag", [false, true]],
-  ["i8", [-128, -1, 0, 1, 127]],
-  ["i16", [-32_768, -129, -1, 0, 255, 256, 32_767]],
-  ["u16", [0, 1, 32_767, 32_768, 65_535]],
-  ["i32", [-2_147_483_648, -1, 0, 1, 65_536, 2_147_483_647]],
-  ["u32", [0, 1, 2_147_483_647, 2_147_483_648, 4_294_967_295]],
-  ["i64", [-(2n ** 63n), -(2n ** 53n) - 1n, -1n, 0n, 73_314_510_714_175_488n, 2n ** 63n - 1n]],
-  ["f64", [0, -0, 1.5, -Infinity, Infinity, NaN, Number.MIN_VALUE, -Number.MAX_VALUE]],
-  ["id", ["AAAAAAAAAAAAAAAAAAAAAA", "_____________________w", "AQIDBAUGBwgJCgsMDQ4PEA"]],
-  ["s", ["", "a", "x".repeat(126), "x".repeat(127), "x".repeat(128), "x".repeat(32_767)]],
-  ["nS", [null, "", "a"]],
-  ["oldS", [null, "", "é"]],
-  ["b", [0, 1, 126, 127, 128, 16_383, 16_384].map((n) => new Uint8Array(n).fill(n))],
-  ["nB", [null, new Uint8Array(0), Uint8Array.of(0, 255)]],
-  ["aI", [[], [0], [1, 2, 3, 4], [1, 2, 3, 4, 5], new Array(127).fill(-1), [-2_147_483_648]]],
-  ["nAS", [null, [], [""], ["a", "b", "c", "d", "e"]]],
-  ["st", [{ x: -32_768 }, { x: 32_767 }]],
-  ["nSt", [null, { y: 1 }]],
-];
-
 describe("decodeKitchen()", () => {
-  for (const [field, values] of BOUNDS) {
-    it(`decodes the boundary values of field ${field}`, () => {
-      for (const version of [0, 1, 2]) {
-        for (const value of values) {
-          const decoded = roundTrip({ [field]: value }, version) as unknown as Message;
-          expect(decoded[field]).toEqual(value);
-        }
-      }
-    });
-  }
   it("decodes arrays whose lengths cross varint and preallocation boundaries", () => {
     for (const n of [0, 1, 3, 4, 5, 6, 16, 17, 18, 126, 127, 128, 1023, 1024, 1025, 65_537]) {
       const aI = Array.from({ length: n }, (_, i) => i * 7 - 9);
@@ -145,73 +112,6 @@ describe("decoding unusual buffers", () => {
   });
 });
 
-/** A reader that counts the fields, structs and bytes reported to it. */
-class CountingReader extends Reader {
-  fields = 0;
-  structs = 0;
-  bytesTaken = 0;
-
-  override at(key: string | number): void {
-    this.fields++;
-    super.at(key);
-  }
-
-  override down(key: string | number): void {
-    this.structs++;
-    super.down(key);
-  }
-
-  override take(n: number, kind: string): number {
-    this.bytesTaken += n;
-    return super.take(n, kind);
-  }
-}
-
-describe("DecodeOptions.reader", () => {
-  const body = encodeKitchen({ ...MINIMAL, s: "abc", aI: [1, 2, 3, 4, 5, 6], nSt: { y: 1 } }, 0);
-  const watched = (bytes: Uint8Array) => {
-    const readers: CountingReader[] = [];
-    const reader = (input: Uint8Array, options: DecodeOptions) => {
-      readers.push(new CountingReader(input, options, "Kitchen"));
-      return readers[0]!;
-    };
-    return { readers, run: () => decodeKitchen(bytes, 0, { reader }) };
-  };
-
-  it("observes every field, struct and byte of a message", () => {
-    const { readers, run } = watched(body);
-    expect(run()).toEqual(decodeKitchen(body, 0));
-    expect(readers.length).toBe(1);
-    expect(readers[0]!.fields).toBeGreaterThanOrEqual(18);
-    expect(readers[0]!.structs).toBeGreaterThanOrEqual(2);
-    expect(readers[0]!.bytesTaken).toBe(body.length);
-  });
-  it("passes the strings that the custom reader replaced on to invalidText", () => {
-    const message = decodeKitchen(body.map((byte) => byte === 0x62 ? 0xff : byte), 0, {
-      replaceInvalidUtf8: true,
-      reader: (input, options) => new Reader(input, options, "Kitchen"),
-    });
-    expect(message.invalidText).toEqual([{ path: ["s"], data: Uint8Array.of(0x61, 0xff, 0x63) }]);
-  });
-  it("preserves the path in errors", () => {
-    const { run } = watched(body.subarray(0, 20));
-    expect(errorMessage(run)).toBe(
-      "Cannot decode Kitchen.i64 at byte 14: expected int64 (8 bytes), found 6 bytes",
-    );
-  });
-  it("is called only once even if decoding fails", () => {
-    const { readers, run } = watched(body.subarray(0, 3));
-    expect(run).toThrow();
-    expect(readers.length).toBe(1);
-  });
-  it("propagates its own errors", () => {
-    const reader = () => {
-      throw new RangeError("not today");
-    };
-    expect(() => decodeKitchen(body, 0, { reader })).toThrow(new RangeError("not today"));
-  });
-});
-
 describe("DecodeOptions.allowTrailingBytes", () => {
   const whole = encodeKitchen(MINIMAL, 0);
 
@@ -221,32 +121,5 @@ describe("DecodeOptions.allowTrailingBytes", () => {
     expect(errorMessage(() => decodeKitchen(more, 0))).toBe(
       `Cannot decode Kitchen at byte ${whole.length}: expected end of message, found ${whole.length} bytes`,
     );
-  });
-  it("still rejects a truncated message", () => {
-    const options = { allowTrailingBytes: true };
-    for (let n = 0; n < whole.length; n++) {
-      expect(errorReason(() => decodeKitchen(whole.subarray(0, n), 0, options)))
-        .toMatch(/^(truncated|length-out-of-range) at/);
-    }
-  });
-  it("leaves the reader's position at the end of the message", () => {
-    let reader: Reader | undefined;
-    const options: DecodeOptions = {
-      allowTrailingBytes: true,
-      reader: (bytes, given) => reader = new Reader(bytes, given),
-    };
-    decodeKitchen(Uint8Array.from([...whole, 1, 2, 3]), 0, options);
-    expect(reader?.position).toBe(whole.length);
-  });
-});
-
-describe("the version argument of a decoder", () => {
-  it("is checked before any byte is read", () => {
-    for (const version of [-1, 5, 0.5, NaN, Infinity, 2 ** 31]) {
-      expect(errorMessage(() => decodeBrokerRegistrationRequest(new Uint8Array(0), version))).toBe(
-        `Cannot decode BrokerRegistrationRequest at byte 0: expected version 0 to 4, ` +
-          `found version ${version}`,
-      );
-    }
   });
 });

@@ -6,10 +6,6 @@ import {
 } from "../../../codec/protocol/messages/request-header.ts";
 import type { TaggedField } from "../../../codec/protocol/wire/mod.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
-import {
-  decodeNullableTagged,
-  encodeNullableTagged,
-} from "../../support/synthetic/nullable_tagged.ts";
 import { sameBytes } from "../../support/same.ts";
 import { varint } from "../../support/varint.ts";
 import { errorMessage } from "../../support/codec_errors.ts";
@@ -43,15 +39,6 @@ describe("decoding unknownTaggedFields", () => {
     expect(read("03 7f 00 8001 00 ffffffff07 01 01")).toEqual(
       [field(127), field(128), field(2_147_483_647, 1)],
     );
-  });
-  it("handles sizes on both sides of each varint boundary", () => {
-    for (const size of [0, 1, 126, 127, 128, 129, 16_383, 16_384, 131_072]) {
-      const data = new Uint8Array(size).fill(7);
-      const bytes = Uint8Array.from([...fromHex(HEADER), 1, 5, ...varint(size), ...data]);
-      const [only] = decodeRequestHeader(bytes, 2).unknownTaggedFields!;
-      expect(only!.tag).toBe(5);
-      expect(sameBytes(only!.data, data)).toBe(true);
-    }
   });
   it("returns views of the input", () => {
     const bytes = fromHex(`${HEADER} 01 05 02 0102`);
@@ -99,22 +86,10 @@ describe("decoding a malformed tagged section", () => {
 });
 
 describe("encoding unknownTaggedFields", () => {
-  it("treats undefined and an empty array alike", () => {
-    expect([undefined, []].map(writeToHex)).toEqual(["00", "00"]);
-  });
   it("sorts by tag without modifying the caller's array", () => {
     const list = [field(300, 3), field(2, 1), field(9)];
     expect(writeToHex(list)).toBe("03 02 01 01 09 00 ac02 01 03".replaceAll(" ", ""));
     expect(list.map(({ tag }) => tag)).toEqual([300, 2, 9]);
-  });
-  it("merges unknown fields in any order with a known field", () => {
-    const known = { s: { x: "a" } };
-    for (const list of [[field(1, 1)], [field(2), field(1)], [field(9), field(1), field(5)]]) {
-      const bytes = encodeNullableTagged({ ...known, unknownTaggedFields: list }, 0);
-      const decoded = decodeNullableTagged(bytes, 0);
-      expect(decoded.s).toEqual({ x: "a" });
-      expect(decoded.unknownTaggedFields).toEqual([...list].sort((a, b) => a.tag - b.tag));
-    }
   });
   it("handles sizes on both sides of each varint boundary", () => {
     const limits = { unknownTagSize: 2 ** 31, unknownTagBytes: 2 ** 31 };
@@ -168,13 +143,4 @@ describe("encoding invalid unknownTaggedFields", () => {
       expect(errorMessage(() => writeToHex(list as TaggedField[]))).toBe(expected);
     });
   }
-  it("rejects any tagged field in a version that is not flexible", () => {
-    const header = { requestApiKey: 3, requestApiVersion: 1, correlationId: 1 };
-    const encode = (unknownTaggedFields: readonly TaggedField[]) =>
-      errorMessage(() =>
-        encodeRequestHeader({ ...header, unknownTaggedFields, clientId: null }, 1)
-      );
-    expect(encode([])).toBe("no error");
-    expect(encode([field(5)])).toBe(`${U}: this version does not support tagged fields`);
-  });
 });

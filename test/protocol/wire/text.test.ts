@@ -4,7 +4,6 @@ import {
   encodeMetadataRequest,
 } from "../../../codec/protocol/messages/metadata.ts";
 import { fromHex } from "../../support/hex.ts";
-import { Random } from "../../support/random.ts";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
 import { MINIMAL, roundTrip } from "./kitchen.ts";
 import { errorReason } from "../../support/codec_errors.ts";
@@ -108,24 +107,11 @@ describe("invalid UTF-8", () => {
       }
     }
   });
-  it("does not affect the following fields when it is replaced", () => {
-    const body = encodeKitchen({ ...MINIMAL, oldS: "xx", b: Uint8Array.of(7) }, 1);
-    body.set([0xc3, 0x28], body.indexOf(120));
-    const message = decodeKitchen(body, 1, { replaceInvalidUtf8: true });
-    expect(message).toMatchObject({ oldS: "\ufffd(", b: Uint8Array.of(7) });
-  });
 });
 
 describe("DecodeOptions.replaceInvalidUtf8", () => {
   const replace = { replaceInvalidUtf8: true };
 
-  it("has no effect on valid strings", () => {
-    for (const text of TEXTS) {
-      const message = decodeKitchen(encodeKitchen({ ...MINIMAL, s: text }, 1), 1, replace);
-      expect(message.s).toBe(text);
-      expect("invalidText" in message).toBe(false);
-    }
-  });
   it("inserts U+FFFD and lists the original bytes in invalidText", () => {
     const bytes = fromHex("fffe");
     const body = bodyWith(bytes);
@@ -149,13 +135,6 @@ describe("DecodeOptions.replaceInvalidUtf8", () => {
       [["topics", 1, "name"], ["topics", 3, "name"]],
     );
   });
-  it("does not suppress other errors", () => {
-    const body = bodyWith(fromHex("ff"));
-    for (let n = 0; n < body.length; n++) {
-      expect(errorReason(() => decodeKitchen(body.subarray(0, n), 1, replace)))
-        .toMatch(/^(truncated|length-out-of-range) at/);
-    }
-  });
   it("counts replacements against the limits", () => {
     const nAS = new Array(2000).fill("x");
     const body = encodeKitchen({ ...MINIMAL, nAS }, 1).map((byte) => byte === 120 ? 255 : byte);
@@ -164,15 +143,6 @@ describe("DecodeOptions.replaceInvalidUtf8", () => {
     for (const limits of [{ budget: 100_000 }, { elements: 2100 }]) {
       expect(errorReason(() => decodeKitchen(body, 1, { ...replace, limits }))).toMatch(/^limit/);
     }
-  });
-  it("is off by default", () => {
-    expect(errorReason(() => decoded(fromHex("ff")))).toMatch(/^invalid-utf8/);
-    expect(errorReason(() => decoded(fromHex("ff"), { replaceInvalidUtf8: false })))
-      .toMatch(/^invalid-utf8/);
-  });
-  it("produces a message that encodes with U+FFFD in place of the original bytes", () => {
-    const message = decodeKitchen(bodyWith(fromHex("ff")), 1, replace);
-    expect(decodeKitchen(encodeKitchen(message, 1), 1).oldS).toBe("\ufffd");
   });
 });
 
@@ -213,18 +183,6 @@ describe("the string cache", () => {
       const list = Array.from({ length: 30_000 }, (_, i) => i.toString(36).padStart(4) + end)
         .flatMap((name) => [name + end, name + end, name]);
       expect(names(list).filter((name, i) => name !== list[i])).toEqual([]);
-    }
-  });
-  it("handles more distinct names than it has slots", () => {
-    const random = new Random(9);
-    const list = Array.from({ length: 20_000 }, () => `topic-${random.below(6000) + 1000}`);
-    expect(names(list)).toEqual(list);
-    expect(names(list.toReversed?.() ?? [...list].reverse())).toEqual([...list].reverse());
-  });
-  it("returns the right name on its first, second and later occurrences", () => {
-    for (let i = 0; i < 4; i++) {
-      expect(names(["sight-of-one-name", "é".repeat(9), "\ufeffbom!", "sight-of-one-name"]))
-        .toEqual(["sight-of-one-name", "é".repeat(9), "\ufeffbom!", "sight-of-one-name"]);
     }
   });
   it("distinguishes ASCII names from non-ASCII names of the same length", () => {

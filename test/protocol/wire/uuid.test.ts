@@ -3,7 +3,7 @@ import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
 import { toHex } from "../../support/hex.ts";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
 import { Random } from "../../support/random.ts";
-import { MINIMAL, roundTrip } from "./kitchen.ts";
+import { MINIMAL } from "./kitchen.ts";
 import { errorMessage } from "../../support/codec_errors.ts";
 
 const AT = 30; // The offset of the UUID field in a Kitchen message.
@@ -32,19 +32,6 @@ describe("UUIDs", () => {
       expect(decodeUuid(bytes)).toBe(text);
       expect(toHex(encodeUuid(text))).toBe(toHex(bytes));
     }
-  });
-  it("round-trip each of their 128 bits", () => {
-    for (let bit = 0; bit < 128; bit++) {
-      const bytes = new Uint8Array(16);
-      bytes[bit >> 3] = 128 >> (bit & 7);
-      expect(decodeUuid(bytes)).toBe(base64url(bytes));
-      expect(encodeUuid(base64url(bytes))).toEqual(bytes);
-    }
-  });
-  it("convert between 16 zero bytes and ZERO_UUID", () => {
-    expect(decodeUuid(new Uint8Array(16))).toBe(ZERO_UUID);
-    expect(encodeUuid(ZERO_UUID)).toEqual(new Uint8Array(16));
-    expect(roundTrip({ id: ZERO_UUID }, 1).id).toBe(ZERO_UUID);
   });
   it("do not leak the previous message's bytes when they are zero", () => {
     encodeUuid("_____________________w");

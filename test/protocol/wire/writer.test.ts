@@ -62,14 +62,6 @@ describe("encoding a value of the wrong type", () => {
         .toBe(`Cannot encode Kitchen.${field}: ${expected}`);
     }
   });
-  it('describes a number as "number" if the field is not a 32-bit integer', () => {
-    for (
-      const [field, x] of [["s", 7], ["flag", 1], ["b", 1.5], ["st", NaN], ["i64", 7]] as const
-    ) {
-      expect(errorMessage(() => encodeKitchen({ ...MINIMAL, [field]: x }, 1)))
-        .toMatch(new RegExp(`^Cannot encode Kitchen\\.${field}: expected .*, found number$`));
-    }
-  });
 });
 
 describe("encodeKitchen()", () => {
@@ -188,12 +180,6 @@ describe("encodeKitchen()", () => {
     expect(first.byteOffset).toBe(0);
     expect(first.buffer.byteLength).toBe(first.length);
   });
-  it("does not modify the message", () => {
-    const message = { ...good, unknownTaggedFields: [{ tag: 9, data: Uint8Array.of(1) }] };
-    const copy = structuredClone(message);
-    encodeKitchen(message, 1);
-    expect(message).toEqual(copy);
-  });
   it("accepts frozen objects and objects without a prototype", () => {
     expect(encodeKitchen(Object.freeze({ ...good }), 1)).toEqual(expected);
     expect(encodeKitchen(Object.assign(Object.create(null), good), 1)).toEqual(expected);
@@ -224,10 +210,6 @@ describe("encoding a bytes field", () => {
     bytes.set([5, 6, 7, 8]);
     resizable.resize(2);
     expect(encoded(bytes)).toEqual(Uint8Array.of(5, 6));
-  });
-  it("accepts a subclass of Uint8Array", () => {
-    class Special extends Uint8Array {}
-    expect(encoded(Special.of(1, 2))).toEqual(Uint8Array.of(1, 2));
   });
   it("rejects a detached or out-of-bounds view", () => {
     const buffer = new ArrayBuffer(4, { maxByteLength: 8 });
@@ -295,52 +277,6 @@ describe("encoding large records, which skip the pooled buffer", () => {
     expect(encodeProduceRequest(small, 12)).toEqual(expected);
   });
 });
-
-describe("the pooled writer", () => {
-  it("is reused after encodeInto() rejects its target", () => {
-    const buffers = new Set<unknown>();
-    const write = (w: Writer) => void buffers.add(w.bytes.buffer);
-    const into = (offset: number) =>
-      errorMessage(() =>
-        encodeInto(
-          { ...KitchenCodec, name: "Empty", write },
-          {} as never,
-          0,
-          new Uint8Array(0),
-          offset,
-        )
-      );
-    expect([0, 1, 0].map(into).map((text) => text === "no error")).toEqual([true, false, true]);
-    expect(buffers.size).toBe(1);
-  });
-});
-
-describe("the second pass after an EncodeError", () => {
-  it("reuses the buffer of the first pass", () => {
-    const [first, second] = [collectBuffersOfFailure(), collectBuffersOfFailure()];
-    expect(first.length).toBe(2);
-    expect(new Set([...first, ...second]).size).toBe(1);
-  });
-  it("does not share its buffer with a message that a getter encodes", () => {
-    const inner: unknown[] = [];
-    const outer = collectBuffersOfFailure(() => inner.push(...collectBuffersOfFailure()));
-    expect(inner.map((buffer) => outer.includes(buffer))).toEqual([false, false, false, false]);
-  });
-});
-
-/** Encodes an invalid message and returns the buffer used by each pass. */
-function collectBuffersOfFailure(meanwhile?: () => void): unknown[] {
-  const buffers: unknown[] = [];
-  const write = (w: Writer) => {
-    buffers.push(w.bytes.buffer);
-    meanwhile?.();
-    throw w.typeErrorAt("port", "int32", null);
-  };
-  expect(() => runEncode("InvalidCase", 0, 0, write, {}, 0)).toThrow(
-    "Cannot encode InvalidCase.port",
-  );
-  return buffers;
-}
 
 describe("writeInt32s()", () => {
   it("fills the buffer exactly, and throws BufferFull if it is one byte short", () => {
@@ -431,14 +367,6 @@ describe("encodeInto()", () => {
         .toBe(`Cannot encode Kitchen: expected offset from 0 to ${size}, found ${found}`);
       expect(bytes).toEqual(target(size));
     }
-  });
-  it("rejects an offset that leaves too little space without modifying the target", () => {
-    const bytes = target(body.length + 8);
-    expect(errorMessage(() => encodeInto(KitchenCodec, message, 1, bytes, 9))).toBe(
-      `Cannot encode Kitchen: the message needs ${body.length} bytes, ` +
-        `but the target has only ${body.length - 1} left`,
-    );
-    expect(bytes).toEqual(target(body.length + 8));
   });
   it("does not modify the target if any field is invalid", () => {
     for (

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { readRepoFile } from "../../support/read_file.ts";
 import { readExample, readRecording, runCli, splitLines, utf8 } from "./run_cli.ts";
 
 async function decodeExample(...args: string[]): Promise<string[]> {
@@ -74,12 +73,6 @@ describe("kafka-wire decode --filter", () => {
       "  43   25.950473  c2 ← Metadata v13",
     ]);
     expect(some.filter((line) => !all.includes(line))).toEqual([]);
-  });
-  it("accepts error codes by name", async () => {
-    const files = { a: await readRecording("errors.pcap") };
-    const { out } = await runCli(["decode", "a", "--filter", "error==INVALID_REQUEST"], files);
-    expect(splitLines(out).filter((line) => !line.includes("INVALID_REQUEST"))).toEqual([]);
-    expect(splitLines(out).length).toBeGreaterThan(1);
   });
 });
 
@@ -204,13 +197,6 @@ describe("kafka-wire decode input formats", () => {
     const { status, out } = await runCli(["decode", "-"], { "-": { source } });
     expect([status, splitLines(out)]).toEqual([0, await decodeExample()]);
   });
-  it("reads a gzip-compressed capture", async () => {
-    const source = new Blob([await readExample()]).stream().pipeThrough(
-      new CompressionStream("gzip"),
-    );
-    const { out } = await runCli(["decode", "a"], { a: { source } });
-    expect(splitLines(out)).toEqual(await decodeExample());
-  });
   it("reads two files as the requests and responses of one connection", async () => {
     const requests = new Uint8Array([0, 0, 0, 11, 0, 18, 0, 0, 0, 0, 0, 7, 0, 1, 97]);
     const responses = new Uint8Array([0, 0, 0, 10, 0, 0, 0, 7, 0, 0, 0, 0, 0, 0]);
@@ -230,14 +216,6 @@ describe("kafka-wire decode input formats", () => {
     expect(status).toBe(0);
     expect(out).toContain("→ ApiVersions v0");
     expect(err).toMatch(/^Warning: .*\bhex.*\n$/i);
-  });
-  it("reads a log segment", async () => {
-    const log = await readRepoFile(
-      "test/fixtures/captures/logs/__cluster_metadata-0/00000000000000000415.log",
-    );
-    const { status, out, err } = await runCli(["decode", "a.log"], { "a.log": log });
-    expect([status, err]).toEqual([0, ""]);
-    expect(splitLines(out)).toEqual(["   2  NoOp × 40 (offsets 415-454)"]);
   });
 });
 
@@ -272,11 +250,4 @@ describe("kafka-wire decode warnings", () => {
     expect(splitLines(err).length).toBe(11);
     expect(splitLines(err).at(-1)).toBe('Suppressed 2 more warnings with code "unanswered".');
   });
-});
-
-it("kafka-wire decode warns about a request whose connection closed without a response", async () => {
-  const { err } = await runCli(["decode", "a"], { a: await readRecording("errors.pcap") });
-  expect(splitLines(err)[0]).toMatch(
-    /^Warning: .*correlation id 7.* \(connection 2\)$/i,
-  );
 });

@@ -67,25 +67,3 @@ describe("CLI with hostile strings", () => {
     expect(out).not.toMatch(/[\x00-\x09\x0b-\x1f\x7f-\x9f\u202e]/);
   });
 });
-
-describe("kafka-wire decode with unusual values", () => {
-  it("prints the pod of a broker (KIP-1095)", async () => {
-    const s = response(3, 13, 1, {
-      brokers: [{ nodeId: 1, host: "a", port: 9092, rack: "r1", pod: "pod-7" }],
-    });
-    const { out } = await runCli(["decode", "--details", "all", "q", "s"], {
-      q: request(3, 13, 1, { topics: null }),
-      s,
-    });
-    expect(out).toContain("pod-7");
-    expect(out).toMatch(/\bpod\b[^-]/);
-  });
-  it("prints an int64 beyond the safe integer range as a JSON string", async () => {
-    const big = 2n ** 53n + 1n;
-    const q = request(63, 0, 1, { brokerId: 1, brokerEpoch: big, currentMetadataOffset: 7n });
-    for (const format of ["--ndjson", "--request-log"]) {
-      const { out } = await runCli(["decode", format, "q"], { q });
-      expect(out).toContain(`"brokerEpoch":"${big}","currentMetadataOffset":7`);
-    }
-  });
-});

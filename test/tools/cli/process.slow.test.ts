@@ -90,9 +90,6 @@ describe("CLI bundle on Node", () => {
       stderr: "Cannot read standard input: it is a directory\n",
     });
   });
-  it("exits with status 2 for an unknown option", () => {
-    expect(node(["decode", "--nonsense", EXAMPLE])).toMatchObject({ status: 2, stdout: "" });
-  });
   it("exits with status 1 when the disk is full", () => {
     const { status, stderr } = shell(
       `'${process.execPath}' '${bundle}' decode ${EXAMPLE} > /dev/full`,

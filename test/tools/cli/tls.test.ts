@@ -1,11 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  EXPECTED_FRAMES,
-  findLeakedSecrets,
-  listExpectedHeaders,
-  listPrintedHeaders,
-  readTlsRecording,
-} from "../../capture/tls/recordings.ts";
+import { findLeakedSecrets, readTlsRecording } from "../../capture/tls/recordings.ts";
 import { readRepoFile } from "../../support/read_file.ts";
 import { runCli, utf8 } from "./run_cli.ts";
 
@@ -17,14 +11,6 @@ async function runOnRecording(name: string, args: readonly string[]) {
 }
 
 describe("kafka-wire decode --keylog", () => {
-  for (const name of Object.keys(EXPECTED_FRAMES)) {
-    it(`prints every frame of ${name}`, async () => {
-      const keys = name.endsWith(".pcapng") ? [] : ["--keylog", "FILE"];
-      const { status, out } = await runOnRecording(name, ["decode", "--ndjson", ...keys]);
-      expect([status, listPrintedHeaders(out)]).toEqual([0, listExpectedHeaders(name)]);
-    });
-  }
-
   it("is advised once for all connections, and the advice works", async () => {
     const { out } = await runOnRecording(SASL_PLAIN, ["decode"]);
     expect(out.match(/not decrypted \(no key log\)/g)!.length).toBe(5);

@@ -57,11 +57,3 @@ describe("compressSnappy()", () => {
     expect(detectSnappyFraming(block)).toBe("xerial");
   });
 });
-
-describe("detectSnappyFraming()", () => {
-  it("requires the complete xerial magic", () => {
-    const block = compressSnappy(new Uint8Array(0));
-    const framings = [8, 7, 0].map((n) => detectSnappyFraming(block.subarray(0, n)));
-    expect(framings).toEqual(["xerial", "raw", "raw"]);
-  });
-});

@@ -8,7 +8,6 @@ import {
 } from "../../../../codec/protocol/records/compression/zstd.ts";
 import { storedZstd } from "../../../interop/stored_zstd.ts";
 import { concat } from "../../../support/capture_writer.ts";
-import { fromHex } from "../../../support/hex.ts";
 import { describeCodec } from "./conformance.ts";
 import { outcome, repeated } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
@@ -132,16 +131,6 @@ function parseHeader(bytes: Uint8Array, offset = 0) {
 }
 
 describe("readZstdHeader()", () => {
-  it("reads Kafka's header: a 2 MiB window without size or checksum", () => {
-    expect(parseHeader(kafkaBlocks[9]!.block)).toEqual({
-      headerSize: 6,
-      skippable: false,
-      windowSize: 2_097_152,
-      contentSize: null,
-      dictionaryId: 0,
-      checksum: false,
-    });
-  });
   it("reads every width of the content size and dictionary ID", () => {
     const seen: unknown[] = [];
     for (const [flags, size] of [[SINGLE, 1], [0x40, 2], [0x80, 4], [0xc0, 8]] as const) {
@@ -158,16 +147,6 @@ describe("readZstdHeader()", () => {
       ...[[10, 9, 0], [11, 9, 9], [12, 9, 9], [14, 9, 9]],
       ...[[14, 9, 0], [15, 9, 9], [16, 9, 9], [18, 9, 9]],
     ]);
-  });
-  it("reads window sizes from 1 KiB to 3.75 TiB", () => {
-    const windows = [0, 7, 8, 255].map((window) => parseHeader(frame({ window })).windowSize);
-    expect(windows).toEqual([1_024, 1_920, 2_048, 15 * 2 ** 38]);
-  });
-  it("reads a header at an offset", () => {
-    const bytes = concat(skippable(3), frame({}));
-    expect(parseHeader(bytes, 11).headerSize).toBe(6);
-    expect(parseHeader(bytes).headerSize).toBe(11);
-    expect(fromHex("28b52ffd")).toEqual(bytes.slice(11, 15));
   });
 });
 

@@ -1,14 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { JsonReader } from "../../../codec/protocol/json/reader.ts";
+import { parseJson } from "kafka-wire/json";
 import { errorMessage } from "../../support/codec_errors.ts";
 
-function read(text: string): unknown {
-  const reader = new JsonReader("Text", text);
-  reader.skipValue();
-  return reader.expectEnd();
+/** Parses a message without fields, which may be any JSON value. */
+function read(text: string): object {
+  return parseJson({ name: "Text", minVersion: 0, maxVersion: 0, fields: [] }, text, 0);
 }
 
-describe("JsonReader", () => {
+describe("the JSON syntax of parseJson()", () => {
   const good = [
     "{}",
     "[]",
@@ -29,7 +28,7 @@ describe("JsonReader", () => {
   for (const text of good) {
     it(`accepts ${JSON.stringify(text)}`, () => {
       JSON.parse(text); // Confirms that the text is valid JSON.
-      expect(read(text)).toBeUndefined();
+      expect(read(text)).toEqual({});
     });
   }
 
@@ -87,27 +86,4 @@ describe("JsonReader", () => {
       expect(errorMessage(() => read(text))).toBe(`Cannot decode Text${expectedMessage}`);
     });
   }
-
-  it("returns strings, numbers and literals", () => {
-    const reader = new JsonReader(
-      "Text",
-      '["a\\u0041\\ud800", -1.5e9, true, false, null, {"k": 0}]',
-    );
-    const values: unknown[] = [];
-    reader.readArray((i) => {
-      const kind = reader.peek();
-      values.push(i, kind);
-      if (kind === "string") values.push(reader.readString());
-      else if (kind === "number") values.push(reader.readNumber());
-      else if (kind === "boolean") values.push(reader.readBoolean());
-      else if (kind === "null") values.push(reader.readNull());
-      else reader.readObject((key) => values.push(key, reader.peek(), reader.readNumber()));
-    });
-    reader.expectEnd();
-    // deno-fmt-ignore
-    expect(values).toEqual([
-      0, "string", "aA\ud800", 1, "number", "-1.5e9", 2, "boolean", true, 3, "boolean", false,
-      4, "null", null, 5, "object", "k", "number", "0",
-    ]);
-  });
 });
