@@ -1,15 +1,16 @@
 // Builders for synthetic capture events.
 
-import type {
-  CaptureEvent,
-  GapEvent,
-  MessageEvent,
-  SaslEvent,
-  TcpConnectionEvent,
-  UndecodableEvent,
-} from "../../codec/capture/event.ts";
-import { type CaptureOptions, decodeCapture } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
+import {
+  type CaptureEvent,
+  type CaptureOptions,
+  decodeCapture,
+  type GapEvent,
+  type MessageEvent,
+  type SaslEvent,
+  type TcpConnectionEvent,
+  type UndecodableEvent,
+} from "../../codec/capture/mod.ts";
+import { registry } from "../../codec/protocol/catalog/mod.ts";
 import { readRepoFile } from "../support/read_file.ts";
 
 export function timeAt(

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type ConnectionChunk, exportConnection, exportFrame } from "../../codec/analysis/mod.ts";
+import { type ConnectionChunk, exportConnection, exportFrame } from "kafka-wire/analysis";
 import { fromHex, toHex } from "../support/hex.ts";
 import { timeAt } from "./events.ts";
 

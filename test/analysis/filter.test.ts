@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { CaptureEvent } from "../../codec/capture/event.ts";
+import { OptionsError } from "kafka-wire";
+import { parseFilter } from "kafka-wire/analysis";
+import type { CaptureEvent } from "kafka-wire/capture";
 import { filterFields, filterKeywords } from "../../codec/analysis/filter/fields.ts";
-import { parseFilter } from "../../codec/analysis/mod.ts";
-import { OptionsError } from "../../codec/protocol/options/options_error.ts";
 import {
   batch,
   connectionEvent,

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { formatSummary } from "../../codec/analysis/summary/format_summary.ts";
-import { Summary } from "../../codec/analysis/summary/summary.ts";
-import type { ApiSummary, CaptureSummary } from "../../codec/analysis/summary/types.ts";
+import { type CaptureSummary, formatSummary, Summary } from "kafka-wire/analysis";
+import type { ApiSummary } from "../../codec/analysis/summary/types.ts";
 
 const empty = new Summary().read();
 const api: ApiSummary = {

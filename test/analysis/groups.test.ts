@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { formatSummary, type GroupSummary } from "kafka-wire/analysis";
+import { encodeSubscription } from "kafka-wire/client";
+import { ApiKey, ErrorCode } from "kafka-wire/messages";
 import { describeGroupHistory } from "../../codec/analysis/groups/format_groups.ts";
 import { GroupHistory } from "../../codec/analysis/groups/group_history.ts";
-import { formatSummary, type GroupSummary } from "../../codec/analysis/mod.ts";
-import { ApiKey, ErrorCode } from "../../codec/protocol/catalog/constants.ts";
-import { encodeSubscription } from "../../codec/protocol/consumer/consumer_protocol.ts";
 import { request, response } from "./events.ts";
 import { summarizeFixture } from "./summarize.ts";
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { EventFormatter, parseFilter } from "../../codec/analysis/mod.ts";
-import { type CaptureEvent, decodeStreams } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { ZERO_UUID } from "kafka-wire";
+import { EventFormatter, parseFilter } from "kafka-wire/analysis";
+import { type CaptureEvent, decodeStreams } from "kafka-wire/capture";
+import type { StructShape } from "kafka-wire/json";
+import { registry } from "kafka-wire/messages";
 import { shapes } from "../../codec/protocol/catalog/shapes.ts";
-import type { StructShape } from "../../codec/protocol/json/shape.ts";
-import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { connectionEvent, decodeRecording, request, response } from "./events.ts";
 
 /** Returns the text of a line after its columns. */

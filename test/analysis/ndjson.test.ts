@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { formatEventAsJson, NdjsonFormatter } from "../../codec/analysis/ndjson.ts";
-import type { FieldShape } from "../../codec/protocol/json/mod.ts";
+import { DecodeError } from "kafka-wire";
+import { formatEventAsJson, NdjsonFormatter } from "kafka-wire/analysis";
+import type { FieldShape } from "kafka-wire/json";
 import { shapes } from "../../codec/protocol/catalog/shapes.ts";
-import { DecodeError } from "../../codec/protocol/wire/mod.ts";
 import { batch, connectionEvent, record, request, response, undecodable } from "./events.ts";
 
 const messageJson = (message: object) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { EventFormatter, formatEventAsJson, recognizePayload } from "../../codec/analysis/mod.ts";
+import { EventFormatter, formatEventAsJson, recognizePayload } from "kafka-wire/analysis";
 import { record } from "./events.ts";
 
 const utf8 = (text: string) => new TextEncoder().encode(text);

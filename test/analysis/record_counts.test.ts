@@ -1,14 +1,7 @@
 import { describe, expect, it } from "vitest";
-import {
-  EventFormatter,
-  formatSummary,
-  NdjsonFormatter,
-  Summary,
-} from "../../codec/analysis/mod.ts";
-import { type CaptureOptions, decodeCapture } from "../../codec/capture/mod.ts";
-import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
-import type { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { EventFormatter, formatSummary, NdjsonFormatter, Summary } from "kafka-wire/analysis";
+import { type CaptureOptions, decodeCapture } from "kafka-wire/capture";
+import { ErrorCode, type Fetch, registry } from "kafka-wire/messages";
 import { createCapture, decodeAll, selectMessages } from "../capture/support/events.ts";
 import { createBatch, fetchRequest, fetchResponse } from "../capture/support/frames.ts";
 import { concat } from "../support/capture_writer.ts";

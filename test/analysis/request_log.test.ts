@@ -1,10 +1,9 @@
-import { formatJson, type Shape } from "../../codec/protocol/json/mod.ts";
-import { describe, expect, it } from "vitest";
-import type { MessageEvent } from "../../codec/capture/event.ts";
-import { findApi } from "../../codec/protocol/frame/mod.ts";
+import { EncodeError, findApi } from "kafka-wire";
+import type { MessageEvent } from "kafka-wire/capture";
+import { formatJson, type Shape } from "kafka-wire/json";
+import { findShape } from "kafka-wire/messages";
 import { formatRequestLog } from "../../codec/analysis/request_log.ts";
-import { findShape } from "../../codec/protocol/catalog/shapes.ts";
-import { EncodeError } from "../../codec/protocol/wire/mod.ts";
+import { describe, expect, it } from "vitest";
 
 /** Creates a message event for the client "etl", with the given overrides. */
 function event(

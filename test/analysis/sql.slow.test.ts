@@ -7,8 +7,7 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { DuckDBInstance } from "@duckdb/node-api";
 import { describe, expect, it } from "vitest";
-import { ApiKey } from "../../codec/protocol/catalog/constants.ts";
-import { findErrorCode } from "../../codec/protocol/catalog/error_codes.ts";
+import { ApiKey, findErrorCode } from "kafka-wire/messages";
 import type { ExpectedFrame } from "../capture/recordings.ts";
 import { readRecording, runCli } from "../tools/cli/run_cli.ts";
 

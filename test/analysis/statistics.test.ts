@@ -1,9 +1,9 @@
 // Checks the statistics by broker, client and topic against what the recorded clients logged.
 
 import { describe, expect, it } from "vitest";
-import { formatSummary, Summary } from "../../codec/analysis/mod.ts";
-import { ApiKey, ErrorCode } from "../../codec/protocol/catalog/constants.ts";
-import { OptionsError } from "../../codec/protocol/options/options_error.ts";
+import { OptionsError } from "kafka-wire";
+import { formatSummary, Summary } from "kafka-wire/analysis";
+import { ApiKey, ErrorCode } from "kafka-wire/messages";
 import { connectionEvent, request, response } from "./events.ts";
 import { summarizeFixture } from "./summarize.ts";
 

@@ -1,6 +1,6 @@
 import { type CaptureSummary, Summary } from "../../codec/analysis/mod.ts";
 import { decodeCapture } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { registry } from "../../codec/protocol/catalog/mod.ts";
 import { readRepoFile } from "../support/read_file.ts";
 
 /** Returns the summary of a file in `test/fixtures/captures`. */

@@ -1,9 +1,8 @@
+import { Summary } from "kafka-wire/analysis";
+import { type CaptureEvent, decodeCapture, type MessageEvent } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { createStatistics } from "../../codec/capture/statistics.ts";
 import { describe, expect, it } from "vitest";
-import type { CaptureEvent, MessageEvent } from "../../codec/capture/event.ts";
-import { decodeCapture } from "../../codec/capture/mod.ts";
-import { Summary } from "../../codec/analysis/summary/summary.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { counting, enhancedPacket, interfaceBlock, pcapngFile } from "../support/capture_writer.ts";
 import {
   batch,

@@ -1,14 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { CaptureEvent, DecodeFailure, UndecodableEvent } from "../../codec/capture/event.ts";
-import {
-  EventFormatter,
-  type EventFormatterOptions,
-} from "../../codec/analysis/text/event_formatter.ts";
-import {
-  decodeMetadataResponse,
-  encodeMetadataResponse,
-} from "../../codec/protocol/messages/metadata.ts";
-import type { DecodeError } from "../../codec/protocol/wire/mod.ts";
+import type { DecodeError } from "kafka-wire";
+import { EventFormatter, type EventFormatterOptions } from "kafka-wire/analysis";
+import type { CaptureEvent, UndecodableEvent } from "kafka-wire/capture";
+import { decodeMetadataResponse, encodeMetadataResponse } from "kafka-wire/messages/metadata";
+import type { DecodeFailure } from "../../codec/capture/event.ts";
 import {
   batch,
   byteRange,

@@ -2,9 +2,9 @@
 // the broker may be blamed for the result.
 
 import { describe, expect, it } from "vitest";
-import { Diagnosis, Summary } from "../../codec/analysis/mod.ts";
-import { type CaptureEvent, decodeCapture } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { Diagnosis, Summary } from "kafka-wire/analysis";
+import { type CaptureEvent, decodeCapture } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { type Captured, pcapFile } from "../support/capture_writer.ts";
 import { readRepoFile } from "../support/read_file.ts";
 import { readItems, selectPackets } from "./files/helpers.ts";

@@ -1,13 +1,9 @@
 // Checks how every function that takes a stream treats it.
 
 import { describe, expect, it } from "vitest";
-import { decodeCapture, decodeStreams } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
-import {
-  type ByteSource,
-  readRegistrations,
-  readSegment,
-} from "../../codec/protocol/records/mod.ts";
+import { decodeCapture, decodeStreams } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
+import { type ByteSource, readRegistrations, readSegment } from "kafka-wire/records";
 import { concat } from "../support/capture_writer.ts";
 import { readRepoFile } from "../support/read_file.ts";
 import { createBatch, metadataRequest, metadataResponse } from "./support/frames.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { CaptureEvent, TcpConnectionEvent } from "../../codec/capture/mod.ts";
+import type { CaptureEvent, TcpConnectionEvent } from "kafka-wire/capture";
 import { elapsedMs } from "../../codec/capture/time.ts";
 import {
   concat,

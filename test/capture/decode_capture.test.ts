@@ -1,13 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { Summary } from "../../codec/analysis/summary/summary.ts";
-import {
-  decodeCapture,
-  type MessageEvent,
-  type UndecodableEvent,
-} from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { TopicRecordCodec } from "../../codec/protocol/messages/topic-record.ts";
-import { encodeMetadataRecord, encodePlainBatch } from "../../codec/protocol/records/mod.ts";
+import { Summary } from "kafka-wire/analysis";
+import { decodeCapture, type MessageEvent, type UndecodableEvent } from "kafka-wire/capture";
+import { registry, TopicRecordCodec } from "kafka-wire/messages";
+import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import {
   ascii,
   concat,

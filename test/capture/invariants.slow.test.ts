@@ -1,8 +1,8 @@
 // Checks the decoder's invariants against corrupt captures and arbitrary chunk boundaries.
 
 import { describe, expect, it } from "vitest";
-import { type CaptureEvent, KafkaTracker } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { type CaptureEvent, KafkaTracker } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { concat, timeAt } from "../support/capture_writer.ts";
 import { hashSeed, Random } from "../support/random.ts";
 import { recordingBytes } from "./recordings.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { KafkaTracker, type MessageEvent } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { KafkaTracker, type MessageEvent } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { concat, conversation, pcapFile } from "../support/capture_writer.ts";
 import { Random } from "../support/random.ts";
 import { createCapture, decodeAll, describeCapture, describeEvent } from "./support/events.ts";

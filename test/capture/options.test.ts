@@ -1,8 +1,8 @@
-import { OptionsError } from "../../codec/protocol/options/options_error.ts";
-import { describe, expect, it } from "vitest";
-import { type CaptureLimits, decodeCapture } from "../../codec/capture/mod.ts";
+import { OptionsError } from "kafka-wire";
+import { type CaptureLimits, decodeCapture } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { captureLimits } from "../../codec/capture/options.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { describe, expect, it } from "vitest";
 import { conversation, exportedPdu, pcapFile, timeAt } from "../support/capture_writer.ts";
 import { describeCapture } from "./support/events.ts";
 import { metadataRequest, metadataResponse } from "./support/frames.ts";

@@ -1,8 +1,7 @@
 // Compares every recording with what Kafka's own classes decoded from it.
 
 import { describe, expect, it } from "vitest";
-import { Summary } from "../../codec/analysis/summary/summary.ts";
-import type { CaptureSummary } from "../../codec/analysis/summary/types.ts";
+import { type CaptureSummary, Summary } from "kafka-wire/analysis";
 import {
   type CaptureEvent,
   decodeCapture,
@@ -10,10 +9,9 @@ import {
   type RecordBatch,
   type TcpConnectionEvent,
   type UndecodableEvent,
-} from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { findShape } from "../../codec/protocol/catalog/shapes.ts";
-import { formatJson } from "../../codec/protocol/json/mod.ts";
+} from "kafka-wire/capture";
+import { formatJson } from "kafka-wire/json";
+import { findShape, registry } from "kafka-wire/messages";
 import { decompressors } from "../protocol/records/decompressors.ts";
 import {
   type ExpectedBatch,

@@ -1,13 +1,13 @@
 // Loads the recordings of a real cluster, and the frames that Kafka's own classes decoded from them.
 
-import { formatJson } from "../../codec/protocol/json/mod.ts";
-import { findShape } from "../../codec/protocol/catalog/shapes.ts";
 import type {
   CaptureEvent,
   MessageEvent,
   SaslEvent,
   UndecodableEvent,
 } from "../../codec/capture/mod.ts";
+import { findShape } from "../../codec/protocol/catalog/mod.ts";
+import { formatJson } from "../../codec/protocol/json/mod.ts";
 
 /**
  * One line of a `.truth.ndjson.gz` file. The README next to the recordings describes the fields.

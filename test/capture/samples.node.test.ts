@@ -3,10 +3,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { Summary } from "../../codec/analysis/summary/summary.ts";
+import { Summary } from "kafka-wire/analysis";
+import { type CaptureEvent, decodeCapture } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { SegmentReader } from "../../codec/capture/link/segment_reader.ts";
-import { type CaptureEvent, decodeCapture } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { decodeAll, describeEvent, selectFrames, selectMessages } from "./support/events.ts";
 import { decodePackets, findUnaccountedBytes, readPackets } from "./support/invariants.ts";
 

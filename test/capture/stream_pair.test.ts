@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type CaptureEvent, decodeStreams } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { type CaptureEvent, decodeStreams } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { concat } from "../support/capture_writer.ts";
 import { createCapture, decodeAll } from "./support/events.ts";
 import { heartbeatRequest, heartbeatResponse, request, response } from "./support/frames.ts";

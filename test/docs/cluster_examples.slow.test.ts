@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { describe, expect, it } from "vitest";
-import { FakeBroker, FakeCluster, type FakeTopicInit, serve } from "../../codec/testing/mod.ts";
+import { FakeBroker, FakeCluster, type FakeTopicInit, serve } from "kafka-wire/testing";
 import { runExample } from "./run_example.ts";
 
 /** Serves a fake broker on a free port. It advertises a host name that cannot be resolved. */

@@ -2,7 +2,7 @@
 
 import zlib from "node:zlib";
 import { describe, expect, it } from "vitest";
-import type { Codec } from "../../codec/protocol/records/batch.ts";
+import type { Codec } from "kafka-wire/records";
 import {
   findNativeCompressor,
   findNativeDecompressor,

@@ -7,8 +7,8 @@ import {
   readBatches,
   readFetchedRecords,
   readSegment,
-} from "../../codec/protocol/records/mod.ts";
-import { FakeBrokerError, startCluster } from "../../codec/testing/mod.ts";
+} from "kafka-wire/records";
+import { FakeBrokerError, startCluster } from "kafka-wire/testing";
 import { withoutBuiltins } from "../support/builtins.ts";
 import { Random } from "../support/random.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { encodeMetadataRequest, randomUuid, toKafkaUuid, toStandardUuid } from "../../mod.ts";
+import { encodeMetadataRequest, randomUuid, toKafkaUuid, toStandardUuid } from "kafka-wire";
 
 const STANDARD = "f81d4fae-7dec-11d0-a765-00a0c91e6bf6";
 

@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
-import { formatJson, parseJson } from "../../codec/protocol/json/mod.ts";
+import { formatJson, parseJson } from "kafka-wire/json";
 import { emitMessageFile, groupIntoFiles } from "../../schemas/generate/emit_message.ts";
 import { parseOverlays } from "../../schemas/generate/overlay.ts";
 import { parse, parseError, schemaError } from "./helpers.ts";

@@ -1,6 +1,6 @@
 // Builds capture files for tests: pcap, pcapng, link layers, IP, TCP and whole conversations.
 
-import type { CaptureTime } from "../../codec/capture/packet.ts";
+import type { CaptureTime } from "../../codec/capture/mod.ts";
 
 /** A packet to write. */
 export interface Captured {

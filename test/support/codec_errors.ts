@@ -1,6 +1,6 @@
 // Helpers that capture what a codec throws, so that tests can assert on it.
 
-import { DecodeError, EncodeError } from "../../codec/protocol/wire/errors.ts";
+import { DecodeError, EncodeError } from "../../mod.ts";
 
 /** Returns the value that `run` throws. Fails if it does not throw. */
 export function catchError(run: () => unknown): unknown {

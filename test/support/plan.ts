@@ -1,9 +1,8 @@
 // A model of the wire layout of each message version, derived from its shape and independent of the
 // generated codecs. Tests use it to build messages and to predict their bytes.
 
-import type { FieldShape, Shape, StructShape } from "../../codec/protocol/json/shape.ts";
-import { findShape } from "../../codec/protocol/catalog/shapes.ts";
-import { messages } from "../../codec/protocol/catalog/registry.ts";
+import { findShape, messages } from "../../codec/protocol/catalog/mod.ts";
+import type { FieldShape, Shape, StructShape } from "../../codec/protocol/json/mod.ts";
 import type { MessageCodec } from "../../codec/protocol/wire/mod.ts";
 import { AllTagsCodec } from "./synthetic/all_tags.ts";
 import { allTagsShape } from "./synthetic/all_tags.ts";

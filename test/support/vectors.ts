@@ -1,13 +1,13 @@
 // Pairs the golden vectors with their codecs and test models.
 
+import { findMessage } from "../../codec/protocol/catalog/mod.ts";
+import type { Api, MessageCodec, ServerApi } from "../../codec/protocol/wire/mod.ts";
 import {
   decodeRequestFrame,
   decodeResponseFrame,
   splitRequestFrame,
   splitResponseFrame,
-} from "../../codec/protocol/frame/mod.ts";
-import { findMessage } from "../../codec/protocol/catalog/registry.ts";
-import type { Api, MessageCodec, ServerApi } from "../../codec/protocol/wire/mod.ts";
+} from "../../mod.ts";
 import {
   type BodyLine,
   type FrameLine,

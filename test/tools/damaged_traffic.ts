@@ -1,8 +1,7 @@
 // Damages, misframes and mispairs traffic that contains a secret.
 
-import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { apis } from "../../codec/protocol/frame/apis.ts";
-import { encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
+import { registry } from "../../codec/protocol/catalog/mod.ts";
+import { apis, encodeRequestFrame } from "../../mod.ts";
 import { framed, metadataRequest, metadataResponse } from "../capture/support/frames.ts";
 import {
   canCorruptByte,

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { encodeRequestFrame } from "../../codec/protocol/frame/frames.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { encodeRequestFrame } from "kafka-wire";
+import { Metadata } from "kafka-wire/messages/metadata";
 import { parseLimits } from "../../codec/tools/limits.ts";
 import { readRepoFile } from "../support/read_file.ts";
 import { readExample, runCli } from "./cli/run_cli.ts";

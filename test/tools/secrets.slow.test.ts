@@ -2,8 +2,8 @@
 // inspector. The secret fields are listed in secret_samples.ts, independently of the library.
 
 import { describe, expect, it } from "vitest";
-import { FeatureLevelRecordCodec } from "../../codec/protocol/messages/feature-level-record.ts";
-import { encodeMetadataRecord, encodePlainBatch } from "../../codec/protocol/records/mod.ts";
+import { FeatureLevelRecordCodec } from "kafka-wire/messages/feature-level-record";
+import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import type { FieldNode, ReadOptions } from "../../codec/tools/inspector/protocol.ts";
 import { Session } from "../../codec/tools/inspector/worker/session.ts";
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { Finding } from "../../../codec/analysis/mod.ts";
-import { connectCluster, explainRedirect, Metadata, parseRedirector } from "../../../mod.ts";
-import { FakeBroker, memoryDial } from "../../../codec/testing/mod.ts";
+import { connectCluster, explainRedirect, Metadata, parseRedirector } from "kafka-wire";
+import type { Finding } from "kafka-wire/analysis";
+import { FakeBroker, memoryDial } from "kafka-wire/testing";
 import { diagnose, every, ONE, Scenario } from "./scenario.ts";
 
 const NAMES = { 1: "kafka-1:9092", 2: "kafka-2:9092", 3: "kafka-3:9092" };

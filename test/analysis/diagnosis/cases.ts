@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { Diagnosis, type Finding } from "../../../codec/analysis/mod.ts";
 import { type CaptureEvent, decodeCapture } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { registry } from "../../../codec/protocol/catalog/mod.ts";
 import { diagnose, Scenario } from "./scenario.ts";
 
 export type Stage = (scenario: Scenario) => unknown;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { formatDiagnosis } from "../../../codec/analysis/mod.ts";
-import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
-import { ErrorCode } from "../../../mod.ts";
+import { ErrorCode } from "kafka-wire";
+import { formatDiagnosis } from "kafka-wire/analysis";
+import { encodePlainBatch } from "kafka-wire/records";
 import { ascii, pack } from "../../support/capture_writer.ts";
 import { all, describeCases, type Stage } from "./cases.ts";
 import {

@@ -1,4 +1,4 @@
-import { ErrorCode } from "../../../mod.ts";
+import { ErrorCode } from "kafka-wire";
 import { all, describeCases, type Stage } from "./cases.ts";
 import { Consumer, type ConsumerOptions, type FetchOptions } from "./consumer.ts";
 import { BROKER, every, ONE, type Scenario, SECOND_BROKER } from "./scenario.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { Diagnosis, formatDiagnosis } from "../../../codec/analysis/mod.ts";
+import { ErrorCode } from "kafka-wire";
+import { Diagnosis, formatDiagnosis } from "kafka-wire/analysis";
+import { decodeCapture } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { PacketReader } from "../../../codec/capture/files/packet_reader.ts";
-import { decodeCapture } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { ErrorCode } from "../../../mod.ts";
 import {
   enhancedPacket,
   interfaceBlock,

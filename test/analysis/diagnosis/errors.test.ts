@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { ErrorCode } from "kafka-wire";
+import { errorCodes } from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
 import { getErrorFamily } from "../../../codec/analysis/error_impact.ts";
-import { errorCodes } from "../../../codec/protocol/catalog/error_codes.ts";
-import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
-import { ErrorCode } from "../../../mod.ts";
 import { all, describeCases, type Stage } from "./cases.ts";
 import { Consumer } from "./consumer.ts";
 import {

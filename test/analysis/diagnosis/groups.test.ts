@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../../mod.ts";
+import { ErrorCode } from "kafka-wire";
 import { all, describeCases, type Stage } from "./cases.ts";
 import { Consumer, type ConsumerOptions, type JoinOptions } from "./consumer.ts";
 import { BROKER, every, ONE, Scenario } from "./scenario.ts";

@@ -1,9 +1,9 @@
 // Inputs other than a finished plaintext capture: TLS, byte streams, live captures and damaged frames.
 
 import { describe, expect, it } from "vitest";
-import { Diagnosis } from "../../../codec/analysis/mod.ts";
-import type { CaptureEvent } from "../../../codec/capture/mod.ts";
-import { ErrorCode } from "../../../mod.ts";
+import { ErrorCode } from "kafka-wire";
+import { Diagnosis } from "kafka-wire/analysis";
+import type { CaptureEvent } from "kafka-wire/capture";
 import { readTlsRecording } from "../../capture/tls/recordings.ts";
 import {
   batch,

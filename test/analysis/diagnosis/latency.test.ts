@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { Diagnosis } from "../../../codec/analysis/mod.ts";
-import { ApiKey, ErrorCode } from "../../../mod.ts";
+import { ApiKey, ErrorCode } from "kafka-wire";
+import { Diagnosis } from "kafka-wire/analysis";
 import { request, response } from "../events.ts";
 import { all, describeCases, type Stage } from "./cases.ts";
 import { Consumer } from "./consumer.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { type CaptureSummary, formatSummary, Summary } from "../../../codec/analysis/mod.ts";
-import { decodeCapture } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
-import { ErrorCode } from "../../../mod.ts";
+import { ErrorCode } from "kafka-wire";
+import { type CaptureSummary, formatSummary, Summary } from "kafka-wire/analysis";
+import { decodeCapture } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
 import type { Stage } from "./cases.ts";
 import { Consumer } from "./consumer.ts";
 import { BROKER, every, ONE, Scenario } from "./scenario.ts";

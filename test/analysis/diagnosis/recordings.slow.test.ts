@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { Diagnosis, formatDiagnosis } from "../../../codec/analysis/mod.ts";
-import { decodeCapture } from "../../../codec/capture/mod.ts";
-import { findErrors } from "../../../mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { findErrors } from "kafka-wire";
+import { Diagnosis, formatDiagnosis } from "kafka-wire/analysis";
+import { decodeCapture } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { connectionEvent, request, response } from "../events.ts";
 import { HEALTHY, INCIDENTS, readCapture } from "./captures.ts";
 import { diagnose, listProblems } from "./scenario.ts";

@@ -2,15 +2,10 @@
 
 import { Diagnosis, type Finding } from "../../../codec/analysis/mod.ts";
 import { type CaptureOptions, decodeCapture } from "../../../codec/capture/mod.ts";
-import { ApiKey } from "../../../codec/protocol/catalog/constants.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import {
-  encodeRequestFrame,
-  encodeResponseFrame,
-  findApi,
-} from "../../../codec/protocol/frame/mod.ts";
+import { ApiKey, registry } from "../../../codec/protocol/catalog/mod.ts";
 import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import type { Api, ServerApi } from "../../../codec/protocol/wire/mod.ts";
+import { encodeRequestFrame, encodeResponseFrame, findApi } from "../../../mod.ts";
 import { ethernet, FLAG, ip, pack, pcapFile, tcp, timeAt } from "../../support/capture_writer.ts";
 
 type Side = "client" | "server";

@@ -1,4 +1,4 @@
-import { ErrorCode } from "../../../mod.ts";
+import { ErrorCode } from "kafka-wire";
 import { all, describeCases } from "./cases.ts";
 import { Consumer } from "./consumer.ts";
 import { BROKER, every, type Link, ONE, type Scenario } from "./scenario.ts";

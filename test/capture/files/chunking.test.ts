@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { DecodeError } from "kafka-wire";
 import { ChunkQueue } from "../../../codec/protocol/records/chunk_queue.ts";
 import { compressGzip } from "../../../codec/protocol/records/compression/gzip.ts";
-import { DecodeError } from "../../../codec/protocol/wire/errors.ts";
 import {
   concat,
   conversation,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { DecodeError } from "kafka-wire";
 import { UNRECOGNIZED } from "../../../codec/capture/files/capture_format.ts";
 import type { PacketItem } from "../../../codec/capture/files/packet_parser.ts";
 import { compressGzip, storeGzip } from "../../../codec/protocol/records/compression/gzip.ts";
-import { DecodeError } from "../../../codec/protocol/wire/errors.ts";
 import { outcome } from "../../protocol/records/reference_batches.ts";
 import {
   ascii,

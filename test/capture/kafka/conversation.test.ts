@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { Summary } from "../../../codec/analysis/summary/summary.ts";
-import { type CaptureOptions, decodeCapture, KafkaTracker } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { Summary } from "kafka-wire/analysis";
+import { type CaptureOptions, decodeCapture, KafkaTracker } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import {
   ascii,
   concat,

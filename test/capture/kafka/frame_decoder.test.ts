@@ -1,31 +1,26 @@
 import { describe, expect, it } from "vitest";
-import { EventFormatter, formatEventAsJson, formatSummary } from "../../../codec/analysis/mod.ts";
-import { Summary } from "../../../codec/analysis/summary/summary.ts";
+import { createRegistry, encodeRequestFrame, encodeResponseFrame } from "kafka-wire";
+import { EventFormatter, formatEventAsJson, formatSummary, Summary } from "kafka-wire/analysis";
 import {
   type CaptureEvent,
   decodeCapture,
   KafkaTracker,
   type MessageEvent,
-} from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
-import { encodeRequestFrame, encodeResponseFrame } from "../../../codec/protocol/frame/mod.ts";
-import { traceMessage } from "../../../codec/protocol/inspect/mod.ts";
-import { formatRequestLog } from "../../../codec/analysis/request_log.ts";
-import { Fetch, FetchServer } from "../../../codec/protocol/messages/fetch.ts";
+} from "kafka-wire/capture";
+import { traceMessage } from "kafka-wire/inspect";
 import {
+  Fetch,
+  FetchServer,
+  findShape,
   Metadata,
   MetadataRequestCodec,
   MetadataResponseCodec,
-} from "../../../codec/protocol/messages/metadata.ts";
-import { TopicRecordCodec } from "../../../codec/protocol/messages/topic-record.ts";
+  registry,
+  TopicRecordCodec,
+} from "kafka-wire/messages";
+import { encodeBatch, encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
+import { formatRequestLog } from "../../../codec/analysis/request_log.ts";
 import { compressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
-import {
-  encodeBatch,
-  encodeMetadataRecord,
-  encodePlainBatch,
-} from "../../../codec/protocol/records/mod.ts";
-import { createRegistry } from "../../../codec/protocol/wire/mod.ts";
 import {
   ascii,
   concat,

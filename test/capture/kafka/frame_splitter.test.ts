@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type CaptureEvent, KafkaTracker } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { type CaptureEvent, KafkaTracker } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import {
   ascii,
   concat,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type CaptureLimits, KafkaTracker } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { type CaptureLimits, KafkaTracker } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { concat, pack, timeAt } from "../../support/capture_writer.ts";
 import { describeEvent } from "../support/events.ts";
 import {

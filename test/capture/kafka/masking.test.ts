@@ -1,9 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { EventFormatter } from "../../../codec/analysis/mod.ts";
-import type { CaptureEvent } from "../../../codec/capture/mod.ts";
-import { ApiKey } from "../../../codec/protocol/catalog/constants.ts";
-import { ConfigRecordCodec } from "../../../codec/protocol/messages/config-record.ts";
-import { encodeMetadataRecord, encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
+import { EventFormatter } from "kafka-wire/analysis";
+import type { CaptureEvent } from "kafka-wire/capture";
+import { ApiKey, ConfigRecordCodec } from "kafka-wire/messages";
+import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import { BYTES, leaks, SECRET } from "../../fuzz/hostile/secrets.ts";
 import { ascii, concat } from "../../support/capture_writer.ts";
 import { fromHex } from "../../support/hex.ts";

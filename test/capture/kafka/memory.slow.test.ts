@@ -3,8 +3,8 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { describe, expect, it } from "vitest";
-import { type CaptureEvent, KafkaTracker } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { type CaptureEvent, KafkaTracker } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { timeAt } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
 import { selectFrames } from "../support/events.ts";

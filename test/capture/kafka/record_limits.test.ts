@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { type CaptureOptions, KafkaTracker } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { encodeBatch, type RecordInit } from "../../../codec/protocol/records/mod.ts";
+import { type CaptureOptions, KafkaTracker } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
+import { encodeBatch, type RecordInit } from "kafka-wire/records";
 import { finishBatch } from "../../../codec/protocol/records/write_batch.ts";
 import { concat } from "../../support/capture_writer.ts";
 import { runCli } from "../../tools/cli/run_cli.ts";

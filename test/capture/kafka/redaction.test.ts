@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { Summary } from "../../../codec/analysis/summary/summary.ts";
-import { type CaptureEvent, decodeCapture } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { Summary } from "kafka-wire/analysis";
+import { type CaptureEvent, decodeCapture } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { leaks } from "../../fuzz/hostile/secrets.ts";
 import { framed } from "../support/frames.ts";
 import {

@@ -7,7 +7,7 @@ import {
   type MessageEvent,
   type UndecodableEvent,
 } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { registry } from "../../../codec/protocol/catalog/mod.ts";
 import type { ByteSource } from "../../../codec/protocol/records/mod.ts";
 import type { Registry } from "../../../codec/protocol/wire/mod.ts";
 import { conversation, type ConversationOptions, pcapFile } from "../../support/capture_writer.ts";

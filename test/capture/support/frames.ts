@@ -1,6 +1,5 @@
 // Builds the Kafka frames that the capture tests decode.
 
-import { encodeRequestFrame, encodeResponseFrame } from "../../../codec/protocol/frame/mod.ts";
 import { ApiVersions, ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
 import {
   BrokerRegistration,
@@ -16,6 +15,7 @@ import {
 } from "../../../codec/protocol/messages/sasl-handshake.ts";
 import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import type { TaggedField } from "../../../codec/protocol/wire/mod.ts";
+import { encodeRequestFrame, encodeResponseFrame } from "../../../mod.ts";
 import { ascii, concat, pack } from "../../support/capture_writer.ts";
 
 /** Concatenates the parts and adds a size prefix. */

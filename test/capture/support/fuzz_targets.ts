@@ -1,11 +1,10 @@
 // One fuzz target for each way in which untrusted bytes reach the capture decoder.
 
-import { EventFormatter, formatEventAsJson } from "../../../codec/analysis/mod.ts";
-import { Summary } from "../../../codec/analysis/summary/summary.ts";
+import { EventFormatter, formatEventAsJson, Summary } from "../../../codec/analysis/mod.ts";
 import { type CaptureEvent, decodeCapture, KafkaTracker } from "../../../codec/capture/mod.ts";
 import type { Segment } from "../../../codec/capture/packet.ts";
 import { TcpTracker } from "../../../codec/capture/tcp/tcp_tracker.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { registry } from "../../../codec/protocol/catalog/mod.ts";
 import { TopicRecordCodec } from "../../../codec/protocol/messages/topic-record.ts";
 import {
   type ByteSource,

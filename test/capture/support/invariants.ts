@@ -11,7 +11,7 @@ import {
 import type { CaptureNote, CaptureProblem, Packet } from "../../../codec/capture/packet.ts";
 import { PacketTracker } from "../../../codec/capture/packet_tracker.ts";
 import { TcpTracker } from "../../../codec/capture/tcp/tcp_tracker.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { registry } from "../../../codec/protocol/catalog/mod.ts";
 
 export type Item = Packet | CaptureNote | CaptureProblem;
 

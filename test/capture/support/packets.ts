@@ -5,7 +5,7 @@ import {
   type CaptureOptions,
   decodeCapture,
 } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { registry } from "../../../codec/protocol/catalog/mod.ts";
 import {
   type Captured,
   type End,

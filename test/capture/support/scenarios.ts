@@ -1,7 +1,7 @@
 // Traffic and helpers that several of the capture tests share.
 
 import { type CaptureEvent, decodeStreams, KafkaTracker } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { registry } from "../../../codec/protocol/catalog/mod.ts";
 import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import { ascii, concat, type ConversationOptions, pack } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";

@@ -1,13 +1,14 @@
 // Frames and logs with a known secret in each sensitive field, and every output that could leak it.
 
 import {
+  type CaptureSummary,
   EventFormatter,
   exportFrame,
   formatEventAsJson,
   formatSummary,
+  Summary,
 } from "../../../codec/analysis/mod.ts";
-import { Summary } from "../../../codec/analysis/summary/summary.ts";
-import type { CaptureSummary } from "../../../codec/analysis/summary/types.ts";
+import { formatRequestLog } from "../../../codec/analysis/request_log.ts";
 import {
   type CaptureEvent,
   type CaptureOptions,
@@ -18,10 +19,7 @@ import {
   type UndecodableEvent,
 } from "../../../codec/capture/mod.ts";
 import type { Side } from "../../../codec/capture/packet.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
-import { encodeRequestFrame, encodeResponseFrame } from "../../../codec/protocol/frame/mod.ts";
-import { formatRequestLog } from "../../../codec/analysis/request_log.ts";
+import { findShape, registry } from "../../../codec/protocol/catalog/mod.ts";
 import { ConfigRecordCodec } from "../../../codec/protocol/messages/config-record.ts";
 import { UserScramCredentialRecordCodec } from "../../../codec/protocol/messages/user-scram-credential-record.ts";
 import {
@@ -31,6 +29,7 @@ import {
   type RecordInit,
 } from "../../../codec/protocol/records/mod.ts";
 import type { Registry } from "../../../codec/protocol/wire/mod.ts";
+import { encodeRequestFrame, encodeResponseFrame } from "../../../mod.ts";
 import { leaks, SECRET } from "../../fuzz/hostile/secrets.ts";
 import { ascii, concat } from "../../support/capture_writer.ts";
 import { fromHex } from "../../support/hex.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { DecodeError } from "kafka-wire";
 import { looksLikeText, readText } from "../../../codec/capture/text/read_text.ts";
-import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { toHex } from "../../support/hex.ts";
 import { dumpFormats, followFormats, plainFormats, type Printer } from "./printers.ts";
 import { getProblem, REQUEST, RESPONSE } from "./samples.ts";

@@ -1,13 +1,8 @@
 import { describe, expect, it } from "vitest";
-import {
-  type CaptureEvent,
-  type CaptureOptions,
-  KafkaTracker,
-  KeyLog,
-} from "../../../codec/capture/mod.ts";
+import { type CaptureEvent, type CaptureOptions, KafkaTracker, KeyLog } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import type { Packet } from "../../../codec/capture/packet.ts";
 import { PacketTracker } from "../../../codec/capture/packet_tracker.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { nobleCrypto } from "../../../codec/tools/inspector/worker/tls.ts";
 import {
   ascii,

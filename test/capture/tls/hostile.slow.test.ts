@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { formatEventAsJson } from "../../../codec/analysis/mod.ts";
-import { KeyLog } from "../../../codec/capture/mod.ts";
+import { formatEventAsJson } from "kafka-wire/analysis";
+import { KeyLog } from "kafka-wire/capture";
 import type { Packet } from "../../../codec/capture/packet.ts";
 import { findTlsCrypto } from "../../../codec/platform/tls_crypto.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";

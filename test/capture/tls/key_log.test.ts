@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { decodeCapture, KeyLog } from "../../../codec/capture/mod.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { decodeCapture, KeyLog } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { ascii } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
 import { decodeAll } from "../support/events.ts";

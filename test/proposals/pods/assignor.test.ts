@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { GroupMember } from "../../../codec/client/mod.ts";
-import { canaryAssignor, isCanary } from "../../../codec/proposals/pods/mod.ts";
+import type { GroupMember } from "kafka-wire/client";
+import { canaryAssignor, isCanary } from "kafka-wire/pods";
 import { Random } from "../../support/random.ts";
 
 function member(memberId: string, topics = ["t"]): GroupMember {

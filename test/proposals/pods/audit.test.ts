@@ -5,7 +5,7 @@ import {
   type PodBroker,
   type PodFinding,
   type PodPartition,
-} from "../../../codec/proposals/pods/mod.ts";
+} from "kafka-wire/pods";
 
 type AuditOptions = Parameters<typeof auditPlacement>[0];
 

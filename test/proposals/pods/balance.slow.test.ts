@@ -7,7 +7,7 @@ import {
   type Placement,
   placePartitions,
   type PodBroker,
-} from "../../../codec/proposals/pods/mod.ts";
+} from "kafka-wire/pods";
 import { Random } from "../../support/random.ts";
 
 const TRIALS = 400;

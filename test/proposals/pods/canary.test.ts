@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { canaryPartitions, canaryRules, isCanary } from "../../../codec/proposals/pods/mod.ts";
-import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import { OptionsError } from "kafka-wire";
+import { canaryPartitions, canaryRules, isCanary } from "kafka-wire/pods";
 
 const PARTITION_COUNTS = [1, 4, 5, 9, 10, 12];
 const CANARY_COUNTS: readonly [interval: number, counts: readonly number[]][] = [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { describePods, groupByPod } from "../../../codec/proposals/pods/mod.ts";
+import { describePods, groupByPod } from "kafka-wire/pods";
 
 describe("groupByPod", () => {
   it("always includes an entry for null", () => {

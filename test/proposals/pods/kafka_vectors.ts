@@ -1,6 +1,6 @@
 // Reads the vectors that Kafka 4.4.0's classes produced. See README.md.
 
-import type { PodBroker } from "../../../codec/proposals/pods/cluster.ts";
+import type { PodBroker } from "../../../codec/proposals/pods/mod.ts";
 import { readRepoFile } from "../../support/read_file.ts";
 
 interface KafkaPlacement {

@@ -9,7 +9,7 @@ import {
   observePods,
   placePartitions,
   planReassignment,
-} from "../../../codec/proposals/pods/mod.ts";
+} from "kafka-wire/pods";
 
 const LIMIT_MS = 10_000; // Each call normally takes less than a second.
 const CANARY = "canary-broker";

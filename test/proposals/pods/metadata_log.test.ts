@@ -2,18 +2,22 @@
 // of a recorded metadata log.
 
 import { describe, expect, it } from "vitest";
-import { readClusterFromLog } from "../../../codec/tools/cli/pods/metadata_log.ts";
-import type { RegisterBrokerRecord } from "../../../codec/protocol/messages/register-broker-record.ts";
-import { RegisterBrokerRecordCodec } from "../../../codec/protocol/messages/register-broker-record.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { auditPlacement, canaryRules, groupByPod } from "../../../codec/proposals/pods/mod.ts";
+import { DecodeError } from "kafka-wire";
+import {
+  type RegisterBrokerRecord,
+  RegisterBrokerRecordCodec,
+  registry,
+} from "kafka-wire/messages";
+import { auditPlacement, canaryRules, groupByPod } from "kafka-wire/pods";
 import {
   decodeMetadataRecord,
   encodeMetadataRecord,
+  encodePlainBatch,
+  readBatches,
+  readRecords,
   readRegistrations,
-} from "../../../codec/protocol/records/mod.ts";
-import { encodePlainBatch, readBatches, readRecords } from "../../../codec/protocol/records/mod.ts";
-import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
+} from "kafka-wire/records";
+import { readClusterFromLog } from "../../../codec/tools/cli/pods/metadata_log.ts";
 import { concat } from "../../support/capture_writer.ts";
 import { readRepoFile } from "../../support/read_file.ts";
 

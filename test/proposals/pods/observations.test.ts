@@ -6,7 +6,7 @@ import {
   observePods,
   type PodBroker,
   type PodObservation,
-} from "../../../codec/proposals/pods/mod.ts";
+} from "kafka-wire/pods";
 
 /** Parses brokers from text such as "1=main 2=canary 3", where broker 3 has no pod. */
 function parseBrokers(text: string): PodBroker[] {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { canaryPartitioner, isCanary } from "../../../codec/proposals/pods/mod.ts";
+import { canaryPartitioner, isCanary } from "kafka-wire/pods";
 import { murmur2 } from "../../../codec/client/producer/partitioner.ts";
 import { fromHex } from "../../support/hex.ts";
 import { readKafkaVectors } from "./kafka_vectors.ts";

@@ -9,7 +9,7 @@ import {
   type PlacementRules,
   placePartitions,
   type PodBroker,
-} from "../../../codec/proposals/pods/mod.ts";
+} from "kafka-wire/pods";
 import { catchError } from "../../support/codec_errors.ts";
 
 const CANARY = "canary-broker";

@@ -5,7 +5,7 @@ import {
   type PodBroker,
   type PodPartition,
   type ReassignmentPlan,
-} from "../../../codec/proposals/pods/mod.ts";
+} from "kafka-wire/pods";
 import { readKafkaVectors } from "./kafka_vectors.ts";
 
 type PlanOptions = Parameters<typeof planReassignment>[0];

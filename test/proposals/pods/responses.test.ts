@@ -2,16 +2,13 @@ import { describe, expect, it } from "vitest";
 import {
   decodeDescribeClusterResponse,
   encodeDescribeClusterResponse,
-} from "../../../codec/protocol/messages/describe-cluster.ts";
+} from "kafka-wire/messages/describe-cluster";
 import {
   decodeMetadataResponse,
   encodeMetadataResponse,
   type MetadataResponseInit,
-} from "../../../codec/protocol/messages/metadata.ts";
-import {
-  brokersFromDescribeCluster,
-  clusterFromMetadata,
-} from "../../../codec/proposals/pods/mod.ts";
+} from "kafka-wire/messages/metadata";
+import { brokersFromDescribeCluster, clusterFromMetadata } from "kafka-wire/pods";
 
 const metadata: MetadataResponseInit = {
   brokers: [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createStripedPlacer, PlacementError } from "../../../codec/proposals/pods/mod.ts";
+import { createStripedPlacer, PlacementError } from "kafka-wire/pods";
 import { readKafkaVectors } from "./kafka_vectors.ts";
 
 describe("createStripedPlacer", () => {

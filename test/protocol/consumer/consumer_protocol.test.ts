@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { DecodeError, EncodeError } from "kafka-wire";
 import {
   decodeAssignment,
   decodeSubscription,
   encodeAssignment,
   encodeSubscription,
-} from "../../../codec/client/mod.ts";
-import { DecodeError, EncodeError } from "../../../mod.ts";
+} from "kafka-wire/client";
 import { fromHex } from "../../support/hex.ts";
 
 const SUBSCRIPTION_V1 = "0001000000010003726566ffffffff00000000";

@@ -1,10 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
-import { FrameReader } from "../../../codec/protocol/frame/mod.ts";
+import { DecodeError, FrameReader, OptionsError } from "kafka-wire";
 import { getReadBuffer } from "../../../codec/protocol/frame/read_buffer.ts";
 import { detached } from "../../support/detached.ts";
 import { ascii, concat, createFrame, createPrefix } from "./bytes.ts";
-import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import { METADATA, REQUEST, RESPONSE, UNSUPPORTED } from "./bytes.ts";
 import { catchDecodeError, catchError, errorReason } from "../../support/codec_errors.ts";

@@ -1,33 +1,22 @@
 import { describe, expect, it } from "vitest";
 import {
   type DecodeOptions,
-  EncodeError,
-  type ServerApi,
-} from "../../../codec/protocol/wire/mod.ts";
-import {
   decodeRequestFrame,
   decodeResponseFrame,
+  EncodeError,
   encodeRequestFrame,
   encodeResponseFrame,
   peekRequestFrame,
   peekResponseFrame,
+  type ServerApi,
   splitRequestFrame,
   splitResponseFrame,
-} from "../../../codec/protocol/frame/mod.ts";
-import { ApiVersions, ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
-import {
-  DescribeCluster,
-  DescribeClusterServer,
-} from "../../../codec/protocol/messages/describe-cluster.ts";
-import { Metadata, MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
-import {
-  decodeRequestHeader,
-  encodeRequestHeader,
-} from "../../../codec/protocol/messages/request-header.ts";
-import {
-  decodeResponseHeader,
-  encodeResponseHeader,
-} from "../../../codec/protocol/messages/response-header.ts";
+} from "kafka-wire";
+import { ApiVersions, ApiVersionsServer } from "kafka-wire/messages/api-versions";
+import { DescribeCluster, DescribeClusterServer } from "kafka-wire/messages/describe-cluster";
+import { Metadata, MetadataServer } from "kafka-wire/messages/metadata";
+import { decodeRequestHeader, encodeRequestHeader } from "kafka-wire/messages/request-header";
+import { decodeResponseHeader, encodeResponseHeader } from "kafka-wire/messages/response-header";
 import { concat, createPrefix } from "./bytes.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import { METADATA, REQUEST, RESPONSE, UNSUPPORTED } from "./bytes.ts";

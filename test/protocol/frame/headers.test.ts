@@ -1,15 +1,14 @@
 import { describe, expect, it } from "vitest";
-import {
-  apis,
-  findApi,
-  isRemoved,
-  requestHeaderVersion,
-  responseHeaderVersion,
-} from "../../../codec/protocol/frame/mod.ts";
+import { apis, findApi } from "kafka-wire";
 import {
   chooseRequestHeader,
   chooseResponseHeader,
 } from "../../../codec/protocol/frame/headers.ts";
+import {
+  isRemoved,
+  requestHeaderVersion,
+  responseHeaderVersion,
+} from "../../../codec/protocol/frame/mod.ts";
 
 const cases: [api: string, key: number, version: number, request: number, response: number][] = [
   ["Produce", 0, 8, 1, 0],

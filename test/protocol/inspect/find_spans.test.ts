@@ -5,9 +5,8 @@ import {
   type Span,
   traceMessage,
   traceResponseFrame,
-} from "../../../codec/protocol/inspect/mod.ts";
-import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { secrets } from "../../../codec/protocol/catalog/secrets.ts";
+} from "kafka-wire/inspect";
+import { DescribeCluster, secrets } from "kafka-wire/messages";
 import { allMessageVersions, syntheticMessageVersions } from "../../support/plan.ts";
 import type { Message } from "../../support/same.ts";
 import { fromHex, toHex } from "../../support/hex.ts";

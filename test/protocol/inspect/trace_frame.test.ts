@@ -1,17 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { decodeRequestFrame, decodeResponseFrame } from "../../../codec/protocol/frame/mod.ts";
-import {
-  type Trace,
-  traceRequestFrame,
-  traceResponseFrame,
-} from "../../../codec/protocol/inspect/mod.ts";
-import { ApiVersions } from "../../../codec/protocol/messages/api-versions.ts";
-import {
-  DescribeCluster,
-  DescribeClusterServer,
-} from "../../../codec/protocol/messages/describe-cluster.ts";
-import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
-import { DecodeError, formatPath } from "../../../codec/protocol/wire/mod.ts";
+import { DecodeError, decodeRequestFrame, decodeResponseFrame, formatPath } from "kafka-wire";
+import { type Trace, traceRequestFrame, traceResponseFrame } from "kafka-wire/inspect";
+import { ApiVersions } from "kafka-wire/messages/api-versions";
+import { DescribeCluster, DescribeClusterServer } from "kafka-wire/messages/describe-cluster";
+import { MetadataServer } from "kafka-wire/messages/metadata";
 import { withoutStacks } from "../../fuzz/hostile/oracle.ts";
 import { type FrameLine, goldenFrames } from "../../support/golden.ts";
 import { fromHex } from "../../support/hex.ts";

@@ -1,16 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { traceMessage } from "../../../codec/protocol/inspect/mod.ts";
-import { HeartbeatResponseCodec } from "../../../codec/protocol/messages/heartbeat.ts";
-import {
-  encodeMetadataRequest,
-  MetadataRequestCodec,
-} from "../../../codec/protocol/messages/metadata.ts";
+import { formatPath, type MessageCodec } from "kafka-wire";
+import { traceMessage } from "kafka-wire/inspect";
+import { HeartbeatResponseCodec } from "kafka-wire/messages/heartbeat";
+import { encodeMetadataRequest, MetadataRequestCodec } from "kafka-wire/messages/metadata";
 import {
   allocateList,
   CLASSIC,
   COMPACT,
-  formatPath,
-  type MessageCodec,
   type Read,
   readBool,
   readCount,
@@ -22,7 +18,7 @@ import {
   readNullableString,
   readPresence,
   runDecode,
-} from "../../../codec/protocol/wire/mod.ts";
+} from "kafka-wire/runtime";
 import { withoutStacks } from "../../fuzz/hostile/oracle.ts";
 import { fromHex } from "../../support/hex.ts";
 import { AllTagsCodec, encodeAllTags } from "../../support/synthetic/all_tags.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { formatJson } from "../../../codec/protocol/json/mod.ts";
+import { formatJson } from "kafka-wire/json";
 import { defaultTags, FETCH_SHAPE, KITCHEN_JSON, KITCHEN_VALUE } from "./kitchen.ts";
 import { allTagsShape } from "../../support/synthetic/all_tags.ts";
 import { kitchenShape } from "../../support/synthetic/kitchen.ts";

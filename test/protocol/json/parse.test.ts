@@ -1,7 +1,7 @@
-import { DecodeError } from "../../../mod.ts";
+import { DecodeError } from "kafka-wire";
+import { formatJson, parseJson, type Shape } from "kafka-wire/json";
+import { fetchResponseShape } from "kafka-wire/messages/fetch";
 import { describe, expect, it } from "vitest";
-import { formatJson, parseJson, type Shape } from "../../../codec/protocol/json/mod.ts";
-import { fetchResponseShape } from "../../../codec/protocol/messages/fetch.ts";
 import { defaultTags, FETCH_SHAPE, KITCHEN_JSON, KITCHEN_VALUE } from "./kitchen.ts";
 import { allTagsShape } from "../../support/synthetic/all_tags.ts";
 import { kitchenShape } from "../../support/synthetic/kitchen.ts";

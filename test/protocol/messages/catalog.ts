@@ -1,7 +1,6 @@
-import { messages } from "../../../codec/protocol/catalog/registry.ts";
-import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
-import type { Shape } from "../../../codec/protocol/json/shape.ts";
-import type { MessageCodec } from "../../../codec/protocol/wire/api.ts";
+import { findShape, messages } from "../../../codec/protocol/catalog/mod.ts";
+import type { Shape } from "../../../codec/protocol/json/mod.ts";
+import type { MessageCodec } from "../../../mod.ts";
 
 /** A message's codec together with its JSON shape. */
 export interface Known extends MessageCodec {

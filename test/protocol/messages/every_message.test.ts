@@ -1,16 +1,18 @@
 import { describe, expect, it } from "vitest";
-import { shapes } from "../../../codec/protocol/catalog/shapes.ts";
-import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
-import { findMessage, messages, registry } from "../../../codec/protocol/catalog/registry.ts";
+import { createRegistry, type MessageCodec } from "kafka-wire";
 import {
+  findMessage,
+  findShape,
+  LeaderChangeMessageCodec,
+  messages,
   MetadataRequestCodec,
   MetadataResponseCodec,
-} from "../../../codec/protocol/messages/metadata.ts";
-import { OffsetCommitKeyCodec } from "../../../codec/protocol/messages/offset-commit-key.ts";
-import { OffsetCommitValueCodec } from "../../../codec/protocol/messages/offset-commit-value.ts";
-import { RegisterBrokerRecordCodec } from "../../../codec/protocol/messages/register-broker-record.ts";
-import { LeaderChangeMessageCodec } from "../../../codec/protocol/messages/leader-change-message.ts";
-import { createRegistry, type MessageCodec } from "../../../codec/protocol/wire/mod.ts";
+  OffsetCommitKeyCodec,
+  OffsetCommitValueCodec,
+  RegisterBrokerRecordCodec,
+  registry,
+} from "kafka-wire/messages";
+import { shapes } from "../../../codec/protocol/catalog/shapes.ts";
 import { failures } from "./failures.ts";
 import { allMessageVersions, type MessageVersion } from "../../support/plan.ts";
 import { difference, type Message } from "../../support/same.ts";

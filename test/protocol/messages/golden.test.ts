@@ -1,14 +1,14 @@
 // Checks the codecs and the JSON mapping against bodies written by Kafka's own classes.
 
 import { describe, expect, it } from "vitest";
-import { formatJson, parseJson } from "../../../codec/protocol/json/mod.ts";
+import { encodeInto } from "kafka-wire";
+import { formatJson, parseJson } from "kafka-wire/json";
 import { type Known, known, listVersions } from "./catalog.ts";
 import { difference, failures } from "./failures.ts";
 import { type BodyLine, goldenBodies } from "../../support/golden.ts";
 import { toHex } from "../../support/hex.ts";
 import { normalizeJson } from "../../support/json_text.ts";
 import { roundTripJson } from "./json_round_trip.ts";
-import { encodeInto } from "../../../codec/protocol/wire/entry.ts";
 
 interface Golden {
   readonly name: string;

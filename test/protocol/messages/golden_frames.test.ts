@@ -6,13 +6,10 @@ import {
   decodeResponseFrame,
   encodeRequestFrame,
   encodeResponseFrame,
-  requestHeaderVersion,
-  responseHeaderVersion,
-} from "../../../codec/protocol/frame/mod.ts";
-import { formatJson } from "../../../codec/protocol/json/mod.ts";
-import { requestHeaderShape } from "../../../codec/protocol/messages/request-header.ts";
-import { responseHeaderShape } from "../../../codec/protocol/messages/response-header.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+} from "kafka-wire";
+import { formatJson } from "kafka-wire/json";
+import { registry, requestHeaderShape, responseHeaderShape } from "kafka-wire/messages";
+import { requestHeaderVersion, responseHeaderVersion } from "../../../codec/protocol/frame/mod.ts";
 import { known, listVersions } from "./catalog.ts";
 import { difference, failures } from "./failures.ts";
 import {

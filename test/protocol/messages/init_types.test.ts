@@ -2,19 +2,20 @@
 // assertions verify the matching run-time behaviour.
 
 import { describe, expect, it } from "vitest";
+import type { Api, MessageCodec, TaggedField } from "kafka-wire";
 import {
   type BeginQuorumEpochRequestInit,
   type BeginQuorumEpochRequestLeaderEndpointInit,
   decodeBeginQuorumEpochRequest,
   encodeBeginQuorumEpochRequest,
-} from "../../../codec/protocol/messages/begin-quorum-epoch.ts";
-import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
+} from "kafka-wire/messages/begin-quorum-epoch";
+import { DescribeConfigs } from "kafka-wire/messages/describe-configs";
 import {
   decodeFetchRequest,
   encodeFetchRequest,
   type FetchRequest,
   type FetchRequestInit,
-} from "../../../codec/protocol/messages/fetch.ts";
+} from "kafka-wire/messages/fetch";
 import {
   decodeMetadataResponse,
   encodeMetadataResponse,
@@ -24,14 +25,13 @@ import {
   MetadataResponseCodec,
   type MetadataResponseInit,
   MetadataServer,
-} from "../../../codec/protocol/messages/metadata.ts";
+} from "kafka-wire/messages/metadata";
 import {
   decodeRegisterBrokerRecord,
   encodeRegisterBrokerRecord,
   type RegisterBrokerRecord,
   type RegisterBrokerRecordInit,
-} from "../../../codec/protocol/messages/register-broker-record.ts";
-import type { Api, MessageCodec, TaggedField } from "../../../codec/protocol/wire/mod.ts";
+} from "kafka-wire/messages/register-broker-record";
 
 /** `true` if the types are identical, not merely assignable. */
 type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends (<T>() => T extends B ? 1 : 2) ? true

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import * as messages from "../../../codec/protocol/catalog/mod.ts";
-import type { FieldShape, StructShape } from "../../../codec/protocol/json/mod.ts";
-import { type MessageCodec, ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
+import { type MessageCodec, ZERO_UUID } from "kafka-wire";
+import type { FieldShape, StructShape } from "kafka-wire/json";
 
 function roundTrip<T, Init>(codec: MessageCodec<T, Init>, message: NoInfer<Init>): T {
   return codec.decode(codec.encode(message, codec.maxVersion), codec.maxVersion);

@@ -1,20 +1,17 @@
 // The `pod` tagged field of KIP-1095. The golden vectors in pod.jsonl.gz cover its round trips.
 
 import { describe, expect, it } from "vitest";
+import { formatJson } from "kafka-wire/json";
 import {
   decodeBrokerRegistrationRequest,
   encodeBrokerRegistrationRequest,
-} from "../../../codec/protocol/messages/broker-registration.ts";
-import {
-  decodeMetadataResponse,
-  encodeMetadataResponse,
-} from "../../../codec/protocol/messages/metadata.ts";
+} from "kafka-wire/messages/broker-registration";
+import { describeClusterResponseShape } from "kafka-wire/messages/describe-cluster";
+import { decodeMetadataResponse, encodeMetadataResponse } from "kafka-wire/messages/metadata";
 import {
   decodeRegisterBrokerRecord,
   encodeRegisterBrokerRecord,
-} from "../../../codec/protocol/messages/register-broker-record.ts";
-import { formatJson } from "../../../codec/protocol/json/mod.ts";
-import { describeClusterResponseShape } from "../../../codec/protocol/messages/describe-cluster.ts";
+} from "kafka-wire/messages/register-broker-record";
 import { fromHex, toHex } from "../../support/hex.ts";
 import {
   BROKER_RECORD,

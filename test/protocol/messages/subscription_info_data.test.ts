@@ -1,13 +1,13 @@
 // This is the only message without golden vectors. These were written by hand from its schema.
 
 import { describe, expect, it } from "vitest";
-import { formatJson, parseJson } from "../../../codec/protocol/json/mod.ts";
-import { subscriptionInfoDataShape } from "../../../codec/protocol/messages/subscription-info-data.ts";
+import { formatJson, parseJson } from "kafka-wire/json";
 import {
   decodeSubscriptionInfoData,
   encodeSubscriptionInfoData,
   type SubscriptionInfoData,
-} from "../../../codec/protocol/messages/subscription-info-data.ts";
+  subscriptionInfoDataShape,
+} from "kafka-wire/messages/subscription-info-data";
 import { fromHex, toHex } from "../../support/hex.ts";
 
 /** The defaults of the fields that only some versions have. */

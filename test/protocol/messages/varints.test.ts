@@ -1,7 +1,7 @@
 // Fixed vectors for unsigned varints, each used as the tag of an empty unknown tagged field.
 
 import { describe, expect, it } from "vitest";
-import type { TaggedField } from "../../../codec/protocol/wire/mod.ts";
+import type { TaggedField } from "kafka-wire";
 import { decodePrim, encodePrim, type PrimInit } from "../../support/synthetic/prim.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import { catchDecodeError, catchEncodeError } from "../../support/codec_errors.ts";

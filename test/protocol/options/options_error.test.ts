@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import { OptionsError } from "kafka-wire";
 
 it("OptionsError names the location of each error in its message, and keeps warnings in issues", () => {
   const issues = [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import { OptionsError } from "kafka-wire";
 import {
   aBoolean,
   anArrayOf,

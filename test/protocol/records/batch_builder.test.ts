@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { encodeBatch } from "kafka-wire/records";
 import {
   BatchBuilder,
   estimateBatchSize,
@@ -6,7 +7,6 @@ import {
   setProducerFields,
 } from "../../../codec/protocol/records/batch_builder.ts";
 import { BufferPool } from "../../../codec/protocol/records/buffer_pool.ts";
-import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
 import { toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { compressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
+import { EncodeError } from "kafka-wire";
 import {
   type BatchInit,
   encodeBatch,
   encodePlainBatch,
   readRecords,
   type RecordInit,
-} from "../../../codec/protocol/records/mod.ts";
-import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
+} from "kafka-wire/records";
+import { compressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { toHex } from "../../support/hex.ts";
 import { withoutBuiltins } from "../../support/builtins.ts";
 import {

@@ -5,7 +5,7 @@ import {
   encodePlainBatch,
   type FetchedPartition,
   readFetchedRecords,
-} from "../../../codec/protocol/records/mod.ts";
+} from "kafka-wire/records";
 import { V1_GZIP } from "./reference_batches.ts";
 
 function toRecords(offsets: readonly number[]) {

@@ -1,8 +1,8 @@
 // Tests of records with very large, random or randomly corrupted input.
 
 import { describe, expect, it } from "vitest";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { FenceBrokerRecordCodec } from "../../../codec/protocol/messages/fence-broker-record.ts";
+import { DecodeError } from "kafka-wire";
+import { FenceBrokerRecordCodec, registry } from "kafka-wire/messages";
 import {
   type BatchInit,
   encodeBatch,
@@ -13,8 +13,7 @@ import {
   readRecords,
   readRegistrations,
   type RecordInit,
-} from "../../../codec/protocol/records/mod.ts";
-import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
+} from "kafka-wire/records";
 import { concat } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";

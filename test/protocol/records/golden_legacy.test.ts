@@ -1,7 +1,7 @@
 // Message sets of magic 0 and 1 that Kafka's own classes wrote.
 
 import { describe, expect, it } from "vitest";
-import { type LogRecord, openBatch, readBatches } from "../../../codec/protocol/records/mod.ts";
+import { type LogRecord, openBatch, readBatches } from "kafka-wire/records";
 import { goldenLines } from "../../support/golden.ts";
 import { fromHex } from "../../support/hex.ts";
 

@@ -1,13 +1,8 @@
 // Message sets of magic 0 and 1. The fixtures were built with Python's zlib and gzip modules.
 
 import { describe, expect, it } from "vitest";
-import {
-  type LogRecord,
-  openBatch,
-  type OpenBatchOptions,
-  readBatches,
-} from "../../../codec/protocol/records/mod.ts";
-import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
+import { DecodeError } from "kafka-wire";
+import { type LogRecord, openBatch, type OpenBatchOptions, readBatches } from "kafka-wire/records";
 import { concat } from "../../support/capture_writer.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import {

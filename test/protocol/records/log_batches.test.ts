@@ -1,7 +1,6 @@
 // Compares real broker logs, line by line, with the output of kafka-dump-log.
 
 import { describe, expect, it } from "vitest";
-import { readControlType } from "../../../codec/protocol/records/control_record.ts";
 import {
   type Batch,
   encodePlainBatch,
@@ -9,7 +8,8 @@ import {
   openBatch,
   readBatches,
   readRecords,
-} from "../../../codec/protocol/records/mod.ts";
+} from "kafka-wire/records";
+import { readControlType } from "../../../codec/protocol/records/control_record.ts";
 import { toHex } from "../../support/hex.ts";
 import { decompressors } from "./decompressors.ts";
 import { dumpLines, logFile } from "./files.ts";

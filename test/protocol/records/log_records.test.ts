@@ -1,18 +1,16 @@
 // Compares the internal records of real broker logs with the output of kafka-dump-log.
 
 import { describe, expect, it } from "vitest";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
-import { formatJson } from "../../../codec/protocol/json/mod.ts";
+import { formatJson } from "kafka-wire/json";
 import {
   type ConsumerProtocolAssignment,
-  decodeConsumerProtocolAssignment,
-} from "../../../codec/protocol/messages/consumer-protocol-assignment.ts";
-import {
   type ConsumerProtocolSubscription,
+  decodeConsumerProtocolAssignment,
   decodeConsumerProtocolSubscription,
-} from "../../../codec/protocol/messages/consumer-protocol-subscription.ts";
-import type { GroupMetadataValue } from "../../../codec/protocol/messages/group-metadata-value.ts";
+  findShape,
+  type GroupMetadataValue,
+  registry,
+} from "kafka-wire/messages";
 import {
   type ControlRecord,
   type CoordinatorRecord,
@@ -21,7 +19,7 @@ import {
   readSegment,
   type RecordEvent,
   type SegmentEvent,
-} from "../../../codec/protocol/records/mod.ts";
+} from "kafka-wire/records";
 import { toHex } from "../../support/hex.ts";
 import { decompressors } from "./decompressors.ts";
 import { dumpLines, logFile } from "./files.ts";

@@ -1,14 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { BrokerRegistrationRequestCodec } from "../../../codec/protocol/messages/broker-registration.ts";
-import { FeatureLevelRecordCodec } from "../../../codec/protocol/messages/feature-level-record.ts";
+import { DecodeError } from "kafka-wire";
+import {
+  BrokerRegistrationRequestCodec,
+  FeatureLevelRecordCodec,
+  registry,
+} from "kafka-wire/messages";
 import {
   decodeControlRecord,
   decodeCoordinatorRecord,
   decodeMetadataRecord,
   encodeMetadataRecord,
-} from "../../../codec/protocol/records/mod.ts";
-import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
+} from "kafka-wire/records";
 import { goldenRecords } from "../../support/golden.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { DecodeError } from "kafka-wire";
 import {
   type Batch,
   type Codec,
@@ -7,8 +8,7 @@ import {
   type LogRecord,
   openBatch,
   type OpenBatchOptions,
-} from "../../../codec/protocol/records/mod.ts";
-import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
+} from "kafka-wire/records";
 import { withoutBuiltins } from "../../support/builtins.ts";
 import { decompressors } from "./decompressors.ts";
 import {

@@ -1,11 +1,6 @@
 import { describe, expect, it } from "vitest";
-import {
-  type Batch,
-  encodePlainBatch,
-  readBatches,
-  readRecords,
-} from "../../../codec/protocol/records/mod.ts";
-import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
+import { DecodeError } from "kafka-wire";
+import { type Batch, encodePlainBatch, readBatches, readRecords } from "kafka-wire/records";
 import { concat } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
 import {

@@ -1,10 +1,6 @@
 import { describe, expect, it } from "vitest";
-import {
-  type LogRecord,
-  type OpenBatchOptions,
-  readRecords,
-} from "../../../codec/protocol/records/mod.ts";
-import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
+import { DecodeError } from "kafka-wire";
+import { type LogRecord, type OpenBatchOptions, readRecords } from "kafka-wire/records";
 import { fromHex, toHex } from "../../support/hex.ts";
 import { varint } from "../../support/varint.ts";
 import {

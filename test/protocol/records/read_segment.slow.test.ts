@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
+import { registry } from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
 import { concat } from "../../support/capture_writer.ts";
 import {
   batchesIn,

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { createRegistry } from "kafka-wire";
+import { registry } from "kafka-wire/messages";
 import {
   type ByteSource,
   encodeBatch,
   encodePlainBatch,
   readSegment,
   type ReadSegmentOptions,
-} from "../../../codec/protocol/records/mod.ts";
-import { createRegistry } from "../../../codec/protocol/wire/mod.ts";
+} from "kafka-wire/records";
 import { concat } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
 import { withoutBuiltins } from "../../support/builtins.ts";

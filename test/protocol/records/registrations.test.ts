@@ -1,24 +1,24 @@
 import { describe, expect, it } from "vitest";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { AbortTransactionRecordCodec } from "../../../codec/protocol/messages/abort-transaction-record.ts";
-import { BeginTransactionRecordCodec } from "../../../codec/protocol/messages/begin-transaction-record.ts";
-import { BrokerRegistrationChangeRecordCodec } from "../../../codec/protocol/messages/broker-registration-change-record.ts";
-import { EndTransactionRecordCodec } from "../../../codec/protocol/messages/end-transaction-record.ts";
-import { FenceBrokerRecordCodec } from "../../../codec/protocol/messages/fence-broker-record.ts";
-import { NoOpRecordCodec } from "../../../codec/protocol/messages/no-op-record.ts";
+import { createRegistry, type MessageCodec } from "kafka-wire";
 import {
+  AbortTransactionRecordCodec,
+  BeginTransactionRecordCodec,
+  BrokerRegistrationChangeRecordCodec,
+  EndTransactionRecordCodec,
+  FenceBrokerRecordCodec,
+  NoOpRecordCodec,
   type RegisterBrokerRecord,
   RegisterBrokerRecordCodec,
-} from "../../../codec/protocol/messages/register-broker-record.ts";
-import { UnfenceBrokerRecordCodec } from "../../../codec/protocol/messages/unfence-broker-record.ts";
-import { UnregisterBrokerRecordCodec } from "../../../codec/protocol/messages/unregister-broker-record.ts";
+  registry,
+  UnfenceBrokerRecordCodec,
+  UnregisterBrokerRecordCodec,
+} from "kafka-wire/messages";
 import {
   type BrokerHistory,
   encodeMetadataRecord,
   encodePlainBatch,
   readRegistrations,
-} from "../../../codec/protocol/records/mod.ts";
-import { createRegistry, type MessageCodec } from "../../../codec/protocol/wire/mod.ts";
+} from "kafka-wire/records";
 import { fromHex } from "../../support/hex.ts";
 import { BROKER_RECORD } from "../messages/sample_messages.ts";
 import { POD } from "../messages/sample_vectors.ts";

@@ -5,7 +5,7 @@ import {
   openBatch,
   readBatches,
   readRecords,
-} from "../../../codec/protocol/records/mod.ts";
+} from "kafka-wire/records";
 import { fromHex } from "../../support/hex.ts";
 
 describe("A batch with log append time", () => {

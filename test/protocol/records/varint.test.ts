@@ -1,11 +1,12 @@
 import { describe, expect, it } from "vitest";
+import { DecodeError } from "kafka-wire";
+import { Reader, Writer } from "kafka-wire/runtime";
 import {
   readVarint,
   readVarlong,
   writeVarint,
   writeVarlong,
 } from "../../../codec/protocol/records/varint.ts";
-import { DecodeError, Reader, Writer } from "../../../codec/protocol/wire/mod.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 import { outcome } from "./reference_batches.ts";

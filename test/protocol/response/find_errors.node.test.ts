@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { findErrors } from "../../../mod.ts";
+import { findErrors } from "kafka-wire";
 
 interface Field {
   name: string;

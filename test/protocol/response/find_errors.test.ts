@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode, findErrors, ZERO_UUID } from "../../../mod.ts";
+import { ErrorCode, findErrors, ZERO_UUID } from "kafka-wire";
 
 describe("findErrors", () => {
   it("returns nothing for a successful response", () => {

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
+import { type DecodeReason, formatPath } from "kafka-wire";
 import {
   decodeMetadataRequest,
   decodeMetadataResponse,
   encodeMetadataResponse,
-} from "../../../codec/protocol/messages/metadata.ts";
+} from "kafka-wire/messages/metadata";
 import {
   decodeRegisterBrokerRecord,
   encodeRegisterBrokerRecord,
-} from "../../../codec/protocol/messages/register-broker-record.ts";
-import { type DecodeReason, formatPath } from "../../../codec/protocol/wire/mod.ts";
+} from "kafka-wire/messages/register-broker-record";
 import { fromHex } from "../../support/hex.ts";
 import { catchDecodeError, catchEncodeError } from "../../support/codec_errors.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { EncodeError } from "../../../codec/protocol/wire/errors.ts";
+import { EncodeError } from "kafka-wire";
 import {
   allMessageVersions,
   type MessageVersion,

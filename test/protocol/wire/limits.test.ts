@@ -1,24 +1,21 @@
 import { describe, expect, it } from "vitest";
+import type { DecodeLimits } from "kafka-wire";
 import {
   decodeDescribeProducersRequest,
   encodeDescribeProducersRequest,
-} from "../../../codec/protocol/messages/describe-producers.ts";
-import { decodeListConfigResourcesRequest } from "../../../codec/protocol/messages/list-config-resources.ts";
+} from "kafka-wire/messages/describe-producers";
+import { decodeListConfigResourcesRequest } from "kafka-wire/messages/list-config-resources";
 import {
   decodeMetadataRequest,
   decodeMetadataResponse,
   encodeMetadataResponse,
-} from "../../../codec/protocol/messages/metadata.ts";
-import { decodeRequestHeader } from "../../../codec/protocol/messages/request-header.ts";
-import type { DecodeLimits } from "../../../codec/protocol/wire/mod.ts";
+} from "kafka-wire/messages/metadata";
+import { decodeRequestHeader } from "kafka-wire/messages/request-header";
+import { decodeResponseHeader, encodeResponseHeader } from "kafka-wire/messages/response-header";
 import { getMessageVersion } from "../../support/plan.ts";
 import { createMinimalMessage } from "../../support/values.ts";
 import { varint } from "../../support/varint.ts";
 import { getCodec } from "../../support/vectors.ts";
-import {
-  decodeResponseHeader,
-  encodeResponseHeader,
-} from "../../../codec/protocol/messages/response-header.ts";
 import { withTags } from "../../fuzz/hostile/amplification.ts";
 import { errorMessage } from "../../support/codec_errors.ts";
 import { concat } from "../frame/bytes.ts";

@@ -1,6 +1,6 @@
 import { Buffer } from "node:buffer";
 import { describe, expect, it } from "vitest";
-import { detach } from "../../../codec/protocol/wire/mod.ts";
+import { detach } from "kafka-wire";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
 import { MINIMAL } from "./kitchen.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { decodeMetadataResponse } from "../../../codec/protocol/messages/metadata.ts";
+import { decodeMetadataResponse } from "kafka-wire/messages/metadata";
 import { detached } from "../../support/detached.ts";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
 import { allMessageVersions, type MessageVersion } from "../../support/plan.ts";

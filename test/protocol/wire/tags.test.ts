@@ -1,10 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { decodeFetchRequest, encodeFetchRequest } from "../../../codec/protocol/messages/fetch.ts";
-import {
-  decodeRequestHeader,
-  encodeRequestHeader,
-} from "../../../codec/protocol/messages/request-header.ts";
-import type { TaggedField } from "../../../codec/protocol/wire/mod.ts";
+import type { TaggedField } from "kafka-wire";
+import { decodeFetchRequest, encodeFetchRequest } from "kafka-wire/messages/fetch";
+import { decodeRequestHeader, encodeRequestHeader } from "kafka-wire/messages/request-header";
 import { fromHex, toHex } from "../../support/hex.ts";
 import { sameBytes } from "../../support/same.ts";
 import { varint } from "../../support/varint.ts";

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Reader } from "../../../codec/protocol/wire/reader.ts";
-import { readString } from "../../../codec/protocol/wire/read.ts";
+import { Reader, readString } from "kafka-wire/runtime";
 import { errorReason } from "../../support/codec_errors.ts";
 import { Random } from "../../support/random.ts";
 import { isUtf8 } from "../../support/scan.ts";

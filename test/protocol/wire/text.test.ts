@@ -1,8 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  decodeMetadataRequest,
-  encodeMetadataRequest,
-} from "../../../codec/protocol/messages/metadata.ts";
+import { decodeMetadataRequest, encodeMetadataRequest } from "kafka-wire/messages/metadata";
 import { fromHex } from "../../support/hex.ts";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
 import { MINIMAL, roundTrip } from "./kitchen.ts";

@@ -1,23 +1,22 @@
-import { encodeInto } from "../../../mod.ts";
-import { describe, expect, it } from "vitest";
-import { ApiVersionsRequestCodec } from "../../../codec/protocol/messages/api-versions.ts";
+import { EncodeError, encodeInto } from "kafka-wire";
+import { ApiVersionsRequestCodec } from "kafka-wire/messages/api-versions";
 import {
   decodeProduceRequest,
   encodeProduceRequest,
   ProduceRequestCodec,
-} from "../../../codec/protocol/messages/produce.ts";
+} from "kafka-wire/messages/produce";
 import {
   COMPACT,
-  EncodeError,
   endTag,
+  runEncode,
   startTag,
   writeBytes,
   writeInt32s,
   Writer,
   writeRecords,
-} from "../../../codec/protocol/wire/mod.ts";
-import { runEncode } from "../../../codec/protocol/wire/entry.ts";
+} from "kafka-wire/runtime";
 import { BufferFull } from "../../../codec/protocol/wire/writer.ts";
+import { describe, expect, it } from "vitest";
 import {
   decodeKitchen,
   encodeKitchen,

@@ -1,9 +1,9 @@
 // Small inputs whose output, memory or time once grew with the product of two of their parts.
 
 import { describe, expect, it } from "vitest";
-import { ApiKey, ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
-import { encodeAssignment } from "../../../codec/protocol/consumer/consumer_protocol.ts";
-import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
+import { encodeAssignment } from "kafka-wire/client";
+import { ApiKey, ErrorCode } from "kafka-wire/messages";
+import { encodeBatch } from "kafka-wire/records";
 import { request, response } from "./frames.ts";
 import { runCli, splitLines } from "./run_cli.ts";
 

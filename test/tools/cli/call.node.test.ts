@@ -3,11 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
+import type { ServerApi } from "kafka-wire";
+import { ErrorCode } from "kafka-wire/messages";
+import { encodeBatch } from "kafka-wire/records";
 import { clientApis } from "../../../codec/protocol/catalog/client_apis.ts";
-import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import * as messages from "../../../codec/protocol/catalog/mod.ts";
-import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
-import type { ServerApi } from "../../../codec/protocol/wire/mod.ts";
 import { runCli, splitLines, utf8 } from "./run_cli.ts";
 import { startCluster } from "./socket_cluster.ts";
 

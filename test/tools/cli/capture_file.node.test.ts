@@ -2,9 +2,9 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { decodeCapture } from "../../../codec/capture/decode_capture.ts";
+import { decodeCapture } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { CaptureFile } from "../../../codec/tools/cli/proxy/capture_file.ts";
-import { registry } from "../../../codec/protocol/catalog/mod.ts";
 
 it("the proxy's recording separates connections that use the same port in turn", async () => {
   const directory = mkdtempSync(join(tmpdir(), "kafka-wire-"));

@@ -1,14 +1,9 @@
 // Builds frames from partial messages.
 
-import type { Api, ServerApi } from "../../../codec/protocol/wire/mod.ts";
-import {
-  encodeRequestFrame,
-  encodeResponseFrame,
-  findApi,
-} from "../../../codec/protocol/frame/mod.ts";
+import { findShape, registry } from "../../../codec/protocol/catalog/mod.ts";
 import type { FieldShape, StructShape } from "../../../codec/protocol/json/mod.ts";
-import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import type { Api, ServerApi } from "../../../codec/protocol/wire/mod.ts";
+import { encodeRequestFrame, encodeResponseFrame, findApi } from "../../../mod.ts";
 
 /** Returns a request frame. */
 export function request(

@@ -10,13 +10,14 @@ import {
   createRegistry,
   encodeRequestFrame,
   encodeResponseFrame,
+  type MessageCodec,
 } from "kafka-wire";
 import { EventFormatter, NdjsonFormatter } from "kafka-wire/analysis";
 import { type CaptureEvent, decodeCapture, decodeStreams } from "kafka-wire/capture";
+import type { Shape } from "kafka-wire/json";
 import { findShape, messages } from "kafka-wire/messages";
 import { encodeBatch, encodeMetadataRecord } from "kafka-wire/records";
 import { FakeBroker, FakeCluster, memoryDial } from "kafka-wire/testing";
-import type { MessageCodec, Shape } from "../../../codec/protocol/wire/mod.ts";
 import { LEASE_SCHEMAS, ZONE_OVERLAY } from "../../docs/custom_schemas.ts";
 import { runCli, utf8 } from "./run_cli.ts";
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { PartitionChangeRecordCodec } from "../../../codec/protocol/messages/partition-change-record.ts";
-import { PartitionRecordCodec } from "../../../codec/protocol/messages/partition-record.ts";
-import { RemoveTopicRecordCodec } from "../../../codec/protocol/messages/remove-topic-record.ts";
-import { TopicRecordCodec } from "../../../codec/protocol/messages/topic-record.ts";
-import { encodeMetadataRecord, encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
+import { PartitionChangeRecordCodec } from "kafka-wire/messages/partition-change-record";
+import { PartitionRecordCodec } from "kafka-wire/messages/partition-record";
+import { RemoveTopicRecordCodec } from "kafka-wire/messages/remove-topic-record";
+import { TopicRecordCodec } from "kafka-wire/messages/topic-record";
+import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import { topicId } from "../../capture/support/frames.ts";
 import { concat } from "../../support/capture_writer.ts";
 import { readRepoFile } from "../../support/read_file.ts";

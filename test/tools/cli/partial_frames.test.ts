@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { ApiKey, ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
-import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
+import { ApiKey, ErrorCode } from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
 import { framed, heartbeatRequest } from "../../capture/support/frames.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
 import { concat, request, response } from "./frames.ts";

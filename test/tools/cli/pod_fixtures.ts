@@ -1,8 +1,11 @@
 // Builds metadata logs and captures of clusters with pods.
 
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { encodeMetadataRecord } from "../../../codec/protocol/records/mod.ts";
-import { encodePlainBatch, readSegment } from "../../../codec/protocol/records/mod.ts";
+import { registry } from "../../../codec/protocol/catalog/mod.ts";
+import {
+  encodeMetadataRecord,
+  encodePlainBatch,
+  readSegment,
+} from "../../../codec/protocol/records/mod.ts";
 import { conversation, pcapFile, timeAt } from "../../support/capture_writer.ts";
 import { readRepoFile } from "../../support/read_file.ts";
 import { concat, request, response } from "./frames.ts";

@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { startCluster, type StartClusterOptions } from "../../../codec/testing/mod.ts";
+import { connectProducer, ErrorCode } from "kafka-wire";
+import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
 import type { CliIo } from "../../../codec/tools/cli/io.ts";
-import { connectProducer, ErrorCode } from "../../../mod.ts";
 import { eventually } from "../../interop/eventually.ts";
 import { runCli, splitLines, systemError, utf8 } from "./run_cli.ts";
 

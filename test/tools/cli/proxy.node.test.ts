@@ -11,14 +11,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { connectBroker, connectProducer } from "../../../mod.ts";
-import {
-  DescribeConfigs,
-  IncrementalAlterConfigs,
-  SaslHandshake,
-} from "../../../codec/protocol/catalog/mod.ts";
-import { encodeRequestFrame } from "../../../codec/protocol/frame/mod.ts";
-import { startCluster, type StartClusterOptions } from "../../../codec/testing/mod.ts";
+import { connectBroker, connectProducer, encodeRequestFrame } from "kafka-wire";
+import { DescribeConfigs, IncrementalAlterConfigs, SaslHandshake } from "kafka-wire/messages";
+import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
 import { readPem } from "../../client/dialers/loopback.ts";
 import { eventually } from "../../interop/eventually.ts";
 import { findFreeEndpoint, Listener, Peer } from "../../support/sockets.ts";

@@ -1,8 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { FieldShape, StructShape } from "../../../codec/protocol/json/mod.ts";
-import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
-import { findMessage } from "../../../codec/protocol/catalog/registry.ts";
-import { type SecretField, secrets } from "../../../codec/protocol/catalog/secrets.ts";
+import type { FieldShape, StructShape } from "kafka-wire/json";
+import { findMessage, findShape, type SecretField, secrets } from "kafka-wire/messages";
 import { readRepoFile } from "../../support/read_file.ts";
 import { readRecording, runCli, splitLines, utf8 } from "./run_cli.ts";
 import { concat, request, response } from "./frames.ts";

@@ -3,10 +3,10 @@ import { readFileSync } from "node:fs";
 import { connect } from "node:net";
 import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { connectBroker } from "../../../mod.ts";
-import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
-import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { startCluster } from "../../../codec/testing/mod.ts";
+import { connectBroker } from "kafka-wire";
+import { DescribeConfigs } from "kafka-wire/messages/describe-configs";
+import { Metadata } from "kafka-wire/messages/metadata";
+import { startCluster } from "kafka-wire/testing";
 import { eventually } from "../../interop/eventually.ts";
 import { runCli, systemError } from "./run_cli.ts";
 

@@ -3,7 +3,7 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import type { TlsOptions } from "../../../codec/client/dialers/tls.ts";
+import type { TlsOptions } from "kafka-wire";
 import { toClientOptions } from "../../../codec/client/properties/read.ts";
 import { convertStore } from "../../../codec/tools/cli/client/stores/convert.ts";
 import { runCli } from "./run_cli.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { encodeRequestFrame, encodeResponseFrame } from "../../../codec/protocol/frame/mod.ts";
-import { ApiVersions, ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
-import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
-import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { Produce } from "../../../codec/protocol/messages/produce.ts";
+import { encodeRequestFrame, encodeResponseFrame } from "kafka-wire";
+import { ApiVersions, ApiVersionsServer } from "kafka-wire/messages/api-versions";
+import { Fetch } from "kafka-wire/messages/fetch";
+import { Metadata } from "kafka-wire/messages/metadata";
+import { Produce } from "kafka-wire/messages/produce";
 import { concat } from "./frames.ts";
 import { readExample, readRecording, runCli, splitLines } from "./run_cli.ts";
 

@@ -4,7 +4,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
-import type { CaptureSummary, Finding } from "../../../codec/analysis/mod.ts";
+import type { CaptureSummary, Finding } from "kafka-wire/analysis";
 import { runCli } from "../cli/run_cli.ts";
 import { browserTest, type InspectorPage, openInspector, ORDERS_LOG } from "./inspector_page.ts";
 import { createErrorCapture, createRecordCapture } from "./record_capture.ts";

@@ -6,7 +6,7 @@ import { createServer as createHttpServer } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
 import { gzipSync } from "node:zlib";
 import { expect } from "vitest";
-import { ApiKey } from "../../../codec/protocol/catalog/constants.ts";
+import { ApiKey } from "kafka-wire/messages";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
 import { request, response } from "../cli/frames.ts";
 import {

@@ -3,8 +3,8 @@
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { connectBroker } from "kafka-wire";
-import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
-import { FakeBroker, FakeController, memoryDial } from "../../../codec/testing/mod.ts";
+import { CreateTopics } from "kafka-wire/messages/create-topics";
+import { FakeBroker, FakeController, memoryDial } from "kafka-wire/testing";
 import { type BrokerResponse, captureResponses, metadataTopic, node } from "../cli/pod_fixtures.ts";
 import { runCli, splitLines } from "../cli/run_cli.ts";
 import {

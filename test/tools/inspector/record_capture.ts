@@ -1,4 +1,4 @@
-import { ApiKey, ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { ApiKey, ErrorCode } from "../../../codec/protocol/catalog/mod.ts";
 import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
 import { request, response } from "../cli/frames.ts";

@@ -3,8 +3,8 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import type { CaptureSummary } from "../../../codec/analysis/mod.ts";
-import { ApiKey, ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import type { CaptureSummary } from "kafka-wire/analysis";
+import { ApiKey, ErrorCode } from "kafka-wire/messages";
 import { createPayloadView } from "../../../codec/tools/inspector/page/payload.ts";
 import {
   ALL_EVENTS,

@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
+import { findApi } from "kafka-wire";
 import type { Packet } from "../../../codec/capture/packet.ts";
-import { findApi } from "../../../codec/protocol/frame/mod.ts";
 import { decodeAll, selectMessages } from "../../capture/support/events.ts";
 import { readPackets } from "../../capture/support/invariants.ts";
 import {

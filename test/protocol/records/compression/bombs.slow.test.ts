@@ -1,5 +1,6 @@
 import { Decompress as FzstdStream } from "fzstd";
 import { describe, expect, it } from "vitest";
+import { createZstdDecompressor, validateZstdBlock } from "kafka-wire/records";
 import { decompressGzip } from "../../../../codec/protocol/records/compression/gzip.ts";
 import { compressLz4, decompressLz4 } from "../../../../codec/protocol/records/compression/lz4.ts";
 import { OutputBuffer } from "../../../../codec/protocol/records/compression/output.ts";
@@ -7,10 +8,6 @@ import {
   compressSnappy,
   decompressSnappy,
 } from "../../../../codec/protocol/records/compression/snappy.ts";
-import {
-  createZstdDecompressor,
-  validateZstdBlock,
-} from "../../../../codec/protocol/records/compression/zstd.ts";
 import { crc32 } from "../../../../codec/protocol/records/crc32.ts";
 import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";

@@ -1,8 +1,8 @@
 // The tests that every implementation of a codec must pass: built-in, native or third-party.
 
 import { describe, expect, it } from "vitest";
-import type { Codec, Compress, Decompress } from "../../../../codec/protocol/records/batch.ts";
 import { detectSnappyFraming } from "../../../../codec/protocol/records/compression/snappy.ts";
+import type { Codec, Compress, Decompress } from "../../../../codec/protocol/records/mod.ts";
 import { concat } from "../../../support/capture_writer.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";

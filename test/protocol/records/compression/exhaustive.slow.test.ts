@@ -2,9 +2,9 @@
 
 import { Decompress as FzstdStream } from "fzstd";
 import { describe, expect, it } from "vitest";
+import { createZstdDecompressor } from "kafka-wire/records";
 import { decompressGzip } from "../../../../codec/protocol/records/compression/gzip.ts";
 import { decompressSnappy } from "../../../../codec/protocol/records/compression/snappy.ts";
-import { createZstdDecompressor } from "../../../../codec/protocol/records/compression/zstd.ts";
 import { concat } from "../../../support/capture_writer.ts";
 import { Bits, lengths, member } from "./deflate_builder.ts";
 import { findMishandledBitFlips, outcome, repeated } from "./hostile.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { DecodeError } from "kafka-wire";
 import { decompressGzip } from "../../../../codec/protocol/records/compression/gzip.ts";
-import { DecodeError } from "../../../../codec/protocol/wire/mod.ts";
 import { concat } from "../../../support/capture_writer.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";

@@ -1,6 +1,6 @@
 // Blocks compressed by kafka-clients 4.4.0 at its default levels.
 
-import type { Codec } from "../../../../codec/protocol/records/batch.ts";
+import type { Codec } from "../../../../codec/protocol/records/mod.ts";
 import { fromHex } from "../../../support/hex.ts";
 
 /** A compressed block and its content. */

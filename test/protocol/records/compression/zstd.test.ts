@@ -1,11 +1,8 @@
 import { Decompress as FzstdStream } from "fzstd";
 import { describe, expect, it } from "vitest";
+import { createZstdDecompressor, validateZstdBlock } from "kafka-wire/records";
 import { OutputBuffer } from "../../../../codec/protocol/records/compression/output.ts";
-import {
-  createZstdDecompressor,
-  readZstdHeader,
-  validateZstdBlock,
-} from "../../../../codec/protocol/records/compression/zstd.ts";
+import { readZstdHeader } from "../../../../codec/protocol/records/compression/zstd.ts";
 import { storedZstd } from "../../../interop/stored_zstd.ts";
 import { concat } from "../../../support/capture_writer.ts";
 import { describeCodec } from "./conformance.ts";
