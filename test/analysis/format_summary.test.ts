@@ -1,9 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureSummary, formatSummary, Summary } from "kafka-wire/analysis";
-import type { ApiSummary } from "../../codec/analysis/summary/types.ts";
 
 const empty = new Summary().read();
-const api: ApiSummary = {
+const api: CaptureSummary["apis"][number] = {
   apiKey: 3,
   apiName: "Metadata",
   version: 12,

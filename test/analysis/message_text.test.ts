@@ -3,8 +3,7 @@ import { ZERO_UUID } from "kafka-wire";
 import { EventFormatter, parseFilter } from "kafka-wire/analysis";
 import { type CaptureEvent, decodeStreams } from "kafka-wire/capture";
 import type { StructShape } from "kafka-wire/json";
-import { registry } from "kafka-wire/messages";
-import { shapes } from "../../codec/protocol/catalog/shapes.ts";
+import { findShape, messages, registry } from "kafka-wire/messages";
 import { connectionEvent, decodeRecording, request, response } from "./events.ts";
 
 /** Returns the text of a line after its columns. */
@@ -80,7 +79,7 @@ describe("The line of a frame", () => {
         const value = struct ? fill(struct) : type === "string" ? "x".repeat(30) : 1;
         return [name, array ? Array(9).fill(value) : /rrorCode/.test(name) ? 0 : value];
       }));
-    for (const shape of shapes) {
+    for (const shape of messages.map(({ name }) => findShape(name)!)) {
       const [, apiName, suffix] = /^(.+)(Request|Response)$/.exec(shape.name) ?? [];
       if (apiName === undefined) continue;
       const create = suffix === "Request" ? request : response;

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { DecodeError } from "kafka-wire";
 import { formatEventAsJson, NdjsonFormatter } from "kafka-wire/analysis";
 import type { FieldShape } from "kafka-wire/json";
-import { shapes } from "../../codec/protocol/catalog/shapes.ts";
+import { findShape, messages } from "kafka-wire/messages";
 import { batch, connectionEvent, record, request, response, undecodable } from "./events.ts";
 
 const messageJson = (message: object) =>
@@ -163,7 +163,7 @@ describe("formatEventAsJson with timestamps", () => {
   it("relies on no Kafka message having a field named time", () => {
     const names = (fields: readonly FieldShape[]): string[] =>
       fields.flatMap(({ name, struct }) => [name, ...names(struct?.fields ?? [])]);
-    const all = new Set(shapes.flatMap(({ fields }) => names(fields)));
+    const all = new Set(messages.flatMap(({ name }) => names(findShape(name)!.fields)));
     expect(all.size).toBeGreaterThan(300);
     expect(["time", "unknownTaggedFields"].filter((name) => all.has(name))).toEqual([]);
   });

@@ -3,7 +3,6 @@ import type { DecodeError } from "kafka-wire";
 import { EventFormatter, type EventFormatterOptions } from "kafka-wire/analysis";
 import type { CaptureEvent, UndecodableEvent } from "kafka-wire/capture";
 import { decodeMetadataResponse, encodeMetadataResponse } from "kafka-wire/messages/metadata";
-import type { DecodeFailure } from "../../codec/capture/event.ts";
 import {
   batch,
   byteRange,
@@ -568,7 +567,7 @@ function malformedMetadata(): Required<
   return { partial, rawBytes, failedAt: captureFailure(() => decodeMetadataResponse(body, 12)) };
 }
 
-function captureFailure(decode: () => unknown): DecodeFailure {
+function captureFailure(decode: () => unknown) {
   try {
     decode();
   } catch (error) {

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import type { CaptureEvent, TcpConnectionEvent } from "kafka-wire/capture";
-import { elapsedMs } from "../../codec/capture/time.ts";
 import {
   concat,
   conversation,
@@ -45,8 +44,9 @@ async function readIncident(name: string) {
   const { events, statistics } = await readPackets(
     await readRepoFile(`test/fixtures/captures/incidents/${name}`),
   );
+  const { start } = statistics;
   const toSeconds = ({ time }: TcpConnectionEvent) =>
-    (elapsedMs(statistics.start!, time!) / 1000).toFixed(2);
+    (time!.seconds - start!.seconds + (time!.nanoseconds - start!.nanoseconds) / 1e9).toFixed(2);
   return { events, toSeconds };
 }
 

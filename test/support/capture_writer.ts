@@ -97,7 +97,7 @@ export function pcapFile(
 }
 
 /** One packet of a pcap file, with its header. */
-export function pcapRecord(
+function pcapRecord(
   { t = timeAt(0), data, origLen = data.length }: Captured,
   { bigEndian = false, nanoseconds = false, modified = false }: PcapOptions = {},
 ): Uint8Array<ArrayBuffer> {
@@ -483,12 +483,12 @@ function splitPayload(
 }
 
 /** The four bytes of a dotted address. */
-export function ipv4Bytes(address: string): Uint8Array<ArrayBuffer> {
+function ipv4Bytes(address: string): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(address.split("."), Number);
 }
 
 /** Parses an IPv6 address in hexadecimal notation. */
-export function ipv6Bytes(address: string): Uint8Array<ArrayBuffer> {
+function ipv6Bytes(address: string): Uint8Array<ArrayBuffer> {
   const [left = "", right] = address.split("::");
   const [before, after] = [left, right ?? ""].map((half) => half === "" ? [] : half.split(":"));
   const zeros = Array(8 - before!.length - after!.length).fill("0");

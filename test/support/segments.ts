@@ -105,7 +105,7 @@ export function handshake(client = 0, server = 0): SegmentInit[] {
  * Formats a chunk: "#0 open", "#0.1 abc" (with a star if retransmitted), "#0.1 hole 3 snaplen" or
  * "#0 close fin by 1".
  */
-export function formatChunk(chunk: TcpChunk): string {
+function formatChunk(chunk: TcpChunk): string {
   const name = `#${chunk.connection.number}`;
   switch (chunk.kind) {
     case "bytes":

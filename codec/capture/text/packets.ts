@@ -3,8 +3,8 @@
 import { readDumpLines } from "./dump.ts";
 import { FormatMismatch, type Line, Notes, type ParsedText, type TextChunk } from "./parser.ts";
 
-export const LINKTYPE_ETHERNET = 1;
-export const LINKTYPE_RAW = 101;
+const LINKTYPE_ETHERNET = 1;
+const LINKTYPE_RAW = 101;
 
 interface LinkLayout {
   /** The link type that the packets are passed on as. */

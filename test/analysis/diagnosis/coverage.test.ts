@@ -3,13 +3,13 @@ import { ErrorCode } from "kafka-wire";
 import { Diagnosis, formatDiagnosis } from "kafka-wire/analysis";
 import { decodeCapture } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
-import { PacketReader } from "../../../codec/capture/files/packet_reader.ts";
 import {
   enhancedPacket,
   interfaceBlock,
   pcapFile,
   pcapngFile,
 } from "../../support/capture_writer.ts";
+import { readItems, selectPackets } from "../../capture/files/helpers.ts";
 import { all, describeCases, type Stage } from "./cases.ts";
 import { Consumer } from "./consumer.ts";
 import { BROKER, diagnose, every, ONE, Scenario, SECOND_BROKER, TWO } from "./scenario.ts";
@@ -303,15 +303,9 @@ describe("a capture that lacks something", () => {
   });
 
   it("is reported if the snap length is short", async () => {
-    const reader = new PacketReader();
-    reader.push(scenario.toFile());
-    reader.end();
-    const packets = [];
-    for (let item; (item = reader.next());) {
-      if ("data" in item) {
-        packets.push({ ...item, data: item.data.subarray(0, 250), origLen: item.data.length });
-      }
-    }
+    const packets = selectPackets(readItems(scenario.toFile())).map((packet) => (
+      { ...packet, data: packet.data.subarray(0, 250), origLen: packet.data.length }
+    ));
     expect(await read(pcapFile(packets))).toEqual([
       "Data is missing in 3 places, because the snap length truncated the packets.",
     ]);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { PacketReader } from "../../../codec/capture/files/packet_reader.ts";
 import { type Captured, pcapFile } from "../../support/capture_writer.ts";
+import { readItems, selectPackets } from "../../capture/files/helpers.ts";
 import { HEALTHY, readCapture } from "./captures.ts";
 import { diagnose, listProblems } from "./scenario.ts";
 
@@ -9,12 +9,7 @@ const PORTS_OFFSET = 34;
 const HEADER_BYTES = 66;
 
 async function readPackets(name: string): Promise<Captured[]> {
-  const reader = new PacketReader();
-  reader.push(await readCapture(name));
-  reader.end();
-  const packets = [];
-  for (let item; (item = reader.next());) if ("data" in item) packets.push(item);
-  return packets;
+  return selectPackets(readItems(await readCapture(name)));
 }
 
 /** The brokers' ports are lower than the clients'. */

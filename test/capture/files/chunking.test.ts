@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { DecodeError } from "kafka-wire";
 import { ChunkQueue } from "../../../codec/protocol/records/chunk_queue.ts";
-import { compressGzip } from "../../../codec/protocol/records/compression/gzip.ts";
 import {
   concat,
   conversation,
@@ -27,6 +26,7 @@ import {
   udp,
 } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
+import { gzip } from "../../support/gzip.ts";
 import { enumerateSplits, readItems, readSegmentItems, toJsonLines } from "./helpers.ts";
 
 const data = counting(5);
@@ -60,7 +60,7 @@ describe("PacketReader returns the same items", () => {
     });
   }
   it("however a gzip file is split into chunks", async () => {
-    const file = await compressGzip(smallPcap);
+    const file = await gzip(smallPcap);
     const expected = toJsonLines(readItems(smallPcap));
     for (const cuts of enumerateSplits(file.length, 2)) {
       expect(toJsonLines(readItems(file, { cuts }))).toEqual(expected);

@@ -1,8 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { DecodeError } from "kafka-wire";
-import { UNRECOGNIZED } from "../../../codec/capture/files/capture_format.ts";
-import type { PacketItem } from "../../../codec/capture/files/packet_parser.ts";
-import { compressGzip, storeGzip } from "../../../codec/protocol/records/compression/gzip.ts";
 import { outcome } from "../../protocol/records/reference_batches.ts";
 import {
   ascii,
@@ -15,6 +12,7 @@ import {
   pcapngFile,
 } from "../../support/capture_writer.ts";
 import { fromHex } from "../../support/hex.ts";
+import { gzip } from "../../support/gzip.ts";
 import { formatProblems, readItems, toJsonLines } from "./helpers.ts";
 
 const packets = conversation({
@@ -26,7 +24,7 @@ const pcap = pcapFile(packets);
 const pcapng = pcapngFile(interfaceBlock(), ...packets.map((packet) => enhancedPacket(packet)));
 
 /** Reads a file in chunks of `size` bytes. */
-function read(file: Uint8Array, size = Infinity): PacketItem[] {
+function read(file: Uint8Array, size = Infinity) {
   const cuts = Array.from({ length: file.length / size }, (_, i) => (i + 1) * size);
   return readItems(file, { cuts });
 }
@@ -36,10 +34,10 @@ describe("PacketReader formats", () => {
     for (const file of [pcap, pcapng]) {
       const expected = toJsonLines(readItems(file));
       const halves = concat(
-        await compressGzip(file.subarray(0, 300)),
-        storeGzip(file.subarray(300)),
+        await gzip(file.subarray(0, 300)),
+        await gzip(file.subarray(300)),
       );
-      for (const compressed of [await compressGzip(file), halves]) {
+      for (const compressed of [await gzip(file), halves]) {
         expect(toJsonLines(read(compressed))).toEqual(expected);
         expect(toJsonLines(read(compressed, 7))).toEqual(expected);
       }
@@ -47,7 +45,7 @@ describe("PacketReader formats", () => {
   });
 
   it("returns the readable packets of a truncated gzip file and one problem", async () => {
-    const compressed = await compressGzip(pcap);
+    const compressed = await gzip(pcap);
     const whole = toJsonLines(readItems(pcap));
     let least = 0;
     for (let n = 1; n < compressed.length; n += 9) {
@@ -64,7 +62,7 @@ describe("PacketReader formats", () => {
   });
 
   it("reports a wrong gzip checksum after all packets", async () => {
-    const compressed = await compressGzip(pcap);
+    const compressed = await gzip(pcap);
     compressed[compressed.length - 5]! ^= 1;
     const items = read(compressed);
     expect(items.length).toBe(packets.length + 1);
@@ -84,16 +82,16 @@ describe("PacketReader formats", () => {
         "a snoop file. Convert it with editcap -F pcapng first.",
       ],
       [fromHex("474d4255"), "netmon", "a NetMon file. Convert it with editcap -F pcapng first."],
-      [await compressGzip(fromHex("28b52ffd00")), "zstd", zstd],
+      [await gzip(fromHex("28b52ffd00")), "zstd", zstd],
       [
-        await compressGzip(await compressGzip(pcap)),
+        await gzip(await gzip(pcap)),
         "gzip",
         "a gzip file. Decompress it with gunzip first.",
       ],
-      [ascii("a text of some length"), UNRECOGNIZED, "unrecognized data"],
-      [ascii("abc"), UNRECOGNIZED, "unrecognized data"],
-      [counting(0), UNRECOGNIZED, "an empty input"],
-      [await compressGzip(counting(0)), UNRECOGNIZED, "an empty input"],
+      [ascii("a text of some length"), "unrecognized data", "unrecognized data"],
+      [ascii("abc"), "unrecognized data", "unrecognized data"],
+      [counting(0), "unrecognized data", "an empty input"],
+      [await gzip(counting(0)), "unrecognized data", "an empty input"],
     ];
     for (const [file, found, description] of cases) {
       for (const size of [Infinity, 1]) {

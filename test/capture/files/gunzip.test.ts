@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Gunzip } from "../../../codec/capture/files/gunzip.ts";
 import { ChunkQueue } from "../../../codec/protocol/records/chunk_queue.ts";
-import { compressGzip, storeGzip } from "../../../codec/protocol/records/compression/gzip.ts";
 import {
   Bits,
   fixed,
@@ -13,6 +12,7 @@ import { createGzipCases } from "../../protocol/records/compression/gzip_cases.t
 import { ascii, concat, counting } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
 import { sameBytes } from "../../support/same.ts";
+import { gzip } from "../../support/gzip.ts";
 
 /** Decompresses `bytes` in chunks of `size` and returns the output and any problem. */
 function decompress(bytes: Uint8Array, size: number = bytes.length) {
@@ -44,7 +44,7 @@ describe("Gunzip", () => {
       concat(random.bytes(70_000), new Uint8Array(300_000), text),
     ];
     for (const plain of plains) {
-      const compressed = await compressGzip(plain);
+      const compressed = await gzip(plain);
       for (const size of [compressed.length, 1_000, 77]) {
         const decompressed = decompress(compressed, size);
         expect(sameBytes(decompressed.bytes, plain)).toBe(true);
@@ -56,7 +56,7 @@ describe("Gunzip", () => {
   it("decompresses concatenated members", async () => {
     const plain = random.bytes(70_000);
     const long = ascii("this line repeats a lot;   ".repeat(10_000));
-    const file = concat(await compressGzip(plain), storeGzip(text), await compressGzip(long));
+    const file = concat(await gzip(plain), await gzip(text), await gzip(long));
     for (const size of [file.length, 10_000, 99]) {
       const { bytes, code } = decompress(file, size);
       expect([sameBytes(bytes, concat(plain, text, long)), code]).toEqual([true, undefined]);
@@ -76,8 +76,8 @@ describe("Gunzip", () => {
     expect(cases.length).toBeGreaterThan(20);
   });
 
-  it("reports trailing data but ignores trailing zeros", () => {
-    const compressed = storeGzip(text);
+  it("reports trailing data but ignores trailing zeros", async () => {
+    const compressed = await gzip(text);
     expect(decompress(concat(compressed, new Uint8Array(600))).code).toBe(undefined);
     const { bytes, text: why } = decompress(concat(compressed, ascii("no gzip")));
     expect([bytes.length, why]).toEqual([
@@ -93,7 +93,7 @@ describe("Gunzip", () => {
     stored(bits, 0, counting(0));
     bits.number(0, 1).number(2, 2).codes(lengths(257, { 256: 1 }), [1]).code(0, 1);
     stored(bits, 1, plain.subarray(20));
-    for (const compressed of [await compressGzip(plain), member(bits.bytes(), plain)]) {
+    for (const compressed of [await gzip(plain), member(bits.bytes(), plain)]) {
       const given = Array.from(
         { length: compressed.length },
         (_, n) => countDecompressed(compressed.subarray(0, n), plain),
@@ -121,7 +121,7 @@ describe("Gunzip", () => {
 
   it("detects every bit flip that changes the output, for any chunk size", async () => {
     const plain = text.subarray(0, 200);
-    const compressed = await compressGzip(plain);
+    const compressed = await gzip(plain);
     const odd: number[] = [];
     for (let bit = 0; bit < 8 * compressed.length; bit++) {
       const damaged = compressed.slice();

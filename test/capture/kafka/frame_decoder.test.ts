@@ -20,7 +20,6 @@ import {
 } from "kafka-wire/messages";
 import { encodeBatch, encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import { formatRequestLog } from "../../../codec/analysis/request_log.ts";
-import { compressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
 import {
   ascii,
   concat,
@@ -348,9 +347,9 @@ describe("Record batches in messages", () => {
     });
   });
 
-  for (const [framing, snappy] of [["xerial", compressSnappy], ["raw", rawSnappy]] as const) {
+  for (const [framing, compressors] of [["xerial", {}], ["raw", { snappy: rawSnappy }]] as const) {
     it(`are decompressed from ${framing} snappy`, async () => {
-      const batch = await encodeBatch({ codec: "snappy", records }, { compressors: { snappy } });
+      const batch = await encodeBatch({ codec: "snappy", records }, { compressors });
       const [requestEvent] = selectMessages(
         await decodeAll(createCapture({ requests: [produceRecordsRequest(1, 9, batch)] })),
       );

@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import { type CaptureOptions, KafkaTracker } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import { encodeBatch, type RecordInit } from "kafka-wire/records";
-import { finishBatch } from "../../../codec/protocol/records/write_batch.ts";
 import { concat } from "../../support/capture_writer.ts";
 import { runCli } from "../../tools/cli/run_cli.ts";
 import { decodeAll, selectMessages } from "../support/events.ts";
 import { createBatch, heartbeatResponse, produceRecordsRequest } from "../support/frames.ts";
+import { withChecksum } from "../../protocol/records/reference_batches.ts";
 
 function compress(count: number, record: Partial<RecordInit> = {}): Promise<Uint8Array> {
   const records = Array.from({ length: count }, () => ({ timestamp: 1n, ...record }));
@@ -61,7 +61,7 @@ describe("The limits on the records of one message", () => {
   it("count a decompression that fails", async () => {
     const batch = await compress(1, { value: new Uint8Array(1_000_000) });
     batch[batch.length - 5]! ^= 1; // The checksum in the gzip trailer.
-    expect((await open(finishBatch(batch), { decompressedBytes: 1_500_000 })).issues).toEqual([
+    expect((await open(withChecksum(batch), { decompressedBytes: 1_500_000 })).issues).toEqual([
       expect.stringMatching(/^1: .* may decompress to more than 1,500,000 bytes \(limits.decomp/),
     ]);
   });
@@ -69,7 +69,7 @@ describe("The limits on the records of one message", () => {
   it("count what was decoded before a corrupt record", async () => {
     const batch = await compress(1, { headers: Array(4_000).fill({ key: "abcd", value: null }) });
     new DataView(batch.buffer).setInt32(57, 2); // The record count.
-    const many = produce(finishBatch(batch), 100);
+    const many = produce(withChecksum(batch), 100);
     const [event] = selectMessages(await decodeAll(many, { limits: { messageRecords: 5_000 } }));
     expect(event!.issues).toMatchObject([{ what: expect.stringContaining("messageRecords") }]);
   });
@@ -93,7 +93,7 @@ describe("The limits on the records of one message", () => {
   it("are reached in the CLI only by the formats that print records", async () => {
     const batch = await compress(1);
     new DataView(batch.buffer).setInt32(57, 100_001); // The record count.
-    const files = { a: produce(finishBatch(batch), 1) };
+    const files = { a: produce(withChecksum(batch), 1) };
     const reports = async (...args: string[]) =>
       (await runCli(["decode", ...args, "a"], files)).out.includes("limits.messageRecords");
     expect([await reports(), await reports("--details", "all")]).toEqual([false, true]);

@@ -35,7 +35,7 @@ export function decodePackets(
 }
 
 /** Returns the captured payload bytes of each connection, excluding retransmissions. */
-export function countCapturedBytes(items: readonly Item[]): Map<number, number> {
+function countCapturedBytes(items: readonly Item[]): Map<number, number> {
   const bytes = new Map<number, number>();
   const segments = new SegmentReader();
   const tcp = new TcpTracker();

@@ -1,6 +1,4 @@
 import { describe, expect, it } from "vitest";
-import type { Segment } from "../../../codec/capture/packet.ts";
-import { TcpTracker } from "../../../codec/capture/tcp/tcp_tracker.ts";
 import { timeAt } from "../../support/capture_writer.ts";
 import { handshake, type SegmentInit, Segments, track, Tracked } from "../../support/segments.ts";
 
@@ -16,8 +14,8 @@ const CLOSED_CHUNKS = ["#0 open", "#0.0 ab", "#0.1 A", "#0 close fin by 1"];
 
 describe("TcpTracker", () => {
   it("matches segments to a connection by flow key, even if each has a new flow object", () => {
-    const tracker = new TcpTracker();
-    const segments = Array.from({ length: 6 }, (_, i): Segment => {
+    const { tracker } = new Tracked();
+    const segments = Array.from({ length: 6 }, (_, i) => {
       const side = i % 2 === 0 ? 0 : 1;
       return new Segments().of({ side, seq: 1 + Math.floor(i / 2), data: `${i}` });
     });

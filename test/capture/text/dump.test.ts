@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { LINKTYPE_ETHERNET, LINKTYPE_RAW } from "../../../codec/capture/text/packets.ts";
 import { readText } from "../../../codec/capture/text/read_text.ts";
 import { toHex } from "../../support/hex.ts";
+import { LINK } from "../../support/capture_writer.ts";
 import { describeText, getProblem, REQUEST, RESPONSE } from "./samples.ts";
 
 // Real output of the program that each constant is named after.
@@ -101,7 +101,7 @@ describe("readText with a hex dump", () => {
   });
   it("recognises the output of tshark -x as packets", () => {
     const { format, linkType, chunks, notes } = readText(TSHARK_X);
-    expect([format, linkType]).toEqual(["a Wireshark hex dump", LINKTYPE_ETHERNET]);
+    expect([format, linkType]).toEqual(["a Wireshark hex dump", LINK.ethernet]);
     expect(chunks.map(({ bytes }) => toHex(bytes.subarray(54))))
       .toEqual([toHex(REQUEST), toHex(RESPONSE)]);
     expect(notes).toEqual(["Skipped 1 non-IP packet"]);
@@ -110,7 +110,7 @@ describe("readText with a hex dump", () => {
     const [arp, frame] = TSHARK_X.split("\n\n");
     const text = `Frame (100 bytes):\n${frame}\nReassembled TCP (42 bytes):\n${arp}`;
     expect(readText(text)).toMatchObject({
-      linkType: LINKTYPE_ETHERNET,
+      linkType: LINK.ethernet,
       chunks: [{ side: 0 }],
     });
   });
@@ -147,7 +147,7 @@ describe("readText with a hex dump", () => {
   it("treats bytes as a packet only if the IP length matches", () => {
     const header = "45 00 00 14 00 00 00 00 40 06 00 00 7f 00 00 01";
     const rest = `00000010: 7f 00 00 01 ${"00 ".repeat(64)}`;
-    expect(readText(`00000000: ${header}\n${rest}`).linkType).toBe(LINKTYPE_RAW);
+    expect(readText(`00000000: ${header}\n${rest}`).linkType).toBe(LINK.raw);
     expect(readText(`00000000: ${header}\n${rest} 00`.replace("  ", " ")).linkType).toBeUndefined();
   });
   it("adds a note if the ASCII column does not match the bytes", () => {

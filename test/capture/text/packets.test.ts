@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { LINKTYPE_ETHERNET, LINKTYPE_RAW } from "../../../codec/capture/text/packets.ts";
 import { readText } from "../../../codec/capture/text/read_text.ts";
 import { toHex } from "../../support/hex.ts";
+import { LINK } from "../../support/capture_writer.ts";
 import { REQUEST, RESPONSE } from "./samples.ts";
 
 // Real output of tcpdump 4.99.3.
@@ -85,20 +85,20 @@ describe("readText with tcpdump output", () => {
   it("reads -X as IP packets", () => {
     expect(readText(X)).toMatchObject({
       format: "tcpdump output",
-      linkType: LINKTYPE_RAW,
+      linkType: LINK.raw,
       notes: [],
     });
     expect(payloads(X, 40)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
     expect(payloads(X, 0)[1]!.slice(0, 40)).toBe("4500003600054000400626bb0a0000020a000001");
   });
   it("reads -xx as Ethernet frames", () => {
-    expect(readText(XX).linkType).toBe(LINKTYPE_ETHERNET);
+    expect(readText(XX).linkType).toBe(LINK.ethernet);
     expect(payloads(XX, 54)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
   });
   it("removes the Linux cooked header of -xx -i any, and adds a note", () => {
     for (const [text, size] of [[COOKED, 16], [COOKED_2, 20]] as const) {
       expect(readText(text)).toMatchObject({
-        linkType: LINKTYPE_RAW,
+        linkType: LINK.raw,
         notes: [`Removed a link-layer header of ${size} bytes from each packet`],
       });
       expect(payloads(text, 40)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
@@ -123,13 +123,13 @@ describe("readText with tcpdump output", () => {
     const six = "6000 0000 0004 0640 " + "0000 ".repeat(16) + "0102 0304";
     expect(readText(`\t0x0000:  ${six}`)).toMatchObject({
       format: "tcpdump output",
-      linkType: LINKTYPE_RAW,
+      linkType: LINK.raw,
     });
     const tagged = XX.replace(/0800 4500/g, "8100 0005 0800 4500").replace(
       /0x00([1-6]0)/g,
       (_, low) => `0x00${(Number.parseInt(low, 16) + 4).toString(16)}`,
     );
-    expect(readText(tagged)).toMatchObject({ linkType: LINKTYPE_ETHERNET });
+    expect(readText(tagged)).toMatchObject({ linkType: LINK.ethernet });
   });
   it("falls back to a plain dump if the bytes are not packets", () => {
     expect(readText("0x0000: 00 00 00 0a")).toMatchObject({

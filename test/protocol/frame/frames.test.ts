@@ -81,8 +81,6 @@ describe("header codecs", () => {
 });
 
 describe("frame codecs", () => {
-  const header = { correlationId: 7, clientId: "cd" };
-
   it("default the client ID to null", () => {
     for (const clientId of [null, undefined]) {
       const frame = encodeRequestFrame(

@@ -12,7 +12,6 @@ import {
   RegisterBrokerRecordCodec,
   registry,
 } from "kafka-wire/messages";
-import { shapes } from "../../../codec/protocol/catalog/shapes.ts";
 import { failures } from "./failures.ts";
 import { allMessageVersions, type MessageVersion } from "../../support/plan.ts";
 import { difference, type Message } from "../../support/same.ts";
@@ -63,9 +62,8 @@ it("every codec rejects versions outside its range", () => {
 describe("registry", () => {
   it("findMessage() and findShape() find every message by its exact name", () => {
     expect(messages.filter((codec) => findMessage(codec.name) !== codec)).toEqual([]);
-    expect(shapes.filter((shape) => findShape(shape.name) !== shape)).toEqual([]);
     const names = messages.map(({ name }) => name);
-    expect(shapes.map(({ name }) => name)).toEqual(names);
+    expect(names.map((name) => findShape(name)?.name)).toEqual(names);
     expect([findMessage("Metadata"), findShape("Metadata")]).toEqual([undefined, undefined]);
   });
 

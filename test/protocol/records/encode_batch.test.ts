@@ -7,7 +7,6 @@ import {
   readRecords,
   type RecordInit,
 } from "kafka-wire/records";
-import { compressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { toHex } from "../../support/hex.ts";
 import { withoutBuiltins } from "../../support/builtins.ts";
 import {
@@ -250,8 +249,9 @@ describe("encodeBatch()", () => {
   it("lets a compressor transfer its input", async () => {
     const init = { codec: "lz4", records: one } as const;
     const lz4 = (bytes: Uint8Array) =>
-      compressLz4(structuredClone(bytes, { transfer: [bytes.buffer as ArrayBuffer] }));
-    expect(await encodeBatch(init, { compressors: { lz4 } })).toEqual(await encodeBatch(init));
+      structuredClone(bytes, { transfer: [bytes.buffer as ArrayBuffer] });
+    const expected = await encodeBatch(init, { compressors: { lz4: (bytes) => bytes } });
+    expect(await encodeBatch(init, { compressors: { lz4 } })).toEqual(expected);
   });
 
   it("leaves no gap in a record whose value overstates its length only at first", async () => {

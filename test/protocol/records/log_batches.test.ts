@@ -9,7 +9,6 @@ import {
   readBatches,
   readRecords,
 } from "kafka-wire/records";
-import { readControlType } from "../../../codec/protocol/records/control_record.ts";
 import { toHex } from "../../support/hex.ts";
 import { decompressors } from "./decompressors.ts";
 import { dumpLines, logFile } from "./files.ts";
@@ -139,7 +138,7 @@ function recordLine(record: LogRecord, batch: Batch, isText: boolean): string {
   return `| offset: ${record.offset} ${timeName(batch)}: ${record.timestamp} ` +
     `keySize: ${key?.length ?? -1} valueSize: ${value?.length ?? -1} ` +
     `sequence: ${record.sequence} headerKeys: [${headers.map((header) => header.key)}]` +
-    (batch.isControl ? ` control ${readControlType(record)}` : isText ? toText(record) : "");
+    (batch.isControl ? ` control ${record.key![3]}` : isText ? toText(record) : "");
 }
 
 function toText({ key, value }: LogRecord): string {

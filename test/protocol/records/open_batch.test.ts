@@ -20,7 +20,7 @@ import {
   withChecksum,
 } from "./reference_batches.ts";
 
-const { leaderChange, twoRecords } = referenceBatches;
+const { twoRecords } = referenceBatches;
 type DecompressRequest = Parameters<Decompress>[1];
 
 const CODECS = ["none", "gzip", "snappy", "lz4", "zstd"];

@@ -3,7 +3,6 @@ import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { connectProducer, ErrorCode } from "kafka-wire";
 import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
-import type { CliIo } from "../../../codec/tools/cli/io.ts";
 import { eventually } from "../../interop/eventually.ts";
 import { runCli, splitLines, systemError, utf8 } from "./run_cli.ts";
 
@@ -25,13 +24,14 @@ async function setUp(options: StartClusterOptions = {}) {
     runCli(toArgs(`produce ${line}`), {
       "-": { source: typeof input === "string" ? utf8(input) : input },
     });
-  const consume = (line: string, io?: Partial<CliIo>) => runCli(toArgs(`consume ${line}`), {}, io);
+  const consume = (line: string, io?: Parameters<typeof runCli>[2]) =>
+    runCli(toArgs(`consume ${line}`), {}, io);
   return {
     cluster,
     produce,
     consume,
     /** Starts `consume`, whose output can be read while it runs. */
-    follow(line: string, io?: Partial<CliIo>) {
+    follow(line: string, io?: Parameters<typeof runCli>[2]) {
       const printed = { out: "", err: "" };
       const result = consume(line, {
         writeOutput: (bytes) => Promise.resolve(void (printed.out += Buffer.from(bytes))),

@@ -3,9 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { findApi } from "kafka-wire";
-import type { Packet } from "../../../codec/capture/packet.ts";
 import { decodeAll, selectMessages } from "../../capture/support/events.ts";
-import { readPackets } from "../../capture/support/invariants.ts";
 import {
   findLeakedSecrets,
   listExpectedHeaders,
@@ -18,6 +16,7 @@ import {
   pcapngFile,
   secretsBlock,
 } from "../../support/capture_writer.ts";
+import { readItems, selectPackets } from "../../capture/files/helpers.ts";
 import { browserTest, openInspector } from "./inspector_page.ts";
 
 const SASL_PLAIN = `${TLS_CAPTURES}/tls13-aes128gcm-sasl-plain-aiokafka`;
@@ -102,7 +101,7 @@ browserTest("A key log that is pasted before the capture is applied and not show
 
 browserTest("Keys at the end of a pcapng file decrypt the packets before them", async () => {
   const { capture, keyLog } = await readTlsRecording("tls13-java.pcap");
-  const packets = (readPackets(capture) as Packet[]).map(({ data }) => enhancedPacket({ data }));
+  const packets = selectPackets(readItems(capture)).map(({ data }) => enhancedPacket({ data }));
   const bytes = pcapngFile(interfaceBlock(), ...packets, secretsBlock(keyLog));
   const inspector = await openInspector();
   await inspector.drop({ name: "late.pcapng", bytes });
