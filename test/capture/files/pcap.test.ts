@@ -149,4 +149,16 @@ describe("PacketReader with pcap", () => {
     expect(packets.map(({ data }) => data.buffer === buffer.buffer)).toEqual([true, false]);
     expect(packets.map(({ data }) => data)).toEqual([ONE.data, TWO.data]);
   });
+
+  it("rejects a chunk after end() and a chunk that is not bytes", async () => {
+    const { PacketReader } = await import("../../../codec/capture/files/packet_reader.ts");
+    const reader = new PacketReader();
+    expect(() => reader.push("text" as never)).toThrow(
+      "Cannot read a chunk: expected Uint8Array, found string",
+    );
+    reader.end();
+    expect(() => reader.push(counting(1))).toThrow(
+      "Cannot push a chunk after end()",
+    );
+  });
 });

@@ -89,6 +89,20 @@ describe("pod values", () => {
     expect(podIn("01000101")).toBe("");
   });
 
+  const heads = [
+    [126, "01 00 7f 7f"],
+    [127, "01 00 8101 8001"], // Both the length and the size grow to two bytes here.
+    [128, "01 00 8201 8101"],
+    [32767, "01 00 828002 808002"],
+  ] as const;
+  for (const [length, head] of heads) {
+    it(`round-trip at ${length} bytes`, () => {
+      const section = toHex(fromHex(`${head} ${"61".repeat(length)}`));
+      expect(encodeTaggedSection("a".repeat(length))).toBe(section);
+      expect(podIn(section)).toBe("a".repeat(length));
+    });
+  }
+
   it("are rejected at 32768 UTF-8 bytes by both encoder and decoder", () => {
     for (const pod of ["a".repeat(32768), "é".repeat(16384)]) {
       expect(catchEncodeError(() => encodeTaggedSection(pod)).path).toEqual(["pod"]);

@@ -71,9 +71,9 @@ describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
 });
 
 describe("decodeControlRecord()", () => {
-  const decode = (key: string, value: string | null) =>
+  const decode = (key: string | null, value: string | null) =>
     decodeControlRecord(
-      { key: fromHex(key), value: value === null ? null : fromHex(value) },
+      { key: key === null ? null : fromHex(key), value: value === null ? null : fromHex(value) },
       registry,
     );
   it("decodes transaction markers at their stored version", () => {
@@ -99,6 +99,7 @@ describe("decodeControlRecord()", () => {
   });
   for (
     const [key, value, sentence] of [
+      [null, "", "ControlRecord.key at byte 0: expected at least 4 bytes, found null"],
       ["000001", "", "ControlRecord.key at byte 0: expected at least 4 bytes, found 3 bytes"],
       [
         "ffff0001",

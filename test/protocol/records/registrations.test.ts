@@ -251,6 +251,11 @@ describe("readRegistrations() with invalid input", () => {
     log[80]! ^= 1;
     await expect(readRegistrations(log, registry)).rejects.toMatchObject({ reason: "corrupt" });
   });
+  it("rejects a batch with a negative length", async () => {
+    const log = createLog(registered(1, 5n), registered(2, 6n));
+    log[8] = 255;
+    await expect(readRegistrations(log, registry)).rejects.toMatchObject({ reason: "corrupt" });
+  });
   it("rejects a corrupt broker record but ignores other corrupt records", async () => {
     const broken = Uint8Array.of(1, 0, 4, 0);
     const unknown = Uint8Array.of(1, 99, 0, 0);

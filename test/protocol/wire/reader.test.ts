@@ -112,6 +112,14 @@ describe("decoding unusual buffers", () => {
   });
 });
 
+it("DecodeOptions.reader propagates its own errors", () => {
+  const reader = () => {
+    throw new RangeError("not today");
+  };
+  expect(() => decodeKitchen(encodeKitchen(MINIMAL, 0), 0, { reader }))
+    .toThrow(new RangeError("not today"));
+});
+
 describe("DecodeOptions.allowTrailingBytes", () => {
   const whole = encodeKitchen(MINIMAL, 0);
 
