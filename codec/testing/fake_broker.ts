@@ -28,7 +28,6 @@ import { FEATURES } from "./metadata/features.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handlers/handler.ts";
 import { BROKER_HANDLERS } from "./handlers/mod.ts";
 import { aConfigRecord, type FakeNodeOptions, NODE_CHECKS } from "./node_options.ts";
-import { BROKER_GUARDS } from "./security/guards.ts";
 
 /** The options of a {@linkcode FakeBroker}: those of the node, and the cluster it belongs to. */
 export interface FakeBrokerOptions extends FakeNodeOptions {
@@ -135,9 +134,6 @@ export class FakeBroker {
     this.cluster.configs.set(ConfigResourceType.BROKER, `${nodeId}`, options.configs ?? {});
     this.node = this.cluster.addNode({ nodeId, host, port, ...options.advertised, rack, pod });
     for (const { api, handle } of BROKER_HANDLERS) this.on(api, handle);
-    for (const { api, handle } of BROKER_GUARDS) {
-      if (this.#handlers.has(api.key)) this.on(api, handle);
-    }
     this.#host = {
       broker: this,
       faults: new FaultQueue(this.cluster.faults),

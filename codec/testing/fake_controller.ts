@@ -21,7 +21,6 @@ import { FakeBroker } from "./fake_broker.ts";
 import { BROKER_HANDLERS } from "./handlers/mod.ts";
 import { type FakeNodeOptions, NODE_CHECKS, pickOptions, validateNodeId } from "./node_options.ts";
 import type { PartitionLog } from "./log/partition_log.ts";
-import { CONTROLLER_GUARDS } from "./security/guards.ts";
 
 /** The options of a {@linkcode FakeController}. */
 export interface FakeControllerOptions extends Omit<FakeNodeOptions, "rack" | "pod" | "configs"> {
@@ -160,7 +159,6 @@ export class FakeController extends FakeBroker {
       const { api, handle } = createHandler(this.#quorum);
       this.on(api, handle);
     }
-    for (const { api, handle } of CONTROLLER_GUARDS) this.on(api, handle);
   }
 
   /** Whether this is the active controller of its quorum. */

@@ -1,5 +1,4 @@
-// The conformance suite compares the permissions of every API with Kafka's. These tests cover how
-// the authorizer is configured, and what only the fake does.
+// The conformance suite compares these permissions with Kafka's, in every version.
 
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
@@ -14,7 +13,11 @@ import { findApi } from "../../codec/protocol/frame/headers.ts";
 import { CreateAcls } from "../../codec/protocol/messages/create-acls.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
+import { InitProducerId } from "../../codec/protocol/messages/init-producer-id.ts";
+import { ListGroups } from "../../codec/protocol/messages/list-groups.ts";
+import { ListTransactions } from "../../codec/protocol/messages/list-transactions.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { OffsetCommit } from "../../codec/protocol/messages/offset-commit.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";
 import { SaslAuthenticate } from "../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
@@ -26,7 +29,7 @@ import {
   type FakeConfigs,
   type FakeSession,
 } from "../../codec/testing/mod.ts";
-import { BROKER_GUARDS } from "../../codec/testing/security/guards.ts";
+import { allMessageVersions, type Plan } from "../support/plan.ts";
 import { call, send } from "./requests.ts";
 
 const { NONE, TOPIC_AUTHORIZATION_FAILED } = ErrorCode;
@@ -66,6 +69,11 @@ function createCluster(configs: FakeConfigs = {}) {
   return { cluster, admin, alice: logIn(cluster.broker(1), "alice"), grant };
 }
 
+function createGroup(session: FakeSession, groupId: string): void {
+  const partitions = [{ partitionIndex: 0, committedOffset: 0n, committedMetadata: null }];
+  call(session, OffsetCommit, { groupId, topics: [{ name: "orders", partitions }] }, 9);
+}
+
 function listTopics(session: FakeSession): (string | null)[] {
   return call(session, Metadata, { topics: null }).topics.map(({ name }) => name);
 }
@@ -79,19 +87,152 @@ function createProduce(acks: number) {
   };
 }
 
-describe("The fake cluster's authorizer", () => {
-  it("checks every API but ApiVersions and those for SASL", () => {
-    const unchecked = new FakeBroker().supportedApis
-      .filter(({ apiKey }) => !BROKER_GUARDS.some(({ api }) => api.key === apiKey))
-      .map(({ apiKey }) => findApi(apiKey)!.name);
-    expect(unchecked).toEqual(["SaslHandshake", "ApiVersions", "SaslAuthenticate"]);
-  });
+/** What each API requires for the sample request: an operation on each type of resource. */
+const REQUIRED: Record<
+  string,
+  { [Type in keyof typeof AclResourceType]?: keyof typeof AclOperation }
+> = {
+  AddOffsetsToTxn: { TRANSACTIONAL_ID: "WRITE", GROUP: "READ" },
+  AddPartitionsToTxn: { CLUSTER: "CLUSTER_ACTION" },
+  AlterClientQuotas: { CLUSTER: "ALTER_CONFIGS" },
+  AlterConfigs: { TOPIC: "ALTER_CONFIGS" },
+  AlterPartitionReassignments: { CLUSTER: "ALTER" },
+  AlterUserScramCredentials: { CLUSTER: "ALTER" },
+  ApiVersions: {},
+  ConsumerGroupDescribe: { GROUP: "DESCRIBE" },
+  ConsumerGroupHeartbeat: { GROUP: "READ", TOPIC: "DESCRIBE" },
+  CreateAcls: { CLUSTER: "ALTER" },
+  CreatePartitions: { TOPIC: "ALTER" },
+  CreateTopics: { TOPIC: "CREATE" },
+  DeleteAcls: { CLUSTER: "ALTER" },
+  DeleteGroups: { GROUP: "DELETE" },
+  DeleteRecords: { TOPIC: "DELETE" },
+  DeleteTopics: { TOPIC: "DELETE" },
+  DescribeAcls: { CLUSTER: "DESCRIBE" },
+  DescribeClientQuotas: { CLUSTER: "DESCRIBE_CONFIGS" },
+  DescribeCluster: {},
+  DescribeConfigs: { TOPIC: "DESCRIBE_CONFIGS" },
+  DescribeGroups: { GROUP: "DESCRIBE" },
+  DescribeProducers: { TOPIC: "READ" },
+  DescribeTopicPartitions: { TOPIC: "DESCRIBE" },
+  DescribeTransactions: { TRANSACTIONAL_ID: "DESCRIBE" },
+  DescribeUserScramCredentials: { CLUSTER: "DESCRIBE" },
+  ElectLeaders: { CLUSTER: "ALTER" },
+  EndTxn: { TRANSACTIONAL_ID: "WRITE" },
+  Fetch: { TOPIC: "READ" },
+  FindCoordinator: { GROUP: "DESCRIBE" },
+  Heartbeat: { GROUP: "READ" },
+  IncrementalAlterConfigs: { TOPIC: "ALTER_CONFIGS" },
+  InitProducerId: { TRANSACTIONAL_ID: "WRITE" },
+  JoinGroup: { GROUP: "READ" },
+  LeaveGroup: { GROUP: "READ" },
+  ListConfigResources: { CLUSTER: "DESCRIBE_CONFIGS" },
+  ListGroups: {},
+  ListOffsets: { TOPIC: "DESCRIBE" },
+  ListPartitionReassignments: { CLUSTER: "DESCRIBE" },
+  ListTransactions: {},
+  Metadata: { TOPIC: "DESCRIBE" },
+  OffsetCommit: { GROUP: "READ", TOPIC: "READ" },
+  OffsetDelete: { GROUP: "DELETE", TOPIC: "READ" },
+  OffsetFetch: { GROUP: "DESCRIBE", TOPIC: "DESCRIBE" },
+  OffsetForLeaderEpoch: { TOPIC: "DESCRIBE" },
+  Produce: { TRANSACTIONAL_ID: "WRITE", TOPIC: "WRITE" },
+  SaslAuthenticate: {},
+  SaslHandshake: {},
+  SyncGroup: { GROUP: "READ" },
+  TxnOffsetCommit: { TRANSACTIONAL_ID: "WRITE", GROUP: "READ", TOPIC: "READ" },
+};
 
+/** Returns a request in which every name is "orders" and every list has one element. */
+function createSample({ fields }: Plan, topicId: string): object {
+  const bytes = new Uint8Array(0);
+  const byType = {
+    bool: false,
+    int8: 2,
+    int16: 1,
+    int32: 0,
+    int64: 0n,
+    float64: 1,
+    uuid: topicId,
+    string: "orders",
+    bytes,
+    records: bytes,
+  };
+  const byName = { keyType: 0, replicaId: -1, memberEpoch: -1 };
+  const entries = fields.filter(({ present }) => present).map(({ name, type, struct, list }) => {
+    const value = struct
+      ? createSample(struct, topicId)
+      : Reflect.get(byName, name) ?? Reflect.get(byType, type);
+    return [name, list ? [value] : value];
+  });
+  return Object.fromEntries(entries);
+}
+
+function hasAuthorizationError(value: unknown): boolean {
+  const isDenial = (code: unknown) =>
+    Object.entries(ErrorCode).some(([name, it]) =>
+      it === code && name.endsWith("_AUTHORIZATION_FAILED")
+    );
+  return typeof value === "object" && value !== null &&
+    Object.entries(value).some(([name, it]) =>
+      name === "errorCode" ? isDenial(it) : hasAuthorizationError(it)
+    );
+}
+
+describe("The permissions that a fake broker requires", () => {
+  for (const { apiKey, maxVersion } of new FakeBroker().supportedApis) {
+    const api = findApi(apiKey)!;
+    it(`for ${api.name} are enough, and each is necessary`, () => {
+      const getModel = (kind: string) =>
+        allMessageVersions().find(({ name }) => name === `${api.name}${kind} v${maxVersion}`)!;
+      const { plan, codec } = getModel("Request");
+      const client = {
+        ...api,
+        encodeRequest: codec.encode,
+        decodeResponse: getModel("Response").codec.decode,
+      };
+      function isDenied(permissions: readonly [string, string][]): boolean {
+        const { cluster, admin, alice, grant } = createCluster();
+        createGroup(admin, "orders");
+        for (const [type, operation] of permissions) {
+          grant({
+            resourceType: Reflect.get(AclResourceType, type),
+            resourceName: type === "CLUSTER" ? "kafka-cluster" : "orders",
+            operation: Reflect.get(AclOperation, operation),
+          });
+        }
+        const request = createSample(plan, cluster.topic("orders")!.topicId);
+        return hasAuthorizationError(call(alice, client, request, maxVersion));
+      }
+      const required = Object.entries(REQUIRED[api.name]!);
+      expect(isDenied(required)).toBe(false);
+      const needed = required.filter((it) => isDenied(required.filter((other) => other !== it)));
+      expect(needed).toEqual(required);
+    });
+  }
+});
+
+describe("The fake cluster's authorizer", () => {
   it("denies a resource without ACLs to everyone but super users", () => {
     const { admin, alice, grant } = createCluster();
     expect([listTopics(admin), listTopics(alice)]).toEqual([["orders", "payments"], []]);
     grant();
     expect(listTopics(alice)).toEqual(["orders"]);
+  });
+
+  it("lists only the groups and transactions that the client can describe", () => {
+    const { admin, alice, grant } = createCluster();
+    for (const id of ["orders", "payments"]) {
+      createGroup(admin, id);
+      call(admin, InitProducerId, { transactionalId: id, transactionTimeoutMs: 1000 }, 5);
+    }
+    grant({ resourceType: AclResourceType.GROUP });
+    grant({ resourceType: AclResourceType.TRANSACTIONAL_ID });
+    expect(call(alice, ListGroups, {}).groups).toMatchObject([{ groupId: "orders" }]);
+    expect(
+      call(alice, ListTransactions, { stateFilters: [], producerIdFilters: [] }).transactionStates,
+    )
+      .toMatchObject([{ transactionalId: "orders" }]);
   });
 
   it("lets DENY override ALLOW, but only for the client's host", () => {
@@ -200,7 +341,7 @@ describe("The fake cluster's authorizer", () => {
       resourcePatternType: AclPatternType.PREFIXED,
     }));
     call(admin, CreateAcls, { creations });
-    const topics = Array(1000).fill({ name: "x".repeat(1000) });
+    const topics = Array.from({ length: 1000 }, (_, i) => ({ name: `${i}`.padEnd(1000, "x") }));
     expect(() => call(alice, Metadata, { topics })).toThrow("too large for the fake cluster");
   });
 

@@ -10,10 +10,8 @@ import {
 import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
 import { AlterClientQuotas } from "../../codec/protocol/messages/alter-client-quotas.ts";
 import { AlterPartitionReassignments } from "../../codec/protocol/messages/alter-partition-reassignments.ts";
-import { AlterReplicaLogDirs } from "../../codec/protocol/messages/alter-replica-log-dirs.ts";
 import { AlterUserScramCredentials } from "../../codec/protocol/messages/alter-user-scram-credentials.ts";
 import { DescribeClientQuotas } from "../../codec/protocol/messages/describe-client-quotas.ts";
-import { DescribeLogDirs } from "../../codec/protocol/messages/describe-log-dirs.ts";
 import { DescribeUserScramCredentials } from "../../codec/protocol/messages/describe-user-scram-credentials.ts";
 import { ElectLeaders } from "../../codec/protocol/messages/elect-leaders.ts";
 import { ListPartitionReassignments } from "../../codec/protocol/messages/list-partition-reassignments.ts";
@@ -96,22 +94,6 @@ describe("A reassignment on the fake cluster", () => {
 });
 
 describe("The fake broker", () => {
-  it("moves a replica between the directories of log.dirs", () => {
-    const broker = new FakeBroker({
-      configs: { "log.dirs": "/a,/b" },
-      topics: [{ name: "orders" }],
-    });
-    const findDirs = () =>
-      call(broker, DescribeLogDirs, { topics: null }).results.filter(({ topics }) =>
-        topics.length > 0
-      ).map(({ logDir }) => logDir);
-    expect(findDirs()).toEqual(["/a"]);
-    call(broker, AlterReplicaLogDirs, {
-      dirs: [{ path: "/b", topics: [{ name: "orders", partitions: [0] }] }],
-    });
-    expect(findDirs()).toEqual(["/b"]);
-  });
-
   it("reports a client quota until it is removed", () => {
     const broker = new FakeBroker();
     const entity = [{ entityType: "user", entityName: "alice" }];

@@ -7,7 +7,6 @@ import { AddPartitionsToTxn } from "../../codec/protocol/messages/add-partitions
 import { AlterClientQuotas } from "../../codec/protocol/messages/alter-client-quotas.ts";
 import { AlterConfigs } from "../../codec/protocol/messages/alter-configs.ts";
 import { AlterPartitionReassignments } from "../../codec/protocol/messages/alter-partition-reassignments.ts";
-import { AlterReplicaLogDirs } from "../../codec/protocol/messages/alter-replica-log-dirs.ts";
 import { AlterUserScramCredentials } from "../../codec/protocol/messages/alter-user-scram-credentials.ts";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import { CreateAcls } from "../../codec/protocol/messages/create-acls.ts";
@@ -20,7 +19,6 @@ import { DescribeAcls } from "../../codec/protocol/messages/describe-acls.ts";
 import { DescribeClientQuotas } from "../../codec/protocol/messages/describe-client-quotas.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
-import { DescribeLogDirs } from "../../codec/protocol/messages/describe-log-dirs.ts";
 import { DescribeProducers } from "../../codec/protocol/messages/describe-producers.ts";
 import { DescribeTopicPartitions } from "../../codec/protocol/messages/describe-topic-partitions.ts";
 import { DescribeTransactions } from "../../codec/protocol/messages/describe-transactions.ts";
@@ -121,12 +119,6 @@ const adminRows: readonly Row[] = ([
   [ElectLeaders, 0, 2, { topicPartitions: [{ topic: "orders", partitions: [0] }] }, {
     replicaElectionResults: [{ partitionResult: [{ errorCode: 84 }] }],
   }],
-  [DescribeLogDirs, 1, 5, { topics: [{ topic: "orders", partitions: [0] }] }, {
-    results: [{ topics: [{ partitions: [{ partitionSize: BigInt(batch.length) }] }] }],
-  }],
-  [AlterReplicaLogDirs, 1, 2, {
-    dirs: [{ path: "/tmp/kafka-logs", topics: [{ name: "orders", partitions: [0] }] }],
-  }, { results: [{ partitions: [ok] }] }],
   [ListTransactions, 0, 2, { stateFilters: [], producerIdFilters: [] }, {
     transactionStates: [{ transactionalId: "tx", transactionState: "Ongoing" }],
   }],

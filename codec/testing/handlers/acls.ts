@@ -14,7 +14,7 @@ import {
 import { DescribeAclsServer } from "../../protocol/messages/describe-acls.ts";
 import type { ApiError } from "../metadata/cluster_state.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
-import { CLUSTER_NAME, findAccess, parseIpv4Range } from "../security/access.ts";
+import { CLUSTER_NAME, parseIpv4Range, toAccessError } from "../security/access.ts";
 import { type Acl, validateCapacity } from "../security/security_store.ts";
 import { invalidRequest, SUCCESS } from "./shared.ts";
 
@@ -39,6 +39,8 @@ const ANY = 1;
 type Filter = DeleteAclsRequestFilter;
 
 export const createAclsHandler: ApiHandler = defineHandler(CreateAclsServer, (request, context) => {
+  const denial = toAccessError(context.access.checkCluster(AclOperation.ALTER));
+  if (denial) return { throttleTimeMs: 0, results: request.creations.map(() => denial) };
   const acls = request.creations.map((creation): Acl => {
     const { resourceType, resourceName, principal, host, operation, permissionType } = creation;
     const patternType = creation.resourcePatternType;
@@ -47,7 +49,7 @@ export const createAclsHandler: ApiHandler = defineHandler(CreateAclsServer, (re
   if (acls.some((acl) => Object.values(acl).includes(0))) return closeConnection(context);
   const stored = context.cluster.security.acls;
   const results = acls.map((acl) => {
-    const error = findAccess(context)
+    const error = context.access.hasAuthorizer
       ? validateAcl(acl) ?? validateCapacity(stored, toKey(acl))
       : NO_AUTHORIZER;
     if (!error) stored.set(toKey(acl), acl);
@@ -59,8 +61,10 @@ export const createAclsHandler: ApiHandler = defineHandler(CreateAclsServer, (re
 export const describeAclsHandler: ApiHandler = defineHandler(
   DescribeAclsServer,
   (filter, context) => {
+    const denial = toAccessError(context.access.checkCluster(AclOperation.DESCRIBE));
+    if (denial) return { throttleTimeMs: 0, ...denial, resources: [] };
     if (hasZeroCode(filter)) return closeConnection(context);
-    if (!findAccess(context)) {
+    if (!context.access.hasAuthorizer) {
       const errorMessage = "No Authorizer is configured on the broker";
       return { throttleTimeMs: 0, ...NO_AUTHORIZER, errorMessage, resources: [] };
     }
@@ -79,11 +83,13 @@ export const deleteAclsHandler: ApiHandler = defineHandler(
   DeleteAclsServer,
   ({ filters }, context) => {
     if (filters.some(hasZeroCode)) return closeConnection(context);
+    const denial = toAccessError(context.access.checkCluster(AclOperation.ALTER));
     const stored = context.cluster.security.acls;
     const acls = [...stored.values()];
     let count = 0;
     const filterResults = filters.map((filter) => {
-      const error = findAccess(context) ? validateFilter(filter) : NO_AUTHORIZER;
+      const error = denial ??
+        (context.access.hasAuthorizer ? validateFilter(filter) : NO_AUTHORIZER);
       if (error || filters.length > MAX_FILTERS) {
         return { ...error ?? TOO_MANY_FILTERS, matchingAcls: [] };
       }

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import {
   type AddPartitionsToTxnRequest,
   AddPartitionsToTxnServer,
@@ -16,6 +17,8 @@ export const addPartitionsToTxnHandler: ApiHandler = defineHandler(
     // Every partition in a transaction gets a marker, which needs memory.
     const isFull = !context.cluster.hasFreeSpace();
     if (context.apiVersion >= FIRST_BATCH_VERSION) {
+      const errorCode = context.access.checkCluster(AclOperation.CLUSTER_ACTION);
+      if (errorCode) return { throttleTimeMs: 0, errorCode };
       const resultsByTransaction = request.transactions.map((transaction) => ({
         transactionalId: transaction.transactionalId,
         topicResults: addPartitions(transaction, context, isFull),
@@ -36,19 +39,25 @@ export const addPartitionsToTxnHandler: ApiHandler = defineHandler(
   },
 );
 
-/** Adds all the partitions, or none if one of them does not exist. */
+/** Adds all the partitions, or none if one of them does not exist or is denied. */
 function addPartitions(
   request: AddPartitionsToTxnRequest["transactions"][number],
   context: RequestContext,
   isFull: boolean,
 ) {
-  const { apiVersion, cluster, nowMs } = context;
+  const { access, apiVersion, cluster, nowMs } = context;
+  const checkAccess = (name: string) =>
+    apiVersion >= FIRST_BATCH_VERSION
+      ? ErrorCode.NONE
+      : access.checkTransaction(AclOperation.WRITE, request.transactionalId) ||
+        access.checkTopic(AclOperation.WRITE, name);
   const find = (name: string, index: number) => cluster.topic(name)?.partitions[index];
   const all = request.topics.flatMap(({ name, partitions }) =>
     partitions.map((i) => find(name, i))
   );
   let errorCode = validateTransactionalId(context, request.transactionalId);
-  if (!all.every((partition) => partition !== undefined)) {
+  const isDenied = request.topics.some(({ name }) => checkAccess(name));
+  if (isDenied || !all.every((partition) => partition !== undefined)) {
     errorCode = ErrorCode.OPERATION_NOT_ATTEMPTED;
   } else if (!request.verifyOnly) {
     errorCode ??= isFull
@@ -63,7 +72,8 @@ function addPartitions(
       const result = partition
         ? errorCode ?? cluster.transactions.verify(request, partition)
         : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-      const partitionErrorCode = downgradeFenced(result, apiVersion < FIRST_FENCED_VERSION);
+      const partitionErrorCode = checkAccess(name) ||
+        downgradeFenced(result, apiVersion < FIRST_FENCED_VERSION);
       return { partitionIndex, partitionErrorCode };
     }),
   }));

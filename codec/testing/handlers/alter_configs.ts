@@ -2,7 +2,7 @@
 // Both compute the new configs, validate them as a whole, and then store them.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ConfigOperation, ConfigResourceType } from "../../protocol/enums.ts";
+import { AclOperation, ConfigOperation, ConfigResourceType } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { AlterConfigsServer } from "../../protocol/messages/alter-configs.ts";
 import { IncrementalAlterConfigsServer } from "../../protocol/messages/incremental-alter-configs.ts";
@@ -17,6 +17,7 @@ import {
   isResourceType,
   splitList,
 } from "../configs/definitions.ts";
+import { toAccessError } from "../security/access.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import {
   createError,
@@ -73,7 +74,8 @@ function alterResources(
 
   function alter(resource: Resource): ApiError | undefined {
     const { resourceType, resourceName } = resource;
-    if (sizeError) return sizeError;
+    const denial = toAccessError(context.access.checkConfigs(AclOperation.ALTER_CONFIGS, resource));
+    if (denial || sizeError) return denial ?? sizeError;
     if (byKey.get(getKey(resource))!.length > 1) {
       return invalidRequest("Each resource must appear at most once.");
     }

@@ -1,6 +1,7 @@
 // Quotas are validated, stored and reported (KIP-546). The fake never throttles a client for them.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import {
   type AlterClientQuotasRequestOpData,
@@ -12,7 +13,7 @@ import {
 } from "../../protocol/messages/describe-client-quotas.ts";
 import type { ApiError } from "../metadata/cluster_state.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { parseIpv4Range } from "../security/access.ts";
+import { parseIpv4Range, toAccessError } from "../security/access.ts";
 import { type Quotas, validateCapacity } from "../security/security_store.ts";
 import { createError, invalidRequest, SUCCESS } from "./shared.ts";
 
@@ -34,7 +35,8 @@ const QUOTA_TYPES = new Map([
 
 export const alterClientQuotasHandler: ApiHandler = defineHandler(
   AlterClientQuotasServer,
-  (request, { cluster: { security: { quotas } } }) => {
+  (request, { access, cluster: { security: { quotas } } }) => {
+    const denial = toAccessError(access.checkCluster(AclOperation.ALTER_CONFIGS));
     const byEntity = groupBy(
       request.entries,
       ({ entity }) =>
@@ -48,6 +50,7 @@ export const alterClientQuotasHandler: ApiHandler = defineHandler(
       const entity = entry!.entity
         .map(({ entityType, entityName }) => ({ entityType, entityName }))
         .sort((a, b) => ENTITY_TYPES.indexOf(a.entityType) - ENTITY_TYPES.indexOf(b.entityType));
+      if (denial) return { entity, ...denial };
       const { ops } = entry!;
       const isRepeated = duplicate || new Set(ops.map(({ key }) => key)).size < ops.length;
       const error = isRepeated
@@ -70,8 +73,9 @@ export const alterClientQuotasHandler: ApiHandler = defineHandler(
 
 export const describeClientQuotasHandler: ApiHandler = defineHandler(
   DescribeClientQuotasServer,
-  ({ components, strict }, { cluster }) => {
-    const error = validateFilter(components);
+  ({ components, strict }, { access, cluster }) => {
+    const error = toAccessError(access.checkCluster(AclOperation.DESCRIBE_CONFIGS)) ??
+      validateFilter(components);
     if (error) return { throttleTimeMs: 0, ...error, entries: null };
     const entries = [...cluster.security.quotas.values()]
       .filter(({ entity }) => !strict || entity.length === components.length)

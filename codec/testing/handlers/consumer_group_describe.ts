@@ -1,13 +1,11 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { ConsumerGroupDescribeServer } from "../../protocol/messages/consumer-group-describe.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import {
-  ALL_GROUP_OPERATIONS,
-  createNotFoundMessage,
-  findGroup,
-  isConsumerProtocolEnabled,
-} from "./shared_groups.ts";
+import { createNotFoundMessage, findGroup, isConsumerProtocolEnabled } from "./shared_groups.ts";
 
+const HIDDEN_TOPIC_MESSAGE =
+  "The group has described topic(s) that the client is not authorized to describe.";
 const NO_DETAILS = {
   groupState: "",
   groupEpoch: 0,
@@ -18,27 +16,31 @@ const NO_DETAILS = {
 
 export const consumerGroupDescribeHandler: ApiHandler = defineHandler(
   ConsumerGroupDescribeServer,
-  (request, context) => ({
-    throttleTimeMs: 0,
+  ({ groupIds, includeAuthorizedOperations }, context) => {
+    const { access } = context;
     // Kafka reports invalid IDs first.
-    groups: [...new Set(request.groupIds)].sort((a, b) => Number(!b) - Number(!a)).map(
-      (groupId) => {
-        if (!isConsumerProtocolEnabled(context)) {
-          return { groupId, errorCode: ErrorCode.UNSUPPORTED_VERSION, ...NO_DETAILS };
-        }
-        const { errorCode, group } = findGroup(context, groupId);
-        if (errorCode) return { groupId, errorCode, ...NO_DETAILS };
-        if (group?.type !== "consumer") {
-          const errorMessage = createNotFoundMessage(groupId, group && "consumer");
-          return { groupId, errorCode: ErrorCode.GROUP_ID_NOT_FOUND, errorMessage, ...NO_DETAILS };
-        }
-        return {
-          groupId,
-          errorCode,
-          ...group.describe(context),
-          ...request.includeAuthorizedOperations && { authorizedOperations: ALL_GROUP_OPERATIONS },
-        };
-      },
-    ),
-  }),
+    const groups = [...new Set(groupIds)].sort((a, b) => Number(!b) - Number(!a)).map((groupId) => {
+      const fail = (errorCode: number, errorMessage: string | null = null) => (
+        { groupId, errorCode, errorMessage, ...NO_DETAILS }
+      );
+      const denial = access.checkGroup(AclOperation.DESCRIBE, groupId);
+      if (denial) return fail(denial);
+      if (!isConsumerProtocolEnabled(context)) return fail(ErrorCode.UNSUPPORTED_VERSION);
+      const { errorCode, group } = findGroup(context, groupId);
+      if (errorCode) return fail(errorCode);
+      if (group?.type !== "consumer") {
+        const message = createNotFoundMessage(groupId, group && "consumer");
+        return fail(ErrorCode.GROUP_ID_NOT_FOUND, message);
+      }
+      const details = group.describe(context);
+      const hasHiddenTopic = details.members
+        .flatMap((it) => [...it.assignment.topicPartitions, ...it.targetAssignment.topicPartitions])
+        .some(({ topicName }) => access.checkTopic(AclOperation.DESCRIBE, topicName));
+      if (hasHiddenTopic) return fail(ErrorCode.TOPIC_AUTHORIZATION_FAILED, HIDDEN_TOPIC_MESSAGE);
+      const operations = includeAuthorizedOperations &&
+        { authorizedOperations: access.getGroupOperations(groupId) };
+      return { groupId, errorCode, ...details, ...operations };
+    });
+    return { throttleTimeMs: 0, groups };
+  },
 );

@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { MemberEpoch } from "../../protocol/enums.ts";
+import { AclOperation, MemberEpoch } from "../../protocol/enums.ts";
 import {
   type ConsumerGroupHeartbeatRequest,
   ConsumerGroupHeartbeatServer,
@@ -8,14 +8,17 @@ import { ConsumerGroup, createHeartbeatError } from "../groups/consumer_group.ts
 import { CONSUMER_PROTOCOL_TYPE } from "../groups/group.ts";
 import { allowsMigration } from "../groups/group_coordinator.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { findAccess } from "../security/access.ts";
 import { createNotFoundMessage, findGroup, isConsumerProtocolEnabled } from "./shared_groups.ts";
 
 export const consumerGroupHeartbeatHandler: ApiHandler = defineHandler(
   ConsumerGroupHeartbeatServer,
   (request, context) => {
     const { groupId, memberEpoch, serverAssignor } = request;
-    const { cluster, node, nowMs } = context;
+    const { access, cluster, node, nowMs } = context;
+    const denial = access.checkGroup(AclOperation.READ, groupId) ||
+      request.subscribedTopicNames?.map((name) => access.checkTopic(AclOperation.DESCRIBE, name))
+        .find(Boolean);
+    if (denial) return createHeartbeatError(denial, null);
     const configs = cluster.configs.broker(node.nodeId);
     const assignors = configs.getList("group.consumer.assignors");
     if (!isConsumerProtocolEnabled(context)) {
@@ -32,7 +35,6 @@ export const consumerGroupHeartbeatHandler: ApiHandler = defineHandler(
     }
     const { errorCode, group } = findGroup(context, groupId);
     if (errorCode) return createHeartbeatError(errorCode, null);
-    const access = findAccess(context);
     if (memberEpoch >= 0) cluster.groups.reserve(groupId, nowMs);
     if (group?.type === "consumer") return group.consumerHeartbeat(request, context, access);
 

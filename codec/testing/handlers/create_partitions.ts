@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import {
   type CreatePartitionsRequest,
@@ -10,12 +11,14 @@ import { DUPLICATE_TOPIC, MAX_PARTITIONS_PER_REQUEST, TOO_MANY_PARTITIONS } from
 
 export const createPartitionsHandler: ApiHandler = defineHandler(
   CreatePartitionsServer,
-  ({ topics, validateOnly }, { cluster }) => {
+  ({ topics, validateOnly }, { access, cluster }) => {
     let total = 0;
     for (const { name, count } of topics) {
       total += Math.max(count - (cluster.topic(name)?.partitions.length ?? count), 0);
     }
     const results = [...groupBy(topics, ({ name }) => name)].map(([name, [topic, duplicate]]) => {
+      const errorCode = access.checkTopic(AclOperation.ALTER, name);
+      if (errorCode) return { name, errorCode };
       if (total > MAX_PARTITIONS_PER_REQUEST) return { name, ...TOO_MANY_PARTITIONS };
       if (!duplicate) return { name, ...addPartitions(cluster, topic!, validateOnly) };
       return { name, ...DUPLICATE_TOPIC };

@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ConfigResourceType, ConfigSource } from "../../protocol/enums.ts";
+import { AclOperation, ConfigResourceType, ConfigSource } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import {
   type CreateTopicsRequestCreatableTopic,
@@ -14,6 +14,7 @@ import {
   DUPLICATE_TOPIC,
   invalidConfig,
   MAX_PARTITIONS_PER_REQUEST,
+  SUCCESS,
   TOO_MANY_PARTITIONS,
   validateTopicName,
 } from "./shared.ts";
@@ -29,7 +30,7 @@ type NewTopic = FakeTopicInit & { partitions: number; replicationFactor: number 
 export const createTopicsHandler: ApiHandler = defineHandler(
   CreateTopicsServer,
   (request, context) => {
-    const { apiVersion, cluster, node } = context;
+    const { access, apiVersion, cluster, node } = context;
     const defaults = getTopicDefaults(context);
     const sizeError = validateRequestSize(request.topics);
     const requested = [...groupBy(request.topics, ({ name }) => name).values()].map((entries) => ({
@@ -45,32 +46,35 @@ export const createTopicsHandler: ApiHandler = defineHandler(
       : describeConfigs(cluster.configs, ConfigResourceType.TOPIC, "", node);
     const topics = requested.map(({ topic, requestError }) => {
       const { name, partitions, replicationFactor } = topic;
+      const fail = (error: ApiError) => ({ name, topicId: ZERO_UUID, configs: [], ...error });
+      const denial = access.checkTopicCreation(name);
+      if (denial) return fail({ errorCode: denial, errorMessage: "Authorization failed." });
       const error = total > MAX_PARTITIONS_PER_REQUEST || requested.length > MAX_TOPICS_PER_REQUEST
         ? TOO_MANY_PARTITIONS
         : requestError ?? validateTopic(cluster, topic);
-      if (error) return { name, topicId: ZERO_UUID, configs: [], ...error };
+      if (error) return fail(error);
       const topicId = request.validateOnly ? ZERO_UUID : cluster.createTopic(topic).topicId;
+      const topicConfigErrorCode = access.checkTopic(AclOperation.DESCRIBE_CONFIGS, name);
+      if (topicConfigErrorCode) {
+        return { name, topicId, ...SUCCESS, topicConfigErrorCode, configs: [] };
+      }
       const configs = defaultConfigs.map((config) => {
         const value = topic.configs?.[config.name];
         if (value === undefined) return config;
         return { ...config, value, configSource: ConfigSource.TOPIC_CONFIG };
       });
-      const success = { errorCode: ErrorCode.NONE, errorMessage: null };
-      return { name, topicId, ...success, numPartitions: partitions, replicationFactor, configs };
+      return { name, topicId, ...SUCCESS, numPartitions: partitions, replicationFactor, configs };
     });
     return { topics };
   },
 );
 
 /**
- * Creates a topic if `auto.create.topics.enable` is set. Returns the error code for Metadata, which
- * is UNKNOWN_TOPIC_OR_PARTITION even on success, because Kafka creates the topic in the background.
+ * Creates a topic for a Metadata request. Returns the error code for the response, which is
+ * UNKNOWN_TOPIC_OR_PARTITION even on success, because Kafka creates the topic in the background.
  */
 export function autoCreateTopic(context: RequestContext, name: string): number {
-  const { cluster, node } = context;
-  if (!cluster.configs.broker(node.nodeId).getBoolean("auto.create.topics.enable")) {
-    return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-  }
+  const { cluster } = context;
   const topic = { name, ...getTopicDefaults(context) };
   const error = validateTopic(cluster, topic);
   if (!error) cluster.createTopic(topic);

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { DeleteGroupsServer } from "../../protocol/messages/delete-groups.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import { findGroup } from "./shared_groups.ts";
@@ -8,6 +9,8 @@ export const deleteGroupsHandler: ApiHandler = defineHandler(
   (request, context) => ({
     throttleTimeMs: 0,
     results: [...new Set(request.groupsNames)].map((groupId) => {
+      const denial = context.access.checkGroup(AclOperation.DELETE, groupId);
+      if (denial) return { groupId, errorCode: denial };
       const { errorCode, group } = findGroup(context, groupId, { allowsEmptyId: true });
       if (!group) return { groupId, errorCode: errorCode || ErrorCode.GROUP_ID_NOT_FOUND };
       if (group.state !== "Empty") return { groupId, errorCode: ErrorCode.NON_EMPTY_GROUP };

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { DeleteRecordsServer } from "../../protocol/messages/delete-records.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import type { PartitionLog } from "../log/partition_log.ts";
@@ -14,6 +15,8 @@ export const deleteRecordsHandler: ApiHandler = defineHandler(
       name,
       partitions: partitions.map(({ partitionIndex, offset }) => {
         const fail = (errorCode: number) => ({ partitionIndex, errorCode, lowWatermark: -1n });
+        const denial = context.access.checkTopic(AclOperation.DELETE, name);
+        if (denial) return fail(denial);
         const { errorCode, partition, topic } = findLeaderPartition(
           context,
           { name },

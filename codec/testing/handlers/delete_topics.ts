@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import {
   type DeleteTopicsRequest,
@@ -6,8 +7,11 @@ import {
 } from "../../protocol/messages/delete-topics.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { ApiError } from "../metadata/cluster_state.ts";
+import { toAccessError } from "../security/access.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import { createError, invalidRequest, SUCCESS, UNKNOWN_TOPIC_MESSAGE } from "./shared.ts";
+
+const { DELETE, DESCRIBE } = AclOperation;
 
 const FIRST_DELETION_DISABLED_VERSION = 3;
 const UNKNOWN_ID = createError(
@@ -20,7 +24,7 @@ type Topic = DeleteTopicsRequest["topics"][number];
 
 export const deleteTopicsHandler: ApiHandler = defineHandler(
   DeleteTopicsServer,
-  (request, { apiVersion, cluster, node }) => {
+  (request, { access, apiVersion, cluster, node }) => {
     const requested = getTopicsToDelete(request);
     if (!cluster.configs.broker(node.nodeId).getBoolean("delete.topic.enable")) {
       const errorCode = apiVersion < FIRST_DELETION_DISABLED_VERSION
@@ -41,6 +45,16 @@ export const deleteTopicsHandler: ApiHandler = defineHandler(
     const responses = [...byTopic.values()].map((entries) => {
       const { name, topicId } = entries[0]!;
       const topic = find(entries[0]!);
+      // A client that can describe a topic may learn that it does not exist.
+      const denial = toAccessError(
+        access.checkCluster(DELETE) &&
+          access.checkTopicByNameOrId(topic ? DELETE : DESCRIBE, entries[0]!),
+      );
+      if (denial) {
+        const isHidden = topicId !== ZERO_UUID &&
+          access.checkTopicByNameOrId(DESCRIBE, entries[0]!);
+        return { name: isHidden ? null : name ?? topic!.name, topicId, ...denial };
+      }
       if (entries.some((it) => (it.name === null) !== (name === null))) {
         const message = "The provided topic name maps to an ID that was already supplied.";
         return { name: topic!.name, topicId: topic!.topicId, ...invalidRequest(message) };

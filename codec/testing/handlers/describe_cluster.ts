@@ -5,11 +5,10 @@ import {
   DescribeClusterServer,
 } from "../../protocol/messages/describe-cluster.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { ALL_CLUSTER_OPERATIONS } from "./shared.ts";
 
 export const describeClusterHandler: ApiHandler = defineHandler(
   DescribeClusterServer,
-  (request, { cluster }) =>
+  (request, { access, cluster }) =>
     validateEndpointType(request.endpointType, "BROKER") ?? {
       throttleTimeMs: 0,
       errorCode: ErrorCode.NONE,
@@ -20,7 +19,7 @@ export const describeClusterHandler: ApiHandler = defineHandler(
         .sort((a, b) => a.nodeId - b.nodeId)
         .map(({ nodeId, ...node }) => ({ brokerId: nodeId, ...node })),
       ...request.includeClusterAuthorizedOperations &&
-        { clusterAuthorizedOperations: ALL_CLUSTER_OPERATIONS },
+        { clusterAuthorizedOperations: access.getClusterOperations() },
     },
 );
 

@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ConfigResourceType, ConfigSource } from "../../protocol/enums.ts";
+import { AclOperation, ConfigResourceType, ConfigSource } from "../../protocol/enums.ts";
 import {
   type DescribeConfigsRequestResource,
   DescribeConfigsServer,
@@ -7,6 +7,7 @@ import {
 import type { ApiError } from "../metadata/cluster_state.ts";
 import { isResourceType } from "../configs/definitions.ts";
 import { describeConfigs } from "../configs/describe.ts";
+import { toAccessError } from "../security/access.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { INVALID_REQUEST_ERROR, invalidRequest, validateTopicName } from "./shared.ts";
 
@@ -26,14 +27,15 @@ const EMPTY_NAME_MESSAGES = new Map<number, string>([
 export const describeConfigsHandler: ApiHandler = defineHandler(
   DescribeConfigsServer,
   ({ resources, includeSynonyms }, context) => {
-    const { apiVersion, cluster, node } = context;
+    const { access, apiVersion, cluster, node } = context;
     const isValid = resources.every(({ resourceType }) => isResourceType(resourceType));
     const results = [];
     let count = 0;
     let characters = 0;
     for (const resource of resources) {
       const { resourceType, resourceName } = resource;
-      const error = isValid ? validateResource(context, resource) : INVALID_REQUEST_ERROR;
+      const error = toAccessError(access.checkConfigs(AclOperation.DESCRIBE_CONFIGS, resource)) ??
+        (isValid ? validateResource(context, resource) : INVALID_REQUEST_ERROR);
       const all = error ? [] : describeConfigs(cluster.configs, resourceType, resourceName, node);
       count += all.length;
       for (const { name, value } of all) characters += name.length + (value?.length ?? 0);

@@ -1,7 +1,8 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { DescribeGroupsServer } from "../../protocol/messages/describe-groups.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { ALL_GROUP_OPERATIONS, createNotFoundMessage, findGroup } from "./shared_groups.ts";
+import { createNotFoundMessage, findGroup } from "./shared_groups.ts";
 
 /** The first version that reports an unknown group as an error (KIP-1043). */
 const FIRST_NOT_FOUND_VERSION = 6;
@@ -11,6 +12,8 @@ export const describeGroupsHandler: ApiHandler = defineHandler(
   DescribeGroupsServer,
   (request, context) => ({
     groups: [...new Set(request.groups)].map((groupId) => {
+      const denial = context.access.checkGroup(AclOperation.DESCRIBE, groupId);
+      if (denial) return { groupId, errorCode: denial, ...NO_DETAILS };
       const { errorCode, group } = findGroup(context, groupId, { allowsEmptyId: true });
       if (errorCode) return { groupId, errorCode, ...NO_DETAILS };
       const isClassic = group?.type === "classic";
@@ -23,7 +26,8 @@ export const describeGroupsHandler: ApiHandler = defineHandler(
         groupId,
         errorCode,
         ...details,
-        ...request.includeAuthorizedOperations && { authorizedOperations: ALL_GROUP_OPERATIONS },
+        ...request.includeAuthorizedOperations &&
+          { authorizedOperations: context.access.getGroupOperations(groupId) },
       };
     }),
   }),

@@ -1,21 +1,23 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import {
   type DescribeTopicPartitionsResponseTopicInit,
   DescribeTopicPartitionsServer,
 } from "../../protocol/messages/describe-topic-partitions.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { ALL_TOPIC_OPERATIONS, validateTopicName } from "./shared.ts";
+import { validateTopicName } from "./shared.ts";
 
 /** Describes topics in the order of their names, a page of partitions at a time (KIP-966). */
 export const describeTopicPartitionsHandler: ApiHandler = defineHandler(
   DescribeTopicPartitionsServer,
   (request, context) => {
-    const { cluster } = context;
+    const { access, cluster } = context;
     const { topicName: firstName = "", partitionIndex: firstIndex = 0 } = request.cursor ?? {};
-    const names = new Set(
-      (request.topics.length > 0 ? request.topics : cluster.topics).map(({ name }) => name),
-    );
+    const requested = request.topics.length > 0
+      ? request.topics
+      : cluster.topics.filter(({ name }) => !access.checkTopic(AclOperation.DESCRIBE, name));
+    const names = new Set(requested.map(({ name }) => name));
     const missing = { topicId: ZERO_UUID, isInternal: false, partitions: [] };
     if (firstIndex < 0 || request.cursor && request.topics.length > 0 && !names.has(firstName)) {
       const topics = request.topics.map(({ name }) => ({
@@ -34,6 +36,11 @@ export const describeTopicPartitionsHandler: ApiHandler = defineHandler(
     for (const name of [...names].filter((name) => name >= firstName).sort()) {
       if (remaining === 0) {
         return { throttleTimeMs: 0, topics, nextCursor: { topicName: name, partitionIndex: 0 } };
+      }
+      const denial = access.checkTopic(AclOperation.DESCRIBE, name);
+      if (denial) {
+        topics.push({ name, errorCode: denial, ...missing });
+        continue;
       }
       const topic = cluster.topic(name);
       const start = name === firstName ? firstIndex : 0;
@@ -60,7 +67,7 @@ export const describeTopicPartitionsHandler: ApiHandler = defineHandler(
         topicId,
         isInternal,
         partitions,
-        topicAuthorizedOperations: ALL_TOPIC_OPERATIONS,
+        topicAuthorizedOperations: access.getTopicOperations(name),
       });
       remaining -= partitions.length;
       const partitionIndex = start + partitions.length;

@@ -1,12 +1,14 @@
 // The APIs that find hanging transactions (KIP-664).
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { DescribeProducersServer } from "../../protocol/messages/describe-producers.ts";
 import { DescribeTransactionsServer } from "../../protocol/messages/describe-transactions.ts";
 import { ListTransactionsServer } from "../../protocol/messages/list-transactions.ts";
 import { TopicRegex } from "../groups/topic_regex.ts";
 import { WorkBudget } from "../groups/work_budget.ts";
+import { toAccessError } from "../security/access.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import { UNKNOWN_TOPIC_MESSAGE, validateTopicName } from "./shared.ts";
 import { expireProducers, validateTransactionalId } from "./transactions.ts";
@@ -23,7 +25,7 @@ const STATES = [
 ];
 
 /** The fields next to an error code in a DescribeTransactions response. */
-export const NO_TRANSACTION = {
+const NO_TRANSACTION = {
   transactionState: "",
   transactionTimeoutMs: 0,
   transactionStartTimeMs: 0n,
@@ -50,6 +52,7 @@ export const listTransactionsHandler: ApiHandler = defineHandler(
         (states.size === 0 || states.has(state)) &&
         (producerIds.size === 0 || producerIds.has(producer.producerId)) &&
         (durationFilter < 0n || context.nowMs - (start?.nowMs ?? -Infinity) > durationFilter) &&
+        !context.access.checkTransaction(AclOperation.DESCRIBE, id) &&
         !validateTransactionalId(context, id) && (regex?.matches(id, budget) ?? true)
       )
       .map(([transactionalId, { state, producer: { producerId } }]) => ({
@@ -65,14 +68,16 @@ export const listTransactionsHandler: ApiHandler = defineHandler(
 export const describeTransactionsHandler: ApiHandler = defineHandler(
   DescribeTransactionsServer,
   (request, context) => {
-    const { cluster } = context;
+    const { access, cluster } = context;
     const topicNames = new Map<unknown, string>();
     for (const { name, partitions } of cluster.topics) {
+      if (access.checkTopic(AclOperation.DESCRIBE, name)) continue;
       for (const partition of partitions) topicNames.set(partition, name);
     }
     const transactionStates = [...new Set(request.transactionalIds)].map((transactionalId) => {
       const transaction = cluster.transactions.byId.get(transactionalId);
-      const errorCode = validateTransactionalId(context, transactionalId);
+      const errorCode = access.checkTransaction(AclOperation.DESCRIBE, transactionalId) ||
+        validateTransactionalId(context, transactionalId);
       if (errorCode || !transaction) {
         return {
           transactionalId,
@@ -113,6 +118,8 @@ export const describeProducersHandler: ApiHandler = defineHandler(
       name,
       partitions: [...new Set(entries.flatMap((it) => it.partitionIndexes))].map(
         (partitionIndex) => {
+          const denial = toAccessError(context.access.checkTopic(AclOperation.READ, name));
+          if (denial) return { partitionIndex, ...denial, activeProducers: [] };
           const topic = context.cluster.topic(name);
           const partition = topic?.partitions[partitionIndex];
           if (partition?.replicas.includes(context.node.nodeId)) {

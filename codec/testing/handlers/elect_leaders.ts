@@ -1,10 +1,12 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import {
   type ElectLeadersRequest,
   type ElectLeadersResponseInit,
   ElectLeadersServer,
 } from "../../protocol/messages/elect-leaders.ts";
 import type { ApiError, ClusterState, FakePartition } from "../metadata/cluster_state.ts";
+import { toAccessError } from "../security/access.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import {
   createError,
@@ -20,8 +22,10 @@ const FIRST_ERROR_CODE_VERSION = 1;
 
 export const electLeadersHandler: ApiHandler = defineHandler(
   ElectLeadersServer,
-  (request, { apiVersion, cluster }) => {
+  (request, { access, apiVersion, cluster }) => {
     const { electionType, topicPartitions } = request;
+    const denial = toAccessError(access.checkCluster(AclOperation.ALTER));
+    if (denial) return failElections(request, denial, apiVersion);
     if (electionType !== PREFERRED && electionType !== UNCLEAN) {
       return failElections(
         request,
@@ -59,7 +63,7 @@ export const electLeadersHandler: ApiHandler = defineHandler(
 );
 
 /** Returns a response that reports one error for the request and for all its partitions. */
-export function failElections(
+function failElections(
   { topicPartitions }: ElectLeadersRequest,
   error: ApiError,
   apiVersion: number,

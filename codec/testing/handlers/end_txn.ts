@@ -1,3 +1,4 @@
+import { AclOperation } from "../../protocol/enums.ts";
 import { EndTxnServer } from "../../protocol/messages/end-txn.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
@@ -7,8 +8,9 @@ const FIRST_FENCED_VERSION = 2;
 const FIRST_V2_VERSION = 5;
 
 export const endTxnHandler: ApiHandler = defineHandler(EndTxnServer, (request, context) => {
-  const { apiVersion, cluster } = context;
-  const errorCode = validateTransactionalId(context, request.transactionalId);
+  const { access, apiVersion, cluster } = context;
+  const errorCode = access.checkTransaction(AclOperation.WRITE, request.transactionalId) ||
+    validateTransactionalId(context, request.transactionalId);
   if (errorCode) return { throttleTimeMs: 0, errorCode };
   const result = cluster.transactions.end(
     request,

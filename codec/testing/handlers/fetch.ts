@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { IsolationLevel } from "../../protocol/enums.ts";
+import { AclOperation, IsolationLevel } from "../../protocol/enums.ts";
 import {
   type FetchRequest,
   type FetchResponseInit,
@@ -32,12 +32,13 @@ function fetch(
   context: RequestContext,
   deadlineMs: number,
 ): FetchResponseInit | null {
-  const { apiVersion, cluster } = context;
+  const { access, apiVersion, cluster } = context;
   const isReadCommitted = request.isolationLevel === IsolationLevel.READ_COMMITTED;
   const configs = cluster.configs.broker(context.node.nodeId);
   const maxTotalBytes = Math.min(request.maxBytes, configs.getNumber("fetch.max.bytes"));
   const isRackAware = configs.getString("replica.selector.class") !== null;
-  const replicaId = getReplicaId(request);
+  // This is the ID of the broker that sent the request, or negative for a consumer.
+  const replicaId = Math.max(request.replicaId, request.replicaState.replicaId);
   const logs = new Set<PartitionLog>();
   let totalBytes = 0;
   const responses = request.topics.map(({ topic, topicId, partitions }) => ({
@@ -45,6 +46,10 @@ function fetch(
     topicId,
     partitions: partitions.map((requested): FetchResponsePartitionDataInit => {
       const { partition: index, currentLeaderEpoch, fetchOffset, partitionMaxBytes } = requested;
+      const isDenied = replicaId >= 0
+        ? access.checkCluster(AclOperation.CLUSTER_ACTION)
+        : access.checkTopicByNameOrId(AclOperation.READ, { name: topic, topicId });
+      if (isDenied) return createPartitionError(index, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
       const key = apiVersion >= FIRST_TOPIC_ID_VERSION ? { topicId } : { name: topic };
       const { errorCode, partition, currentLeader } = findLeaderPartition(
         context,
@@ -99,7 +104,9 @@ function fetch(
     }),
   }));
 
-  const partitions = responses.flatMap((response) => response.partitions);
+  // A denied partition does not keep the others from waiting.
+  const partitions = responses.flatMap((response) => response.partitions)
+    .filter(({ errorCode }) => errorCode !== ErrorCode.TOPIC_AUTHORIZATION_FAILED);
   const isUrgent = partitions.some((it) =>
     it.errorCode !== ErrorCode.NONE || it.divergingEpoch || it.preferredReadReplica !== undefined
   );
@@ -110,11 +117,6 @@ function fetch(
     return context.wait(() => fetch(request, context, deadlineMs), retryMs, logs);
   }
   return { responses, nodeEndpoints: getLeaderEndpoints(context, partitions) };
-}
-
-/** Returns the ID of the broker that sent a request, or a negative number for a consumer. */
-export function getReplicaId({ replicaId, replicaState }: FetchRequest): number {
-  return Math.max(replicaId, replicaState.replicaId);
 }
 
 /** Returns the follower to which a leader with `RackAwareReplicaSelector` redirects a consumer. */
@@ -141,15 +143,15 @@ function createPartitionError(
   partitionIndex: number,
   errorCode: number,
 ): FetchResponsePartitionDataInit {
-  const isUnknown = errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION ||
-    errorCode === ErrorCode.UNKNOWN_TOPIC_ID;
+  const isRejectedEarly = errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION ||
+    errorCode === ErrorCode.UNKNOWN_TOPIC_ID || errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED;
   return {
     partitionIndex,
     errorCode,
     highWatermark: -1n,
     lastStableOffset: -1n,
     logStartOffset: -1n,
-    abortedTransactions: isUnknown ? [] : null,
+    abortedTransactions: isRejectedEarly ? [] : null,
     records: new Uint8Array(0),
   };
 }

@@ -1,6 +1,7 @@
 import type { ServerApi } from "../../protocol/wire/api.ts";
 import type { ClusterState, FakeNode } from "../metadata/cluster_state.ts";
 import type { PartitionLog } from "../log/partition_log.ts";
+import type { Access } from "../security/access.ts";
 
 /** The second argument of a request handler. */
 export interface RequestContext<Req = never, Res = unknown> {
@@ -26,6 +27,12 @@ export interface RequestContext<Req = never, Res = unknown> {
    * @internal
    */
   readonly transactionVersion: number;
+  /**
+   * What the client may do. It does not change while the request waits.
+   *
+   * @internal
+   */
+  readonly access: Access;
   /** The authentication state of the connection. */
   readonly sasl: {
     /** The names of the enabled mechanisms. */

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import {
   type InitProducerIdRequest,
   InitProducerIdServer,
@@ -20,7 +21,11 @@ export const initProducerIdHandler: ApiHandler = defineHandler(
 
 function initProducer(request: InitProducerIdRequest, context: RequestContext): ProducerResult {
   const { transactionalId, transactionTimeoutMs: timeoutMs, producerId, producerEpoch } = request;
-  const { transactions } = context.cluster;
+  const { access, cluster: { transactions } } = context;
+  const denial = transactionalId === null
+    ? !access.canWriteAnyTopic() && access.checkCluster(AclOperation.IDEMPOTENT_WRITE)
+    : access.checkTransaction(AclOperation.WRITE, transactionalId);
+  if (denial) return fail(denial);
   if ((producerId === -1n) !== (producerEpoch === -1)) return fail(ErrorCode.INVALID_REQUEST);
   if (transactionalId === null) {
     return { errorCode: ErrorCode.NONE, ...transactions.createProducer() };

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { type JoinGroupResponseInit, JoinGroupServer } from "../../protocol/messages/join-group.ts";
 import { ClassicGroup, createJoinError } from "../groups/classic_group.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
@@ -9,9 +10,13 @@ const FIRST_NULL_PROTOCOL_VERSION = 7;
 
 export const joinGroupHandler: ApiHandler = defineHandler(JoinGroupServer, (request, context) => {
   const { groupId, memberId, sessionTimeoutMs } = request;
-  const respond = (response: JoinGroupResponseInit) =>
-    adaptJoinResponse(response, context.apiVersion);
+  const noProtocol = context.apiVersion >= FIRST_NULL_PROTOCOL_VERSION ? null : "";
+  const respond = (response: JoinGroupResponseInit) => (
+    { ...response, protocolName: response.protocolName ?? noProtocol }
+  );
   const fail = (errorCode: number) => respond(createJoinError(errorCode, memberId));
+  const denial = context.access.checkGroup(AclOperation.READ, groupId);
+  if (denial) return respond(createJoinError(denial, ""));
   const { errorCode, group: existing } = findGroup(context, groupId);
   if (errorCode) return fail(errorCode);
   const { cluster, node, nowMs } = context;
@@ -29,11 +34,3 @@ export const joinGroupHandler: ApiHandler = defineHandler(JoinGroupServer, (requ
   cluster.groups.set(groupId, group, nowMs);
   return awaitResponse(context, groupId, group.join(request, context), fail, respond);
 });
-
-export function adaptJoinResponse(
-  response: JoinGroupResponseInit,
-  apiVersion: number,
-): JoinGroupResponseInit {
-  const noProtocol = apiVersion >= FIRST_NULL_PROTOCOL_VERSION ? null : "";
-  return { ...response, protocolName: response.protocolName ?? noProtocol };
-}

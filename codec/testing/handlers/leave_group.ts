@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { LeaveGroupServer } from "../../protocol/messages/leave-group.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import { findMemberGroup } from "./shared_groups.ts";
@@ -7,6 +8,8 @@ import { findMemberGroup } from "./shared_groups.ts";
 const FIRST_BATCH_VERSION = 3;
 
 export const leaveGroupHandler: ApiHandler = defineHandler(LeaveGroupServer, (request, context) => {
+  const denial = context.access.checkGroup(AclOperation.READ, request.groupId);
+  if (denial) return { errorCode: denial };
   const { errorCode, group } = findMemberGroup(context, request.groupId);
   if (context.apiVersion < FIRST_BATCH_VERSION) {
     const member = { memberId: request.memberId, groupInstanceId: null };

@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ConfigResourceType } from "../../protocol/enums.ts";
+import { AclOperation, ConfigResourceType } from "../../protocol/enums.ts";
 import { ListConfigResourcesServer } from "../../protocol/messages/list-config-resources.ts";
 import type { ClusterState } from "../metadata/cluster_state.ts";
 import { isResourceType } from "../configs/definitions.ts";
@@ -8,7 +8,9 @@ import { type ApiHandler, defineHandler } from "./handler.ts";
 /** Version 0 lists only client metrics. In version 1, no types means all types (KIP-1142). */
 export const listConfigResourcesHandler: ApiHandler = defineHandler(
   ListConfigResourcesServer,
-  (request, { apiVersion, cluster }) => {
+  (request, { access, apiVersion, cluster }) => {
+    const errorCode = access.checkCluster(AclOperation.DESCRIBE_CONFIGS);
+    if (errorCode) return { throttleTimeMs: 0, errorCode, configResources: [] };
     const types = apiVersion === 0 ? [ConfigResourceType.CLIENT_METRICS] : request.resourceTypes;
     if (!types.every(isResourceType)) {
       return { throttleTimeMs: 0, errorCode: ErrorCode.UNSUPPORTED_VERSION, configResources: [] };

@@ -1,12 +1,17 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { ListGroupsServer } from "../../protocol/messages/list-groups.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import { findGroup } from "./shared_groups.ts";
 
 export const listGroupsHandler: ApiHandler = defineHandler(ListGroupsServer, (request, context) => {
+  const { access } = context;
   const hasState = createFilter(request.statesFilter.map((state) => state.trim()));
   const hasType = createFilter(request.typesFilter);
   const groups = context.cluster.groups.groupIds.flatMap((groupId) => {
+    const isDenied = access.checkCluster(AclOperation.DESCRIBE) &&
+      access.checkGroup(AclOperation.DESCRIBE, groupId);
+    if (isDenied) return [];
     const { group } = findGroup(context, groupId, { allowsEmptyId: true });
     if (!group || !hasState(group.state) || !hasType(group.type)) return [];
     const { protocolType, state: groupState, type: groupType } = group;

@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
+import { AclOperation, IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import {
   type ListOffsetsRequest,
@@ -31,6 +31,8 @@ export const listOffsetsHandler: ApiHandler = defineHandler(
     const topics = mergeTopics(request).map(({ name, partitions, isRepeated }) => ({
       name,
       partitions: partitions.map(({ partitionIndex, currentLeaderEpoch, timestamp }) => {
+        const denial = context.access.checkTopic(AclOperation.DESCRIBE, name);
+        if (denial) return { partitionIndex, errorCode: denial };
         if (timestamp < 0n && context.apiVersion < (FIRST_VERSIONS.get(timestamp) ?? Infinity)) {
           return { partitionIndex, errorCode: ErrorCode.UNSUPPORTED_VERSION };
         }

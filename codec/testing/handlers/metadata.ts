@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import {
   type MetadataRequest,
   type MetadataResponseTopicInit,
@@ -8,12 +9,7 @@ import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { FakeTopic } from "../metadata/cluster_state.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import { autoCreateTopic } from "./create_topics.ts";
-import {
-  ALL_CLUSTER_OPERATIONS,
-  ALL_TOPIC_OPERATIONS,
-  MAX_PARTITIONS_PER_REQUEST,
-  validateTopicName,
-} from "./shared.ts";
+import { MAX_PARTITIONS_PER_REQUEST, validateTopicName } from "./shared.ts";
 
 const FIRST_TOPIC_ID_VERSION = 12;
 /** Clients retry after UNKNOWN_TOPIC_OR_PARTITION, and their next request creates more. */
@@ -22,7 +18,7 @@ const MAX_CREATED_TOPICS = 100;
 export const metadataHandler: ApiHandler = defineHandler(
   MetadataServer,
   (request, context) => {
-    const { apiVersion, cluster } = context;
+    const { access, apiVersion, cluster } = context;
     // Versions 10 and 11 can encode a topic ID or no name, but brokers do not support that.
     if (
       apiVersion < FIRST_TOPIC_ID_VERSION &&
@@ -38,41 +34,61 @@ export const metadataHandler: ApiHandler = defineHandler(
     }
     const { liveNodes } = cluster;
     const liveIds = new Set(liveNodes.map(({ nodeId }) => nodeId));
-    const operations = request.includeTopicAuthorizedOperations &&
-      { topicAuthorizedOperations: ALL_TOPIC_OPERATIONS };
-    const describe = (topic: FakeTopic) => ({ ...describeTopic(topic, liveIds), ...operations });
+    const getOperations = (name: string) =>
+      request.includeTopicAuthorizedOperations &&
+      { topicAuthorizedOperations: access.getTopicOperations(name) };
+    const describe = (topic: FakeTopic) => ({
+      ...describeTopic(topic, liveIds),
+      ...getOperations(topic.name),
+    });
     const requested = getRequestedTopics(request, apiVersion);
     // Like Kafka, report each topic once, so that a small request cannot cause a huge response.
     const unique = requested &&
       new Map(requested.map((it) => [it.name ?? it.topicId, it])).values();
-    const partitionsPerTopic = cluster.configs.broker(context.node.nodeId).getNumber(
-      "num.partitions",
+    const configs = cluster.configs.broker(context.node.nodeId);
+    const createsTopics = request.allowAutoTopicCreation &&
+      configs.getBoolean("auto.create.topics.enable");
+    let creations = Math.min(
+      MAX_CREATED_TOPICS,
+      MAX_PARTITIONS_PER_REQUEST / configs.getNumber("num.partitions"),
     );
-    let creations = Math.min(MAX_CREATED_TOPICS, MAX_PARTITIONS_PER_REQUEST / partitionsPerTopic);
     const topics = unique && [...unique].map(({ name, topicId }) => {
+      const fail = (errorCode: number) => ({
+        name,
+        topicId,
+        errorCode,
+        isInternal: false,
+        partitions: [],
+      });
+      const denial = access.checkTopicByNameOrId(AclOperation.DESCRIBE, { name, topicId });
+      if (denial) return fail(denial);
       const topic = name === null ? cluster.topicById(topicId) : cluster.topic(name);
       if (topic) return describe(topic);
-      const unknown = { name, isInternal: false, partitions: [] };
-      if (name === null) return { ...unknown, errorCode: ErrorCode.UNKNOWN_TOPIC_ID, topicId };
+      if (name === null) return fail(ErrorCode.UNKNOWN_TOPIC_ID);
+      const creationDenial = createsTopics && access.checkTopicCreation(name);
+      if (creationDenial) return fail(creationDenial);
       const errorCode = validateTopicName(name)?.errorCode ??
-        (request.allowAutoTopicCreation && creations-- > 0
+        (createsTopics && creations-- > 0
           ? autoCreateTopic(context, name)
           : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-      return { ...unknown, errorCode, topicId: ZERO_UUID, ...operations };
+      return { ...fail(errorCode), ...getOperations(name) };
     });
     return {
       brokers: liveNodes.map(({ isFenced: _, ...node }) => node),
       clusterId: cluster.clusterId,
       controllerId: cluster.controllerId,
-      topics: topics ?? cluster.topics.map(describe),
+      topics: topics ??
+        cluster.topics.filter(({ name }) => !access.checkTopic(AclOperation.DESCRIBE, name)).map(
+          describe,
+        ),
       ...request.includeClusterAuthorizedOperations &&
-        { clusterAuthorizedOperations: ALL_CLUSTER_OPERATIONS },
+        { clusterAuthorizedOperations: access.getClusterOperations() },
     };
   },
 );
 
 /** Returns the topics that a request is for, or `null` for all. Those without a name have an ID. */
-export function getRequestedTopics(
+function getRequestedTopics(
   { topics }: MetadataRequest,
   apiVersion: number,
 ): MetadataRequest["topics"] {

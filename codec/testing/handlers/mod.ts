@@ -32,7 +32,6 @@ import { leaveGroupHandler } from "./leave_group.ts";
 import { listConfigResourcesHandler } from "./list_config_resources.ts";
 import { listGroupsHandler } from "./list_groups.ts";
 import { listOffsetsHandler } from "./list_offsets.ts";
-import { alterReplicaLogDirsHandler, describeLogDirsHandler } from "./log_dirs.ts";
 import { metadataHandler } from "./metadata.ts";
 import { offsetCommitHandler } from "./offset_commit.ts";
 import { offsetDeleteHandler } from "./offset_delete.ts";
@@ -53,8 +52,8 @@ import { syncGroupHandler } from "./sync_group.ts";
 import { txnOffsetCommitHandler } from "./txn_offset_commit.ts";
 
 /**
- * The built-in handlers of a fake broker. To add an API, write a handler, list it here, and add
- * a guard to `security/guards.ts`. Controllers inherit those in `SHARED_APIS`.
+ * The built-in handlers of a fake broker. To add an API, write its handler in a file of this folder,
+ * check `context.access` in it, and list it here. Controllers inherit those in `SHARED_APIS`.
  */
 export const BROKER_HANDLERS: readonly ApiHandler[] = [
   addOffsetsToTxnHandler,
@@ -62,7 +61,6 @@ export const BROKER_HANDLERS: readonly ApiHandler[] = [
   alterClientQuotasHandler,
   alterConfigsHandler,
   alterPartitionReassignmentsHandler,
-  alterReplicaLogDirsHandler,
   alterUserScramCredentialsHandler,
   apiVersionsHandler,
   consumerGroupDescribeHandler,
@@ -79,7 +77,6 @@ export const BROKER_HANDLERS: readonly ApiHandler[] = [
   describeClusterHandler,
   describeConfigsHandler,
   describeGroupsHandler,
-  describeLogDirsHandler,
   describeProducersHandler,
   describeTopicPartitionsHandler,
   describeTransactionsHandler,

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import {
   type OffsetCommitRequest,
   type OffsetCommitResponseInit,
@@ -31,11 +32,20 @@ export function commitOffsets(
   transaction?: { readonly producerId: bigint; validate(): number },
 ): OffsetCommitResponseInit["topics"] {
   const { groupId, memberId, groupInstanceId, generationIdOrMemberEpoch } = request;
-  const { apiVersion, cluster, nowMs } = context;
+  const { access, apiVersion, cluster, nowMs } = context;
+  const requestDenial = "transactionalId" in request &&
+      access.checkTransaction(AclOperation.WRITE, request.transactionalId) ||
+    access.checkGroup(AclOperation.READ, groupId);
   const commits = request.topics.flatMap(({ name, topicId, partitions }) => {
-    const topic = usesIds ? cluster.topicById(topicId) : cluster.topic(name);
     const key = { name, topicId };
-    return partitions.map((partition) => ({ key, topic, ...partition }));
+    const denial = requestDenial || access.checkTopicByNameOrId(AclOperation.READ, key);
+    const topic = usesIds ? cluster.topicById(topicId) : cluster.topic(name);
+    return partitions.map((partition) => ({
+      key,
+      denial,
+      topic: denial ? undefined : topic,
+      ...partition,
+    }));
   });
   const partitions = commits.flatMap(({ topic, partitionIndex: partition }) =>
     topic?.partitions[partition] ? { topicId: topic.topicId, partition } : []
@@ -67,6 +77,7 @@ export function commitOffsets(
       (batchBytes > configs.getNumber("message.max.bytes") ? ErrorCode.UNKNOWN_SERVER_ERROR : 0);
 
   const store = ({ topic, partitionIndex: partition, ...commit }: typeof commits[number]) => {
+    if (commit.denial) return commit.denial;
     if (!topic && usesIds) return ErrorCode.UNKNOWN_TOPIC_ID;
     if (!topic?.partitions[partition]) return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     if (groupError) return groupError;

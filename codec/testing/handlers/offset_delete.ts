@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { OffsetDeleteServer } from "../../protocol/messages/offset-delete.ts";
 import { CONSUMER_PROTOCOL_TYPE } from "../groups/group.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
@@ -7,8 +8,10 @@ import { findGroup, groupResults } from "./shared_groups.ts";
 export const offsetDeleteHandler: ApiHandler = defineHandler(
   OffsetDeleteServer,
   ({ groupId, topics }, context) => {
-    const { cluster } = context;
+    const { access, cluster } = context;
     const fail = (errorCode: number) => ({ throttleTimeMs: 0, errorCode, topics: [] });
+    const denial = access.checkGroup(AclOperation.DELETE, groupId);
+    if (denial) return fail(denial);
     const { errorCode, group } = findGroup(context, groupId);
     if (!group) return fail(errorCode || ErrorCode.GROUP_ID_NOT_FOUND);
     // The subscriptions of other kinds of members are opaque to the coordinator.
@@ -23,7 +26,8 @@ export const offsetDeleteHandler: ApiHandler = defineHandler(
       const known = cluster.topic(name)?.partitions;
       const outcome = subscribed.has(name) ? ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC : ErrorCode.NONE;
       return partitions.map(({ partitionIndex }) => {
-        const errorCode = known?.[partitionIndex] ? outcome : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+        const errorCode = access.checkTopic(AclOperation.READ, name) ||
+          (known?.[partitionIndex] ? outcome : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         if (!errorCode) deleted.add(`${name}:${partitionIndex}`);
         return { topic, partitionIndex, errorCode };
       });

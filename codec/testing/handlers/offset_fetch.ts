@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import {
   type OffsetFetchRequestGroup,
@@ -37,11 +38,10 @@ function fetchOffsets(
   { groupId, memberId, memberEpoch, topics }: OffsetFetchRequestGroup,
   requireStable: boolean,
 ) {
-  const { apiVersion, cluster } = context;
+  const { access, apiVersion, cluster } = context;
   const { errorCode: lookupError, group } = findGroup(context, groupId, { allowsEmptyId: true });
-  const errorCode = group?.type === "consumer"
-    ? group.validateOffsetFetch(memberId, memberEpoch)
-    : lookupError;
+  const errorCode = access.checkGroup(AclOperation.DESCRIBE, groupId) ||
+    (group?.type === "consumer" ? group.validateOffsetFetch(memberId, memberEpoch) : lookupError);
   if (errorCode && apiVersion >= FIRST_GROUP_ERROR_VERSION) {
     return { groupId, errorCode, topics: [] };
   }
@@ -51,6 +51,8 @@ function fetchOffsets(
   const fetchOffset = (topic: string | undefined, partition: number) => {
     if (errorCode) return toResult(partition, errorCode);
     if (topic === undefined) return toResult(partition, ErrorCode.UNKNOWN_TOPIC_ID);
+    const denial = access.checkTopic(AclOperation.DESCRIBE, topic);
+    if (denial) return toResult(partition, denial);
     return unstable.has(`${topic}:${partition}`)
       ? toResult(partition, ErrorCode.UNSTABLE_OFFSET_COMMIT)
       : toResult(partition, ErrorCode.NONE, cluster.offsets.get(groupId, topic, partition));
@@ -73,9 +75,12 @@ function fetchOffsets(
   return { groupId, errorCode, topics: results.map(({ result }) => result) };
 }
 
-function listCommittedTopics({ cluster }: RequestContext, groupId: string) {
+/** Omits the topics that the client cannot describe. */
+function listCommittedTopics({ access, cluster }: RequestContext, groupId: string) {
   const byTopic = groupBy(cluster.offsets.list(groupId), ({ topic }) => topic);
-  return [...byTopic].map(([name, offsets]) => ({
+  return [...byTopic].filter(([name]) => !access.checkTopic(AclOperation.DESCRIBE, name)).map((
+    [name, offsets],
+  ) => ({
     name,
     topicId: cluster.topic(name)?.topicId ?? ZERO_UUID,
     partitionIndexes: offsets.map(({ partition }) => partition).sort((a, b) => a - b),

@@ -1,3 +1,4 @@
+import { AclOperation } from "../../protocol/enums.ts";
 import { OffsetForLeaderEpochServer } from "../../protocol/messages/offset-for-leader-epoch.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import { findEpochEnd, findLeaderPartition } from "./shared.ts";
@@ -9,6 +10,9 @@ export const offsetForLeaderEpochHandler: ApiHandler = defineHandler(
     topics: request.topics.map(({ topic, partitions }) => ({
       topic,
       partitions: partitions.map(({ partition: index, currentLeaderEpoch, leaderEpoch }) => {
+        const denial = context.access.checkCluster(AclOperation.CLUSTER_ACTION) &&
+          context.access.checkTopic(AclOperation.DESCRIBE, topic);
+        if (denial) return { partition: index, errorCode: denial };
         const key = { name: topic };
         const { errorCode, partition } = findLeaderPartition(
           context,

@@ -1,4 +1,5 @@
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import {
   type ProduceRequest,
   type ProduceRequestPartitionProduceData,
@@ -48,13 +49,17 @@ function append(
   context: RequestContext,
   { reader, isFull }: { reader: BatchDecoder; isFull: boolean },
 ): ProduceResponsePartitionProduceResponseInit {
-  const { apiVersion } = context;
+  const { access, apiVersion } = context;
   const fail = (errorCode: number, logStartOffset = -1n) => ({
     index,
     errorCode,
     baseOffset: -1n,
     logStartOffset,
   });
+  const denial =
+    transactionalId !== null && access.checkTransaction(AclOperation.WRITE, transactionalId) ||
+    access.checkTopicByNameOrId(AclOperation.WRITE, { name, topicId });
+  if (denial) return fail(denial);
   if (acks < -1 || acks > 1) return fail(ErrorCode.INVALID_REQUIRED_ACKS);
   const key = apiVersion >= FIRST_TOPIC_ID_VERSION ? { topicId } : { name };
   const { errorCode, partition, topic, currentLeader } = findLeaderPartition(context, key, index);

@@ -2,12 +2,15 @@
 // progress only while it waits for a fenced one.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
+import { groupBy } from "../../protocol/group_by.ts";
 import {
   type AlterPartitionReassignmentsRequestReassignablePartition,
   AlterPartitionReassignmentsServer,
 } from "../../protocol/messages/alter-partition-reassignments.ts";
 import { ListPartitionReassignmentsServer } from "../../protocol/messages/list-partition-reassignments.ts";
 import type { ClusterState, FakePartition, FakeTopic } from "../metadata/cluster_state.ts";
+import { toAccessError } from "../security/access.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import { expandIsr } from "../metadata/isr.ts";
 import {
@@ -17,13 +20,7 @@ import {
   isReassigning,
   validateReplicas,
 } from "../metadata/reassignment.ts";
-import {
-  createError,
-  MAX_PARTITIONS_PER_REQUEST,
-  selectPartitions,
-  SUCCESS,
-  TOO_MANY_PARTITIONS,
-} from "./shared.ts";
+import { createError, MAX_PARTITIONS_PER_REQUEST, SUCCESS, TOO_MANY_PARTITIONS } from "./shared.ts";
 
 interface Failure {
   readonly errorCode: number;
@@ -32,9 +29,10 @@ interface Failure {
 
 export const alterPartitionReassignmentsHandler: ApiHandler = defineHandler(
   AlterPartitionReassignmentsServer,
-  ({ topics, allowReplicationFactorChange }, { cluster }) => {
+  ({ topics, allowReplicationFactorChange }, { access, cluster }) => {
     const count = topics.reduce((sum, { partitions }) => sum + partitions.length, 0);
-    const error = count > MAX_PARTITIONS_PER_REQUEST ? TOO_MANY_PARTITIONS : undefined;
+    const error = toAccessError(access.checkCluster(AclOperation.ALTER)) ??
+      (count > MAX_PARTITIONS_PER_REQUEST ? TOO_MANY_PARTITIONS : undefined);
     const responses = topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map((target) => ({
@@ -48,11 +46,10 @@ export const alterPartitionReassignmentsHandler: ApiHandler = defineHandler(
 
 export const listPartitionReassignmentsHandler: ApiHandler = defineHandler(
   ListPartitionReassignmentsServer,
-  (request, { cluster }) => {
-    const topics = selectPartitions(
-      cluster,
-      request.topics?.map((it) => [it.name, it.partitionIndexes]),
-    )
+  (request, { access, cluster }) => {
+    const denial = toAccessError(access.checkCluster(AclOperation.DESCRIBE));
+    if (denial) return { throttleTimeMs: 0, ...denial, topics: [] };
+    const topics = (request.topics ? selectPartitions(cluster, request.topics) : cluster.topics)
       .map(({ name, partitions }) => ({
         name,
         partitions: partitions.filter(isReassigning).map((
@@ -65,6 +62,18 @@ export const listPartitionReassignmentsHandler: ApiHandler = defineHandler(
     return { throttleTimeMs: 0, ...SUCCESS, topics };
   },
 );
+
+/** Returns the requested partitions that exist, each once. */
+function selectPartitions(
+  cluster: ClusterState,
+  topics: readonly { name: string; partitionIndexes: readonly number[] }[],
+): Pick<FakeTopic, "name" | "partitions">[] {
+  return [...groupBy(topics, ({ name }) => name)].map(([name, entries]) => {
+    const indexes = new Set(entries.flatMap(({ partitionIndexes }) => partitionIndexes));
+    const partitions = [...indexes].flatMap((i) => cluster.topic(name)?.partitions[i] ?? []);
+    return { name, partitions };
+  });
+}
 
 function reassign(
   cluster: ClusterState,

@@ -1,6 +1,7 @@
 // The credentials of KIP-554. They include those of the `sasl.users` option, and logins use them.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import {
   type AlterUserScramCredentialsRequest,
@@ -8,6 +9,7 @@ import {
 } from "../../protocol/messages/alter-user-scram-credentials.ts";
 import { DescribeUserScramCredentialsServer } from "../../protocol/messages/describe-user-scram-credentials.ts";
 import type { ApiError } from "../metadata/cluster_state.ts";
+import { toAccessError } from "../security/access.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { MIN_SCRAM_ITERATIONS, validateCapacity } from "../security/security_store.ts";
 import { createError, SUCCESS } from "./shared.ts";
@@ -23,10 +25,11 @@ export const alterUserScramCredentialsHandler: ApiHandler = defineHandler(
   AlterUserScramCredentialsServer,
   ({ deletions, upsertions }, context) => {
     const { credentials } = context.cluster.security;
+    const denial = toAccessError(context.access.checkCluster(AclOperation.ALTER));
     const byUser = groupBy<Change, string>([...deletions, ...upsertions], ({ name }) => name);
     const results = [...byUser].map(([user, changes]) => {
       const change = changes[0]!;
-      const error = validateChange(change, context) ??
+      const error = denial ?? validateChange(change, context) ??
         (changes.length > 1
           ? createError(
             ErrorCode.DUPLICATE_RESOURCE,
@@ -58,6 +61,11 @@ export const alterUserScramCredentialsHandler: ApiHandler = defineHandler(
 export const describeUserScramCredentialsHandler: ApiHandler = defineHandler(
   DescribeUserScramCredentialsServer,
   ({ users }, context) => {
+    const denial = toAccessError(context.access.checkCluster(AclOperation.DESCRIBE));
+    if (denial) {
+      const results = (users ?? []).map(() => ({ user: "", ...denial, credentialInfos: [] }));
+      return { throttleTimeMs: 0, ...denial, results };
+    }
     const known = new Set([
       ...Object.keys(context.sasl.users),
       ...context.cluster.security.credentials.keys(),

@@ -1,21 +1,10 @@
 // Lookups and constants that several handlers use.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { groupBy } from "../../protocol/group_by.ts";
-import type {
-  ApiError,
-  ClusterState,
-  FakeNode,
-  FakePartition,
-  FakeTopic,
-} from "../metadata/cluster_state.ts";
+import type { ApiError, FakeNode, FakePartition, FakeTopic } from "../metadata/cluster_state.ts";
 import { truncate } from "../groups/group.ts";
 import type { RequestContext } from "./handler.ts";
 import { isUnderMinIsr } from "../metadata/isr.ts";
-
-// The `authorizedOperations` bit fields of a broker without an authorizer (KIP-430).
-export const ALL_CLUSTER_OPERATIONS = 8096;
-export const ALL_TOPIC_OPERATIONS = 3576;
 
 /** The first version of Produce and Fetch that identifies topics by ID instead of name (KIP-516). */
 export const FIRST_TOPIC_ID_VERSION = 13;
@@ -111,21 +100,6 @@ export function getLeaderEndpoints(
   return [...leaderIds]
     .flatMap((id) => cluster.nodes.get(id) ?? [])
     .map(({ nodeId, host, port, rack }) => ({ nodeId, host, port, rack }));
-}
-
-/** Returns the requested partitions that exist, each once. Without a request, returns them all. */
-export function selectPartitions(
-  cluster: ClusterState,
-  requested: readonly (readonly [topic: string, indexes: readonly number[]])[] | undefined,
-): readonly { name: string; partitions: readonly FakePartition[] }[] {
-  if (!requested) return cluster.topics;
-  return [...groupBy(requested, ([name]) => name)].map(([name, entries]) => {
-    const indexes = new Set(entries.flatMap(([, indexes]) => indexes));
-    return {
-      name,
-      partitions: [...indexes].flatMap((i) => cluster.topic(name)?.partitions[i] ?? []),
-    };
-  });
 }
 
 /** Returns an error whose message fits in a response, even if it quotes the request. */

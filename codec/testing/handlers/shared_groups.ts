@@ -7,11 +7,14 @@ import { truncate } from "../groups/group.ts";
 import type { Group } from "../groups/group_coordinator.ts";
 import type { RequestContext } from "./handler.ts";
 
-/** The `authorizedOperations` of a group on a broker without an authorizer (KIP-430). */
-export const ALL_GROUP_OPERATIONS = 3400;
-
 /** The first version of OffsetCommit and OffsetFetch that identifies topics by ID. */
 export const FIRST_OFFSET_TOPIC_ID_VERSION = 10;
+
+const EARLY_ERRORS: readonly number[] = [
+  ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+  ErrorCode.UNKNOWN_TOPIC_ID,
+  ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+];
 
 /**
  * Checks that this broker coordinates a group, and returns the group if it exists.
@@ -68,17 +71,16 @@ export function awaitResponse<Res>(
 
 /**
  * Orders the results of OffsetCommit or OffsetDelete as Kafka does, which reports the unknown
- * partitions before it passes the others to the coordinator.
+ * and denied partitions before it passes the others to the coordinator.
  */
 export function groupResults<Topic extends { name: string; topicId?: string }>(
   results: readonly { topic: Topic; partitionIndex: number; errorCode: number }[],
 ): (Topic & { partitions: { partitionIndex: number; errorCode: number }[] })[] {
-  const isUnknown = ({ errorCode }: { errorCode: number }) =>
-    errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION || errorCode === ErrorCode.UNKNOWN_TOPIC_ID;
-  const unknown = results.filter(isUnknown);
-  const ordered = [...unknown, ...results.filter((r) => !isUnknown(r))];
+  const isEarly = ({ errorCode }: { errorCode: number }) => EARLY_ERRORS.includes(errorCode);
+  const early = results.filter(isEarly);
+  const ordered = [...early, ...results.filter((result) => !isEarly(result))];
   // Kafka merges the entries of a repeated topic only when it combines the two lists.
-  const getKey = ({ topic }: { topic: Topic }) => unknown[0] ? topic.name || topic.topicId : topic;
+  const getKey = ({ topic }: { topic: Topic }) => early[0] ? topic.name || topic.topicId : topic;
   return [...groupBy(ordered, getKey).values()].map((partitions) => ({
     ...partitions[0]!.topic,
     partitions: partitions.map(({ partitionIndex, errorCode }) => ({ partitionIndex, errorCode })),

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
 import { SyncGroupServer } from "../../protocol/messages/sync-group.ts";
 import { createSyncError } from "../groups/classic_group.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
@@ -9,6 +10,8 @@ const FIRST_PROTOCOL_VERSION = 5;
 
 export const syncGroupHandler: ApiHandler = defineHandler(SyncGroupServer, (request, context) => {
   const { groupId, protocolType, protocolName } = request;
+  const denial = context.access.checkGroup(AclOperation.READ, groupId);
+  if (denial) return createSyncError(denial);
   const lacksProtocol = protocolType === null || protocolName === null;
   if (lacksProtocol && context.apiVersion >= FIRST_PROTOCOL_VERSION) {
     return createSyncError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);

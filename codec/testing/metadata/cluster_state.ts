@@ -77,12 +77,6 @@ export interface FakeTopic {
     /** Former members of the ELR, which may have lost unflushed records. */
     lastKnownElr: readonly number[];
     /**
-     * The directories that AlterReplicaLogDirs has chosen, keyed by node ID.
-     *
-     * @internal
-     */
-    readonly logDirs: Map<number, string>;
-    /**
      * Where the log ended when each replica last left the ISR, keyed by node ID.
      *
      * @internal
@@ -412,7 +406,6 @@ export class StaticClusterState implements ClusterState {
       removingReplicas: [],
       eligibleLeaderReplicas: [],
       lastKnownElr: [],
-      logDirs: new Map(),
       replicaEndOffsets: new Map(),
     };
   }

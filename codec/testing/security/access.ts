@@ -4,10 +4,11 @@ import {
   AclPatternType,
   AclPermissionType,
   AclResourceType,
+  ConfigResourceType,
 } from "../../protocol/enums.ts";
 import { measure } from "../groups/group.ts";
 import { WorkBudget } from "../groups/work_budget.ts";
-import type { RequestContext } from "../handlers/handler.ts";
+import type { ApiError, ClusterState } from "../metadata/cluster_state.ts";
 import type { Acl } from "./security_store.ts";
 
 /** The name of the only resource of type CLUSTER. */
@@ -17,6 +18,10 @@ const { ALL, ALTER, ALTER_CONFIGS, DELETE, DESCRIBE, DESCRIBE_CONFIGS, READ, WRI
 const { CLUSTER, GROUP, TOPIC, TRANSACTIONAL_ID } = AclResourceType;
 const { LITERAL, PREFIXED } = AclPatternType;
 const ALL_OPERATIONS = -1;
+// The operations that exist for each type of resource, as `authorizedOperations` (KIP-430).
+const CLUSTER_OPERATIONS = 8096;
+const GROUP_OPERATIONS = 3400;
+const TOPIC_OPERATIONS = 3576;
 /** The operation that an ALLOW entry grants besides its own. A DENY entry implies nothing. */
 const IMPLIED_OPERATIONS = new Map<number, number>([
   [READ, DESCRIBE],
@@ -26,6 +31,13 @@ const IMPLIED_OPERATIONS = new Map<number, number>([
   [ALTER_CONFIGS, DESCRIBE_CONFIGS],
 ]);
 
+const MESSAGES = new Map<number, string>([
+  [ErrorCode.CLUSTER_AUTHORIZATION_FAILED, "Cluster authorization failed."],
+  [ErrorCode.GROUP_AUTHORIZATION_FAILED, "Group authorization failed."],
+  [ErrorCode.TOPIC_AUTHORIZATION_FAILED, "Topic authorization failed."],
+  [ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, "Transactional Id authorization failed."],
+]);
+
 interface Rule {
   /** One of the ACLs that have the pattern. */
   readonly acl: Acl;
@@ -33,50 +45,48 @@ interface Rule {
   denied: number;
 }
 
-const accessByRequest = new WeakMap<RequestContext, Access | undefined>();
-
-/**
- * Returns what the sender of a request may do, or `undefined` if the broker has no authorizer. The
- * result does not change while the request waits.
- */
-export function findAccess(context: RequestContext): Access | undefined {
-  if (accessByRequest.has(context)) return accessByRequest.get(context);
-  const { configs, security } = context.cluster;
-  // Once ACLs exist, a broker that lacks the config enforces them too, so that none is ignored.
-  const isEnabled = security.acls.size > 0 ||
-    configs.broker(context.node.nodeId).getString("authorizer.class.name");
-  const access = isEnabled ? new Access(context) : undefined;
-  accessByRequest.set(context, access);
-  return access;
+/** Adds Kafka's message to the result of a check. Returns `undefined` if the check has passed. */
+export function toAccessError(errorCode: number): ApiError | undefined {
+  return errorCode ? { errorCode, errorMessage: MESSAGES.get(errorCode)! } : undefined;
 }
 
 /**
  * The permissions of one principal on one host, by the rules of Kafka's `StandardAuthorizer`
  * (KIP-801). The `check` methods return an error code, which is 0 if the operation is allowed.
+ *
+ * @internal
  */
 export class Access {
-  readonly #isSuperUser: boolean;
-  readonly #allowsEveryone: boolean;
+  /** Without an authorizer, everything is allowed. */
+  readonly hasAuthorizer: boolean;
+  readonly #cluster: ClusterState;
+  readonly #isSuperUser: boolean = true;
+  readonly #allowsEveryone: boolean = true;
   /** What the ACLs of each resource pattern allow and deny this principal. */
   readonly #rules = new Map<string, Rule>();
   /** Only the prefixes of a name that have these lengths can match a pattern. */
   readonly #prefixLengths = new Set<number>();
   readonly #budget = new WorkBudget();
 
-  constructor(context: RequestContext) {
-    const configs = context.cluster.configs.broker(context.node.nodeId);
-    const principal = `User:${context.sasl.principal ?? "ANONYMOUS"}`;
+  constructor(cluster: ClusterState, nodeId: number, user: string | null, host: string) {
+    const { acls } = cluster.security;
+    const configs = cluster.configs.broker(nodeId);
+    this.#cluster = cluster;
+    // Once ACLs exist, a broker that lacks the config enforces them too, so that none is ignored.
+    this.hasAuthorizer = acls.size > 0 || Boolean(configs.getString("authorizer.class.name"));
+    if (!this.hasAuthorizer) return;
+    const principal = `User:${user ?? "ANONYMOUS"}`;
     this.#isSuperUser = configs.getString("super.users")!.split(";")
       .some((user) => user.trim() === principal);
     this.#allowsEveryone = configs.getBoolean("allow.everyone.if.no.acl.found");
-    for (const acl of context.cluster.security.acls.values()) {
+    for (const acl of acls.values()) {
       const { resourceType, resourceName, patternType, operation } = acl;
       const key = toKey(resourceType, patternType, resourceName);
       const rule = this.#rules.get(key) ?? { acl, allowed: 0, denied: 0 };
       this.#rules.set(key, rule);
       if (patternType === PREFIXED) this.#prefixLengths.add(resourceName.length);
       if (acl.principal !== principal && acl.principal !== "User:*") continue;
-      if (!includesHost(acl.host, context.clientHost)) continue;
+      if (!includesHost(acl.host, host)) continue;
       const bits = operation === ALL ? ALL_OPERATIONS : 1 << operation;
       if (acl.permissionType === AclPermissionType.DENY) rule.denied |= bits;
       else rule.allowed |= bits | 1 << (IMPLIED_OPERATIONS.get(operation) ?? operation);
@@ -94,6 +104,28 @@ export class Access {
 
   checkTopic(operation: number, name: string): number {
     return this.#check(operation, TOPIC, name, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+  }
+
+  /** An unknown ID passes, so that the handler reports it as unknown. */
+  checkTopicByNameOrId(
+    operation: number,
+    { name, topicId }: { readonly name: string | null; readonly topicId: string },
+  ): number {
+    const knownName = name || this.#cluster.topicById(topicId)?.name;
+    return knownName === undefined ? ErrorCode.NONE : this.checkTopic(operation, knownName);
+  }
+
+  checkTopicCreation(name: string): number {
+    return this.checkCluster(AclOperation.CREATE) && this.checkTopic(AclOperation.CREATE, name);
+  }
+
+  checkConfigs(
+    operation: number,
+    { resourceType: type, resourceName: name }: { resourceType: number; resourceName: string },
+  ): number {
+    if (type === ConfigResourceType.TOPIC) return this.checkTopic(operation, name);
+    if (type === ConfigResourceType.GROUP) return this.checkGroup(operation, name);
+    return this.checkCluster(operation);
   }
 
   checkGroup(operation: number, groupId: string): number {
@@ -114,8 +146,21 @@ export class Access {
     return [" ", ...examples].some((name) => !this.checkTopic(WRITE, name));
   }
 
+  getClusterOperations(): number {
+    if (this.checkCluster(DESCRIBE)) return 0;
+    return CLUSTER_OPERATIONS & this.#getOperations(CLUSTER, CLUSTER_NAME);
+  }
+
+  getGroupOperations(groupId: string): number {
+    return GROUP_OPERATIONS & this.#getOperations(GROUP, groupId);
+  }
+
+  getTopicOperations(name: string): number {
+    return TOPIC_OPERATIONS & this.#getOperations(TOPIC, name);
+  }
+
   /** Returns a bit field in which bit `n` is set if the operation with code `n` is allowed. */
-  getOperations(resourceType: number, name: string): number {
+  #getOperations(resourceType: number, name: string): number {
     if (this.#isSuperUser) return ALL_OPERATIONS;
     const prefixes = [...this.#prefixLengths].filter((length) => length <= name.length);
     // Each prefix takes a lookup, whose time depends on its length.
@@ -133,7 +178,7 @@ export class Access {
   }
 
   #check(operation: number, resourceType: number, name: string, errorCode: number): number {
-    return this.getOperations(resourceType, name) & 1 << operation ? ErrorCode.NONE : errorCode;
+    return this.#getOperations(resourceType, name) & 1 << operation ? ErrorCode.NONE : errorCode;
   }
 }
 

@@ -4,6 +4,7 @@ import { FakeBrokerError } from "../fake_broker_error.ts";
 import type { FakeAction } from "../faults/faults.ts";
 import type { ApiHandler, RequestContext } from "../handlers/handler.ts";
 import { createErrorResponse } from "../faults/injected_error.ts";
+import { Access } from "../security/access.ts";
 
 export interface ReceivedRequest {
   readonly apiName: string;
@@ -50,6 +51,7 @@ export class Exchange implements RequestContext<unknown, unknown> {
   /** The responses of the handlers that have finished waiting, until `next()` returns them. */
   readonly #responses = new Map<ApiHandler, unknown>();
   #current: ApiHandler;
+  #access: Access | undefined;
   #closeAfterMs: number | undefined;
 
   constructor(
@@ -68,6 +70,11 @@ export class Exchange implements RequestContext<unknown, unknown> {
     this.#host = host;
     this.request = request;
     this.#current = handler;
+  }
+
+  get access(): Access {
+    const { cluster, node, sasl, clientHost } = this;
+    return this.#access ??= new Access(cluster, node.nodeId, sasl.principal, clientHost);
   }
 
   get supportedApis(): RequestContext["supportedApis"] {

@@ -15,7 +15,6 @@ import { AddPartitionsToTxn } from "../../../codec/protocol/messages/add-partiti
 import { AlterClientQuotas } from "../../../codec/protocol/messages/alter-client-quotas.ts";
 import { AlterConfigs } from "../../../codec/protocol/messages/alter-configs.ts";
 import { AlterPartitionReassignments } from "../../../codec/protocol/messages/alter-partition-reassignments.ts";
-import { AlterReplicaLogDirs } from "../../../codec/protocol/messages/alter-replica-log-dirs.ts";
 import { AlterUserScramCredentials } from "../../../codec/protocol/messages/alter-user-scram-credentials.ts";
 import { ConsumerGroupDescribe } from "../../../codec/protocol/messages/consumer-group-describe.ts";
 import { ConsumerGroupHeartbeat } from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";
@@ -34,7 +33,6 @@ import { DescribeClientQuotas } from "../../../codec/protocol/messages/describe-
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
 import { DescribeGroups } from "../../../codec/protocol/messages/describe-groups.ts";
-import { DescribeLogDirs } from "../../../codec/protocol/messages/describe-log-dirs.ts";
 import { DescribeProducers } from "../../../codec/protocol/messages/describe-producers.ts";
 import { DescribeTopicPartitions } from "../../../codec/protocol/messages/describe-topic-partitions.ts";
 import { DescribeTransactions } from "../../../codec/protocol/messages/describe-transactions.ts";
@@ -293,10 +291,6 @@ async function callEveryApi(
     });
     await call(ListPartitionReassignments, {});
     await call(ElectLeaders, { topicPartitions: [{ topic: name, partitions: [0] }] });
-    await call(DescribeLogDirs, { topics: [] });
-    await call(AlterReplicaLogDirs, {
-      dirs: [{ path: "/none", topics: [{ name, partitions: [0] }] }],
-    });
 
     for (const name of [`${created.name}-unknown`, created.name]) {
       await call(

@@ -1,13 +1,11 @@
-// Scenarios for quotas, SCRAM credentials, log directories, and describing transactions and topics.
+// Scenarios for quotas, SCRAM credentials, and describing transactions and topics.
 
 import { pbkdf2Sync } from "node:crypto";
 import { expect } from "vitest";
 import { startScram } from "../../../codec/client/sasl/scram.ts";
 import { AlterClientQuotas } from "../../../codec/protocol/messages/alter-client-quotas.ts";
-import { AlterReplicaLogDirs } from "../../../codec/protocol/messages/alter-replica-log-dirs.ts";
 import { AlterUserScramCredentials } from "../../../codec/protocol/messages/alter-user-scram-credentials.ts";
 import { DescribeClientQuotas } from "../../../codec/protocol/messages/describe-client-quotas.ts";
-import { DescribeLogDirs } from "../../../codec/protocol/messages/describe-log-dirs.ts";
 import { DescribeProducers } from "../../../codec/protocol/messages/describe-producers.ts";
 import {
   DescribeTopicPartitions,
@@ -214,28 +212,6 @@ export const adminScenarios: Scenarios = {
       ["UNACCEPTABLE_CREDENTIAL", "UNSUPPORTED_SASL_MECHANISM"],
       admin.call(AlterUserScramCredentials, { deletions: [], upsertions }),
     );
-  },
-
-  async "describes and alters log directories in every version"(side) {
-    const topic = await Topic.create(side, 2);
-    await topic.produce(createBatch(3));
-    const topics = [{ topic: topic.name, partitions: [0, 1, 2] }, {
-      topic: "unknown",
-      partitions: [0],
-    }];
-    for (const version of listVersions(DescribeLogDirs)) {
-      await side.call(DescribeLogDirs, { topics }, version);
-    }
-    const { logDir } = (await side.call(DescribeLogDirs, { topics: [] })).results[0]!;
-    for (const version of listVersions(AlterReplicaLogDirs)) {
-      const move = (path: string, index: number) =>
-        side.call(AlterReplicaLogDirs, {
-          dirs: [{ path, topics: [{ name: topic.name, partitions: [index] }] }],
-        }, version);
-      await move(logDir, 0);
-      await side.fails("LOG_DIR_NOT_FOUND", move("/unknown", 0));
-      await side.fails("UNKNOWN_TOPIC_OR_PARTITION", move(logDir, 2));
-    }
   },
 
   async "lists and describes transactions and producers in every version"(side) {

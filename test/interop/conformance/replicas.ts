@@ -1,10 +1,9 @@
 // Scenarios for reassignments and leader elections, on three brokers.
 
 import { expect } from "vitest";
+import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { AlterPartitionReassignments } from "../../../codec/protocol/messages/alter-partition-reassignments.ts";
-import { AlterReplicaLogDirs } from "../../../codec/protocol/messages/alter-replica-log-dirs.ts";
 import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
-import { DescribeLogDirs } from "../../../codec/protocol/messages/describe-log-dirs.ts";
 import { DescribeProducers } from "../../../codec/protocol/messages/describe-producers.ts";
 import { DescribeTopicPartitions } from "../../../codec/protocol/messages/describe-topic-partitions.ts";
 import { ElectLeaders } from "../../../codec/protocol/messages/elect-leaders.ts";
@@ -114,23 +113,17 @@ export const replicaScenarios: Scenarios = {
     }
   },
 
-  async "describes the producers and log directories of a follower"(side) {
-    const { name, waitFor } = await createPartition(side, [1, 2]);
-    for (const nodeId of [2, 3]) {
-      await eventually(async () => {
-        const { results } = await side.broker(nodeId).probe(DescribeLogDirs, {
-          topics: [{ topic: name, partitions: [0] }],
-        });
-        expect(results[0]!.topics).toHaveLength(nodeId === 2 ? 1 : 0);
-      });
-    }
-    await waitFor(1, [1, 2]);
+  async "describes the producers of a follower"(side) {
+    const { name } = await createPartition(side, [1, 2]);
     const request = { topics: [{ name, partitionIndexes: [0] }] };
+    await eventually(async () => {
+      const { topics } = await side.broker(2).probe(DescribeProducers, request);
+      expect(topics[0]!.partitions[0]!.errorCode).toBe(ErrorCode.NONE);
+      const other = await side.broker(3).probe(DescribeProducers, request);
+      expect(other.topics[0]!.partitions[0]!.errorCode).toBe(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    });
     await side.broker(2).call(DescribeProducers, request);
     await side.fails("NOT_LEADER_OR_FOLLOWER", side.broker(3).call(DescribeProducers, request));
-    const { results } = await side.broker(3).call(DescribeLogDirs, { topics: [] });
-    const dirs = [{ path: results[0]!.logDir, topics: [{ name, partitions: [0] }] }];
-    await side.fails("REPLICA_NOT_AVAILABLE", side.broker(3).call(AlterReplicaLogDirs, { dirs }));
   },
 
   async "reassigns partitions and elects an unclean leader while a broker is down"(side) {

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../../protocol/enums.ts";
 import {
   type BrokerHeartbeatRequest,
   type BrokerHeartbeatResponseInit,
@@ -21,13 +22,12 @@ type BrokerState = "FENCED" | "UNFENCED" | "CONTROLLED_SHUTDOWN" | "SHUTDOWN_NOW
 const REJECTED = { throttleTimeMs: 0, isCaughtUp: false, isFenced: true, shouldShutDown: false };
 
 export function brokerHeartbeatHandler(quorum: Quorum): ApiHandler {
-  return defineHandler(
-    BrokerHeartbeatServer,
-    (request, { node }) =>
-      quorum.isLeader(node)
-        ? processHeartbeat(quorum.cluster, request)
-        : { ...REJECTED, errorCode: ErrorCode.NOT_CONTROLLER },
-  );
+  return defineHandler(BrokerHeartbeatServer, (request, { access, node }) => {
+    const errorCode = access.checkCluster(AclOperation.CLUSTER_ACTION);
+    if (errorCode) return { ...REJECTED, errorCode };
+    if (!quorum.isLeader(node)) return { ...REJECTED, errorCode: ErrorCode.NOT_CONTROLLER };
+    return processHeartbeat(quorum.cluster, request);
+  });
 }
 
 /** Renews a broker's session and writes the records for any change of its state. */

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../../protocol/enums.ts";
 import {
   type BrokerRegistrationRequest,
   BrokerRegistrationServer,
@@ -19,7 +20,9 @@ const RESERVED_DIRECTORIES = new Set(Array.from({ length: 100 }, (_, i) => creat
 const MAX_COUNT = 100;
 
 export function brokerRegistrationHandler(quorum: Quorum): ApiHandler {
-  return defineHandler(BrokerRegistrationServer, (request, { node }) => {
+  return defineHandler(BrokerRegistrationServer, (request, { access, node }) => {
+    const errorCode = access.checkCluster(AclOperation.CLUSTER_ACTION);
+    if (errorCode) return { throttleTimeMs: 0, errorCode };
     const { brokerId, listeners, features, logDirs } = request;
     const brokers = new Set(quorum.cluster.registrations.keys()).add(brokerId);
     if (Math.max(brokers.size, listeners.length, features.length, logDirs.length) > MAX_COUNT) {

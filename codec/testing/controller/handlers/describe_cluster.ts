@@ -1,13 +1,16 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../../protocol/enums.ts";
 import { DescribeClusterServer } from "../../../protocol/messages/describe-cluster.ts";
+import { toAccessError } from "../../security/access.ts";
 import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
 import { validateEndpointType } from "../../handlers/describe_cluster.ts";
-import { ALL_CLUSTER_OPERATIONS } from "../../handlers/shared.ts";
 import type { Quorum } from "../quorum.ts";
 
 /** Lists the controllers instead of the brokers (KIP-919). */
 export function describeClusterHandler(quorum: Quorum): ApiHandler {
-  return defineHandler(DescribeClusterServer, (request, { apiVersion }) => {
+  return defineHandler(DescribeClusterServer, (request, { access, apiVersion }) => {
+    const denial = toAccessError(access.checkCluster(AclOperation.ALTER));
+    if (denial) return { throttleTimeMs: 0, ...denial, clusterId: "", brokers: [] };
     const { endpointType } = request;
     const error = validateEndpointType(endpointType, "CONTROLLER");
     // Version 0 always requests brokers, and predates the MISMATCHED_ENDPOINT_TYPE error code.
@@ -26,7 +29,7 @@ export function describeClusterHandler(quorum: Quorum): ApiHandler {
         isFenced: false,
       })),
       ...request.includeClusterAuthorizedOperations &&
-        { clusterAuthorizedOperations: ALL_CLUSTER_OPERATIONS },
+        { clusterAuthorizedOperations: access.getClusterOperations() },
     };
   });
 }

@@ -1,9 +1,11 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../../protocol/enums.ts";
 import {
   type DescribeQuorumRequest,
   type DescribeQuorumResponseInit,
   DescribeQuorumServer,
 } from "../../../protocol/messages/describe-quorum.ts";
+import { toAccessError } from "../../security/access.ts";
 import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
 import { UNKNOWN_TOPIC_MESSAGE } from "../../handlers/shared.ts";
 import { CONTROLLER_LISTENER, type Quorum } from "../quorum.ts";
@@ -14,7 +16,9 @@ const FIRST_DIRECTORY_VERSION = 2;
 
 /** Reports every voter as fully caught up, and no observers. */
 export function describeQuorumHandler(quorum: Quorum): ApiHandler {
-  return defineHandler(DescribeQuorumServer, (request, { apiVersion, node }) => {
+  return defineHandler(DescribeQuorumServer, (request, { access, apiVersion, node }) => {
+    const denial = toAccessError(access.checkCluster(AclOperation.DESCRIBE));
+    if (denial) return { ...denial, topics: [] };
     const [topic] = request.topics;
     const isMetadataPartition = request.topics.length === 1 &&
       topic?.topicName === METADATA_TOPIC &&

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../../protocol/enums.ts";
 import {
   type FetchRequest,
   type FetchRequestPartition,
@@ -30,6 +31,8 @@ function fetch(
   context: RequestContext,
   deadlineMs: number,
 ): FetchResponseInit | null {
+  const denial = context.access.checkCluster(AclOperation.CLUSTER_ACTION);
+  if (denial) return { errorCode: denial, responses: [] };
   const { metadata } = quorum.cluster;
   const { clusterId, topics } = request;
   if (clusterId !== null && clusterId !== quorum.cluster.clusterId) {

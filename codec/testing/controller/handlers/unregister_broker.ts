@@ -1,7 +1,9 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../../protocol/enums.ts";
 import { UnregisterBrokerRecordCodec } from "../../../protocol/messages/unregister-broker-record.ts";
 import { UnregisterBrokerServer } from "../../../protocol/messages/unregister-broker.ts";
 import { encodeMetadataRecord } from "../../../protocol/records/metadata_record.ts";
+import { toAccessError } from "../../security/access.ts";
 import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
 import { createLeaveRecords } from "../partition_changes.ts";
 import type { Quorum } from "../quorum.ts";
@@ -9,7 +11,9 @@ import type { Quorum } from "../quorum.ts";
 /** Removes a broker from the cluster, even if it still has replicas. */
 export function unregisterBrokerHandler(quorum: Quorum): ApiHandler {
   const { cluster } = quorum;
-  return defineHandler(UnregisterBrokerServer, ({ brokerId }, { node }) => {
+  return defineHandler(UnregisterBrokerServer, ({ brokerId }, { access, node }) => {
+    const denial = toAccessError(access.checkCluster(AclOperation.ALTER));
+    if (denial) return { throttleTimeMs: 0, ...denial };
     if (!quorum.isLeader(node)) {
       return { throttleTimeMs: 0, errorCode: ErrorCode.NOT_CONTROLLER, errorMessage: null };
     }
