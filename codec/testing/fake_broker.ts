@@ -14,11 +14,10 @@ import {
 } from "../protocol/options/validate.ts";
 import type { ServerApi } from "../protocol/wire/api.ts";
 import {
-  type ClusterState,
+  ClusterState,
   createUuid,
   type FakeNode,
   type FakeTopicInit,
-  StaticClusterState,
 } from "./metadata/cluster_state.ts";
 import type { FakeConfigs } from "./configs/config_store.ts";
 import type { ReceivedRequest } from "./session/exchange.ts";
@@ -129,7 +128,7 @@ export class FakeBroker {
     this.throttleTimeMs = options.throttleTimeMs ?? 0;
     this.versions = options.versions ?? {};
     this.#transactionVersion = options.transactionVersion;
-    this.cluster = options.cluster ?? new StaticClusterState(options);
+    this.cluster = options.cluster ?? new ClusterState(options);
     if (!options.cluster) populateCluster(this.cluster, options);
     this.cluster.configs.set(ConfigResourceType.BROKER, `${nodeId}`, options.configs ?? {});
     this.node = this.cluster.addNode({ nodeId, host, port, ...options.advertised, rack, pod });

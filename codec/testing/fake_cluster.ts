@@ -10,14 +10,11 @@ import {
 } from "../protocol/options/validate.ts";
 import type { OpenBatchOptions } from "../protocol/records/options.ts";
 import {
-  type ClusterState,
-  type FakeNode,
+  ClusterState,
   type FakePartition,
   type FakeTopic,
   type FakeTopicInit,
-  StaticClusterState,
 } from "./metadata/cluster_state.ts";
-import type { ConfigStore } from "./configs/config_store.ts";
 import { encodePartitionChange } from "./controller/records.ts";
 import {
   BROKER_CHECKS,
@@ -120,8 +117,7 @@ const MAX_DEFAULT_REPLICATION_FACTOR = 3;
  * assert.equal(cluster.liveNodes.length, 2);
  * ```
  */
-export class FakeCluster implements ClusterState {
-  readonly #state: ClusterState;
+export class FakeCluster extends ClusterState {
   readonly #nodeDefaults: FakeNodeOptions;
   readonly #brokers: FakeBroker[] = [];
   readonly #controllers: FakeController[] = [];
@@ -136,6 +132,7 @@ export class FakeCluster implements ClusterState {
    */
   constructor(options: FakeClusterOptions = {}) {
     validateOptions(options, CLUSTER_CHECKS);
+    super(options);
     const { brokers = 1, controllers = 1, topics = [] } = options;
     this.#nodeDefaults = pickOptions(options, NODE_DEFAULTS);
     const shared = { ...this.#nodeDefaults, ...pickOptions(options, QUORUM_OPTIONS) };
@@ -143,10 +140,15 @@ export class FakeCluster implements ClusterState {
       const { nodeId = FIRST_CONTROLLER_ID + i, host = `controller-${nodeId}` } = node;
       const [peer] = this.#controllers;
       this.#controllers.push(
-        new FakeController({ ...shared, ...node, nodeId, host, ...peer && { peer } }),
+        new FakeController({
+          ...shared,
+          ...node,
+          nodeId,
+          host,
+          ...peer ? { peer } : { cluster: this },
+        }),
       );
     }
-    this.#state = this.#controllers[0]?.cluster ?? new StaticClusterState(options);
     for (const node of toNodeList(brokers)) this.#addBroker(node);
     const replicationFactor = Math.min(MAX_DEFAULT_REPLICATION_FACTOR, this.#brokers.length) || 1;
     populateCluster(this, {
@@ -426,146 +428,6 @@ export class FakeCluster implements ClusterState {
     const node = this.#getNode(nodeId);
     if (node instanceof FakeController) node.becomeActive();
     else this.controllerId = nodeId;
-  }
-
-  /** The cluster ID. */
-  get clusterId(): string {
-    return this.#state.clusterId;
-  }
-
-  /** The metadata of all brokers, including fenced ones, keyed by node ID. */
-  get nodes(): Map<number, FakeNode> {
-    return this.#state.nodes;
-  }
-
-  /** The metadata of the brokers that are not fenced, sorted by node ID. */
-  get liveNodes(): readonly FakeNode[] {
-    return this.#state.liveNodes;
-  }
-
-  /** The topics, in order of creation. */
-  get topics(): readonly FakeTopic[] {
-    return this.#state.topics;
-  }
-
-  /** The configs of topics, brokers and other resources. */
-  get configs(): ConfigStore {
-    return this.#state.configs;
-  }
-
-  /** The committed offsets of consumer groups. */
-  get offsets(): ClusterState["offsets"] {
-    return this.#state.offsets;
-  }
-
-  /** @internal */
-  get groups(): ClusterState["groups"] {
-    return this.#state.groups;
-  }
-
-  /** @internal */
-  get coordinatorIds(): ClusterState["coordinatorIds"] {
-    return this.#state.coordinatorIds;
-  }
-
-  /**
-   * Wakes the requests that are waiting.
-   *
-   * @internal
-   */
-  get changes(): ClusterState["changes"] {
-    return this.#state.changes;
-  }
-
-  /** @internal */
-  get transactions(): ClusterState["transactions"] {
-    return this.#state.transactions;
-  }
-
-  /** @internal */
-  get security(): ClusterState["security"] {
-    return this.#state.security;
-  }
-
-  /** The limit on the memory for the records of all topics, in bytes. */
-  get maxLogBytes(): number {
-    return this.#state.maxLogBytes;
-  }
-
-  set maxLogBytes(bytes: number) {
-    this.#state.maxLogBytes = bytes;
-  }
-
-  /** @internal */
-  get faults(): ClusterState["faults"] {
-    return this.#state.faults;
-  }
-
-  /** The node ID that brokers report as the controller. */
-  get controllerId(): number {
-    return this.#state.controllerId;
-  }
-
-  set controllerId(nodeId: number) {
-    this.#state.controllerId = nodeId;
-  }
-
-  /** Returns the topic with this name. */
-  topic(name: string): FakeTopic | undefined {
-    return this.#state.topic(name);
-  }
-
-  /** @internal */
-  findCollidingTopic(name: string): FakeTopic | undefined {
-    return this.#state.findCollidingTopic(name);
-  }
-
-  /** Returns the topic with this ID. */
-  topicById(topicId: string): FakeTopic | undefined {
-    return this.#state.topicById(topicId);
-  }
-
-  /** Adds a node to the metadata without starting a broker. See {@linkcode ClusterState.addNode}. */
-  addNode(init: Pick<FakeNode, "nodeId"> & Partial<FakeNode>): FakeNode {
-    return this.#state.addNode(init);
-  }
-
-  /** Creates a topic. See {@linkcode ClusterState.createTopic}. */
-  createTopic(init: FakeTopicInit): FakeTopic {
-    return this.#state.createTopic(init);
-  }
-
-  /** @internal */
-  addPartitions(
-    init: FakeTopicInit,
-    validateOnly: boolean,
-  ): ReturnType<ClusterState["addPartitions"]> {
-    return this.#state.addPartitions(init, validateOnly);
-  }
-
-  /** @internal */
-  changePartition(...change: Parameters<ClusterState["changePartition"]>): void {
-    this.#state.changePartition(...change);
-  }
-
-  /** Deletes a topic with its records and configs. Returns `false` if it does not exist. */
-  deleteTopic(name: string): boolean {
-    return this.#state.deleteTopic(name);
-  }
-
-  /** @internal */
-  hasFreeSpace(): boolean {
-    return this.#state.hasFreeSpace();
-  }
-
-  /** Returns the error that CreateTopics reports if the topic's replicas cannot be placed. */
-  validatePlacement(init: FakeTopicInit): ReturnType<ClusterState["validatePlacement"]> {
-    return this.#state.validatePlacement(init);
-  }
-
-  /** Returns the live coordinator of a key. See {@linkcode ClusterState.findCoordinator}. */
-  findCoordinator(key: string, keyType?: number): FakeNode | undefined {
-    return this.#state.findCoordinator(key, keyType);
   }
 
   #addBroker(options: FakeNodeOptions): FakeBroker {

@@ -13,11 +13,12 @@ import {
 import { processHeartbeat } from "./controller/handlers/broker_heartbeat.ts";
 import { registerBroker } from "./controller/handlers/broker_registration.ts";
 import { CONTROLLER_HANDLERS } from "./controller/handlers/mod.ts";
-import { LoggedClusterState } from "./controller/logged_cluster_state.ts";
+import { ControllerState } from "./controller/controller_state.ts";
 import { createFenceRecords } from "./controller/partition_changes.ts";
 import { Quorum } from "./controller/quorum.ts";
 import { TopicPlacer } from "./controller/topic_placer.ts";
 import { FakeBroker } from "./fake_broker.ts";
+import { ClusterState } from "./metadata/cluster_state.ts";
 import { BROKER_HANDLERS } from "./handlers/mod.ts";
 import { type FakeNodeOptions, NODE_CHECKS, pickOptions, validateNodeId } from "./node_options.ts";
 import type { PartitionLog } from "./log/partition_log.ts";
@@ -35,6 +36,12 @@ export interface FakeControllerOptions extends Omit<FakeNodeOptions, "rack" | "p
    * and the options from `clusterId` to `placer` are ignored.
    */
   readonly peer?: FakeController;
+  /**
+   * The empty cluster that the first controller takes over, in place of a new one.
+   *
+   * @internal
+   */
+  readonly cluster?: ClusterState;
   /** The cluster ID. Default: a random one, or one that follows from `seed`. */
   readonly clusterId?: string;
   /** Provides record timestamps, in milliseconds since the Unix epoch. Default: always 0. */
@@ -68,6 +75,7 @@ export const CONTROLLER_CHECKS: Checks<FakeControllerOptions> = {
   ...NODE_CHECKS,
   directoryId: aString,
   peer: anObject(),
+  cluster: anObject(),
   clusterId: aString,
   clock: {
     expected: "a clock with a nowMs() method",
@@ -136,8 +144,8 @@ export class FakeController extends FakeBroker {
   constructor(options: FakeControllerOptions = {}) {
     validateOptions(options, CONTROLLER_CHECKS);
     const { nodeId = 100, port = 9093, peer, clock, log, leaderEpoch = 1 } = options;
-    const cluster = peer ? peer.#quorum.cluster : new LoggedClusterState(
-      options,
+    const state = peer ? peer.#quorum.state : new ControllerState(
+      options.cluster ?? new ClusterState(options),
       new TopicPlacer(options),
       () => BigInt(Math.floor(clock?.nowMs() ?? 0)),
     );
@@ -146,13 +154,13 @@ export class FakeController extends FakeBroker {
       options,
       NODE_OPTION_NAMES,
     );
-    super({ ...nodeOptions, cluster, nodeId, port, versions });
-    cluster.removeBrokerNode(nodeId);
+    super({ ...nodeOptions, cluster: state.cluster, nodeId, port, versions });
+    state.removeBrokerNode(nodeId);
 
     const voter = { node: this.node, directoryId: options.directoryId ?? "ZmFrZS1jb250cm9sbGVyLQ" };
-    this.#quorum = peer ? peer.#quorum : new Quorum(cluster, voter);
+    this.#quorum = peer ? peer.#quorum : new Quorum(state, voter);
     if (peer) this.#quorum.addVoter(voter);
-    else if (log?.length) cluster.load(log);
+    else if (log?.length) state.load(log);
     else this.#quorum.bootstrap(leaderEpoch);
 
     for (const createHandler of CONTROLLER_HANDLERS) {
@@ -168,12 +176,12 @@ export class FakeController extends FakeBroker {
 
   /** The metadata log. */
   get log(): PartitionLog {
-    return this.#quorum.cluster.metadata.log;
+    return this.#quorum.state.metadata.log;
   }
 
   /** The quorum's leader epoch, which a Fetch request for the metadata log must specify. */
   get leaderEpoch(): number {
-    return this.#quorum.cluster.metadata.leaderEpoch;
+    return this.#quorum.state.metadata.leaderEpoch;
   }
 
   /** Makes this the active controller and starts a new epoch, unless it is active already. */
@@ -187,24 +195,20 @@ export class FakeController extends FakeBroker {
    * @throws {RangeError} If a broker belongs to another cluster or its registration is rejected.
    */
   register(...brokers: readonly FakeBroker[]): void {
-    const { cluster } = this.#quorum;
+    const { state } = this.#quorum;
     for (const broker of brokers) {
       const brokerId = broker.node.nodeId;
-      // Compare the nodes, because `broker.cluster` may be a FakeCluster that wraps this state.
-      if (broker.cluster.nodes !== cluster.nodes) {
+      if (broker.cluster !== this.cluster) {
         throw new RangeError(
           `Cannot register broker ${brokerId}: it belongs to another cluster. ` +
             "Create it with the option `cluster: controller.cluster`.",
         );
       }
-      const { errorCode, brokerEpoch } = registerBroker(
-        cluster,
-        broker.createRegistrationRequest(),
-      );
+      const { errorCode, brokerEpoch } = registerBroker(state, broker.createRegistrationRequest());
       if (errorCode !== ErrorCode.NONE) {
         throw new RangeError(`Cannot register broker ${brokerId}: error code ${errorCode}.`);
       }
-      processHeartbeat(cluster, {
+      processHeartbeat(state, {
         brokerId,
         brokerEpoch,
         currentMetadataOffset: this.log.endOffset,
@@ -224,11 +228,11 @@ export class FakeController extends FakeBroker {
    */
   fence(nodeId: number): void {
     validateNodeId(nodeId);
-    const { cluster } = this.#quorum;
-    const registration = cluster.registrations.get(nodeId);
+    const { state } = this.#quorum;
+    const registration = state.registrations.get(nodeId);
     if (!registration) throw new RangeError(`Cannot fence broker ${nodeId}: it is not registered.`);
-    cluster.sessions.delete(nodeId);
-    if (!registration.node.isFenced) cluster.write(createFenceRecords(cluster, registration));
+    state.sessions.delete(nodeId);
+    if (!registration.node.isFenced) state.write(createFenceRecords(state, registration));
   }
 
   /**
@@ -240,6 +244,6 @@ export class FakeController extends FakeBroker {
    * still written.
    */
   write(values: readonly Uint8Array[]): void {
-    this.#quorum.cluster.write(values);
+    this.#quorum.state.write(values);
   }
 }

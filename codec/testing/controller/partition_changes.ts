@@ -4,7 +4,7 @@ import type { PartitionChangeRecord } from "../../protocol/messages/partition-ch
 import type { FakePartition } from "../metadata/cluster_state.ts";
 import { expandIsr, isUnderMinIsr } from "../metadata/isr.ts";
 import { advanceReassignment } from "../metadata/reassignment.ts";
-import type { LoggedClusterState } from "./logged_cluster_state.ts";
+import type { ControllerState } from "./controller_state.ts";
 import { encodeBrokerChange, encodePartitionChange } from "./records.ts";
 import { isActive, type Registration } from "./registration.ts";
 
@@ -13,11 +13,11 @@ const RECOVERING = 1;
 
 /** Returns the records that move a broker's leaderships away and then fence it. */
 export function createFenceRecords(
-  cluster: LoggedClusterState,
+  state: ControllerState,
   broker: Registration,
 ): Uint8Array[] {
   return [
-    ...createLeaveRecords(cluster, broker.node.nodeId, true),
+    ...createLeaveRecords(state, broker.node.nodeId, true),
     encodeBrokerChange(broker, { fenced: 1 }),
   ];
 }
@@ -29,22 +29,22 @@ export function createFenceRecords(
  * @param isClean Whether the broker still has all its records. If not, it also leaves every ELR.
  */
 export function createLeaveRecords(
-  cluster: LoggedClusterState,
+  state: ControllerState,
   brokerId: number,
   isClean: boolean,
 ): Uint8Array[] {
-  const isrChanges = changePartitions(cluster, (partition, topic) => {
+  const isrChanges = changePartitions(state, (partition, topic) => {
     if (!partition.isr.includes(brokerId)) return undefined;
     const isr = partition.isr.filter((id) => id !== brokerId);
     // Below the minimum, the high watermark stops, so the broker keeps every committed record.
-    const isEligible = isClean && isUnderMinIsr(cluster, topic, { ...partition, isr });
+    const isEligible = isClean && isUnderMinIsr(state.cluster, topic, { ...partition, isr });
     const elr = isEligible ? [...partition.eligibleLeaderReplicas, brokerId] : null;
     const change = { isr, eligibleLeaderReplicas: elr?.sort((a, b) => a - b) ?? null };
     if (isr.length === 0) return { ...change, leader: -1, lastKnownElr: [brokerId] };
     if (partition.leaderId !== brokerId) return change;
     return { ...change, leader: partition.replicas.find((id) => isr.includes(id)) ?? -1 };
   });
-  const elrChanges = changePartitions(cluster, (partition) => {
+  const elrChanges = changePartitions(state, (partition) => {
     const elr = partition.eligibleLeaderReplicas;
     if (isClean || !elr.includes(brokerId)) return undefined;
     return { eligibleLeaderReplicas: elr.filter((id) => id !== brokerId) };
@@ -53,7 +53,7 @@ export function createLeaveRecords(
 }
 
 /** Returns the records that make a broker lead eligible offline partitions and rejoin the ISRs. */
-export function createRejoinRecords(cluster: LoggedClusterState, brokerId: number): Uint8Array[] {
+export function createRejoinRecords(state: ControllerState, brokerId: number): Uint8Array[] {
   function elect(partition: FakePartition, topic: string) {
     if (partition.leaderId >= 0) return undefined;
     const { eligibleLeaderReplicas: elr, lastKnownElr } = partition;
@@ -65,7 +65,7 @@ export function createRejoinRecords(cluster: LoggedClusterState, brokerId: numbe
       };
     }
     const isUncleanAllowed = partition.replicas.includes(brokerId) &&
-      cluster.configs.topic(topic).getBoolean("unclean.leader.election.enable");
+      state.cluster.configs.topic(topic).getBoolean("unclean.leader.election.enable");
     if (isUncleanAllowed) {
       return { ...elected, eligibleLeaderReplicas: [], leaderRecoveryState: RECOVERING };
     }
@@ -73,29 +73,29 @@ export function createRejoinRecords(cluster: LoggedClusterState, brokerId: numbe
     return { ...elected, leaderRecoveryState: RECOVERING };
   }
   // All replicas of a fake partition share one log, so a follower catches up immediately.
-  const isrChanges = changePartitions(cluster, (partition, topic) => {
+  const isrChanges = changePartitions(state, (partition, topic) => {
     const elected = { ...partition, leader: partition.leaderId, ...elect(partition, topic) };
     const { leader: leaderId, isr } = elected;
     const joining = partition.replicas.filter((id) =>
       !isr.includes(id) &&
       (id === brokerId ||
-        leaderId !== partition.leaderId && isActive(cluster.registrations.get(id)))
+        leaderId !== partition.leaderId && isActive(state.registrations.get(id)))
     );
     if (leaderId < 0 || joining.length === 0) return undefined;
-    const change = expandIsr(cluster, topic, elected, joining);
+    const change = expandIsr(state.cluster, topic, elected, joining);
     return { ...change, ...advanceReassignment({ ...partition, leaderId, ...change }) };
   });
-  return [...changePartitions(cluster, elect), ...isrChanges];
+  return [...changePartitions(state, elect), ...isrChanges];
 }
 
 function changePartitions(
-  cluster: LoggedClusterState,
+  state: ControllerState,
   getChange: (
     partition: FakePartition,
     topic: string,
   ) => Partial<PartitionChangeRecord> | undefined,
 ): Uint8Array[] {
-  return cluster.topics.flatMap(({ name, topicId, partitions }) =>
+  return state.cluster.topics.flatMap(({ name, topicId, partitions }) =>
     partitions.flatMap((partition) => {
       const change = getChange(partition, name);
       return change ? [encodePartitionChange(topicId, partition.index, change)] : [];

@@ -4,7 +4,7 @@ import { VotersRecordCodec } from "../../protocol/messages/voters-record.ts";
 import type { RecordInit } from "../../protocol/records/batch.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { FakeNode } from "../metadata/cluster_state.ts";
-import type { LoggedClusterState } from "./logged_cluster_state.ts";
+import type { ControllerState } from "./controller_state.ts";
 import { encodeBootstrapRecords } from "./records.ts";
 
 export const CONTROLLER_LISTENER = "CONTROLLER";
@@ -22,12 +22,12 @@ export interface Voter {
  * voting: all voters share one log, and the test chooses the leader.
  */
 export class Quorum {
-  readonly cluster: LoggedClusterState;
+  readonly state: ControllerState;
   readonly #voters: Voter[];
   #leader: FakeNode;
 
-  constructor(cluster: LoggedClusterState, firstVoter: Voter) {
-    this.cluster = cluster;
+  constructor(state: ControllerState, firstVoter: Voter) {
+    this.state = state;
     this.#voters = [firstVoter];
     this.#leader = firstVoter.node;
   }
@@ -48,23 +48,23 @@ export class Quorum {
   /** Writes the first two batches of a new metadata log. */
   bootstrap(leaderEpoch: number): void {
     const kraftVersion = KRaftVersionRecordCodec.encode({ version: 0, kRaftVersion: 1 }, 0);
-    this.cluster.metadata.appendControlBatch([
+    this.state.metadata.appendControlBatch([
       this.#createLeaderChangeRecord(),
       this.#createControlRecord(ControlRecordType.KRAFT_VERSION, kraftVersion),
       this.#createVotersRecord(),
     ], leaderEpoch);
-    this.cluster.write(encodeBootstrapRecords());
+    this.state.write(encodeBootstrapRecords());
   }
 
   addVoter(voter: Voter): void {
-    const { metadata } = this.cluster;
+    const { metadata } = this.state;
     this.#voters.push(voter);
     metadata.appendControlBatch([this.#createVotersRecord()], metadata.leaderEpoch);
   }
 
   /** Starts a new epoch with this leader. */
   elect(leader: FakeNode): void {
-    const { metadata } = this.cluster;
+    const { metadata } = this.state;
     this.#leader = leader;
     metadata.appendControlBatch([this.#createLeaderChangeRecord()], metadata.leaderEpoch + 1);
   }
@@ -93,6 +93,6 @@ export class Quorum {
 
   /** The key of a control record is an int16 version (0) followed by an int16 type. */
   #createControlRecord(type: number, value: Uint8Array): RecordInit {
-    return { timestamp: this.cluster.nowMs(), key: Uint8Array.of(0, 0, 0, type), value };
+    return { timestamp: this.state.nowMs(), key: Uint8Array.of(0, 0, 0, type), value };
   }
 }

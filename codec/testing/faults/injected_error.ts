@@ -7,11 +7,7 @@
 // lacks only that part, and only its error codes are replaced.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import {
-  type ClusterState,
-  type FakeTopic,
-  StaticClusterState,
-} from "../metadata/cluster_state.ts";
+import { ClusterState, type FakeTopic } from "../metadata/cluster_state.ts";
 import { enterScope, type FaultTarget, isInScope } from "./fault_target.ts";
 
 type PartialError = FaultTarget & { readonly errorCode: number };
@@ -61,7 +57,7 @@ export function createErrorResponse<R extends { apiName: string; body: unknown }
   if (isOffsetFetchPartitionError(request.apiName, errorCode)) {
     return replaceErrorCodes(handle(request, cluster), errorCode, "partitionIndex");
   }
-  return replaceErrorCodes(handle(request, new StaticClusterState(cluster)), errorCode);
+  return replaceErrorCodes(handle(request, new ClusterState(cluster)), errorCode);
 }
 
 /** Returns whether a fault is for one topic or group of a request that can have several. */

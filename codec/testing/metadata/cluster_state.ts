@@ -112,113 +112,21 @@ export interface FakeTopicInit {
   readonly configs?: FakeConfigs;
 }
 
-/** The nodes, topics and configs that the brokers of one cluster share. */
-export interface ClusterState {
-  /** The cluster ID. */
-  readonly clusterId: string;
-  /** All brokers, including fenced ones, keyed by node ID. */
-  readonly nodes: Map<number, FakeNode>;
-  /** The brokers that are not fenced, sorted by node ID. */
-  readonly liveNodes: readonly FakeNode[];
-  /** The topics, in order of creation. */
-  readonly topics: readonly FakeTopic[];
-  /** The configs of topics, brokers and other resources. */
-  readonly configs: ConfigStore;
-  /** The committed offsets of consumer groups. */
-  readonly offsets: OffsetStore;
-  /**
-   * The consumer groups.
-   *
-   * @internal
-   */
-  readonly groups: GroupCoordinator;
-  /**
-   * The brokers that were chosen as coordinators, keyed by group ID or transactional ID.
-   *
-   * @internal
-   */
-  readonly coordinatorIds: Map<string, number>;
-  /**
-   * Wakes the requests that are waiting.
-   *
-   * @internal
-   */
-  readonly changes: ChangeNotifier;
-  /**
-   * The faults that apply to whichever node receives the request.
-   *
-   * @internal
-   */
-  readonly faults: FaultQueue;
-  /**
-   * The producer IDs and transactions.
-   *
-   * @internal
-   */
-  readonly transactions: FakeTransactionCoordinator;
-  /**
-   * The ACLs, client quotas and SCRAM credentials.
-   *
-   * @internal
-   */
-  readonly security: SecurityStore;
-  /** The limit on the memory for the records of all topics, in bytes. */
-  maxLogBytes: number;
-  /** The node ID that brokers report as the controller. Default: the lowest live ID, or -1. */
-  controllerId: number;
-  /** Returns the topic with this name. */
-  topic(name: string): FakeTopic | undefined;
-  /**
-   * Returns the topic whose name differs from this one at most in `.` and `_`. Kafka cannot have both.
-   *
-   * @internal
-   */
-  findCollidingTopic(name: string): FakeTopic | undefined;
-  /** Returns the topic with this ID. */
-  topicById(topicId: string): FakeTopic | undefined;
-  /**
-   * Adds a node to the metadata without starting a broker, replacing any node with the same ID. In
-   * a cluster with a controller, the node is listed only after it has registered.
-   */
-  addNode(init: Pick<FakeNode, "nodeId"> & Partial<FakeNode>): FakeNode;
-  /**
-   * Creates a topic.
-   *
-   * @throws {RangeError} If the topic exists, or the controller cannot place its replicas.
-   * @throws {OptionsError} If a config is unknown or invalid.
-   */
-  createTopic(init: FakeTopicInit): FakeTopic;
-  /**
-   * Adds the partitions that `init` describes to an existing topic, or returns why it cannot.
-   *
-   * @internal
-   */
-  addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined;
-  /**
-   * Changes the leader or the replicas of a partition.
-   *
-   * @internal
-   */
-  changePartition(topic: FakeTopic, partition: FakePartition, change: PartitionChange): void;
-  /** Deletes a topic with its records, configs and offsets. Returns `false` if it does not exist. */
-  deleteTopic(name: string): boolean;
-  /**
-   * Returns whether the records are within `maxLogBytes`. If not, it first applies retention.
-   *
-   * @internal
-   */
-  hasFreeSpace(): boolean;
-  /** Returns the error that CreateTopics reports if the topic's replicas cannot be placed. */
-  validatePlacement(init: FakeTopicInit): { errorCode: number; errorMessage: string } | undefined;
-  /**
-   * Returns the live broker that coordinates a group ID or transactional ID.
-   *
-   * @param keyType 0 for a group, which is the default, or 1 for a transactional ID.
-   */
-  findCoordinator(key: string, keyType?: number): FakeNode | undefined;
-}
-
 export type FakeNodeInit = Parameters<ClusterState["addNode"]>[0];
+
+/**
+ * Changes the metadata of a cluster that has a controller, by way of the metadata log.
+ *
+ * @internal
+ */
+export interface MetadataWriter {
+  addNode(init: FakeNodeInit): FakeNode;
+  validatePlacement(init: FakeTopicInit): ApiError | undefined;
+  createTopic(init: FakeTopicInit): FakeTopic;
+  addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined;
+  changePartition(topic: FakeTopic, partition: FakePartition, change: PartitionChange): void;
+  deleteTopic(topic: FakeTopic): void;
+}
 
 /** An error as a response reports it. */
 export interface ApiError {
@@ -226,42 +134,69 @@ export interface ApiError {
   readonly errorMessage: string;
 }
 
-/** The options that decide the IDs of a cluster and its topics. */
-export type ClusterIdentity = { readonly clusterId?: string; readonly seed?: number };
-
-/** The state of a cluster without a controller. Leaders change only when a test changes them. */
-export class StaticClusterState implements ClusterState {
+/**
+ * The nodes, topics and configs that the brokers of one cluster share. Without a controller, leaders
+ * change only when a test changes them.
+ */
+export class ClusterState {
+  /** The cluster ID. */
   readonly clusterId: string;
+  /** The metadata of all brokers, including fenced ones, keyed by node ID. */
   readonly nodes: Map<number, FakeNode> = new Map();
+  /** The configs of topics, brokers and other resources. */
   readonly configs: ConfigStore = new ConfigStore();
+  /** The committed offsets of consumer groups. */
   readonly offsets: OffsetStore = new OffsetStore();
+  /** The limit on the memory for the records of all topics, in bytes. */
+  maxLogBytes: number = DEFAULT_MAX_LOG_BYTES;
+  /** @internal */
   readonly groups: GroupCoordinator = new GroupCoordinator(
     this.offsets,
     this.configs,
     (groupId) => this.findCoordinator(groupId)?.nodeId,
   );
-  readonly coordinatorIds: Map<string, number> = new Map();
-  readonly changes: ChangeNotifier = new ChangeNotifier();
-  readonly faults: FaultQueue = new FaultQueue();
+  /** @internal */
   readonly transactions: FakeTransactionCoordinator = new FakeTransactionCoordinator(this.offsets);
+  /**
+   * The brokers that were chosen as coordinators, keyed by group ID or transactional ID.
+   *
+   * @internal
+   */
+  readonly coordinatorIds: Map<string, number> = new Map();
+  /** @internal */
+  readonly changes: ChangeNotifier = new ChangeNotifier();
+  /**
+   * The faults that apply to whichever node receives the request.
+   *
+   * @internal
+   */
+  readonly faults: FaultQueue = new FaultQueue();
+  /** @internal */
   readonly security: SecurityStore = new SecurityStore();
-  maxLogBytes: number = DEFAULT_MAX_LOG_BYTES;
-  protected partitionCount = 0;
+  /**
+   * Set by the first controller.
+   *
+   * @internal
+   */
+  writer: MetadataWriter | undefined;
   /** Keyed by the result of `normalizeTopicName()`. */
   readonly #topics = new Map<string, FakeTopic>();
   readonly #topicsById = new Map<string, FakeTopic>();
   readonly #idPrefix: string;
   #controllerId: number | undefined;
   #generatedTopicIds = 0;
+  #partitionCount = 0;
   /** An upper bound on the size of all logs. It is recomputed when it exceeds `maxLogBytes`. */
   #maxStoredBytes = 0;
 
-  constructor({ clusterId, seed }: ClusterIdentity = {}) {
+  /** Creates an empty cluster. `seed` decides the IDs that are otherwise random. */
+  constructor({ clusterId, seed }: { readonly clusterId?: string; readonly seed?: number } = {}) {
     // Clients tell a cluster or a topic from its successor only by the ID.
     this.#idPrefix = seed?.toString(36) ?? randomUuid().slice(0, 12);
     this.clusterId = clusterId ?? createUuid(this.#idPrefix, 0);
   }
 
+  /** The node ID that brokers report as the controller. Default: the lowest live ID, or -1. */
   get controllerId(): number {
     return this.#controllerId ?? this.liveNodes[0]?.nodeId ?? -1;
   }
@@ -270,84 +205,103 @@ export class StaticClusterState implements ClusterState {
     this.#controllerId = nodeId;
   }
 
+  /** The metadata of the brokers that are not fenced, sorted by node ID. */
   get liveNodes(): readonly FakeNode[] {
     return [...this.nodes.values()]
       .filter(({ isFenced }) => !isFenced)
       .sort((a, b) => a.nodeId - b.nodeId);
   }
 
+  /** The topics, in order of creation. */
   get topics(): readonly FakeTopic[] {
     return [...this.#topics.values()];
   }
 
+  /** Returns the topic with this name. */
   topic(name: string): FakeTopic | undefined {
     const topic = this.findCollidingTopic(name);
     return topic?.name === name ? topic : undefined;
   }
 
+  /**
+   * Returns the topic whose name differs from this one at most in `.` and `_`. Kafka cannot have both.
+   *
+   * @internal
+   */
   findCollidingTopic(name: string): FakeTopic | undefined {
     return this.#topics.get(normalizeTopicName(name));
   }
 
+  /** Returns the topic with this ID. */
   topicById(topicId: string): FakeTopic | undefined {
     return this.#topicsById.get(topicId);
   }
 
-  addNode(init: FakeNodeInit): FakeNode {
+  /**
+   * Adds a node to the metadata without starting a broker, replacing any node with the same ID. In
+   * a cluster with a controller, the node is listed only after it has registered.
+   */
+  addNode(init: Pick<FakeNode, "nodeId"> & Partial<FakeNode>): FakeNode {
+    if (this.writer) return this.writer.addNode(init);
     const node = createNode(init);
     this.nodes.set(node.nodeId, node);
     return node;
   }
 
+  /**
+   * Creates a topic.
+   *
+   * @throws {RangeError} If the topic exists, or the controller cannot place its replicas.
+   * @throws {OptionsError} If a config is unknown or invalid.
+   */
   createTopic(init: FakeTopicInit): FakeTopic {
-    const { name, topicId = this.nextTopicId(), isInternal = false, configs = {} } = init;
-    this.checkTopicIsNew(name);
-    this.configs.set(ConfigResourceType.TOPIC, name, configs);
-    this.partitionCount += countPartitions(init);
-    let partitions: FakePartition[] | undefined;
-    const getPartitions = () =>
-      partitions ??= this.#assignReplicas(init).map((ids, i) => this.createPartition(ids, i));
-    const topic: FakeTopic = {
-      name,
-      topicId,
-      isInternal,
-      get partitions() {
-        return getPartitions();
-      },
-    };
-    this.#topics.set(normalizeTopicName(name), topic);
-    this.#topicsById.set(topicId, topic);
-    return topic;
+    this.#checkTopicIsNew(init.name);
+    if (!this.writer) return this.insertTopic(init);
+    const error = this.#validateCapacity(init);
+    if (error) throw new RangeError(`Cannot create topic "${init.name}": ${error.errorMessage}`);
+    return this.writer.createTopic(init);
   }
 
+  /**
+   * Adds the partitions that `init` describes to an existing topic, or returns why it cannot.
+   *
+   * @internal
+   */
   addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined {
+    if (this.writer) {
+      return this.#validateCapacity(init) ?? this.writer.addPartitions(init, validateOnly);
+    }
     const error = this.validatePlacement(init);
     if (error || validateOnly) return error;
-    const partitions = this.topic(init.name)!.partitions as FakePartition[];
-    for (const replicas of this.#assignReplicas(init, partitions.length)) {
-      partitions.push(this.createPartition(replicas, partitions.length));
-      this.partitionCount++;
+    const topic = this.topic(init.name)!;
+    for (const replicas of this.#assignReplicas(init, topic.partitions.length)) {
+      this.insertPartition(topic, replicas);
     }
     this.changes.notify();
     return undefined;
   }
 
-  changePartition(_topic: FakeTopic, partition: FakePartition, change: PartitionChange): void {
+  /** @internal */
+  changePartition(topic: FakeTopic, partition: FakePartition, change: PartitionChange): void {
+    if (this.writer) return this.writer.changePartition(topic, partition, change);
     applyPartitionChange(partition, change);
     this.changes.notify();
   }
 
+  /** Deletes a topic with its records, configs and offsets. Returns `false` if it does not exist. */
   deleteTopic(name: string): boolean {
     const topic = this.topic(name);
     if (!topic) return false;
-    this.configs.delete(ConfigResourceType.TOPIC, name);
-    this.offsets.deleteTopic(name);
-    this.changes.notify();
-    this.partitionCount -= topic.partitions.length;
-    this.#topicsById.delete(topic.topicId);
-    return this.#topics.delete(normalizeTopicName(name));
+    if (this.writer) this.writer.deleteTopic(topic);
+    else this.removeTopic(topic);
+    return true;
   }
 
+  /**
+   * Returns whether the records are within `maxLogBytes`. If not, it first applies retention.
+   *
+   * @internal
+   */
   hasFreeSpace(): boolean {
     if (this.#maxStoredBytes < this.maxLogBytes) return true;
     this.#maxStoredBytes = 0;
@@ -361,13 +315,21 @@ export class StaticClusterState implements ClusterState {
     return this.#maxStoredBytes < this.maxLogBytes;
   }
 
-  validatePlacement(init: FakeTopicInit): ApiError | undefined {
+  /** Returns the error that CreateTopics reports if the topic's replicas cannot be placed. */
+  validatePlacement(init: FakeTopicInit): { errorCode: number; errorMessage: string } | undefined {
     const { assignments, replicationFactor = 1 } = init;
     const replicaCount = assignments?.[0]?.length ?? replicationFactor;
-    return this.validateCapacity(init) ??
-      validateReplicationFactor(replicaCount, this.liveNodes.length);
+    return this.#validateCapacity(init) ??
+      (this.writer
+        ? this.writer.validatePlacement(init)
+        : validateReplicationFactor(replicaCount, this.liveNodes.length));
   }
 
+  /**
+   * Returns the live broker that coordinates a group ID or transactional ID.
+   *
+   * @param keyType 0 for a group, which is the default, or 1 for a transactional ID.
+   */
   findCoordinator(key: string, keyType?: number): FakeNode | undefined {
     let hash = 0; // Java's String.hashCode(), as in Kafka.
     for (let i = 0; i < key.length; i++) hash = Math.imul(hash, 31) + key.charCodeAt(i) | 0;
@@ -390,7 +352,52 @@ export class StaticClusterState implements ClusterState {
     return factor <= nodes.length && isr.length >= minIsr ? isr[0] : undefined;
   }
 
-  protected createPartition(replicas: readonly number[], index: number): FakePartition {
+  // The next three methods bypass the writer, which calls them when it replays its log.
+
+  /** @internal */
+  insertTopic(init: FakeTopicInit): FakeTopic {
+    const { name, topicId = this.nextTopicId(), isInternal = false, configs = {} } = init;
+    this.#checkTopicIsNew(name);
+    this.configs.set(ConfigResourceType.TOPIC, name, configs);
+    this.#partitionCount += countPartitions(init);
+    let partitions: FakePartition[] | undefined;
+    const getPartitions = () =>
+      partitions ??= this.#assignReplicas(init).map((ids, i) => this.#createPartition(ids, i));
+    const topic: FakeTopic = {
+      name,
+      topicId,
+      isInternal,
+      get partitions() {
+        return getPartitions();
+      },
+    };
+    this.#topics.set(normalizeTopicName(name), topic);
+    this.#topicsById.set(topicId, topic);
+    return topic;
+  }
+
+  /** @internal */
+  insertPartition({ partitions }: FakeTopic, replicas: readonly number[]): void {
+    (partitions as FakePartition[]).push(this.#createPartition(replicas, partitions.length));
+    this.#partitionCount++;
+  }
+
+  /** @internal */
+  removeTopic({ name, topicId, partitions }: FakeTopic): void {
+    this.configs.delete(ConfigResourceType.TOPIC, name);
+    this.offsets.deleteTopic(name);
+    this.changes.notify();
+    this.#partitionCount -= partitions.length;
+    this.#topicsById.delete(topicId);
+    this.#topics.delete(normalizeTopicName(name));
+  }
+
+  /** @internal */
+  nextTopicId(): string {
+    return createUuid(this.#idPrefix, ++this.#generatedTopicIds);
+  }
+
+  #createPartition(replicas: readonly number[], index: number): FakePartition {
     const log: PartitionLog = new PartitionLog((addedBytes) => {
       this.#maxStoredBytes += addedBytes;
       this.changes.notify(log);
@@ -410,17 +417,13 @@ export class StaticClusterState implements ClusterState {
     };
   }
 
-  protected validateCapacity(init: FakeTopicInit): ApiError | undefined {
-    if (this.partitionCount + countPartitions(init) <= MAX_PARTITIONS) return undefined;
+  #validateCapacity(init: FakeTopicInit): ApiError | undefined {
+    if (this.#partitionCount + countPartitions(init) <= MAX_PARTITIONS) return undefined;
     const errorMessage = `The fake cluster is limited to ${MAX_PARTITIONS} partitions.`;
     return { errorCode: ErrorCode.POLICY_VIOLATION, errorMessage };
   }
 
-  protected nextTopicId(): string {
-    return createUuid(this.#idPrefix, ++this.#generatedTopicIds);
-  }
-
-  protected checkTopicIsNew(name: string): void {
+  #checkTopicIsNew(name: string): void {
     const other = this.findCollidingTopic(name);
     if (!other) return;
     const reason = other.name === name ? "it already exists" : `it collides with "${other.name}"`;

@@ -6,7 +6,7 @@ import {
   BrokerHeartbeatServer,
 } from "../../../protocol/messages/broker-heartbeat.ts";
 import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
-import type { LoggedClusterState } from "../logged_cluster_state.ts";
+import type { ControllerState } from "../controller_state.ts";
 import {
   createFenceRecords,
   createLeaveRecords,
@@ -26,33 +26,33 @@ export function brokerHeartbeatHandler(quorum: Quorum): ApiHandler {
     const errorCode = access.checkCluster(AclOperation.CLUSTER_ACTION);
     if (errorCode) return { ...REJECTED, errorCode };
     if (!quorum.isLeader(node)) return { ...REJECTED, errorCode: ErrorCode.NOT_CONTROLLER };
-    return processHeartbeat(quorum.cluster, request);
+    return processHeartbeat(quorum.state, request);
   });
 }
 
 /** Renews a broker's session and writes the records for any change of its state. */
 export function processHeartbeat(
-  cluster: LoggedClusterState,
+  state: ControllerState,
   request: BrokerHeartbeatRequest,
 ): BrokerHeartbeatResponseInit {
   const { brokerId, brokerEpoch, cordonedLogDirs } = request;
-  const broker = cluster.registrations.get(brokerId);
+  const broker = state.registrations.get(brokerId);
   if (broker?.brokerEpoch !== brokerEpoch) {
     return { ...REJECTED, errorCode: ErrorCode.STALE_BROKER_EPOCH };
   }
-  cluster.sessions.set(brokerId, brokerEpoch);
+  state.sessions.set(brokerId, brokerEpoch);
 
   const isCaughtUp = request.currentMetadataOffset >= broker.offset;
-  const isLeader = cluster.topics.some(({ partitions }) =>
+  const isLeader = state.cluster.topics.some(({ partitions }) =>
     partitions.some(({ leaderId }) => leaderId === brokerId)
   );
   const current = getState(broker);
   const next = getNextState(current, request, isCaughtUp, isLeader);
-  const records = next === current ? [] : createTransitionRecords(cluster, broker, next);
+  const records = next === current ? [] : createTransitionRecords(state, broker, next);
   if (cordonedLogDirs && !hasSameItems(cordonedLogDirs, broker.cordonedLogDirs)) {
     records.push(encodeBrokerChange(broker, { cordonedLogDirs }));
   }
-  cluster.write(records);
+  state.write(records);
   return {
     throttleTimeMs: 0,
     errorCode: ErrorCode.NONE,
@@ -86,21 +86,21 @@ function getNextState(
 }
 
 function createTransitionRecords(
-  cluster: LoggedClusterState,
+  state: ControllerState,
   broker: Registration,
   next: BrokerState,
 ): Uint8Array[] {
   const { nodeId } = broker.node;
   switch (next) {
     case "UNFENCED":
-      return [encodeBrokerChange(broker, { fenced: -1 }), ...createRejoinRecords(cluster, nodeId)];
+      return [encodeBrokerChange(broker, { fenced: -1 }), ...createRejoinRecords(state, nodeId)];
     case "CONTROLLED_SHUTDOWN":
       return [
         encodeBrokerChange(broker, { inControlledShutdown: 1 }),
-        ...createLeaveRecords(cluster, nodeId, true),
+        ...createLeaveRecords(state, nodeId, true),
       ];
     default:
-      return createFenceRecords(cluster, broker);
+      return createFenceRecords(state, broker);
   }
 }
 

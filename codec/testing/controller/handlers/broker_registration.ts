@@ -9,7 +9,7 @@ import { encodeMetadataRecord } from "../../../protocol/records/metadata_record.
 import { createUuid } from "../../metadata/cluster_state.ts";
 import { METADATA_VERSION } from "../../metadata/features.ts";
 import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
-import type { LoggedClusterState } from "../logged_cluster_state.ts";
+import type { ControllerState } from "../controller_state.ts";
 import { createLeaveRecords } from "../partition_changes.ts";
 import type { Quorum } from "../quorum.ts";
 
@@ -24,7 +24,7 @@ export function brokerRegistrationHandler(quorum: Quorum): ApiHandler {
     const errorCode = access.checkCluster(AclOperation.CLUSTER_ACTION);
     if (errorCode) return { throttleTimeMs: 0, errorCode };
     const { brokerId, listeners, features, logDirs } = request;
-    const brokers = new Set(quorum.cluster.registrations.keys()).add(brokerId);
+    const brokers = new Set(quorum.state.registrations.keys()).add(brokerId);
     if (Math.max(brokers.size, listeners.length, features.length, logDirs.length) > MAX_COUNT) {
       throw new RangeError(
         `The fake cluster is limited to ${MAX_COUNT} brokers, each with as many listeners, ` +
@@ -32,7 +32,7 @@ export function brokerRegistrationHandler(quorum: Quorum): ApiHandler {
       );
     }
     const result = quorum.isLeader(node)
-      ? registerBroker(quorum.cluster, request)
+      ? registerBroker(quorum.state, request)
       : { errorCode: ErrorCode.NOT_CONTROLLER, brokerEpoch: -1n };
     return { throttleTimeMs: 0, ...result };
   });
@@ -43,18 +43,18 @@ export function brokerRegistrationHandler(quorum: Quorum): ApiHandler {
  * repeated request from the same incarnation updates the registration but keeps epoch and state.
  */
 export function registerBroker(
-  cluster: LoggedClusterState,
+  state: ControllerState,
   request: BrokerRegistrationRequest,
 ): { errorCode: number; brokerEpoch: bigint } {
-  const errorCode = validateRegistration(cluster, request);
+  const errorCode = validateRegistration(state, request);
   if (errorCode !== ErrorCode.NONE) return { errorCode, brokerEpoch: -1n };
   const { brokerId, incarnationId, listeners, features, rack, logDirs, pod } = request;
-  const previous = cluster.registrations.get(brokerId);
+  const previous = state.registrations.get(brokerId);
   const amended = previous?.incarnationId === incarnationId ? previous : undefined;
-  const brokerEpoch = amended?.brokerEpoch ?? cluster.metadata.log.endOffset;
+  const brokerEpoch = amended?.brokerEpoch ?? state.metadata.log.endOffset;
   const wasCleanShutdown = request.previousBrokerEpoch === previous?.brokerEpoch;
-  cluster.write([
-    ...amended ? [] : createLeaveRecords(cluster, brokerId, wasCleanShutdown),
+  state.write([
+    ...amended ? [] : createLeaveRecords(state, brokerId, wasCleanShutdown),
     encodeMetadataRecord(RegisterBrokerRecordCodec, {
       brokerId,
       isMigratingZkBroker: false,
@@ -75,19 +75,19 @@ export function registerBroker(
 
 /** Returns the error code for a request. The checks run in the same order as in Kafka. */
 function validateRegistration(
-  cluster: LoggedClusterState,
+  state: ControllerState,
   request: BrokerRegistrationRequest,
 ): number {
   const { brokerId, logDirs, features } = request;
-  if (request.clusterId !== cluster.clusterId) return ErrorCode.INCONSISTENT_CLUSTER_ID;
-  const previous = cluster.registrations.get(brokerId);
-  const isAlive = previous && cluster.sessions.get(brokerId) === previous.brokerEpoch;
+  if (request.clusterId !== state.cluster.clusterId) return ErrorCode.INCONSISTENT_CLUSTER_ID;
+  const previous = state.registrations.get(brokerId);
+  const isAlive = previous && state.sessions.get(brokerId) === previous.brokerEpoch;
   if (isAlive && previous.incarnationId !== request.incarnationId) {
     return ErrorCode.DUPLICATE_BROKER_REGISTRATION;
   }
   if (request.isMigratingZkBroker) return ErrorCode.BROKER_ID_NOT_REGISTERED;
 
-  const usedDirs = [...cluster.registrations.values()]
+  const usedDirs = [...state.registrations.values()]
     .flatMap((other) => other === previous ? [] : other.logDirs);
   const hasInvalidDir = logDirs.some((id) => RESERVED_DIRECTORIES.has(id) || usedDirs.includes(id));
   if (logDirs.length === 0 || new Set(logDirs).size < logDirs.length || hasInvalidDir) {
@@ -95,13 +95,13 @@ function validateRegistration(
   }
 
   for (const { name, minSupportedVersion, maxSupportedVersion } of features) {
-    const level = cluster.features.get(name) ?? 0;
+    const level = state.features.get(name) ?? 0;
     if (level < minSupportedVersion || level > maxSupportedVersion) {
       return ErrorCode.UNSUPPORTED_VERSION;
     }
   }
   const names = new Set(features.map(({ name }) => name));
   if (!names.has(METADATA_VERSION)) return ErrorCode.INVALID_REGISTRATION;
-  const supportsAll = [...cluster.features.keys()].every((name) => names.has(name));
+  const supportsAll = [...state.features.keys()].every((name) => names.has(name));
   return supportsAll ? ErrorCode.NONE : ErrorCode.UNSUPPORTED_VERSION;
 }

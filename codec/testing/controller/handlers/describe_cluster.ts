@@ -8,7 +8,7 @@ import type { Quorum } from "../quorum.ts";
 
 /** Lists the controllers instead of the brokers (KIP-919). */
 export function describeClusterHandler(quorum: Quorum): ApiHandler {
-  return defineHandler(DescribeClusterServer, (request, { access, apiVersion }) => {
+  return defineHandler(DescribeClusterServer, (request, { access, apiVersion, cluster }) => {
     const denial = toAccessError(access.checkCluster(AclOperation.ALTER));
     if (denial) return { throttleTimeMs: 0, ...denial, clusterId: "", brokers: [] };
     const { endpointType } = request;
@@ -19,7 +19,7 @@ export function describeClusterHandler(quorum: Quorum): ApiHandler {
       throttleTimeMs: 0,
       errorCode: ErrorCode.NONE,
       endpointType,
-      clusterId: quorum.cluster.clusterId,
+      clusterId: cluster.clusterId,
       controllerId: quorum.leader.nodeId,
       brokers: quorum.voters.map(({ node: { nodeId, host, port } }) => ({
         brokerId: nodeId,

@@ -30,8 +30,8 @@ export function describeQuorumHandler(quorum: Quorum): ApiHandler {
       return failPartitions(request, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
     }
 
-    const { log, leaderEpoch } = quorum.cluster.metadata;
-    const nowMs = quorum.cluster.nowMs();
+    const { log, leaderEpoch } = quorum.state.metadata;
+    const nowMs = quorum.state.nowMs();
     const hasDirectories = apiVersion >= FIRST_DIRECTORY_VERSION;
     const partition = {
       partitionIndex: 0,

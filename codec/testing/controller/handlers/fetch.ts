@@ -33,9 +33,9 @@ function fetch(
 ): FetchResponseInit | null {
   const denial = context.access.checkCluster(AclOperation.CLUSTER_ACTION);
   if (denial) return { errorCode: denial, responses: [] };
-  const { metadata } = quorum.cluster;
+  const { metadata } = quorum.state;
   const { clusterId, topics } = request;
-  if (clusterId !== null && clusterId !== quorum.cluster.clusterId) {
+  if (clusterId !== null && clusterId !== context.cluster.clusterId) {
     return { errorCode: ErrorCode.INCONSISTENT_CLUSTER_ID, responses: [] };
   }
   const [topic] = topics;

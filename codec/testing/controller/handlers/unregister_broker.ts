@@ -10,21 +10,21 @@ import type { Quorum } from "../quorum.ts";
 
 /** Removes a broker from the cluster, even if it still has replicas. */
 export function unregisterBrokerHandler(quorum: Quorum): ApiHandler {
-  const { cluster } = quorum;
+  const { state } = quorum;
   return defineHandler(UnregisterBrokerServer, ({ brokerId }, { access, node }) => {
     const denial = toAccessError(access.checkCluster(AclOperation.ALTER));
     if (denial) return { throttleTimeMs: 0, ...denial };
     if (!quorum.isLeader(node)) {
       return { throttleTimeMs: 0, errorCode: ErrorCode.NOT_CONTROLLER, errorMessage: null };
     }
-    const brokerEpoch = cluster.registrations.get(brokerId)?.brokerEpoch;
+    const brokerEpoch = state.registrations.get(brokerId)?.brokerEpoch;
     if (brokerEpoch === undefined) {
       const errorMessage = `Broker ID ${brokerId} is not currently registered`;
       return { throttleTimeMs: 0, errorCode: ErrorCode.BROKER_ID_NOT_REGISTERED, errorMessage };
     }
-    cluster.sessions.delete(brokerId);
-    cluster.write([
-      ...createLeaveRecords(cluster, brokerId, false),
+    state.sessions.delete(brokerId);
+    state.write([
+      ...createLeaveRecords(state, brokerId, false),
       encodeMetadataRecord(UnregisterBrokerRecordCodec, { brokerId, brokerEpoch }, 0),
     ]);
     return { throttleTimeMs: 0, errorCode: ErrorCode.NONE, errorMessage: "" };

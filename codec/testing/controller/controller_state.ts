@@ -30,15 +30,15 @@ import type { MessageCodec } from "../../protocol/wire/api.ts";
 import {
   type ApiError,
   applyPartitionChange,
-  type ClusterIdentity,
+  type ClusterState,
   createNode,
   type FakeNode,
   type FakeNodeInit,
   type FakePartition,
   type FakeTopic,
   type FakeTopicInit,
+  type MetadataWriter,
   type PartitionChange,
-  StaticClusterState,
 } from "../metadata/cluster_state.ts";
 import { validateConfigs } from "../configs/config_store.ts";
 import { type LoggedRecord, MetadataLog } from "./metadata_log.ts";
@@ -56,11 +56,12 @@ import type { Placement, TopicPlacer } from "./topic_placer.ts";
 const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
 
 /**
- * The state of a cluster with a controller. Every change is first written to the metadata log and
- * then replayed from it, so the log and the state cannot disagree.
+ * What the controllers of a cluster share. Every change is first written to the metadata log and
+ * then replayed from it, so the log and the cluster cannot disagree.
  */
-export class LoggedClusterState extends StaticClusterState {
-  readonly metadata: MetadataLog = new MetadataLog(() => this.changes.notify());
+export class ControllerState implements MetadataWriter {
+  readonly cluster: ClusterState;
+  readonly metadata: MetadataLog = new MetadataLog(() => this.cluster.changes.notify());
   readonly registrations: Map<number, Registration> = new Map();
   /** The broker epoch of each broker that has sent a heartbeat and has not timed out. */
   readonly sessions: Map<number, bigint> = new Map();
@@ -79,7 +80,7 @@ export class LoggedClusterState extends StaticClusterState {
   readonly #replayers = new Map([
     defineReplayer(RegisterBrokerRecordCodec, (record, offset) => this.#register(record, offset)),
     defineReplayer(UnregisterBrokerRecordCodec, ({ brokerId }) => {
-      this.nodes.delete(brokerId);
+      this.cluster.nodes.delete(brokerId);
       this.registrations.delete(brokerId);
     }),
     defineReplayer(FenceBrokerRecordCodec, ({ id }) => this.#getBroker(id).node.isFenced = true),
@@ -87,15 +88,15 @@ export class LoggedClusterState extends StaticClusterState {
     defineReplayer(BrokerRegistrationChangeRecordCodec, (record) => this.#changeBroker(record)),
     defineReplayer(TopicRecordCodec, ({ name, topicId }) => {
       const isInternal = INTERNAL_TOPICS.includes(name);
-      super.createTopic({ name, topicId, isInternal, assignments: [] });
+      this.cluster.insertTopic({ name, topicId, isInternal, assignments: [] });
     }),
     defineReplayer(RemoveTopicRecordCodec, ({ topicId }) => {
-      super.deleteTopic(this.#getTopic(topicId).name);
+      this.cluster.removeTopic(this.#getTopic(topicId));
     }),
     defineReplayer(PartitionRecordCodec, (record) => this.#setPartition(record)),
     defineReplayer(PartitionChangeRecordCodec, (record) => this.#changePartition(record)),
     defineReplayer(ConfigRecordCodec, ({ resourceType, resourceName, name, value }) => {
-      this.configs.alter(resourceType, resourceName, name, value);
+      this.cluster.configs.alter(resourceType, resourceName, name, value);
     }),
     defineReplayer(FeatureLevelRecordCodec, ({ name, featureLevel }) => {
       if (featureLevel === 0) this.features.delete(name);
@@ -103,8 +104,9 @@ export class LoggedClusterState extends StaticClusterState {
     }),
   ]);
 
-  constructor(identity: ClusterIdentity, placer: TopicPlacer, nowMs: () => bigint) {
-    super(identity);
+  constructor(cluster: ClusterState, placer: TopicPlacer, nowMs: () => bigint) {
+    this.cluster = cluster;
+    cluster.writer = this;
     this.#placer = placer;
     this.nowMs = nowMs;
   }
@@ -125,7 +127,7 @@ export class LoggedClusterState extends StaticClusterState {
     for (const [id, { brokerEpoch }] of this.registrations) this.sessions.set(id, brokerEpoch);
   }
 
-  override addNode(init: FakeNodeInit): FakeNode {
+  addNode(init: FakeNodeInit): FakeNode {
     const node = createNode({ ...init, isFenced: true });
     this.#brokerNodes.set(node.nodeId, node);
     return node;
@@ -136,9 +138,8 @@ export class LoggedClusterState extends StaticClusterState {
     this.#brokerNodes.delete(nodeId);
   }
 
-  override createTopic(init: FakeTopicInit): FakeTopic {
+  createTopic(init: FakeTopicInit): FakeTopic {
     const { name, configs = {}, isInternal } = init;
-    this.checkTopicIsNew(name);
     validateConfigs(ConfigResourceType.TOPIC, configs);
     if (isInternal !== undefined && isInternal !== INTERNAL_TOPICS.includes(name)) {
       throw new RangeError(
@@ -152,35 +153,32 @@ export class LoggedClusterState extends StaticClusterState {
     const { assignments, error } =
       last?.init === init && last.logEndOffset === this.metadata.log.endOffset
         ? last.placement
-        : this.#place(init);
+        : this.#placer.place(init, this.registrations);
     if (error) throw new RangeError(`Cannot create topic "${name}": ${error.errorMessage}`);
-    const { topicId = this.nextTopicId() } = init;
+    const { topicId = this.cluster.nextTopicId() } = init;
     this.write(encodeTopicRecords({ ...init, topicId }, assignments, this.registrations));
-    return this.topic(name)!;
+    return this.cluster.topic(name)!;
   }
 
-  override addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined {
-    const { topicId, partitions: { length } } = this.topic(init.name)!;
-    const { assignments, error } = this.#place(init, length);
+  addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined {
+    const { topicId, partitions: { length } } = this.cluster.topic(init.name)!;
+    const { assignments, error } = this.#placer.place(init, this.registrations, length);
     if (error || validateOnly) return error;
     this.write(encodePartitionRecords(topicId, assignments, this.registrations, length));
     return undefined;
   }
 
-  override deleteTopic(name: string): boolean {
-    const topic = this.topic(name);
-    if (!topic) return false;
-    this.write([encodeMetadataRecord(RemoveTopicRecordCodec, { topicId: topic.topicId }, 0)]);
-    return true;
+  deleteTopic({ topicId }: FakeTopic): void {
+    this.write([encodeMetadataRecord(RemoveTopicRecordCodec, { topicId }, 0)]);
   }
 
-  override validatePlacement(init: FakeTopicInit): ApiError | undefined {
-    const placement = this.#place(init);
+  validatePlacement(init: FakeTopicInit): ApiError | undefined {
+    const placement = this.#placer.place(init, this.registrations);
     this.#lastPlacement = { init, logEndOffset: this.metadata.log.endOffset, placement };
     return placement.error;
   }
 
-  override changePartition(
+  changePartition(
     topic: FakeTopic,
     partition: FakePartition,
     change: PartitionChange,
@@ -188,11 +186,6 @@ export class LoggedClusterState extends StaticClusterState {
     const directories =
       change.replicas?.map((id) => getDefaultDirectory(this.registrations.get(id))) ?? null;
     this.write([encodePartitionChange(topic.topicId, partition.index, { ...change, directories })]);
-  }
-
-  #place(init: FakeTopicInit, start = 0): Placement {
-    const error = this.validateCapacity(init);
-    return error ? { assignments: [], error } : this.#placer.place(init, this.registrations, start);
   }
 
   #replay(record: LoggedRecord): void {
@@ -215,10 +208,11 @@ export class LoggedClusterState extends StaticClusterState {
 
   #register(record: RegisterBrokerRecord, offset: bigint): void {
     const { brokerId: nodeId, endPoints, rack, pod, fenced } = record;
-    const node = this.#brokerNodes.get(nodeId) ?? this.nodes.get(nodeId) ?? createNode({ nodeId });
+    const node = this.#brokerNodes.get(nodeId) ?? this.cluster.nodes.get(nodeId) ??
+      createNode({ nodeId });
     const { host, port } = endPoints[0] ?? node; // Clients are directed to the first listener.
     Object.assign(node, { host, port, rack, pod, isFenced: fenced });
-    this.nodes.set(nodeId, node);
+    this.cluster.nodes.set(nodeId, node);
     this.registrations.set(nodeId, { ...record, node, offset });
   }
 
@@ -234,11 +228,8 @@ export class LoggedClusterState extends StaticClusterState {
 
   #setPartition(record: PartitionRecord): void {
     const { topicId, partitionId, replicas, leaderEpoch } = record;
-    const partitions = this.#getTopic(topicId).partitions as FakePartition[];
-    if (partitionId === partitions.length) {
-      partitions.push(this.createPartition(replicas, partitionId));
-      this.partitionCount++;
-    }
+    const topic = this.#getTopic(topicId);
+    if (partitionId === topic.partitions.length) this.cluster.insertPartition(topic, replicas);
     const partition = this.#getPartition(topicId, partitionId);
     applyPartitionChange(partition, {
       ...record,
@@ -258,7 +249,7 @@ export class LoggedClusterState extends StaticClusterState {
   }
 
   #getTopic(topicId: string): FakeTopic {
-    return this.topicById(topicId) ?? throwUnknown(`topic ID ${topicId}`);
+    return this.cluster.topicById(topicId) ?? throwUnknown(`topic ID ${topicId}`);
   }
 
   #getPartition(topicId: string, index: number): FakePartition {
