@@ -16,7 +16,7 @@ import type { ApiError } from "../metadata/cluster_state.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { CLUSTER_NAME, parseIpv4Range, toAccessError } from "../security/access.ts";
 import { type Acl, validateCapacity } from "../security/security_store.ts";
-import { invalidRequest, SUCCESS } from "./shared.ts";
+import { invalidRequest, SUCCESS } from "./api_errors.ts";
 
 /** Kafka's limit on the ACLs that one request deletes. */
 const MAX_DELETIONS = 10_000;

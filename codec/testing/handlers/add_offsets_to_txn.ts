@@ -1,7 +1,7 @@
 import { AclOperation } from "../../protocol/enums.ts";
 import { AddOffsetsToTxnServer } from "../../protocol/messages/add-offsets-to-txn.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
+import { downgradeFenced, validateTransactionalId } from "./transaction_checks.ts";
 
 const FIRST_FENCED_VERSION = 2;
 

@@ -5,7 +5,7 @@ import {
   AddPartitionsToTxnServer,
 } from "../../protocol/messages/add-partitions-to-txn.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
-import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
+import { downgradeFenced, validateTransactionalId } from "./transaction_checks.ts";
 
 const FIRST_FENCED_VERSION = 2;
 /** The first version with several transactions. Only brokers send it (KIP-890). */

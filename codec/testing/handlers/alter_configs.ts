@@ -25,7 +25,7 @@ import {
   invalidRequest,
   SUCCESS,
   validateTopicName,
-} from "./shared.ts";
+} from "./api_errors.ts";
 
 const { BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP, TOPIC } = ConfigResourceType;
 const { APPEND, DELETE, SET, SUBTRACT } = ConfigOperation;

@@ -15,7 +15,7 @@ import type { ApiError } from "../metadata/cluster_state.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import { parseIpv4Range, toAccessError } from "../security/access.ts";
 import { type Quotas, validateCapacity } from "../security/security_store.ts";
-import { createError, invalidRequest, SUCCESS } from "./shared.ts";
+import { createError, invalidRequest, SUCCESS } from "./api_errors.ts";
 
 /** In the order in which Kafka lists them. */
 const ENTITY_TYPES = ["client-id", "user", "ip"];

@@ -2,7 +2,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { AclOperation } from "../../protocol/enums.ts";
 import { ConsumerGroupDescribeServer } from "../../protocol/messages/consumer-group-describe.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { createNotFoundMessage, findGroup, isConsumerProtocolEnabled } from "./shared_groups.ts";
+import { createNotFoundMessage, findGroup, isConsumerProtocolEnabled } from "./group_lookup.ts";
 
 const HIDDEN_TOPIC_MESSAGE =
   "The group has described topic(s) that the client is not authorized to describe.";

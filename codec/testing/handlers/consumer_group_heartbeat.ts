@@ -8,7 +8,7 @@ import { ConsumerGroup, createHeartbeatError } from "../groups/consumer_group.ts
 import { CONSUMER_PROTOCOL_TYPE } from "../groups/group.ts";
 import { allowsMigration } from "../groups/group_coordinator.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { createNotFoundMessage, findGroup, isConsumerProtocolEnabled } from "./shared_groups.ts";
+import { createNotFoundMessage, findGroup, isConsumerProtocolEnabled } from "./group_lookup.ts";
 
 export const consumerGroupHeartbeatHandler: ApiHandler = defineHandler(
   ConsumerGroupHeartbeatServer,

@@ -7,7 +7,7 @@ import {
 } from "../../protocol/messages/create-partitions.ts";
 import type { ClusterState } from "../metadata/cluster_state.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { DUPLICATE_TOPIC, MAX_PARTITIONS_PER_REQUEST, TOO_MANY_PARTITIONS } from "./shared.ts";
+import { DUPLICATE_TOPIC, MAX_PARTITIONS_PER_REQUEST, TOO_MANY_PARTITIONS } from "./api_errors.ts";
 
 export const createPartitionsHandler: ApiHandler = defineHandler(
   CreatePartitionsServer,

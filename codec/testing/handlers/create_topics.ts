@@ -17,7 +17,7 @@ import {
   SUCCESS,
   TOO_MANY_PARTITIONS,
   validateTopicName,
-} from "./shared.ts";
+} from "./api_errors.ts";
 
 /** Requests the broker's `num.partitions` or `default.replication.factor`. */
 const USE_DEFAULT = -1;

@@ -2,7 +2,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { AclOperation } from "../../protocol/enums.ts";
 import { DeleteGroupsServer } from "../../protocol/messages/delete-groups.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { findGroup } from "./shared_groups.ts";
+import { findGroup } from "./group_lookup.ts";
 
 export const deleteGroupsHandler: ApiHandler = defineHandler(
   DeleteGroupsServer,

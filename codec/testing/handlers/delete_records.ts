@@ -3,7 +3,7 @@ import { AclOperation } from "../../protocol/enums.ts";
 import { DeleteRecordsServer } from "../../protocol/messages/delete-records.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import type { PartitionLog } from "../log/partition_log.ts";
-import { findLeaderPartition } from "./shared.ts";
+import { findLeaderPartition } from "./partition_lookup.ts";
 
 const HIGH_WATERMARK = -1n;
 

@@ -9,7 +9,7 @@ import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { ApiError } from "../metadata/cluster_state.ts";
 import { toAccessError } from "../security/access.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { createError, invalidRequest, SUCCESS, UNKNOWN_TOPIC_MESSAGE } from "./shared.ts";
+import { createError, invalidRequest, SUCCESS, UNKNOWN_TOPIC_MESSAGE } from "./api_errors.ts";
 
 const { DELETE, DESCRIBE } = AclOperation;
 

@@ -9,7 +9,7 @@ import { isResourceType } from "../configs/definitions.ts";
 import { describeConfigs } from "../configs/describe.ts";
 import { toAccessError } from "../security/access.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
-import { INVALID_REQUEST_ERROR, invalidRequest, validateTopicName } from "./shared.ts";
+import { INVALID_REQUEST_ERROR, invalidRequest, validateTopicName } from "./api_errors.ts";
 
 const { BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP, TOPIC } = ConfigResourceType;
 

@@ -2,7 +2,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { AclOperation } from "../../protocol/enums.ts";
 import { DescribeGroupsServer } from "../../protocol/messages/describe-groups.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { createNotFoundMessage, findGroup } from "./shared_groups.ts";
+import { createNotFoundMessage, findGroup } from "./group_lookup.ts";
 
 /** The first version that reports an unknown group as an error (KIP-1043). */
 const FIRST_NOT_FOUND_VERSION = 6;

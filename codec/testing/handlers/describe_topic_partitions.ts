@@ -6,7 +6,7 @@ import {
 } from "../../protocol/messages/describe-topic-partitions.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { validateTopicName } from "./shared.ts";
+import { validateTopicName } from "./api_errors.ts";
 
 /** Describes topics in the order of their names, a page of partitions at a time (KIP-966). */
 export const describeTopicPartitionsHandler: ApiHandler = defineHandler(

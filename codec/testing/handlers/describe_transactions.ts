@@ -10,8 +10,8 @@ import { TopicRegex } from "../groups/topic_regex.ts";
 import { WorkBudget } from "../groups/work_budget.ts";
 import { toAccessError } from "../security/access.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { UNKNOWN_TOPIC_MESSAGE, validateTopicName } from "./shared.ts";
-import { expireProducers, validateTransactionalId } from "./transactions.ts";
+import { UNKNOWN_TOPIC_MESSAGE, validateTopicName } from "./api_errors.ts";
+import { expireProducers, validateTransactionalId } from "./transaction_checks.ts";
 
 const STATES = [
   "Empty",

@@ -14,7 +14,7 @@ import {
   MAX_PARTITIONS_PER_REQUEST,
   SUCCESS,
   TOO_MANY_PARTITIONS,
-} from "./shared.ts";
+} from "./api_errors.ts";
 
 const [PREFERRED, UNCLEAN] = [0, 1];
 /** The first version that has an error code for the whole request. */

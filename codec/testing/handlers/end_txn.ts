@@ -1,7 +1,7 @@
 import { AclOperation } from "../../protocol/enums.ts";
 import { EndTxnServer } from "../../protocol/messages/end-txn.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
+import { downgradeFenced, validateTransactionalId } from "./transaction_checks.ts";
 
 const FIRST_FENCED_VERSION = 2;
 /** The first version for transaction version 2 (KIP-890). */

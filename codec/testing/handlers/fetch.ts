@@ -14,7 +14,7 @@ import {
   findLeaderPartition,
   FIRST_TOPIC_ID_VERSION,
   getLeaderEndpoints,
-} from "./shared.ts";
+} from "./partition_lookup.ts";
 
 const FIRST_FOLLOWER_VERSION = 11;
 /** Version 12 already has the field, but brokers send leader hints only from this one (KIP-951). */

@@ -3,7 +3,7 @@ import { AclOperation, CoordinatorType } from "../../protocol/enums.ts";
 import { FindCoordinatorServer } from "../../protocol/messages/find-coordinator.ts";
 import { toAccessError } from "../security/access.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
-import { INVALID_REQUEST_ERROR } from "./shared.ts";
+import { INVALID_REQUEST_ERROR } from "./api_errors.ts";
 
 /** The first version that looks up several keys at once (KIP-699). */
 const FIRST_BATCH_VERSION = 4;

@@ -1,7 +1,7 @@
 import { AclOperation } from "../../protocol/enums.ts";
 import { HeartbeatServer } from "../../protocol/messages/heartbeat.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { findMemberGroup } from "./shared_groups.ts";
+import { findMemberGroup } from "./group_lookup.ts";
 
 export const heartbeatHandler: ApiHandler = defineHandler(HeartbeatServer, (request, context) => {
   const denial = context.access.checkGroup(AclOperation.READ, request.groupId);

@@ -6,7 +6,7 @@ import {
 } from "../../protocol/messages/init-producer-id.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { fail, type ProducerResult } from "../transactions/transaction_coordinator.ts";
-import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
+import { downgradeFenced, validateTransactionalId } from "./transaction_checks.ts";
 
 const FIRST_FENCED_VERSION = 4;
 

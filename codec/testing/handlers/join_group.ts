@@ -3,7 +3,7 @@ import { AclOperation } from "../../protocol/enums.ts";
 import { type JoinGroupResponseInit, JoinGroupServer } from "../../protocol/messages/join-group.ts";
 import { ClassicGroup, createJoinError } from "../groups/classic_group.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { awaitResponse, findGroup } from "./shared_groups.ts";
+import { awaitResponse, findGroup } from "./group_lookup.ts";
 
 /** The first version in which the protocol name can be null (KIP-559). */
 const FIRST_NULL_PROTOCOL_VERSION = 7;

@@ -2,7 +2,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { AclOperation } from "../../protocol/enums.ts";
 import { LeaveGroupServer } from "../../protocol/messages/leave-group.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { findMemberGroup } from "./shared_groups.ts";
+import { findMemberGroup } from "./group_lookup.ts";
 
 /** The first version that removes several members at once (KIP-345). */
 const FIRST_BATCH_VERSION = 3;

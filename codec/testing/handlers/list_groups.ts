@@ -2,7 +2,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { AclOperation } from "../../protocol/enums.ts";
 import { ListGroupsServer } from "../../protocol/messages/list-groups.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { findGroup } from "./shared_groups.ts";
+import { findGroup } from "./group_lookup.ts";
 
 export const listGroupsHandler: ApiHandler = defineHandler(ListGroupsServer, (request, context) => {
   const { access } = context;

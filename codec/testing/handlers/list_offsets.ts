@@ -8,7 +8,7 @@ import {
 import { BatchDecoder } from "../log/batch_codec.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import type { PartitionLog } from "../log/partition_log.ts";
-import { findLeaderPartition } from "./shared.ts";
+import { findLeaderPartition } from "./partition_lookup.ts";
 
 const FIRST_LEADER_EPOCH_VERSION = 4;
 /** The first version that accepts each of the negative timestamps. */

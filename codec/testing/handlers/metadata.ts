@@ -9,7 +9,7 @@ import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { FakeTopic } from "../metadata/cluster_state.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import { autoCreateTopic } from "./create_topics.ts";
-import { MAX_PARTITIONS_PER_REQUEST, validateTopicName } from "./shared.ts";
+import { MAX_PARTITIONS_PER_REQUEST, validateTopicName } from "./api_errors.ts";
 
 const FIRST_TOPIC_ID_VERSION = 12;
 /** Clients retry after UNKNOWN_TOPIC_OR_PARTITION, and their next request creates more. */

@@ -7,7 +7,7 @@ import {
 } from "../../protocol/messages/offset-commit.ts";
 import type { TxnOffsetCommitRequest } from "../../protocol/messages/txn-offset-commit.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
-import { findGroup, FIRST_OFFSET_TOPIC_ID_VERSION, groupResults } from "./shared_groups.ts";
+import { findGroup, FIRST_OFFSET_TOPIC_ID_VERSION, groupResults } from "./group_lookup.ts";
 
 /** The bytes of a record in `__consumer_offsets`, apart from its three strings. */
 const RECORD_OVERHEAD_BYTES = 60;

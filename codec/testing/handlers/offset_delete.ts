@@ -3,7 +3,7 @@ import { AclOperation } from "../../protocol/enums.ts";
 import { OffsetDeleteServer } from "../../protocol/messages/offset-delete.ts";
 import { CONSUMER_PROTOCOL_TYPE } from "../groups/group.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { findGroup, groupResults } from "./shared_groups.ts";
+import { findGroup, groupResults } from "./group_lookup.ts";
 
 export const offsetDeleteHandler: ApiHandler = defineHandler(
   OffsetDeleteServer,

@@ -8,7 +8,7 @@ import {
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { CommittedOffset } from "../groups/offset_store.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
-import { findGroup, FIRST_OFFSET_TOPIC_ID_VERSION } from "./shared_groups.ts";
+import { findGroup, FIRST_OFFSET_TOPIC_ID_VERSION } from "./group_lookup.ts";
 
 /** The first version that has an error code for the whole group. */
 const FIRST_GROUP_ERROR_VERSION = 2;

@@ -1,7 +1,7 @@
 import { AclOperation } from "../../protocol/enums.ts";
 import { OffsetForLeaderEpochServer } from "../../protocol/messages/offset-for-leader-epoch.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { findEpochEnd, findLeaderPartition } from "./shared.ts";
+import { findEpochEnd, findLeaderPartition } from "./partition_lookup.ts";
 
 /** Consumers send this after a leader change, to check that the log was not truncated (KIP-320). */
 export const offsetForLeaderEpochHandler: ApiHandler = defineHandler(

@@ -13,8 +13,12 @@ import { type ApiHandler, defineHandler, type RequestContext } from "./handler.t
 import { isUnderMinIsr } from "../metadata/isr.ts";
 import { validateBatch } from "../log/log_validator.ts";
 import { parseBatch } from "../log/partition_log.ts";
-import { findLeaderPartition, FIRST_TOPIC_ID_VERSION, getLeaderEndpoints } from "./shared.ts";
-import { expireProducers, validateTransactionalWrite } from "./transactions.ts";
+import {
+  findLeaderPartition,
+  FIRST_TOPIC_ID_VERSION,
+  getLeaderEndpoints,
+} from "./partition_lookup.ts";
+import { expireProducers, validateTransactionalWrite } from "./transaction_checks.ts";
 
 const FIRST_ZSTD_VERSION = 7;
 const FIRST_CURRENT_LEADER_VERSION = 10;

@@ -20,7 +20,12 @@ import {
   isReassigning,
   validateReplicas,
 } from "../metadata/reassignment.ts";
-import { createError, MAX_PARTITIONS_PER_REQUEST, SUCCESS, TOO_MANY_PARTITIONS } from "./shared.ts";
+import {
+  createError,
+  MAX_PARTITIONS_PER_REQUEST,
+  SUCCESS,
+  TOO_MANY_PARTITIONS,
+} from "./api_errors.ts";
 
 interface Failure {
   readonly errorCode: number;

@@ -12,7 +12,7 @@ import type { ApiError } from "../metadata/cluster_state.ts";
 import { toAccessError } from "../security/access.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { MIN_SCRAM_ITERATIONS, validateCapacity } from "../security/security_store.ts";
-import { createError, SUCCESS } from "./shared.ts";
+import { createError, SUCCESS } from "./api_errors.ts";
 
 const MECHANISMS = new Map([[1, "SCRAM-SHA-256"], [2, "SCRAM-SHA-512"]]);
 const MAX_ITERATIONS = 16_384;

@@ -3,7 +3,7 @@ import { AclOperation } from "../../protocol/enums.ts";
 import { SyncGroupServer } from "../../protocol/messages/sync-group.ts";
 import { createSyncError } from "../groups/classic_group.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { awaitResponse, findMemberGroup } from "./shared_groups.ts";
+import { awaitResponse, findMemberGroup } from "./group_lookup.ts";
 
 /** The first version that must specify the protocol type and name (KIP-559). */
 const FIRST_PROTOCOL_VERSION = 5;

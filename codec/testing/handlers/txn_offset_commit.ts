@@ -1,7 +1,7 @@
 import { TxnOffsetCommitServer } from "../../protocol/messages/txn-offset-commit.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import { commitOffsets } from "./offset_commit.ts";
-import { validateTransactionalWrite } from "./transactions.ts";
+import { validateTransactionalWrite } from "./transaction_checks.ts";
 
 const FIRST_TOPIC_ID_VERSION = 6;
 const TRANSACTION_VERSIONS = { abortable: 4, v2: 5 };

@@ -18,7 +18,7 @@ import { SaslAuthenticate } from "../../../codec/protocol/messages/sasl-authenti
 import { SaslHandshake } from "../../../codec/protocol/messages/sasl-handshake.ts";
 import { eventually } from "../eventually.ts";
 import { Producer } from "./helpers/producer.ts";
-import { createBatch, Topic } from "./helpers/topic.ts";
+import { Topic } from "./helpers/topic.ts";
 import { listVersions, type Scenarios, Side } from "./side.ts";
 
 type Entity = Record<string, string | null>;

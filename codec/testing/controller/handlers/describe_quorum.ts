@@ -7,7 +7,7 @@ import {
 } from "../../../protocol/messages/describe-quorum.ts";
 import { toAccessError } from "../../security/access.ts";
 import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
-import { UNKNOWN_TOPIC_MESSAGE } from "../../handlers/shared.ts";
+import { UNKNOWN_TOPIC_MESSAGE } from "../../handlers/api_errors.ts";
 import { CONTROLLER_LISTENER, type Quorum } from "../quorum.ts";
 
 const METADATA_TOPIC = "__cluster_metadata";

@@ -1,42 +1,12 @@
-// Lookups and constants that several handlers use.
+// Lookups that the handlers of the APIs for a partition's log use.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import type { ApiError, FakeNode, FakePartition, FakeTopic } from "../metadata/cluster_state.ts";
-import { truncate } from "../groups/group.ts";
-import type { RequestContext } from "./handler.ts";
+import type { FakeNode, FakePartition, FakeTopic } from "../metadata/cluster_state.ts";
 import { isUnderMinIsr } from "../metadata/isr.ts";
+import type { RequestContext } from "./handler.ts";
 
 /** The first version of Produce and Fetch that identifies topics by ID instead of name (KIP-516). */
 export const FIRST_TOPIC_ID_VERSION = 13;
-
-const MAX_TOPIC_NAME_LENGTH = 249;
-
-/** The number of partitions that one request can add or reassign. */
-export const MAX_PARTITIONS_PER_REQUEST = 10_000;
-export const TOO_MANY_PARTITIONS: ApiError = {
-  errorCode: ErrorCode.POLICY_VIOLATION,
-  errorMessage: "Excessively large number of partitions per request.",
-};
-
-export const DUPLICATE_TOPIC: ApiError = {
-  errorCode: ErrorCode.INVALID_REQUEST,
-  errorMessage: "Duplicate topic name.",
-};
-
-export const INVALID_REQUEST_ERROR: ApiError = {
-  errorCode: ErrorCode.INVALID_REQUEST,
-  errorMessage:
-    "This most likely occurs because of a request being malformed by the client library or the " +
-    "message was sent to an incompatible broker. See the broker logs for more details.",
-};
-
-export const SUCCESS: { readonly errorCode: number; readonly errorMessage: null } = {
-  errorCode: ErrorCode.NONE,
-  errorMessage: null,
-};
-
-/** Kafka's message for UNKNOWN_TOPIC_OR_PARTITION. */
-export const UNKNOWN_TOPIC_MESSAGE = "This server does not host this topic-partition.";
 
 /** Has `partition` and `topic` on success. Has `currentLeader` if the client's metadata is stale (KIP-951). */
 export interface PartitionLookup {
@@ -100,34 +70,4 @@ export function getLeaderEndpoints(
   return [...leaderIds]
     .flatMap((id) => cluster.nodes.get(id) ?? [])
     .map(({ nodeId, host, port, rack }) => ({ nodeId, host, port, rack }));
-}
-
-/** Returns an error whose message fits in a response, even if it quotes the request. */
-export function createError(errorCode: number, message: string): ApiError {
-  return { errorCode, errorMessage: truncate(message) };
-}
-
-export function invalidRequest(message: string): ApiError {
-  return createError(ErrorCode.INVALID_REQUEST, message);
-}
-
-export function invalidConfig(message: string): ApiError {
-  return createError(ErrorCode.INVALID_CONFIG, message);
-}
-
-/** Returns the error for a name that no topic can have. */
-export function validateTopicName(name: string): ApiError | undefined {
-  const fail = (problem: string) =>
-    createError(ErrorCode.INVALID_TOPIC_EXCEPTION, `Topic name is invalid: ${problem}`);
-  if (name === "") return fail("the empty string is not allowed");
-  if (name === "." || name === "..") return fail(`'${name}' is not allowed`);
-  if (name.length > MAX_TOPIC_NAME_LENGTH) {
-    return fail(
-      `the length of '${name}' is longer than the max allowed length ${MAX_TOPIC_NAME_LENGTH}`,
-    );
-  }
-  if (/^[\w.-]+$/.test(name)) return undefined;
-  return fail(
-    `'${name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'`,
-  );
 }
