@@ -19,7 +19,7 @@ import {
 } from "../capture/kafka/resources.ts";
 import { ApiKey } from "../protocol/catalog/constants.ts";
 import type { FetchRequest } from "../protocol/messages/fetch.ts";
-import type { CoordinatorRecord } from "../protocol/records/mod.ts";
+import type { CoordinatorRecord } from "../protocol/records/coordinator_record.ts";
 import {
   findErrors as findResponseErrors,
   isErrorCodeField,

@@ -4,22 +4,15 @@
  *
  * @module
  */
+
+// Diagnose and summarise traffic
 export { Diagnosis } from "./diagnosis/diagnosis.ts";
 export { formatDiagnosis } from "./diagnosis/format_diagnosis.ts";
-export type { ExaminedTraffic, Finding } from "./diagnosis/types.ts";
-export { exportFrame } from "./export/frame.ts";
-export { type ConnectionChunk, exportConnection } from "./export/pcapng.ts";
-export { parseFilter } from "./filter/filter.ts";
-export type { GroupSummary, MemberIdentity } from "./groups/types.ts";
-export { formatEventAsJson, NdjsonFormatter } from "./ndjson.ts";
-export type { ConsumerLag } from "./offsets/types.ts";
-export { type Payload, recognizePayload } from "./payload.ts";
-export { formatSummary } from "./summary/format_summary.ts";
+export type { Finding } from "./diagnosis/types.ts";
 export { Summary } from "./summary/summary.ts";
-export type {
-  CaptureSummary,
-  ClientSummary,
-  RecordTraffic,
-  TrafficSummary,
-} from "./summary/types.ts";
+export type { CaptureSummary } from "./summary/types.ts";
+
+// Filter and print events
+export { parseFilter } from "./filter/filter.ts";
 export { EventFormatter, type EventFormatterOptions } from "./text/event_formatter.ts";
+export { formatEventAsJson } from "./ndjson.ts";

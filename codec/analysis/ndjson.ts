@@ -3,7 +3,7 @@ import { formatEndpoint } from "../capture/format.ts";
 import { mapIfChanged } from "../capture/map_if_changed.ts";
 import type { CaptureTime } from "../capture/packet.ts";
 import { formatBase64 } from "../protocol/wire/base64.ts";
-import type { CoordinatorRecord } from "../protocol/records/mod.ts";
+import type { CoordinatorRecord } from "../protocol/records/coordinator_record.ts";
 import { isBytes } from "../protocol/wire/mod.ts";
 import { ConnectionTable, type KnownConnection } from "./connection_table.ts";
 import {

@@ -29,16 +29,6 @@ const BINARY_CHARACTER = /[^\P{Cc}\t\n\r]/u;
  * The schema registry header is that of Confluent's serializers: a zero byte and an int32 schema
  * ID. To avoid mistaking numbers for it, the ID must be between 1 and 16,777,215, and data of
  * exactly eight bytes is never taken for it. Avro and Protobuf contents are not decoded.
- *
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { recognizePayload } from "kafka-wire/analysis";
- *
- * const value = Uint8Array.of(0, 0, 0, 0, 42, ...new TextEncoder().encode('{"id":7}'));
- * const { format, schemaId, text } = recognizePayload(value);
- * assert.deepEqual([format, schemaId, text], ["json", 42, '{"id":7}']);
- * ```
  */
 export function recognizePayload(bytes: Uint8Array): Payload {
   const mayHaveHeader = bytes.length >= SCHEMA_HEADER_BYTES && bytes.length !== INT64_BYTES &&

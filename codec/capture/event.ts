@@ -1,11 +1,7 @@
 // The events that a capture decodes to.
 
-import type {
-  BatchEvent,
-  FieldIssue,
-  RecordEvent,
-  SegmentWarningEvent,
-} from "../protocol/records/mod.ts";
+import type { BatchEvent, RecordEvent } from "../protocol/records/mod.ts";
+import type { FieldIssue, SegmentWarningEvent } from "../protocol/records/segment_event.ts";
 import type { DecodeReason, Path } from "../protocol/wire/mod.ts";
 import type { CaptureTime, TcpEndpoint } from "./packet.ts";
 

@@ -1,30 +1,31 @@
 /**
- * The parts for building your own Kafka client: the state machines, the dialer for the runtime's
- * sockets, and building blocks for producers and consumers. The ready-made clients are in
- * `kafka-wire`.
+ * The parts around the ready-made clients of `kafka-wire`: dialers, the readers of Java's properties,
+ * the state machines with their helpers, and building blocks for other clients.
  *
  * @module
  */
-export * from "./cluster/mod.ts";
-export * from "./connection/mod.ts";
-export { socketDialer } from "./dialers/socket_dialer.ts";
 
-// The building blocks of producers, consumers and admin tools
+// Open sockets
+export { socketDialer } from "./dialers/socket_dialer.ts";
+export { webSocketDialer } from "./dialers/web_socket_dialer.ts";
+export { workersDialer } from "./dialers/workers_dialer.ts";
+
+// Read Java's properties
+export { readClientProperties } from "./properties/read.ts";
+
+// Drive the `Connection` machine
+export * from "./connection/mod.ts";
+
+// Drive the `Cluster` machine
+export * from "./cluster/mod.ts";
+
+// Work with partitions and groups
+export { groupByLeader } from "./cluster/partitions.ts";
+export { partitionForKey } from "./producer/partitioner.ts";
+export type { GroupMember, MemberAssignment } from "./consumer/assignors.ts";
 export {
   type Assignment,
   decodeAssignment,
   decodeSubscription,
-  encodeAssignment,
-  encodeSubscription,
   type Subscription,
 } from "../protocol/consumer/consumer_protocol.ts";
-export {
-  type Assignor,
-  assignRange,
-  assignRoundRobin,
-  type GroupMember,
-  type MemberAssignment,
-} from "./consumer/assignors.ts";
-export { groupByLeader, type LeaderGroup, type TopicPartition } from "./cluster/partitions.ts";
-export { type Partitioner, partitionForKey } from "./producer/partitioner.ts";
-export { assignSticky } from "./consumer/sticky_assignor.ts";

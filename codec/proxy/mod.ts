@@ -12,6 +12,8 @@
  *
  * @module
  */
-export type { ProxyAction, ProxyExchange } from "./exchange.ts";
-export type { StartProxyOptions } from "./options.ts";
+
+// Observe and change live traffic
 export { type RunningProxy, startProxy } from "./start_proxy.ts";
+export type { StartProxyOptions } from "./options.ts";
+export type { ProxyAction, ProxyExchange } from "./exchange.ts";

@@ -24,28 +24,31 @@
  *
  * @module
  */
-export { ClientConfigStore } from "./configs/client_config_store.ts";
-export { enableClientConfigs } from "./configs/client_configs.ts";
-export type { ClusterState, FakeNode, FakeTopic, FakeTopicInit } from "./metadata/cluster_state.ts";
-export type { ConfigStore, FakeConfigs, FakeConfigValues } from "./configs/config_store.ts";
-export { FakeBroker, type FakeBrokerOptions } from "./fake_broker.ts";
-export { FakeBrokerError } from "./fake_broker_error.ts";
-export { FakeCluster, type FakeClusterOptions } from "./fake_cluster.ts";
-export { FakeController, type FakeControllerOptions } from "./fake_controller.ts";
-export type { FakeSession } from "./session/fake_session.ts";
-export type { FaultTarget } from "./faults/fault_target.ts";
-export type { FakeAction, Fault } from "./faults/faults.ts";
-export type { CommittedOffset, OffsetStore } from "./groups/offset_store.ts";
-export type { StableGroupOptions } from "./groups/wait_for_stable_group.ts";
-export type { RequestContext } from "./handlers/handler.ts";
-export { memoryDial } from "./network/memory.ts";
-export type { FakeNodeOptions } from "./node_options.ts";
-export type { PartitionLog } from "./log/partition_log.ts";
-export { serve } from "./network/serve.ts";
+
+// Run a fake cluster
 export {
   type RunningCluster,
   startCluster,
   type StartClusterOptions,
 } from "./network/start_cluster.ts";
-export type { FakeRecord, FakeRecordInit } from "./log/topic_records.ts";
+export { FakeCluster, type FakeClusterOptions } from "./fake_cluster.ts";
+export { FakeBroker, type FakeBrokerOptions } from "./fake_broker.ts";
+export { FakeController, type FakeControllerOptions } from "./fake_controller.ts";
+export { memoryDial } from "./network/memory.ts";
+export { serve } from "./network/serve.ts";
+export type { FakeSession } from "./session/fake_session.ts";
 export { VirtualClock } from "./virtual_clock.ts";
+export { FakeBrokerError } from "./fake_broker_error.ts";
+
+// Prepare and inspect the state of a fake
+export type { FakeRecord, FakeRecordInit } from "./log/topic_records.ts";
+export type { ClusterState, FakeNode, FakeTopic, FakeTopicInit } from "./metadata/cluster_state.ts";
+export type { PartitionLog } from "./log/partition_log.ts";
+export type { OffsetStore } from "./groups/offset_store.ts";
+export type { ConfigStore, FakeConfigs } from "./configs/config_store.ts";
+export { enableClientConfigs } from "./configs/client_configs.ts";
+export { ClientConfigStore } from "./configs/client_config_store.ts";
+
+// Change how a fake responds
+export type { Fault } from "./faults/faults.ts";
+export type { RequestContext } from "./handlers/handler.ts";

@@ -3,7 +3,8 @@
 //   deno run --allow-net --allow-sys docs/examples/describe_configs.ts localhost:9092 1
 
 import process from "node:process";
-import { ConfigResourceType, ConfigSource, connectBroker } from "kafka-wire";
+import { connectBroker } from "kafka-wire";
+import { ConfigResourceType, ConfigSource } from "kafka-wire/messages";
 import { DescribeConfigs } from "kafka-wire/messages/describe-configs";
 
 const [bootstrap, brokerId = "1"] = process.argv.slice(2);

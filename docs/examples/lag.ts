@@ -3,8 +3,8 @@
 //   deno run --allow-net --allow-sys docs/examples/lag.ts localhost:9092 billing
 
 import process from "node:process";
-import { connectCluster, OffsetSpec, throwOnError } from "kafka-wire";
-import { ListOffsets, OffsetFetch } from "kafka-wire/messages";
+import { connectCluster, throwOnError } from "kafka-wire";
+import { ListOffsets, OffsetFetch, OffsetSpec } from "kafka-wire/messages";
 
 const [bootstrapServers, groupId] = process.argv.slice(2);
 if (!bootstrapServers || !groupId) throw new Error("Usage: lag.ts HOST:PORT,… GROUP");

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { EventFormatter, formatEventAsJson, parseFilter } from "kafka-wire/analysis";
 import { type CaptureEvent, decodeCapture, type LogRecordEvent } from "kafka-wire/capture";
-import { encodeSubscription } from "kafka-wire/client";
+import { encodeSubscription } from "../../codec/protocol/consumer/consumer_protocol.ts";
 import { registry } from "kafka-wire/messages";
 import { readRepoFile } from "../support/read_file.ts";
 import { batch, decodeRecording, response } from "./events.ts";

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type ConnectionChunk, exportConnection, exportFrame } from "kafka-wire/analysis";
+import { type ConnectionChunk, exportConnection } from "../../codec/analysis/export/pcapng.ts";
+import { exportFrame } from "../../codec/analysis/export/frame.ts";
 import { fromHex, toHex } from "../support/hex.ts";
 import { timeAt } from "./events.ts";
 

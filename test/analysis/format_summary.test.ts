@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type CaptureSummary, formatSummary, Summary } from "kafka-wire/analysis";
+import { type CaptureSummary, Summary } from "kafka-wire/analysis";
+import { formatSummary } from "../../codec/analysis/summary/format_summary.ts";
 
 const empty = new Summary().read();
 const api: CaptureSummary["apis"][number] = {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { formatSummary, type GroupSummary } from "kafka-wire/analysis";
-import { encodeSubscription } from "kafka-wire/client";
+import { formatSummary } from "../../codec/analysis/summary/format_summary.ts";
+import type { GroupSummary } from "../../codec/analysis/groups/types.ts";
+import { encodeSubscription } from "../../codec/protocol/consumer/consumer_protocol.ts";
 import { ApiKey, ErrorCode } from "kafka-wire/messages";
 import { describeGroupHistory } from "../../codec/analysis/groups/format_groups.ts";
 import { GroupHistory } from "../../codec/analysis/groups/group_history.ts";

@@ -1,9 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { ZERO_UUID } from "kafka-wire";
 import { EventFormatter, parseFilter } from "kafka-wire/analysis";
 import { type CaptureEvent, decodeStreams } from "kafka-wire/capture";
 import type { StructShape } from "kafka-wire/json";
-import { findShape, messages, registry } from "kafka-wire/messages";
+import { findShape, messages, registry, ZERO_UUID } from "kafka-wire/messages";
 import { connectionEvent, decodeRecording, request, response } from "./events.ts";
 
 /** Returns the text of a line after its columns. */

@@ -1,8 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { DecodeError } from "kafka-wire";
-import { formatEventAsJson, NdjsonFormatter } from "kafka-wire/analysis";
-import type { FieldShape } from "kafka-wire/json";
+import { formatEventAsJson } from "kafka-wire/analysis";
+import { NdjsonFormatter } from "../../codec/analysis/ndjson.ts";
+import type { FieldShape } from "../../codec/protocol/json/shape.ts";
 import { findShape, messages } from "kafka-wire/messages";
 import { batch, connectionEvent, record, request, response, undecodable } from "./events.ts";
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { EventFormatter, formatEventAsJson, recognizePayload } from "kafka-wire/analysis";
+import { EventFormatter, formatEventAsJson } from "kafka-wire/analysis";
+import { recognizePayload } from "../../codec/analysis/payload.ts";
 import { record } from "./events.ts";
 
 const utf8 = (text: string) => new TextEncoder().encode(text);

@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { EventFormatter, formatSummary, NdjsonFormatter, Summary } from "kafka-wire/analysis";
+import { EventFormatter, Summary } from "kafka-wire/analysis";
+import { formatSummary } from "../../codec/analysis/summary/format_summary.ts";
+import { NdjsonFormatter } from "../../codec/analysis/ndjson.ts";
 import { type CaptureOptions, decodeCapture } from "kafka-wire/capture";
 import { ErrorCode, type Fetch, registry } from "kafka-wire/messages";
 import { createCapture, decodeAll, selectMessages } from "../capture/support/events.ts";

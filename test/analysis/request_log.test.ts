@@ -1,4 +1,5 @@
-import { EncodeError, findApi } from "kafka-wire";
+import { EncodeError } from "kafka-wire";
+import { findApi } from "../../codec/protocol/frame/headers.ts";
 import type { MessageEvent } from "kafka-wire/capture";
 import { formatJson, type Shape } from "kafka-wire/json";
 import { findShape } from "kafka-wire/messages";

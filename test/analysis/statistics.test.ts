@@ -2,7 +2,8 @@
 
 import { describe, expect, it } from "vitest";
 import { OptionsError } from "kafka-wire";
-import { formatSummary, Summary } from "kafka-wire/analysis";
+import { Summary } from "kafka-wire/analysis";
+import { formatSummary } from "../../codec/analysis/summary/format_summary.ts";
 import { ApiKey, ErrorCode } from "kafka-wire/messages";
 import { connectionEvent, request, response } from "./events.ts";
 import { summarizeFixture } from "./summarize.ts";

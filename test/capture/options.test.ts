@@ -1,7 +1,7 @@
 import { OptionsError } from "kafka-wire";
-import { type CaptureLimits, decodeCapture } from "kafka-wire/capture";
+import { decodeCapture } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
-import { captureLimits } from "../../codec/capture/options.ts";
+import { type CaptureLimits, captureLimits } from "../../codec/capture/options.ts";
 import { describe, expect, it } from "vitest";
 import { conversation, exportedPdu, pcapFile, timeAt } from "../support/capture_writer.ts";
 import { describeCapture } from "./support/events.ts";

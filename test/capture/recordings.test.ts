@@ -6,10 +6,10 @@ import {
   type CaptureEvent,
   decodeCapture,
   type MessageEvent,
-  type RecordBatch,
   type TcpConnectionEvent,
   type UndecodableEvent,
 } from "kafka-wire/capture";
+import type { RecordBatch } from "../../codec/capture/event.ts";
 import { formatJson } from "kafka-wire/json";
 import { findShape, registry } from "kafka-wire/messages";
 import { decompressors } from "../protocol/records/decompressors.ts";

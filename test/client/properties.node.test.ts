@@ -2,7 +2,6 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
-import { parseClusterProperties } from "../../codec/client/mod.ts";
 import { parsePropertiesFile } from "../../codec/client/properties/file.ts";
 import { parseJaasConfig } from "../../codec/client/properties/jaas.ts";
 import { FakeCluster, memoryDial } from "../../codec/testing/mod.ts";
@@ -12,8 +11,8 @@ import {
   connectConsumer,
   connectProducer,
   OptionsError,
-  readClientProperties,
 } from "../../mod.ts";
+import { parseClusterProperties, readClientProperties } from "../../codec/client/mod.ts";
 import { readPem } from "./dialers/loopback.ts";
 
 const directory = "build/properties";

@@ -7,7 +7,6 @@ import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
-import type { SaslAuthenticator } from "../../codec/client/mod.ts";
 import {
   type BrokerClient,
   type BrokerOptions,
@@ -15,6 +14,7 @@ import {
   connectBroker,
   connectCluster,
   parseRedirector,
+  type SaslAuthenticator,
 } from "../../mod.ts";
 import { followConfig } from "../../codec/client/dynamic_config/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
@@ -27,7 +27,8 @@ import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { OffsetCommit } from "../../codec/protocol/messages/offset-commit.ts";
 import { OffsetFetch } from "../../codec/protocol/messages/offset-fetch.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";
-import { encodeBatch, readRegistrations } from "../../codec/protocol/records/mod.ts";
+import { encodeBatch } from "../../codec/protocol/records/mod.ts";
+import { readRegistrations } from "../../codec/protocol/records/registrations.ts";
 import { findErrors } from "../../codec/protocol/response/find_errors.ts";
 import { buildCommand } from "../../codec/tools/build/cli.ts";
 import { runExample } from "../docs/run_example.ts";

@@ -8,9 +8,9 @@ import {
   connectCluster,
   connectProducer,
   type ProducerRecord,
-  type RecordData,
   type RecordMetadata,
 } from "../../mod.ts";
+import type { RecordData } from "../../codec/client/producer/types.ts";
 import {
   CreateTopics,
   FindCoordinator,

@@ -13,8 +13,8 @@ import {
   clusterFromMetadata,
   planReassignment,
   type PodCluster,
-  type Reassignment,
 } from "../../codec/proposals/pods/mod.ts";
+import type { Reassignment } from "../../codec/proposals/pods/reassignment.ts";
 import { Cluster } from "./broker.ts";
 import { eventually } from "./eventually.ts";
 

@@ -12,9 +12,9 @@ import {
   type LogRecord,
   openBatch,
   readBatches,
-  readRegistrations,
   readSegment,
 } from "../../codec/protocol/records/mod.ts";
+import { readRegistrations } from "../../codec/protocol/records/registrations.ts";
 import { decompressors } from "../protocol/records/decompressors.ts";
 import { toHex } from "../support/hex.ts";
 import { Broker } from "./broker.ts";

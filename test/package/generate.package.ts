@@ -6,9 +6,9 @@ import { Project } from "./project.ts";
 
 /** Calls the API through a dialer that copies both directions, and decodes the copies. */
 const CAPTURING_PROGRAM = `
-import { connectBroker, createRegistry, type Dial } from "kafka-wire";
+import { connectBroker, type Dial } from "kafka-wire";
 import { decodeStreams } from "kafka-wire/capture";
-import { messages } from "kafka-wire/messages";
+import { createRegistry, messages } from "kafka-wire/messages";
 import { FakeBroker, memoryDial } from "kafka-wire/testing";
 import { Lease, LeaseRequestCodec, LeaseResponseCodec, LeaseServer } from "./generated/lease.ts";
 

@@ -1,7 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { parseFilter } from "../../codec/analysis/mod.ts";
-import { explainRedirect, parseRedirector, webSocketDialer, workersDialer } from "../../mod.ts";
-import { parseClusterProperties, parseConnectionProperties } from "../../codec/client/mod.ts";
+import { explainRedirect, parseRedirector } from "../../mod.ts";
+import {
+  parseClusterProperties,
+  parseConnectionProperties,
+  webSocketDialer,
+  workersDialer,
+} from "../../codec/client/mod.ts";
 import { formatJson } from "../../codec/protocol/json/mod.ts";
 import { metadataRequestShape } from "../../codec/protocol/messages/metadata.ts";
 import { OptionsError } from "../../codec/protocol/options/options_error.ts";

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { encodeMetadataRequest, randomUuid, toKafkaUuid, toStandardUuid } from "kafka-wire";
+import { encodeMetadataRequest } from "kafka-wire";
+import { randomUuid, toKafkaUuid, toStandardUuid } from "kafka-wire/messages";
 
 const STANDARD = "f81d4fae-7dec-11d0-a765-00a0c91e6bf6";
 

@@ -3,8 +3,6 @@
 import { expect } from "vitest";
 import {
   type CallCommand,
-  type CallCompletedEvent,
-  type CallFailedEvent,
   Cluster,
   type ClusterEffect,
   type ClusterInput,
@@ -12,6 +10,7 @@ import {
   type ClusterView,
   type Route,
 } from "../../codec/client/cluster/mod.ts";
+import type { CallCompletedEvent, CallFailedEvent } from "../../codec/client/cluster/effects.ts";
 import type { CommandResult } from "../../codec/client/machine/machine.ts";
 
 import { DescribeClusterServer } from "../../codec/protocol/messages/describe-cluster.ts";
@@ -24,10 +23,10 @@ import {
 import {
   FakeBroker,
   FakeCluster,
-  type FakeNodeOptions,
   type FakeTopicInit,
   VirtualClock,
 } from "../../codec/testing/mod.ts";
+import type { FakeNodeOptions } from "../../codec/testing/node_options.ts";
 import { ActionRunner, type SocketId } from "./action_runner.ts";
 import { type Listener, type ListenerMode, Network, type SeenRequest } from "./network.ts";
 

@@ -2,7 +2,8 @@
 // generated codecs. Tests use it to build messages and to predict their bytes.
 
 import { findShape, messages } from "../../codec/protocol/catalog/mod.ts";
-import type { FieldShape, Shape, StructShape } from "../../codec/protocol/json/mod.ts";
+import type { Shape, StructShape } from "../../codec/protocol/json/mod.ts";
+import type { FieldShape } from "../../codec/protocol/json/shape.ts";
 import type { MessageCodec } from "../../codec/protocol/wire/mod.ts";
 import { AllTagsCodec } from "./synthetic/all_tags.ts";
 import { allTagsShape } from "./synthetic/all_tags.ts";

@@ -1,7 +1,7 @@
 // Generates test messages. The random ones are biased toward edge cases: integer boundaries, null,
 // empty values, non-ASCII text, and lengths around each varint boundary.
 
-import type { FieldShape } from "../../codec/protocol/json/mod.ts";
+import type { FieldShape } from "../../codec/protocol/json/shape.ts";
 import type { MessageVersion, Plan, PlannedField } from "./plan.ts";
 import { hashSeed, Random } from "./random.ts";
 import type { Message } from "./same.ts";

@@ -2,12 +2,9 @@
 
 import { findMessage } from "../../codec/protocol/catalog/mod.ts";
 import type { Api, MessageCodec, ServerApi } from "../../codec/protocol/wire/mod.ts";
-import {
-  decodeRequestFrame,
-  decodeResponseFrame,
-  splitRequestFrame,
-  splitResponseFrame,
-} from "../../mod.ts";
+import { decodeRequestFrame, decodeResponseFrame } from "../../mod.ts";
+import { splitRequestFrame } from "../../codec/protocol/frame/frames.ts";
+import { decodeResponseHeader, encodeResponseHeader } from "kafka-wire/messages/response-header";
 import {
   type BodyLine,
   type FrameLine,
@@ -39,15 +36,20 @@ function toVector({ message, version, body }: BodyLine): Vector {
 
 /** Splits a frame into its header and body. */
 export function splitFrameLine(line: FrameLine): [header: BodyLine, body: BodyLine] {
-  const { api, apiKey, version, headerVersion, direction, frame } = line;
-  const [kind, { body }] = direction === "request"
-    ? ["Request", splitRequestFrame(frame)]
-    : ["Response", splitResponseFrame(frame, apiKey, version)];
+  const { api, version, headerVersion, direction, frame } = line;
+  const [kind, body] = direction === "request"
+    ? ["Request", splitRequestFrame(frame).body]
+    : ["Response", skipResponseHeader(frame.subarray(4), headerVersion)];
   const header = frame.subarray(4, frame.length - body.length);
   return [
     { message: `${kind}Header`, version: headerVersion, body: header, json: line.header },
     { message: `${api}${kind}`, version, body, json: line.body },
   ];
+}
+
+function skipResponseHeader(payload: Uint8Array, version: number): Uint8Array {
+  const header = decodeResponseHeader(payload, version, { allowTrailingBytes: true });
+  return payload.subarray(encodeResponseHeader(header, version).length);
 }
 
 /** Loads a file of metadata log values, without their type and version prefix. */

@@ -5,8 +5,8 @@ import {
   canaryRules,
   clusterFromMetadata,
   planReassignment,
-  type Reassignment,
 } from "../../codec/proposals/pods/mod.ts";
+import type { Reassignment } from "../../codec/proposals/pods/reassignment.ts";
 import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
 import { AlterClientQuotas } from "../../codec/protocol/messages/alter-client-quotas.ts";
 import { AlterPartitionReassignments } from "../../codec/protocol/messages/alter-partition-reassignments.ts";

@@ -16,7 +16,7 @@ import {
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { readRegistrations } from "../../codec/protocol/records/mod.ts";
+import { readRegistrations } from "../../codec/protocol/records/registrations.ts";
 import { FakeBroker, FakeController, type FakeControllerOptions } from "../../codec/testing/mod.ts";
 import { toHex } from "../support/hex.ts";
 import * as expected from "./expected_bytes.ts";

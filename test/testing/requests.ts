@@ -2,7 +2,8 @@
 
 import { decodeResponseFrame, encodeRequestFrame } from "../../codec/protocol/frame/frames.ts";
 import type { Api } from "../../codec/protocol/wire/api.ts";
-import type { FakeAction, FakeBroker, FakeSession } from "../../codec/testing/mod.ts";
+import type { FakeBroker, FakeSession } from "../../codec/testing/mod.ts";
+import type { FakeAction } from "../../codec/testing/faults/faults.ts";
 import { toHex } from "../support/hex.ts";
 
 /** Has the most bytes that the protocol allows, so an error message cannot quote it in full. */

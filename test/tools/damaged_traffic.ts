@@ -1,7 +1,8 @@
 // Damages, misframes and mispairs traffic that contains a secret.
 
 import { registry } from "../../codec/protocol/catalog/mod.ts";
-import { apis, encodeRequestFrame } from "../../mod.ts";
+import { encodeRequestFrame } from "../../mod.ts";
+import { apis } from "../../codec/protocol/frame/apis.ts";
 import { framed, metadataRequest, metadataResponse } from "../capture/support/frames.ts";
 import {
   canCorruptByte,

@@ -12,13 +12,6 @@ const FORMAT = oneOf("hex", "c", "typescript");
  * @param format `"hex"` is plain hex, which `decodeCapture` can read back. `"c"` is an array of
  * `unsigned char`, and `"typescript"` is a `Uint8Array`.
  * @throws {OptionsError} If `frame` is not a `Uint8Array` or `format` is unknown.
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { exportFrame } from "kafka-wire/analysis";
- *
- * assert.equal(exportFrame(Uint8Array.of(0, 0, 0, 1, 255), "hex"), "00 00 00 01 ff\n");
- * ```
  */
 export function exportFrame(frame: Uint8Array, format: "hex" | "c" | "typescript"): string {
   if (!isBytes(frame)) throwOnErrors([invalidOption("frame", "a Uint8Array", frame)]);

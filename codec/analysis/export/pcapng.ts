@@ -42,14 +42,6 @@ const ENDPOINT = anObject({
  *
  * @param chunks The bytes of both directions, in the order in which they were sent.
  * @throws {OptionsError} If an option is unknown or invalid.
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { exportConnection } from "kafka-wire/analysis";
- *
- * const file = exportConnection([{ direction: "request", bytes: Uint8Array.of(0, 0, 0, 0) }]);
- * assert.deepEqual([...file.subarray(0, 4)], [0x0a, 0x0d, 0x0d, 0x0a]); // The pcapng signature.
- * ```
  */
 export function exportConnection(
   chunks: Iterable<ConnectionChunk>,

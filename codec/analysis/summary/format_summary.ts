@@ -41,16 +41,6 @@ const TRAFFIC_HEADINGS = ["requests", "request bytes", "response bytes", ...LATE
 /**
  * Returns the lines of the report that `kafka-wire decode --summary` prints. Empty sections are
  * omitted, and long lists are shortened.
- *
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { formatSummary, Summary } from "kafka-wire/analysis";
- *
- * const summary = new Summary();
- * summary.add({ kind: "warning", id: 1, code: "capture-truncated", text: "", count: 1 });
- * assert.deepEqual(formatSummary(summary.read()), ["Warnings", "  1  capture-truncated"]);
- * ```
  */
 export function formatSummary(summary: CaptureSummary): string[] {
   const sections = [

@@ -5,7 +5,7 @@ import { taggedFields } from "../../protocol/catalog/field_locations.ts";
 import { type ApiInfo, isRemoved } from "../../protocol/frame/mod.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { traceMessage } from "../../protocol/inspect/mod.ts";
-import type { FieldIssue } from "../../protocol/records/mod.ts";
+import type { FieldIssue } from "../../protocol/records/segment_event.ts";
 import { omitTagLimit } from "../../protocol/records/record_content.ts";
 import {
   DecodeError,

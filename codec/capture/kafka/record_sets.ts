@@ -4,11 +4,11 @@
 import { recordFields } from "../../protocol/catalog/field_locations.ts";
 import {
   type Batch,
-  type FieldIssue,
   type LogRecord,
   readBatches,
   type SegmentEvent,
 } from "../../protocol/records/mod.ts";
+import type { FieldIssue } from "../../protocol/records/segment_event.ts";
 import { decompressBatch } from "../../protocol/records/open_batch.ts";
 import { parseBatch } from "../../protocol/records/read_batches.ts";
 import { decodeRecords } from "../../protocol/records/read_records.ts";

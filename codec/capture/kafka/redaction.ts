@@ -6,7 +6,8 @@
 
 import { recordFields } from "../../protocol/catalog/field_locations.ts";
 import { type SecretField, secrets as kafkaSecrets } from "../../protocol/catalog/secrets.ts";
-import { findFieldSpans, type Span, traceMessage } from "../../protocol/inspect/mod.ts";
+import { type Span, traceMessage } from "../../protocol/inspect/mod.ts";
+import { findFieldSpans } from "../../protocol/inspect/find_spans.ts";
 import { decodeMetadataRecord } from "../../protocol/records/metadata_record.ts";
 import type { LogRecord } from "../../protocol/records/mod.ts";
 import type { DecodedContent } from "../../protocol/records/record_content.ts";

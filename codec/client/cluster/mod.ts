@@ -4,13 +4,7 @@
  * @module
  */
 export { Cluster } from "./cluster.ts";
-export type {
-  CallCompletedEvent,
-  CallFailedEvent,
-  ClusterConnectionEvent,
-  ClusterEffect,
-  ClusterEvent,
-} from "./effects.ts";
+export type { ClusterEffect, ClusterEvent } from "./effects.ts";
 export type { CallCommand, ClusterInput, Route } from "./inputs.ts";
 export type { ClusterOptions } from "./options.ts";
 export { parseClusterProperties } from "./settings.ts";

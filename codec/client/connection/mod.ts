@@ -3,29 +3,16 @@
  *
  * @module
  */
-export type { FailureReason, FatalReason } from "../machine/failure.ts";
-export {
-  type CommandResult,
-  type Machine,
-  type RejectionReason,
-  type Tick,
-  timerDelayMs,
-} from "../machine/machine.ts";
-export type { OAuthBearerOptions, PasswordOptions, SaslOptions } from "./sasl_options.ts";
-export type { SaslAuthenticator, SaslExchange } from "./sasl_authenticator.ts";
+export type { FailureReason } from "../machine/failure.ts";
+export { type CommandResult, type Machine, timerDelayMs } from "../machine/machine.ts";
 export { createSendCommand, readResponse } from "./calls.ts";
 export { Connection } from "./connection.ts";
 export type {
-  AddressFamily,
   ConnectionAction,
   ConnectionEffect,
   ConnectionEvent,
-  ConnectionPhase,
   ConnectionState,
-  FailureDetail,
   RequestFailureReason,
-  ResponseEvent,
-  TlsNames,
   VersionTable,
 } from "./effects.ts";
 export { isRetriable } from "./failure.ts";
@@ -35,5 +22,5 @@ export type {
   ConnectionReport,
   SendCommand,
 } from "./inputs.ts";
-export type { ConnectionOptions, ConnectionSettings, TransportCapabilities } from "./options.ts";
+export type { ConnectionOptions } from "./options.ts";
 export { parseConnectionProperties } from "./properties.ts";

@@ -26,7 +26,7 @@ import { CONNECTION_SETTINGS } from "./settings.ts";
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { parseConnectionProperties } from "kafka-wire";
+ * import { parseConnectionProperties } from "kafka-wire/client";
  *
  * const options = parseConnectionProperties({ "connect.timeout.ms": "3000", "group.id": "g" });
  * assert.deepEqual(options, { connectTimeoutMs: 3000 });

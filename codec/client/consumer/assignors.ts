@@ -23,7 +23,7 @@ export interface GroupMember {
   readonly userData?: Uint8Array | null | undefined;
 }
 
-/** The partitions of one member. Pass it to `encodeAssignment`. */
+/** The partitions of one member. */
 export interface MemberAssignment {
   /** The member ID. */
   readonly memberId: string;
@@ -67,17 +67,6 @@ export interface Assignor {
  * @param countPartitions Returns the number of partitions of a topic, or 0 if it does not exist.
  * @returns One assignment for each member, in the order of `members`.
  * @throws {RangeError} If a partition count is not a non-negative integer.
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { assignRange } from "kafka-wire/client";
- *
- * const members = [{ memberId: "a", topics: ["orders"] }, { memberId: "b", topics: ["orders"] }];
- * assert.deepEqual(assignRange(members, () => 3), [
- *   { memberId: "a", assignedPartitions: [{ topic: "orders", partitions: [0, 1] }] },
- *   { memberId: "b", assignedPartitions: [{ topic: "orders", partitions: [2] }] },
- * ]);
- * ```
  */
 export function assignRange(
   members: readonly GroupMember[],

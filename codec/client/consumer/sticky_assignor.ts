@@ -57,21 +57,6 @@ interface Share {
  * @param countPartitions Returns the number of partitions of a topic, or 0 if it does not exist.
  * @returns One assignment for each member, in the order of `members`.
  * @throws {RangeError} If a partition count is not a non-negative integer.
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { assignSticky } from "kafka-wire/client";
- *
- * const ownedPartitions = [{ topic: "orders", partitions: [0, 2] }];
- * const members = [
- *   { memberId: "a", topics: ["orders"] },
- *   { memberId: "b", topics: ["orders"], ownedPartitions },
- * ];
- * assert.deepEqual(assignSticky(members, () => 3), [
- *   { memberId: "a", assignedPartitions: [{ topic: "orders", partitions: [1] }] },
- *   { memberId: "b", assignedPartitions: ownedPartitions },
- * ]);
- * ```
  */
 export function assignSticky(
   members: readonly GroupMember[],

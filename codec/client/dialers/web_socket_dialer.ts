@@ -49,7 +49,8 @@ const DRAIN_POLL_MS = 5;
  * @param getUrl Returns the URL of the tunnel to a broker. An IPv6 `host` is in brackets.
  * @example
  * ```ts ignore
- * import { connectCluster, webSocketDialer } from "kafka-wire";
+ * import { connectCluster } from "kafka-wire";
+ * import { webSocketDialer } from "kafka-wire/client";
  *
  * const dialer = webSocketDialer(WebSocket, ({ host, port }) => `wss://tunnel.example/${host}:${port}`);
  * const client = await connectCluster({ dialer, bootstrapServers: "broker-1:9092" });

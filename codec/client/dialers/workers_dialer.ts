@@ -27,7 +27,8 @@ export interface WorkersSocket extends Duplex {
  * @example
  * ```ts ignore
  * import { connect } from "cloudflare:sockets";
- * import { connectCluster, workersDialer } from "kafka-wire";
+ * import { connectCluster } from "kafka-wire";
+ * import { workersDialer } from "kafka-wire/client";
  *
  * const client = await connectCluster({ dialer: workersDialer(connect), bootstrapServers: "broker-1:9092" });
  * ```

@@ -7,6 +7,8 @@
  *
  * @module
  */
-export type { DynamicConfigEvent } from "./events.ts";
-export { type ConfigClient, type ConfigFollower, followConfig } from "./follow_config.ts";
+
+// Follow a client's dynamic configuration
+export { type ConfigFollower, followConfig } from "./follow_config.ts";
 export type { FollowConfigOptions, StaticConfig } from "./options.ts";
+export type { DynamicConfigEvent } from "./events.ts";

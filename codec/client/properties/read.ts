@@ -38,7 +38,8 @@ export interface ClientProperties
  *   setting cannot be applied. For a JKS or PKCS12 store, the message has the commands that convert it.
  * @example
  * ```ts ignore
- * import { connectProducer, readClientProperties } from "kafka-wire";
+ * import { connectProducer } from "kafka-wire";
+ * import { readClientProperties } from "kafka-wire/client";
  *
  * const producer = await connectProducer({
  *   bootstrapServers: "broker-1:9093",

@@ -12,7 +12,6 @@ export type {
   RedirectResult,
   RedirectRule,
   RedirectRules,
-  RedirectTarget,
 } from "./decision.ts";
 export { explainRedirect } from "./evaluate.ts";
 export { parseRedirector } from "./parse.ts";

@@ -6,7 +6,7 @@ import { type CanaryOptions, isCanary, validateCanaryOptions } from "./canary.ts
  * Returns an assignor for a consumer's `partitionAssignmentStrategy`. It assigns canary partitions
  * to the canary members of a classic group, and the other partitions to the other members. If only
  * one kind of member subscribes to a topic, it receives all partitions. Within those limits, the
- * assignor is cooperative, balanced and sticky, like `assignSticky`.
+ * assignor is cooperative, balanced and sticky, like Kafka's `CooperativeStickyAssignor`.
  *
  * Every member of the group must use it, with the same interval. Its protocol name is `"canary"`,
  * and its user data is one byte: 1 for a canary member, and 0 for any other.

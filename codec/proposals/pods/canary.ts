@@ -5,7 +5,7 @@ import {
   required,
   validateOptions,
 } from "../../protocol/options/validate.ts";
-import { MAX_INT32, MAX_PARTITIONS } from "./cluster.ts";
+import { MAX_INT32 } from "./cluster.ts";
 import type { PlacementRules } from "./isolation.ts";
 
 /** Accepts a valid `canary.pod.name`. */
@@ -40,29 +40,6 @@ export function validateCanaryOptions(options: CanaryOptions): void {
  */
 export function isCanary(partition: number, interval: number): boolean {
   return interval > 0 && partition % interval === interval - 1;
-}
-
-/**
- * Returns the canary partitions of a topic in ascending order.
- *
- * @param partitions The topic's partition count, from 0 to 1,000,000.
- * @param interval `canary.partition.interval`.
- * @throws {OptionsError} If the count is out of range or the interval is not an int32.
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { canaryPartitions } from "kafka-wire/pods";
- *
- * assert.deepEqual(canaryPartitions(12, 5), [4, 9]);
- * ```
- */
-export function canaryPartitions(partitions: number, interval: number): number[] {
-  validateOptions({ partitions, interval }, {
-    partitions: required(anInteger(0, MAX_PARTITIONS)),
-    interval: anInterval(),
-  });
-  const length = interval > 0 ? Math.floor(partitions / interval) : 0;
-  return Array.from({ length }, (_, i) => (i + 1) * interval - 1);
 }
 
 /**

@@ -16,14 +16,6 @@ import { addCount } from "./collections.ts";
  * pod.
  *
  * @param nodes Any objects with a `pod`, such as the brokers of a Metadata response.
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { groupByPod } from "kafka-wire/pods";
- *
- * const pods = groupByPod([{ nodeId: 1, pod: "main" }, { nodeId: 2, pod: null }]);
- * assert.deepEqual([...pods.keys()], ["main", null]);
- * ```
  */
 export function groupByPod<Node extends { readonly pod?: string | null }>(
   nodes: readonly Node[],

@@ -7,14 +7,19 @@
  *
  * @module
  */
-export { canaryAssignor } from "./assignor.ts";
-export { auditPlacement, type PodFinding } from "./audit.ts";
-export { type CanaryOptions, canaryPartitions, canaryRules, isCanary } from "./canary.ts";
-export type { PodBroker, PodCluster, PodPartition, PodTopic } from "./cluster.ts";
-export { describePods, groupByPod, type PodDescription } from "./describe.ts";
-export type { PlacementPolicy, PlacementRules } from "./isolation.ts";
-export { applyPodObservations, observePods, type PodObservation } from "./observations.ts";
+
+// Keep canary traffic apart
 export { canaryPartitioner } from "./partitioner.ts";
+export { canaryAssignor } from "./assignor.ts";
+export { type CanaryOptions, canaryRules, isCanary } from "./canary.ts";
+
+// Describe a cluster's pods
+export { brokersFromDescribeCluster, clusterFromMetadata } from "./responses.ts";
+export type { PodBroker, PodCluster, PodTopic } from "./cluster.ts";
+export { describePods, type PodDescription } from "./describe.ts";
+export { applyPodObservations, observePods, type PodObservation } from "./observations.ts";
+
+// Place partitions in pods
 export {
   type Placement,
   PlacementError,
@@ -22,6 +27,7 @@ export {
   placePartitions,
   type ReplicaPlacer,
 } from "./placement.ts";
-export { planReassignment, type Reassignment, type ReassignmentPlan } from "./reassignment.ts";
-export { brokersFromDescribeCluster, clusterFromMetadata } from "./responses.ts";
+export type { PlacementPolicy, PlacementRules } from "./isolation.ts";
 export { createStripedPlacer } from "./striped_placer.ts";
+export { auditPlacement, type PodFinding } from "./audit.ts";
+export { planReassignment, type ReassignmentPlan } from "./reassignment.ts";

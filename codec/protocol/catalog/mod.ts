@@ -8,12 +8,20 @@
  *
  * @module
  */
-export * from "../enums.ts";
-export * from "./constants.ts";
-export * from "./error_codes.ts";
+
+// Look up messages and error codes
 export * from "./registry.ts";
-export * from "./secrets.ts";
+export { createRegistry, type Registry } from "../wire/mod.ts";
 export { findShape } from "./shapes.ts";
+export { type ErrorCodeInfo, findErrorCode } from "./error_codes.ts";
+
+// Use Kafka's constants
+export * from "./constants.ts";
+export * from "../enums.ts";
+
+// Work with UUIDs and buffers
+export { randomUuid, toKafkaUuid, toStandardUuid } from "../uuids.ts";
+export { detach, encodeInto, ZERO_UUID } from "../wire/mod.ts";
 
 export * from "../messages/abort-transaction-record.ts";
 export * from "../messages/aborted-txn.ts";

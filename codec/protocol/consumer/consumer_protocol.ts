@@ -37,10 +37,10 @@ export interface Assignment extends ConsumerProtocolAssignment {
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { decodeSubscription, encodeSubscription } from "kafka-wire/client";
+ * import { decodeSubscription } from "kafka-wire/client";
  *
- * const { version, topics } = decodeSubscription(encodeSubscription({ topics: ["orders"] }));
- * assert.deepEqual({ version, topics }, { version: 3, topics: ["orders"] });
+ * const metadata = Uint8Array.of(0, 0, 0, 0, 0, 1, 0, 1, 0x61, 0, 0, 0, 0);
+ * assert.deepEqual(decodeSubscription(metadata).topics, ["a"]);
  * ```
  */
 export function decodeSubscription(bytes: Uint8Array, options?: DecodeOptions): Subscription {

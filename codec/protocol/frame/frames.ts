@@ -25,12 +25,7 @@ import {
   MAX_SIZE,
   PREFIX,
 } from "./frame_size.ts";
-import {
-  chooseRequestHeader,
-  chooseResponseHeader,
-  findApi,
-  responseHeaderVersion,
-} from "./headers.ts";
+import { chooseRequestHeader, chooseResponseHeader, findApi } from "./headers.ts";
 
 /** The header and body of a request. */
 export interface RequestFrame<Body> {
@@ -271,16 +266,6 @@ export function peekResponseFrame(frame: Uint8Array): { correlationId: number } 
  * @param frame One frame including its size prefix.
  * @throws {DecodeError} If `frame` is not exactly one frame with a valid header. The reason is
  *   `"unsupported-version"` if the API key is unknown.
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { encodeRequestFrame, Metadata, splitRequestFrame } from "kafka-wire";
- *
- * const frame = encodeRequestFrame(Metadata, { correlationId: 7 }, { topics: [] }, 1);
- * const { header, body } = splitRequestFrame(frame);
- * assert.equal(header.requestApiKey, 3);
- * assert.deepEqual([...body], [0, 0, 0, 0]);
- * ```
  */
 export function splitRequestFrame(
   frame: Uint8Array,
@@ -291,33 +276,6 @@ export function splitRequestFrame(
   if (!api) throw createApiKeyError("a known API key", apiKey);
   const headerVersion = chooseRequestHeader(api, apiVersion);
   return split(frame, "Request", decodeRequestHeader, headerVersion, options);
-}
-
-/**
- * Decodes the header of a response and returns the body as a view of `frame`.
- *
- * @param frame One frame including its size prefix.
- * @param apiKey The API key of the request.
- * @param apiVersion The version of the request, which may be newer than this library supports.
- * @throws {DecodeError} If `frame` is not exactly one frame with a valid header.
- * @throws {RangeError} If the API key is unknown or the version is not an integer.
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { ApiKey, splitResponseFrame } from "kafka-wire";
- *
- * const frame = Uint8Array.of(0, 0, 0, 6, 0, 0, 0, 7, 0, 9);
- * assert.deepEqual([...splitResponseFrame(frame, ApiKey.Metadata, 9).body], [9]);
- * ```
- */
-export function splitResponseFrame(
-  frame: Uint8Array,
-  apiKey: number,
-  apiVersion: number,
-  options: DecodeOptions = {},
-): ResponseFrame<Uint8Array> {
-  const headerVersion = responseHeaderVersion(apiKey, apiVersion);
-  return split(frame, "Response", decodeResponseHeader, headerVersion, options);
 }
 
 function split<Header extends object>(

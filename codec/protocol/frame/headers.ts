@@ -10,14 +10,6 @@ type HeaderInfo = Pick<ApiInfo, "key" | "flexibleFrom" | "requestHeaders" | "res
 
 /**
  * Returns the name and versions of the API with the given key, or `undefined` if it is unknown.
- *
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { findApi } from "kafka-wire";
- *
- * assert.equal(findApi(3)?.name, "Metadata");
- * ```
  */
 export function findApi(apiKey: number): ApiInfo | undefined {
   const api = apis[apiKey]; // The index equals the key up to the first gap in the numbering.

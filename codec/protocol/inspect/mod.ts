@@ -3,8 +3,10 @@
  *
  * @module
  */
-export { findFieldSpans, findSpanAt } from "./find_spans.ts";
-export type { Span } from "./span.ts";
-export { traceRequestFrame, traceResponseFrame } from "./trace_frame.ts";
+
+// Trace bytes to fields
 export { traceMessage } from "./trace_message.ts";
+export { traceRequestFrame, traceResponseFrame } from "./trace_frame.ts";
 export type { Trace, TraceOptions } from "./tracer.ts";
+export type { Span } from "./span.ts";
+export { formatPath } from "../wire/errors.ts";

@@ -32,13 +32,13 @@ interface FrameDecoder<Body, Header> {
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { findSpanAt, traceResponseFrame } from "kafka-wire/inspect";
+ * import { traceResponseFrame } from "kafka-wire/inspect";
  * import { ApiVersions } from "kafka-wire/messages/api-versions";
  *
  * const frame = Uint8Array.of(0, 0, 0, 10, 0, 0, 0, 1, 0, 35, 0, 0, 0, 0);
  * const { spans, header } = traceResponseFrame(ApiVersions, frame, 0);
  * assert.equal(header?.correlationId, 1);
- * assert.deepEqual(findSpanAt(spans, 8)?.path, ["errorCode"]);
+ * assert.deepEqual(spans.findLast(({ start }) => start === 8)?.path, ["errorCode"]);
  * ```
  */
 export function traceResponseFrame<Res extends object>(
@@ -72,12 +72,12 @@ export function traceResponseFrame<Res extends object>(
  * ```ts
  * import assert from "node:assert/strict";
  * import { encodeRequestFrame, Metadata, MetadataServer } from "kafka-wire";
- * import { findSpanAt, traceRequestFrame } from "kafka-wire/inspect";
+ * import { traceRequestFrame } from "kafka-wire/inspect";
  *
  * const frame = encodeRequestFrame(Metadata, { correlationId: 7 }, { topics: null }, 1);
  * const { spans, version } = traceRequestFrame(MetadataServer, frame);
  * assert.equal(version, 1);
- * assert.deepEqual(findSpanAt(spans, 14)?.path, ["topics"]);
+ * assert.deepEqual(spans.findLast(({ start }) => start === 14)?.path, ["topics"]);
  * ```
  */
 export function traceRequestFrame<Req extends object>(

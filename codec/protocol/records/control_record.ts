@@ -42,15 +42,6 @@ const SUBJECT = "ControlRecord";
  *
  * @throws {DecodeError} If the key or value is malformed, or `unsupported-version` if the type is
  *   unknown or missing from the registry. `offset` is relative to the key or value.
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { registry } from "kafka-wire/messages";
- * import { decodeControlRecord } from "kafka-wire/records";
- *
- * const record = { key: Uint8Array.of(0, 0, 0, 1), value: Uint8Array.of(0, 0, 0, 0, 0, 7) };
- * assert.equal(decodeControlRecord(record, registry).name, "COMMIT");
- * ```
  */
 export function decodeControlRecord(
   record: Pick<LogRecord, "key" | "value">,

@@ -24,16 +24,6 @@ export interface CoordinatorRecord {
  *
  * @throws {DecodeError} If the key or value is malformed, or `unsupported-version` if the registry
  *   does not have the record type. `offset` is relative to the key or value.
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { registry } from "kafka-wire/messages";
- * import { decodeCoordinatorRecord } from "kafka-wire/records";
- *
- * const tombstone = { key: Uint8Array.of(0, 2, 0, 1, 97), value: null };
- * const { name, value } = decodeCoordinatorRecord("group", tombstone, registry);
- * assert.deepEqual([name, value], ["GroupMetadata", null]);
- * ```
  */
 export function decodeCoordinatorRecord(
   coordinator: "group" | "transaction" | "share",

@@ -30,17 +30,6 @@ const RECORD_TYPES: { readonly [type: number]: string } = {
  * the whole log.
  * @throws {OptionsError} If an option is unknown or invalid.
  * @throws {TypeError} If the registry lacks one of those records.
- * @example
- * ```ts ignore
- * import { createReadStream } from "node:fs";
- * import { registry } from "kafka-wire/messages";
- * import { readRegistrations } from "kafka-wire/records";
- *
- * const log = createReadStream("__cluster_metadata-0/00000000000000000000.log");
- * for (const { brokerId, registrations } of await readRegistrations(log, registry)) {
- *   console.log(brokerId, registrations.at(-1)?.record?.pod);
- * }
- * ```
  */
 export async function readRegistrations(
   source: ByteSource,

@@ -100,8 +100,8 @@ export interface MessageCodec<T = object, Init = T> {
   /** The first flexible version (KIP-482), or `null` if no version is flexible. */
   readonly flexibleFrom: number | null;
   /**
-   * The fields that captures mask, if the codec was made by `kafka-wire generate`. Those of the
-   * built-in codecs are listed in `secrets` of `kafka-wire/messages`.
+   * The fields that captures mask, if the codec was made by `kafka-wire generate`. Captures know
+   * those of the built-in codecs.
    */
   readonly secrets?: readonly SecretField[];
   /** Decodes the message from its bytes. */

@@ -7,7 +7,7 @@
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { detach } from "kafka-wire";
+ * import { detach } from "kafka-wire/messages";
  *
  * const input = new Uint8Array(1024);
  * const copy = detach({ data: input.subarray(0, 4) });

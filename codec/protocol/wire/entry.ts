@@ -100,7 +100,8 @@ export function runEncode<T>(
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { encodeInto, MetadataRequestCodec } from "kafka-wire";
+ * import { MetadataRequestCodec } from "kafka-wire";
+ * import { encodeInto } from "kafka-wire/messages";
  *
  * const buffer = new Uint8Array(1024);
  * const length = encodeInto(MetadataRequestCodec, { topics: null }, 1, buffer, 100);

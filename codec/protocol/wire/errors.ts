@@ -134,7 +134,7 @@ export class EncodeError extends Error {
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { formatPath } from "kafka-wire";
+ * import { formatPath } from "kafka-wire/inspect";
  *
  * assert.equal(formatPath(["topics", 49, "name"]), "topics[49].name");
  * ```

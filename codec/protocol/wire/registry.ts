@@ -25,7 +25,8 @@ export interface Registry {
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { ApiKey, createRegistry, MetadataRequestCodec, MetadataResponseCodec } from "kafka-wire";
+ * import { MetadataRequestCodec, MetadataResponseCodec } from "kafka-wire";
+ * import { ApiKey, createRegistry } from "kafka-wire/messages";
  *
  * const registry = createRegistry([MetadataRequestCodec, MetadataResponseCodec]);
  * assert.equal(registry.api(ApiKey.Metadata)?.response.name, "MetadataResponse");

@@ -4,7 +4,8 @@
 //   kafka-wire tunnel --allow-origin none --allow-broker localhost:9092
 //   deno run --allow-net docs/examples/web_socket/client.ts ws://127.0.0.1:8080 localhost:9092
 
-import { connectBroker, webSocketDialer } from "kafka-wire";
+import { connectBroker } from "kafka-wire";
+import { webSocketDialer } from "kafka-wire/client";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 
 const [tunnel, address] = Deno.args;

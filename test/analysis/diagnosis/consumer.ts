@@ -1,6 +1,9 @@
 // Stages the requests of a consumer of the topic `orders`.
 
-import { encodeAssignment, encodeSubscription } from "../../../codec/client/mod.ts";
+import {
+  encodeAssignment,
+  encodeSubscription,
+} from "../../../codec/protocol/consumer/consumer_protocol.ts";
 import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import { ErrorCode } from "../../../mod.ts";
 import { BROKER, every, Link, type Scenario } from "./scenario.ts";

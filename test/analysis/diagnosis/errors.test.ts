@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
-import { errorCodes } from "kafka-wire/messages";
+import { errorCodes } from "../../../codec/protocol/catalog/error_codes.ts";
 import { encodePlainBatch } from "kafka-wire/records";
 import { getErrorFamily } from "../../../codec/analysis/error_impact.ts";
 import { all, describeCases, type Stage } from "./cases.ts";

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { ApiKey, ErrorCode } from "kafka-wire";
+import { ErrorCode } from "kafka-wire";
+import { ApiKey } from "kafka-wire/messages";
 import { Diagnosis } from "kafka-wire/analysis";
 import { request, response } from "../events.ts";
 import { all, describeCases, type Stage } from "./cases.ts";

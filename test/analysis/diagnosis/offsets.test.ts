@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
-import { type CaptureSummary, formatSummary, Summary } from "kafka-wire/analysis";
+import { type CaptureSummary, Summary } from "kafka-wire/analysis";
+import { formatSummary } from "../../../codec/analysis/summary/format_summary.ts";
 import { decodeCapture } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import { encodePlainBatch } from "kafka-wire/records";

@@ -5,7 +5,8 @@ import { type CaptureOptions, decodeCapture } from "../../../codec/capture/mod.t
 import { ApiKey, registry } from "../../../codec/protocol/catalog/mod.ts";
 import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import type { Api, ServerApi } from "../../../codec/protocol/wire/mod.ts";
-import { encodeRequestFrame, encodeResponseFrame, findApi } from "../../../mod.ts";
+import { encodeRequestFrame, encodeResponseFrame } from "../../../mod.ts";
+import { findApi } from "../../../codec/protocol/frame/headers.ts";
 import { ethernet, FLAG, ip, pack, pcapFile, tcp, timeAt } from "../../support/capture_writer.ts";
 
 type Side = "client" | "server";

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { createRegistry, encodeRequestFrame, encodeResponseFrame } from "kafka-wire";
-import { EventFormatter, formatEventAsJson, formatSummary, Summary } from "kafka-wire/analysis";
+import { encodeRequestFrame, encodeResponseFrame } from "kafka-wire";
+import { EventFormatter, formatEventAsJson, Summary } from "kafka-wire/analysis";
+import { formatSummary } from "../../../codec/analysis/summary/format_summary.ts";
 import {
   type CaptureEvent,
   decodeCapture,
@@ -9,6 +10,7 @@ import {
 } from "kafka-wire/capture";
 import { traceMessage } from "kafka-wire/inspect";
 import {
+  createRegistry,
   Fetch,
   FetchServer,
   findShape,

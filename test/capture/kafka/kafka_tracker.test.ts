@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type CaptureLimits, KafkaTracker } from "kafka-wire/capture";
+import { KafkaTracker } from "kafka-wire/capture";
+import type { CaptureLimits } from "../../../codec/capture/options.ts";
 import { registry } from "kafka-wire/messages";
 import { concat, pack, timeAt } from "../../support/capture_writer.ts";
 import { describeEvent } from "../support/events.ts";

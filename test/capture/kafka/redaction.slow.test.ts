@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createRegistry } from "kafka-wire";
+import { createRegistry } from "kafka-wire/messages";
 import { leaks } from "../../fuzz/hostile/secrets.ts";
 import { hashSeed, Random } from "../../support/random.ts";
 import { heartbeatRequest, heartbeatResponse } from "../support/frames.ts";

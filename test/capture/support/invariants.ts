@@ -3,11 +3,11 @@
 import { PacketReader } from "../../../codec/capture/files/packet_reader.ts";
 import { SegmentReader } from "../../../codec/capture/link/segment_reader.ts";
 import {
-  type ByteRange,
   type CaptureEvent,
   type CaptureOptions,
   KafkaTracker,
 } from "../../../codec/capture/mod.ts";
+import type { ByteRange } from "../../../codec/capture/event.ts";
 import type { CaptureNote, CaptureProblem, Packet } from "../../../codec/capture/packet.ts";
 import { PacketTracker } from "../../../codec/capture/packet_tracker.ts";
 import { TcpTracker } from "../../../codec/capture/tcp/tcp_tracker.ts";

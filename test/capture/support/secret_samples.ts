@@ -3,11 +3,11 @@
 import {
   type CaptureSummary,
   EventFormatter,
-  exportFrame,
   formatEventAsJson,
-  formatSummary,
   Summary,
 } from "../../../codec/analysis/mod.ts";
+import { exportFrame } from "../../../codec/analysis/export/frame.ts";
+import { formatSummary } from "../../../codec/analysis/summary/format_summary.ts";
 import { formatRequestLog } from "../../../codec/analysis/request_log.ts";
 import {
   type CaptureEvent,

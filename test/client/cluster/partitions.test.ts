@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { assignRange, groupByLeader, partitionForKey } from "../../../codec/client/mod.ts";
+import { groupByLeader, partitionForKey } from "../../../codec/client/mod.ts";
+import { assignRange } from "../../../codec/client/consumer/assignors.ts";
 import { readKafkaVectors } from "../../proposals/pods/kafka_vectors.ts";
 import { fromHex } from "../../support/hex.ts";
 

@@ -7,7 +7,7 @@ import {
   connectBroker,
   connectCluster,
 } from "../../../mod.ts";
-import type { OAuthBearerOptions } from "../../../codec/client/mod.ts";
+import type { OAuthBearerOptions } from "../../../codec/client/connection/sasl_options.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { FakeBroker } from "../../../codec/testing/mod.ts";
 import { Network } from "../../support/network.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ClusterClientOptions } from "../../../codec/client/cluster_client/cluster_client.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
-import type { FakeNodeOptions } from "../../../codec/testing/mod.ts";
+import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
 import { ClusterWorld, expectNothingLeft, getRejection, SERVERS, track } from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };

@@ -16,12 +16,8 @@ import {
   type Duplex,
 } from "kafka-wire";
 import { type Api, EncodeError, type ServerApi } from "../../../codec/protocol/wire/mod.ts";
-import {
-  FakeBroker,
-  FakeCluster,
-  type FakeNodeOptions,
-  type VirtualClock,
-} from "../../../codec/testing/mod.ts";
+import { FakeBroker, FakeCluster, type VirtualClock } from "../../../codec/testing/mod.ts";
+import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
 import { Network, type Socket } from "../../support/network.ts";
 
 // One broker

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { SaslExchange } from "../../../codec/client/mod.ts";
+import type { SaslExchange } from "../../../codec/client/connection/sasl_authenticator.ts";
 import { startScram } from "../../../codec/client/sasl/scram.ts";
 import { FakeBroker } from "../../../codec/testing/mod.ts";
 import { rfc7677 } from "../sasl/exchanges.ts";

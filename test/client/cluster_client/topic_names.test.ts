@@ -13,7 +13,7 @@ import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
 import { Produce } from "../../../codec/protocol/messages/produce.ts";
 import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
 import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
-import type { FakeNodeOptions } from "../../../codec/testing/mod.ts";
+import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
 import { ClusterWorld, expectNothingLeft, getRejection } from "./kit.ts";
 
 const route = { leader: "orders", partition: 0 };

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { parseRedirector } from "kafka-wire";
-import { type ConnectionPhase, type FailureReason, isRetriable } from "kafka-wire/client";
+import { type FailureReason, isRetriable } from "kafka-wire/client";
+import type { ConnectionPhase } from "../../../codec/client/connection/effects.ts";
 import {
   dial,
   Harness,

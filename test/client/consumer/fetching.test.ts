@@ -1,5 +1,6 @@
 import { describe, expect } from "vitest";
-import { ApiKey, type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { ApiKey } from "kafka-wire/messages";
 import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import { FetchServer } from "kafka-wire/messages/fetch";
 import { ListOffsetsServer } from "kafka-wire/messages/list-offsets";

@@ -1,8 +1,10 @@
 // What a member tells its coordinator, and what it does with the responses.
 
 import { describe, expect } from "vitest";
-import { type ConsumerOptions, ErrorCode, randomUuid } from "kafka-wire";
-import { type Assignor, decodeSubscription, encodeSubscription } from "kafka-wire/client";
+import { randomUuid } from "kafka-wire/messages";
+import { decodeSubscription } from "kafka-wire/client";
+import { encodeSubscription } from "../../../codec/protocol/consumer/consumer_protocol.ts";
+import { type Assignor, type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { ConsumerGroupHeartbeatServer } from "kafka-wire/messages/consumer-group-heartbeat";
 import { JoinGroupServer } from "kafka-wire/messages/join-group";
 import { MetadataServer } from "kafka-wire/messages/metadata";

@@ -1,24 +1,19 @@
 import { describe, expect, it } from "vitest";
-import {
-  type CallOptions,
-  EncodeError,
-  ErrorCode,
-  IsolationLevel,
-  OffsetSpec,
-  throwOnError,
-} from "kafka-wire";
+import { type CallOptions, EncodeError, ErrorCode, throwOnError } from "kafka-wire";
 import {
   CreateTopics,
   DeleteTopics,
   DescribeCluster,
   Fetch,
   FindCoordinator,
+  IsolationLevel,
   JoinGroup,
   LeaveGroup,
   ListOffsets,
   Metadata,
   OffsetCommit,
   OffsetFetch,
+  OffsetSpec,
   Produce,
   SyncGroup,
 } from "kafka-wire/messages";

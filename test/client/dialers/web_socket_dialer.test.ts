@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker, type DialTarget, webSocketDialer, type WebSocketLike } from "kafka-wire";
+import { connectBroker, type DialTarget } from "kafka-wire";
+import { webSocketDialer } from "kafka-wire/client";
+import type { WebSocketLike } from "../../../codec/client/dialers/web_socket_dialer.ts";
 import { failed, getFailure, getMessage, readText, sleep } from "./probe.ts";
 
 type Listener = ((event: never) => unknown) | null;

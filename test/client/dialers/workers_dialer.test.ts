@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker, type DialTarget, workersDialer, type WorkersSocket } from "kafka-wire";
+import { connectBroker, type DialTarget } from "kafka-wire";
+import type { WorkersSocket } from "../../../codec/client/dialers/workers_dialer.ts";
+import { workersDialer } from "kafka-wire/client";
 import { memoryDuplex } from "../../../codec/testing/network/memory.ts";
 import { failed, getFailure, getMessage, roundTrip } from "./probe.ts";
 

@@ -1,6 +1,7 @@
 // The broker's side of an exploration: valid and invalid responses to each request.
 
-import { ApiKey, encodeResponseFrame, ErrorCode, peekRequestFrame } from "kafka-wire";
+import { encodeResponseFrame, ErrorCode, peekRequestFrame } from "kafka-wire";
+import { ApiKey } from "kafka-wire/messages";
 import type { VersionTable } from "kafka-wire/client";
 import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import { SaslAuthenticateServer } from "kafka-wire/messages/sasl-authenticate";

@@ -1,7 +1,8 @@
 // Lists what the application, the driver and the broker can do in each state, including invalid
 // inputs.
 
-import { ApiKey, type RedirectDecision } from "kafka-wire";
+import type { RedirectDecision } from "kafka-wire";
+import { ApiKey } from "kafka-wire/messages";
 import type { ConnectionInput, ConnectionOptions, ConnectionReport } from "kafka-wire/client";
 import { concat, responseFrame } from "../../support/connection_harness.ts";
 import { type Delivery, liveAttempts, type Observed } from "./observer.ts";

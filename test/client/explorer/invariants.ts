@@ -1,6 +1,6 @@
 // The properties that are checked on every transition. docs/reference/invariants.md lists them.
 
-import { ApiKey } from "kafka-wire";
+import { ApiKey } from "kafka-wire/messages";
 import {
   type CommandResult,
   type Connection,

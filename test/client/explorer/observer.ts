@@ -1,6 +1,6 @@
 // Tracks a connection from its inputs and effects alone, as an independent check on the machine.
 
-import { ApiKey } from "kafka-wire";
+import { ApiKey } from "kafka-wire/messages";
 import type {
   CommandResult,
   ConnectionEffect,

@@ -2,7 +2,6 @@
 
 import { expect } from "vitest";
 import {
-  ApiKey,
   ClientError,
   ErrorCode,
   type Producer,
@@ -10,6 +9,7 @@ import {
   type ProducerRecord,
   type RecordMetadata,
 } from "kafka-wire";
+import { ApiKey } from "kafka-wire/messages";
 import { type ProduceRequest, ProduceServer } from "kafka-wire/messages/produce";
 import { type Batch, readBatches } from "kafka-wire/records";
 import type { FakeBroker, FakeClusterOptions } from "kafka-wire/testing";

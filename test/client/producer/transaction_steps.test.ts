@@ -2,14 +2,14 @@
 
 import { describe, expect, it } from "vitest";
 import {
-  ApiKey,
   type Consumer,
   type ConsumerBatch,
   type ConsumerOptions,
   ErrorCode,
   type Transaction,
-  type TransactionOptions,
 } from "kafka-wire";
+import type { TransactionOptions } from "../../../codec/client/producer/types.ts";
+import { ApiKey } from "kafka-wire/messages";
 import { AddPartitionsToTxnServer } from "kafka-wire/messages/add-partitions-to-txn";
 import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import type { TxnOffsetCommitRequest } from "kafka-wire/messages/txn-offset-commit";

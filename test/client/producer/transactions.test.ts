@@ -5,8 +5,8 @@ import {
   OptionsError,
   type Producer,
   type Transaction,
-  type TransactionOptions,
 } from "kafka-wire";
+import type { TransactionOptions } from "../../../codec/client/producer/types.ts";
 import { TxnOffsetCommitServer } from "kafka-wire/messages/txn-offset-commit";
 import { RELEASES } from "../../fixtures/old_brokers.ts";
 import {

@@ -1,4 +1,5 @@
-import { type OptionIssue, OptionsError, parseRedirector, type RedirectInput } from "kafka-wire";
+import { OptionsError, parseRedirector, type RedirectInput } from "kafka-wire";
+import type { OptionIssue } from "../../../codec/protocol/options/options_error.ts";
 
 export type Overrides = Partial<Omit<RedirectInput, "hostKind" | "canonicalHost">>;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ClientError } from "kafka-wire";
-import type { SaslExchange } from "kafka-wire/client";
+import type { SaslExchange } from "../../../codec/client/connection/sasl_authenticator.ts";
 import { startExchange } from "../../../codec/client/sasl/mechanisms.ts";
 import { startScram } from "../../../codec/client/sasl/scram.ts";
 import { collectTexts, leaks, SECRET } from "../../fuzz/hostile/secrets.ts";

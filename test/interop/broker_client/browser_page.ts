@@ -1,6 +1,7 @@
 // Runs in Chromium for tunnel_page.ts, which calls these functions.
 
-import { type ClientError, connectCluster, webSocketDialer } from "../../../mod.ts";
+import { type ClientError, connectCluster } from "../../../mod.ts";
+import { webSocketDialer } from "../../../codec/client/mod.ts";
 import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
 import { Produce } from "../../../codec/protocol/messages/produce.ts";
 import { encodeBatch, readBatches, readRecords } from "../../../codec/protocol/records/mod.ts";

@@ -1,6 +1,9 @@
 // Groups that change between the classic protocol and that of KIP-848 while they have members.
 
-import { encodeAssignment, encodeSubscription } from "../../../codec/client/mod.ts";
+import {
+  encodeAssignment,
+  encodeSubscription,
+} from "../../../codec/protocol/consumer/consumer_protocol.ts";
 import { MemberEpoch } from "../../../codec/protocol/enums.ts";
 import { JoinGroup } from "../../../codec/protocol/messages/join-group.ts";
 import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";

@@ -1,11 +1,6 @@
 import { describe, expect, it } from "vitest";
-import {
-  auditPlacement,
-  canaryRules,
-  type PodBroker,
-  type PodFinding,
-  type PodPartition,
-} from "kafka-wire/pods";
+import { auditPlacement, canaryRules, type PodBroker, type PodFinding } from "kafka-wire/pods";
+import type { PodPartition } from "../../../codec/proposals/pods/cluster.ts";
 
 type AuditOptions = Parameters<typeof auditPlacement>[0];
 

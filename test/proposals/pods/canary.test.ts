@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { OptionsError } from "kafka-wire";
-import { canaryPartitions, canaryRules, isCanary } from "kafka-wire/pods";
+import { canaryRules, isCanary } from "kafka-wire/pods";
 
 const PARTITION_COUNTS = [1, 4, 5, 9, 10, 12];
 const CANARY_COUNTS: readonly [interval: number, counts: readonly number[]][] = [
@@ -12,24 +12,17 @@ const CANARY_COUNTS: readonly [interval: number, counts: readonly number[]][] = 
   [10, [0, 0, 0, 0, 1, 1]],
 ];
 
-describe("canaryPartitions", () => {
+describe("isCanary", () => {
+  const findCanaries = (length: number, interval: number) =>
+    Array.from({ length }, (_, i) => i).filter((i) => isCanary(i, interval));
+
   for (const [interval, counts] of CANARY_COUNTS) {
-    it(`agrees with isCanary for an interval of ${interval}`, () => {
-      const expected = PARTITION_COUNTS.map((length) =>
-        Array.from({ length }, (_, i) => i).filter((i) => isCanary(i, interval))
-      );
-      expect(expected.map(({ length }) => length)).toEqual(counts);
-      expect(PARTITION_COUNTS.map((count) => canaryPartitions(count, interval))).toEqual(expected);
+    it(`selects the expected number of partitions for an interval of ${interval}`, () => {
+      expect(PARTITION_COUNTS.map((count) => findCanaries(count, interval).length)).toEqual(counts);
     });
   }
-  it("rejects an invalid partition count or interval", () => {
-    for (const partitions of [-1, 0.5, NaN, Infinity, 1_000_001]) {
-      expect(() => canaryPartitions(partitions, 1)).toThrow(
-        `Invalid partitions: expected an integer from 0 to 1000000, found ${partitions}`,
-      );
-    }
-    expect(canaryPartitions(1_000_000, 1_000)).toHaveLength(1_000);
-    expect(() => canaryPartitions(12, 2.5)).toThrow("Invalid interval");
+  it("starts at partition interval - 1", () => {
+    expect([1, 2, 5, 10].map((n) => findCanaries(100, n)[0])).toEqual([0, 1, 4, 9]);
   });
 });
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { describePods, groupByPod } from "kafka-wire/pods";
+import { describePods } from "kafka-wire/pods";
+import { groupByPod } from "../../../codec/proposals/pods/describe.ts";
 
 describe("groupByPod", () => {
   it("always includes an entry for null", () => {

@@ -9,8 +9,8 @@ import {
   placePartitions,
   planReassignment,
   type PodBroker,
-  type PodPartition,
 } from "../../../codec/proposals/pods/mod.ts";
+import type { PodPartition } from "../../../codec/proposals/pods/cluster.ts";
 import { Random } from "../../support/random.ts";
 import { randomBrokers, randomRules, randomTopics } from "./random_clusters.ts";
 

@@ -1,11 +1,7 @@
 // Generates random brokers, placement rules and topics.
 
-import type {
-  PlacementRules,
-  PodBroker,
-  PodPartition,
-  PodTopic,
-} from "../../../codec/proposals/pods/mod.ts";
+import type { PlacementRules, PodBroker, PodTopic } from "../../../codec/proposals/pods/mod.ts";
+import type { PodPartition } from "../../../codec/proposals/pods/cluster.ts";
 import type { Random } from "../../support/random.ts";
 
 const PODS = ["main", "canary-broker", "other", "Main", "canary-broker ", ""];

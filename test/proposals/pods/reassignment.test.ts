@@ -3,9 +3,9 @@ import {
   canaryRules,
   planReassignment,
   type PodBroker,
-  type PodPartition,
   type ReassignmentPlan,
 } from "kafka-wire/pods";
+import type { PodPartition } from "../../../codec/proposals/pods/cluster.ts";
 import { readKafkaVectors } from "./kafka_vectors.ts";
 
 type PlanOptions = Parameters<typeof planReassignment>[0];

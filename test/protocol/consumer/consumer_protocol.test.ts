@@ -1,11 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { DecodeError, EncodeError } from "kafka-wire";
+import { decodeAssignment, decodeSubscription } from "kafka-wire/client";
 import {
-  decodeAssignment,
-  decodeSubscription,
   encodeAssignment,
   encodeSubscription,
-} from "kafka-wire/client";
+} from "../../../codec/protocol/consumer/consumer_protocol.ts";
 import { fromHex } from "../../support/hex.ts";
 
 const SUBSCRIPTION_V1 = "0001000000010003726566ffffffff00000000";

@@ -9,9 +9,8 @@ import {
   peekRequestFrame,
   peekResponseFrame,
   type ServerApi,
-  splitRequestFrame,
-  splitResponseFrame,
 } from "kafka-wire";
+import { splitRequestFrame } from "../../../codec/protocol/frame/frames.ts";
 import { ApiVersions, ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import { DescribeCluster, DescribeClusterServer } from "kafka-wire/messages/describe-cluster";
 import { Metadata, MetadataServer } from "kafka-wire/messages/metadata";
@@ -67,14 +66,15 @@ describe("header codecs", () => {
   }
   const responses = [[0, "00000007", 8], [1, "00000007 00", 9]] as const;
   for (const [version, hex, apiVersion] of responses) {
-    it(`encode, decode, split and peek at response header v${version}`, () => {
+    it(`encode, decode and peek at response header v${version}`, () => {
       const bytes = fromHex(hex);
       expect(toHex(encodeResponseHeader({ correlationId: 7 }, version))).toBe(toHex(bytes));
       expect(decodeResponseHeader(bytes, version)).toEqual({ correlationId: 7 });
       const frame = concat(createPrefix(bytes.length + 3), bytes, Uint8Array.of(1, 2, 3));
-      const split = splitResponseFrame(frame, 3, apiVersion);
-      expect(split.header).toEqual({ correlationId: 7 });
-      expect(toHex(split.body)).toBe("010203");
+      const api = { ...Metadata, decodeResponse: toHex };
+      const decoded = decodeResponseFrame(api, frame, apiVersion);
+      expect(decoded.header).toEqual({ correlationId: 7 });
+      expect(decoded.body).toBe("010203");
       expect(peekResponseFrame(frame)).toEqual({ correlationId: 7 });
     });
   }
@@ -142,7 +142,6 @@ describe("frame validation", () => {
     ["decodeRequestFrame()", (f) => decodeRequestFrame(DescribeClusterServer, f), REQUEST],
     ["decodeResponseFrame()", (f) => decodeResponseFrame(DescribeCluster, f, 1), RESPONSE],
     ["splitRequestFrame()", (f) => splitRequestFrame(f), REQUEST],
-    ["splitResponseFrame()", (f) => splitResponseFrame(f, 60, 1), RESPONSE],
     ["peekRequestFrame()", (f) => peekRequestFrame(f), REQUEST],
     ["peekResponseFrame()", (f) => peekResponseFrame(f), RESPONSE],
   ];
@@ -241,7 +240,7 @@ describe("frame decode errors", () => {
       /^Cannot decode RequestHeader\.clientId at byte 12: expected at most 1 byte/,
     );
     const tag = fromHex("00000007 00000007 010509");
-    const error = catchDecodeError(() => splitResponseFrame(tag, 60, 1));
+    const error = catchDecodeError(() => decodeResponseFrame(DescribeCluster, tag, 1));
     expect([error.offset, error.path]).toEqual([10, ["taggedFields"]]);
   });
 
@@ -301,11 +300,6 @@ describe("frame decode errors", () => {
     expect(splitRequestFrame(fromHex("0000000c 0003 0063 00000007 ffff 00 55")).body).toEqual(
       Uint8Array.of(0x55),
     );
-  });
-
-  it("are RangeErrors if splitResponseFrame() is given an unknown API key", () => {
-    const message = "Cannot choose a header version: expected a known API key, found 32000";
-    expect(() => splitResponseFrame(RESPONSE, 32000, 0)).toThrow(new RangeError(message));
   });
 
   it("do not wrap errors other than DecodeError", () => {

@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { apis, findApi } from "kafka-wire";
+import { apis } from "../../../codec/protocol/frame/apis.ts";
 import {
   chooseRequestHeader,
   chooseResponseHeader,
+  findApi,
 } from "../../../codec/protocol/frame/headers.ts";
 import {
   isRemoved,

@@ -1,12 +1,8 @@
 import { describe, expect, it } from "vitest";
-import {
-  findFieldSpans,
-  findSpanAt,
-  type Span,
-  traceMessage,
-  traceResponseFrame,
-} from "kafka-wire/inspect";
-import { DescribeCluster, secrets } from "kafka-wire/messages";
+import { type Span, traceMessage, traceResponseFrame } from "kafka-wire/inspect";
+import { findFieldSpans, findSpanAt } from "../../../codec/protocol/inspect/find_spans.ts";
+import { DescribeCluster } from "kafka-wire/messages";
+import { secrets } from "../../../codec/protocol/catalog/secrets.ts";
 import { allMessageVersions, syntheticMessageVersions } from "../../support/plan.ts";
 import type { Message } from "../../support/same.ts";
 import { fromHex, toHex } from "../../support/hex.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { DecodeError, decodeRequestFrame, decodeResponseFrame, formatPath } from "kafka-wire";
-import { type Trace, traceRequestFrame, traceResponseFrame } from "kafka-wire/inspect";
+import { DecodeError, decodeRequestFrame, decodeResponseFrame } from "kafka-wire";
+import { formatPath, type Trace, traceRequestFrame, traceResponseFrame } from "kafka-wire/inspect";
 import { ApiVersions } from "kafka-wire/messages/api-versions";
 import { DescribeCluster, DescribeClusterServer } from "kafka-wire/messages/describe-cluster";
 import { MetadataServer } from "kafka-wire/messages/metadata";

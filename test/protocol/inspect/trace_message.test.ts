@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { formatPath, type MessageCodec } from "kafka-wire";
-import { traceMessage } from "kafka-wire/inspect";
+import type { MessageCodec } from "kafka-wire";
+import { formatPath, traceMessage } from "kafka-wire/inspect";
 import { HeartbeatResponseCodec } from "kafka-wire/messages/heartbeat";
 import { encodeMetadataRequest, MetadataRequestCodec } from "kafka-wire/messages/metadata";
 import {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { createRegistry, type MessageCodec } from "kafka-wire";
+import type { MessageCodec } from "kafka-wire";
 import {
+  createRegistry,
   findMessage,
   findShape,
   LeaderChangeMessageCodec,

@@ -1,7 +1,7 @@
 // Checks the codecs and the JSON mapping against bodies written by Kafka's own classes.
 
 import { describe, expect, it } from "vitest";
-import { encodeInto } from "kafka-wire";
+import { encodeInto } from "kafka-wire/messages";
 import { formatJson, parseJson } from "kafka-wire/json";
 import { type Known, known, listVersions } from "./catalog.ts";
 import { difference, failures } from "./failures.ts";

@@ -1,6 +1,7 @@
 // Converts Kafka's JSON back to bytes and compares them with the golden bytes.
 
-import { type FieldShape, parseJson, type StructShape } from "../../../codec/protocol/json/mod.ts";
+import { parseJson, type StructShape } from "../../../codec/protocol/json/mod.ts";
+import type { FieldShape } from "../../../codec/protocol/json/shape.ts";
 import type { BodyLine } from "../../support/golden.ts";
 import { toHex } from "../../support/hex.ts";
 import { difference, failures } from "./failures.ts";

@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest";
 import * as messages from "../../../codec/protocol/catalog/mod.ts";
-import { type MessageCodec, ZERO_UUID } from "kafka-wire";
-import type { FieldShape, StructShape } from "kafka-wire/json";
+import type { MessageCodec } from "kafka-wire";
+import { ZERO_UUID } from "kafka-wire/messages";
+import type { StructShape } from "kafka-wire/json";
+import type { FieldShape } from "../../../codec/protocol/json/shape.ts";
 
 function roundTrip<T, Init>(codec: MessageCodec<T, Init>, message: NoInfer<Init>): T {
   return codec.decode(codec.encode(message, codec.maxVersion), codec.maxVersion);

@@ -3,9 +3,9 @@ import {
   type BatchInit,
   encodeBatch,
   encodePlainBatch,
-  type FetchedPartition,
   readFetchedRecords,
 } from "kafka-wire/records";
+import type { FetchedPartition } from "../../../codec/protocol/records/fetched_records.ts";
 import { V1_GZIP } from "./reference_batches.ts";
 
 function toRecords(offsets: readonly number[]) {

@@ -11,9 +11,9 @@ import {
   openBatch,
   readBatches,
   readRecords,
-  readRegistrations,
   type RecordInit,
 } from "kafka-wire/records";
+import { readRegistrations } from "../../../codec/protocol/records/registrations.ts";
 import { concat } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";

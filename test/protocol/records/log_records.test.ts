@@ -12,14 +12,14 @@ import {
   registry,
 } from "kafka-wire/messages";
 import {
-  type ControlRecord,
-  type CoordinatorRecord,
   encodeMetadataRecord,
   type MetadataRecord,
   readSegment,
   type RecordEvent,
   type SegmentEvent,
 } from "kafka-wire/records";
+import type { ControlRecord } from "../../../codec/protocol/records/control_record.ts";
+import type { CoordinatorRecord } from "../../../codec/protocol/records/coordinator_record.ts";
 import { toHex } from "../../support/hex.ts";
 import { decompressors } from "./decompressors.ts";
 import { dumpLines, logFile } from "./files.ts";

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createRegistry } from "kafka-wire";
-import { registry } from "kafka-wire/messages";
+import { createRegistry, registry } from "kafka-wire/messages";
 import {
   type ByteSource,
   encodeBatch,

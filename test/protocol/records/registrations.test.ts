@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { createRegistry, type MessageCodec } from "kafka-wire";
+import type { MessageCodec } from "kafka-wire";
 import {
   AbortTransactionRecordCodec,
   BeginTransactionRecordCodec,
   BrokerRegistrationChangeRecordCodec,
+  createRegistry,
   EndTransactionRecordCodec,
   FenceBrokerRecordCodec,
   NoOpRecordCodec,
@@ -13,12 +14,9 @@ import {
   UnfenceBrokerRecordCodec,
   UnregisterBrokerRecordCodec,
 } from "kafka-wire/messages";
-import {
-  type BrokerHistory,
-  encodeMetadataRecord,
-  encodePlainBatch,
-  readRegistrations,
-} from "kafka-wire/records";
+import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
+import type { BrokerHistory } from "../../../codec/protocol/records/broker_history.ts";
+import { readRegistrations } from "../../../codec/protocol/records/registrations.ts";
 import { fromHex } from "../../support/hex.ts";
 import { BROKER_RECORD } from "../messages/sample_messages.ts";
 import { POD } from "../messages/sample_vectors.ts";

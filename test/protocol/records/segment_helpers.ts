@@ -8,8 +8,8 @@ import {
   type ReadSegmentOptions,
   type RecordEvent,
   type SegmentEvent,
-  type SegmentWarningEvent,
 } from "../../../codec/protocol/records/mod.ts";
+import type { SegmentWarningEvent } from "../../../codec/protocol/records/segment_event.ts";
 
 /** Returns a batch with two records, at offsets 10i and 10i + 1. */
 export function batchAt(i: number): Uint8Array {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode, findErrors, ZERO_UUID } from "kafka-wire";
+import { ErrorCode, findErrors } from "kafka-wire";
+import { ZERO_UUID } from "kafka-wire/messages";
 
 describe("findErrors", () => {
   it("returns nothing for a successful response", () => {

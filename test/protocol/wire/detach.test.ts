@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { detach } from "kafka-wire";
+import { detach } from "kafka-wire/messages";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
 import { allMessageVersions } from "../../support/plan.ts";
 import { difference, type Message } from "../../support/same.ts";

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type DecodeReason, formatPath } from "kafka-wire";
+import type { DecodeReason } from "kafka-wire";
+import { formatPath } from "kafka-wire/inspect";
 import {
   decodeMetadataRequest,
   decodeMetadataResponse,

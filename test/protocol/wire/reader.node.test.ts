@@ -1,6 +1,6 @@
 import { Buffer } from "node:buffer";
 import { describe, expect, it } from "vitest";
-import { detach } from "kafka-wire";
+import { detach } from "kafka-wire/messages";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
 import { MINIMAL } from "./kitchen.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ZERO_UUID } from "kafka-wire";
+import { ZERO_UUID } from "kafka-wire/messages";
 import { toHex } from "../../support/hex.ts";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
 import { Random } from "../../support/random.ts";

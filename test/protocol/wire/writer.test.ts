@@ -1,4 +1,5 @@
-import { EncodeError, encodeInto } from "kafka-wire";
+import { EncodeError } from "kafka-wire";
+import { encodeInto } from "kafka-wire/messages";
 import { ApiVersionsRequestCodec } from "kafka-wire/messages/api-versions";
 import {
   decodeProduceRequest,

@@ -1,7 +1,7 @@
 // Small inputs whose output, memory or time once grew with the product of two of their parts.
 
 import { describe, expect, it } from "vitest";
-import { encodeAssignment } from "kafka-wire/client";
+import { encodeAssignment } from "../../../codec/protocol/consumer/consumer_protocol.ts";
 import { ApiKey, ErrorCode } from "kafka-wire/messages";
 import { encodeBatch } from "kafka-wire/records";
 import { request, response } from "./frames.ts";

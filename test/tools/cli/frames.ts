@@ -1,9 +1,11 @@
 // Builds frames from partial messages.
 
 import { findShape, registry } from "../../../codec/protocol/catalog/mod.ts";
-import type { FieldShape, StructShape } from "../../../codec/protocol/json/mod.ts";
+import type { StructShape } from "../../../codec/protocol/json/mod.ts";
+import type { FieldShape } from "../../../codec/protocol/json/shape.ts";
 import type { Api, ServerApi } from "../../../codec/protocol/wire/mod.ts";
-import { encodeRequestFrame, encodeResponseFrame, findApi } from "../../../mod.ts";
+import { encodeRequestFrame, encodeResponseFrame } from "../../../mod.ts";
+import { findApi } from "../../../codec/protocol/frame/headers.ts";
 
 /** Returns a request frame. */
 export function request(

@@ -7,15 +7,15 @@ import { describe, expect, it } from "vitest";
 import {
   connectBroker,
   connectCluster,
-  createRegistry,
   encodeRequestFrame,
   encodeResponseFrame,
   type MessageCodec,
 } from "kafka-wire";
-import { EventFormatter, NdjsonFormatter } from "kafka-wire/analysis";
+import { EventFormatter } from "kafka-wire/analysis";
+import { NdjsonFormatter } from "../../../codec/analysis/ndjson.ts";
 import { type CaptureEvent, decodeCapture, decodeStreams } from "kafka-wire/capture";
 import type { Shape } from "kafka-wire/json";
-import { findShape, messages } from "kafka-wire/messages";
+import { createRegistry, findShape, messages } from "kafka-wire/messages";
 import { encodeBatch, encodeMetadataRecord } from "kafka-wire/records";
 import { FakeBroker, FakeCluster, memoryDial } from "kafka-wire/testing";
 import { LEASE_SCHEMAS, ZONE_OVERLAY } from "../../docs/custom_schemas.ts";

@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { FieldShape, StructShape } from "kafka-wire/json";
-import { findMessage, findShape, type SecretField, secrets } from "kafka-wire/messages";
+import type { StructShape } from "kafka-wire/json";
+import type { FieldShape } from "../../../codec/protocol/json/shape.ts";
+import { findMessage, findShape } from "kafka-wire/messages";
+import { type SecretField, secrets } from "../../../codec/protocol/catalog/secrets.ts";
 import { readRepoFile } from "../../support/read_file.ts";
 import { readRecording, runCli, splitLines, utf8 } from "./run_cli.ts";
 import { concat, request, response } from "./frames.ts";

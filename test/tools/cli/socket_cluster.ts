@@ -2,7 +2,8 @@
 
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Server } from "node:net";
-import { FakeCluster, type FakeNodeOptions, serve } from "../../../codec/testing/mod.ts";
+import { FakeCluster, serve } from "../../../codec/testing/mod.ts";
+import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
 
 /** Listens on a free loopback port and returns it. The server does not keep the process alive. */
 export async function listen(server: Server): Promise<number> {

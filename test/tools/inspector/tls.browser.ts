@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
-import { findApi } from "kafka-wire";
+import { findApi } from "../../../codec/protocol/frame/headers.ts";
 import { decodeAll, selectMessages } from "../../capture/support/events.ts";
 import {
   findLeakedSecrets,

@@ -2,11 +2,11 @@ import { filterFields, filterKeywords } from "../../../analysis/filter/fields.ts
 import {
   EventFormatter,
   type EventFormatterOptions,
-  formatSummary,
-  NdjsonFormatter,
   parseFilter,
   Summary,
 } from "../../../analysis/mod.ts";
+import { formatSummary } from "../../../analysis/summary/format_summary.ts";
+import { NdjsonFormatter } from "../../../analysis/ndjson.ts";
 import { explainEmptyFilter } from "../../../analysis/summary/skipped.ts";
 import type { CaptureReading } from "../../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../../capture/event.ts";

@@ -1,5 +1,6 @@
 import { MAX_PORT } from "../../../client/redirect/host.ts";
-import type { FakeNodeOptions, FakeTopicInit, StartClusterOptions } from "../../../testing/mod.ts";
+import type { FakeTopicInit, StartClusterOptions } from "../../../testing/mod.ts";
+import type { FakeNodeOptions } from "../../../testing/node_options.ts";
 import type { Arguments } from "../arguments.ts";
 import { parseHosts } from "../command.ts";
 

@@ -1,12 +1,14 @@
 import type {
   CallCommand,
-  CallCompletedEvent,
-  CallFailedEvent,
   Cluster,
   ClusterEffect,
   ClusterInput,
   ClusterView,
 } from "../../../../codec/client/cluster/mod.ts";
+import type {
+  CallCompletedEvent,
+  CallFailedEvent,
+} from "../../../../codec/client/cluster/effects.ts";
 import type { ClusterSettings } from "../../../../codec/client/cluster/settings.ts";
 import type { CommandResult } from "../../../../codec/client/machine/machine.ts";
 import { ApiKey, ErrorCode } from "../../../../codec/protocol/catalog/constants.ts";

@@ -2,7 +2,7 @@
 
 import type { ClusterOptions } from "../../../../codec/client/cluster/mod.ts";
 import { parseRedirector, type Redirector } from "../../../../codec/client/redirect/mod.ts";
-import type { FakeNodeOptions } from "../../../../codec/testing/mod.ts";
+import type { FakeNodeOptions } from "../../../../codec/testing/node_options.ts";
 import { RANDOM_FAULTS, type RandomFaults } from "../../../support/network.ts";
 import { Random } from "../../../support/random.ts";
 

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { encodeSubscription } from "../../../../codec/client/mod.ts";
+import { encodeSubscription } from "../../../../codec/protocol/consumer/consumer_protocol.ts";
 import {
   DescribeGroups,
   type DescribeGroupsResponse,
