@@ -89,6 +89,8 @@ export class InvariantChecker {
   readonly #topicUseTimes = new Map<string, number>();
   /** The nodes where a request outlived its call, and no connection has become ready since. */
   readonly #frozenNodeIds = new Set<number>();
+  /** The IDs of the pending `refreshMetadata` commands. */
+  readonly #refreshIds = new Set<number>();
   #previousView: ClusterView | undefined;
   #view: ClusterView | undefined;
   #epochView: ClusterView | undefined;
@@ -142,7 +144,9 @@ export class InvariantChecker {
     this.#view = machine.view();
     if ("connection" in input) this.#recordReport(input);
     else if (input.type === "call" && result.ok) this.#recordCall(input);
-    else if (input.type === "useTopics") this.#maySkipRefreshBackoff = true;
+    else if (input.type === "refreshMetadata" && input.id !== undefined && result.ok) {
+      this.#refreshIds.add(input.id);
+    } else if (input.type === "useTopics") this.#maySkipRefreshBackoff = true;
     else if (input.type === "setRedirector") this.#wasRedirected ||= input.redirector !== null;
   }
 
@@ -217,14 +221,16 @@ export class InvariantChecker {
     if (effect.connection !== undefined) return this.#recordConnectionEffect(effect);
     switch (effect.type) {
       case "callCompleted":
+      case "metadataRefreshed":
       case "callFailed": {
+        if (effect.type !== "callCompleted" && this.#refreshIds.delete(effect.id)) return;
         const call = this.#pending.get(effect.id);
         this.#check(
           "a call ends exactly once",
           this.#pending.delete(effect.id),
           () => `ID ${effect.id}`,
         );
-        if (!call) return;
+        if (!call || effect.type === "metadataRefreshed") return;
         return effect.type === "callFailed"
           ? this.#checkFailure(call, effect)
           : this.#checkResponse(call, effect);
@@ -253,7 +259,7 @@ export class InvariantChecker {
         this.isClosed = true;
         this.#check(
           "a call ends exactly once",
-          this.#pending.size === 0,
+          this.#pending.size + this.#refreshIds.size === 0,
           () => "pending after closed",
         );
     }

@@ -27,6 +27,8 @@ type TimerName = "tick" | "poll" | "command" | "incident";
 
 const INPUTS_PER_SEED = 300;
 const MAX_INPUTS_TO_SETTLE = 30_000;
+/** Refreshes share their IDs with calls, which use the lowest ones. */
+const FIRST_REFRESH_ID = 1_000_000;
 const MAX_REBOOTSTRAP_BACKOFF_MS = 36_000;
 const DRAIN_TIMEOUT_MS = 400;
 const MAX_GRACE_MS = 1_000;
@@ -216,7 +218,7 @@ class Simulation {
         { type: "useTopics", topics: random.one([null, [], ["trades"], ["missing"]]) },
         { type: "abortCall", id: random.below(3) },
         { type: "refreshMetadata" },
-        { type: "refreshMetadata", id: this.#inputCount },
+        { type: "refreshMetadata", id: FIRST_REFRESH_ID + this.#inputCount },
       ]);
     }
     const route = this.#pickRoute();
