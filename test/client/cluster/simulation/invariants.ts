@@ -76,6 +76,8 @@ export class InvariantChecker {
   isCaughtUp = true;
   /** Until when timeouts are postponed. */
   graceEndMs = -Infinity;
+  /** Until when the request of an aborted call can keep a dead connection from timing out. */
+  abortedUntilMs = -Infinity;
   readonly #settings: ClusterSettings;
   readonly #world: World;
   readonly #check: Check;
@@ -458,6 +460,9 @@ export class InvariantChecker {
       `call ${token} for ${JSON.stringify(route)}: ${reason}, sent ${sent}: ${detail}`;
     if (reason === "CALL_TIMEOUT" && call.lastRequest === "inFlight") {
       this.#frozenNodeIds.add(call.sentOn!.nodeId);
+    }
+    if (reason === "ABORTED" && call.command.timeoutMs && call.lastRequest === "inFlight") {
+      this.abortedUntilMs = Math.max(this.abortedUntilMs, deadlineMs);
     }
     const isExpired = this.#nowMs >= deadlineMs;
     this.#check(

@@ -140,7 +140,7 @@ class Simulation {
       MAX_REBOOTSTRAP_BACKOFF_MS;
     this.#checker.usesAnyNodeOnly = false;
     for (const route of this.#scenario.usesControllers ? CONTROLLER_ROUTES : BROKER_ROUTES) {
-      const endMs = this.#nowMs + limitMs;
+      const endMs = Math.max(this.#nowMs, this.#checker.abortedUntilMs) + limitMs;
       let succeeded = false;
       while (!succeeded && this.#nowMs <= endMs) {
         if (!this.#canRecover()) return;
