@@ -11,15 +11,19 @@ import { Connection } from "../client/connection/connection.ts";
 import type { ConnectionEvent } from "../client/connection/effects.ts";
 import { FAILURE_POLICIES } from "../client/connection/failure.ts";
 import type { ConnectionInput } from "../client/connection/inputs.ts";
-import type { ConnectionOptions } from "../client/connection/options.ts";
-import { CONNECTION_OPTIONS } from "../client/connection/settings.ts";
+import { CONNECTION_OPTIONS, NODE_OPTIONS } from "../client/connection/options.ts";
 import type { Dialer, DialTarget, Duplex } from "../client/dialers/dialer.ts";
 import { pushDuplex, type PushEvents } from "../client/dialers/push_duplex.ts";
 import { formatAddress } from "../client/machine/address.ts";
 import type { BrokerOptions } from "../client/cluster_client/broker_client.ts";
 import { Driver } from "../client/driver/driver.ts";
 import { createFailureError, type Failure } from "../client/errors/advice.ts";
-import { type ClientConfig, configure } from "../client/cluster_client/options.ts";
+import {
+  CLIENT_OPTIONS,
+  type ClientSettings,
+  resolveClientOptions,
+  toMachineOptions,
+} from "../client/cluster_client/options.ts";
 import type { LinkSettings } from "./options.ts";
 
 /** A broker as its cluster advertises it. */
@@ -42,7 +46,7 @@ export function validateLinkSettings(settings: LinkSettings): void {
 /** A byte stream to a broker, for the requests of another program. */
 export class BrokerLink {
   readonly #connection: Connection;
-  readonly #config: ClientConfig;
+  readonly #config: ClientSettings;
   readonly #driver: Driver<ConnectionInput, ConnectionEvent>;
   readonly #address: string;
   readonly #usesTlsUpgrade: boolean;
@@ -59,11 +63,13 @@ export class BrokerLink {
    * @throws {OptionsError} If an option is unknown or invalid.
    */
   constructor(options: LinkSettings & LinkTarget, checkAddress?: (target: DialTarget) => void) {
-    const settings = { ...options, connectionsMaxIdleMs: -1, reconnectBackoffMs: 0 };
-    const [connection, config] = configure(settings, {
-      createMachine: (options: ConnectionOptions) => new Connection(options),
-      machineOptions: Object.keys(CONNECTION_OPTIONS),
-    });
+    const config = resolveClientOptions<ClientSettings, BrokerOptions>(
+      { ...options, connectionsMaxIdleMs: -1, reconnectBackoffMs: 0 },
+      { ...NODE_OPTIONS, ...CLIENT_OPTIONS },
+    );
+    const connection = new Connection(
+      toMachineOptions(config, CONNECTION_OPTIONS),
+    );
     connection.skipToCorrelationId(FIRST_LOGIN_CORRELATION_ID);
     this.#connection = connection;
     this.#config = config;

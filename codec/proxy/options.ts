@@ -1,15 +1,9 @@
 import type { BrokerOptions } from "../client/cluster_client/broker_client.ts";
 import { MAX_PORT } from "../client/redirect/host.ts";
-import {
-  aFunction,
-  anArrayOf,
-  anInteger,
-  anyValue,
-  aString,
-  type Checks,
-  either,
-  required,
-} from "../protocol/options/validate.ts";
+import { CLUSTER_OPTIONS } from "../client/cluster/options.ts";
+import { CLIENT_OPTIONS, type ClientSettings } from "../client/cluster_client/options.ts";
+import { type OptionTable, type Resolved, withDefault } from "../client/machine/options.ts";
+import { aFunction, anInteger, aString, required } from "../protocol/options/validate.ts";
 import type { ProxyAction, ProxyExchange } from "./exchange.ts";
 
 /**
@@ -61,25 +55,29 @@ export type LinkSettings = Omit<
   "bootstrapServers" | "intercept" | "host" | "port" | "advertisedHost" | "onError"
 >;
 
-/** A link validates these itself, as a client does. */
-export const LINK_CHECKS: Checks<LinkSettings> = {
-  redirector: anyValue,
-  tls: anyValue,
-  sasl: anyValue,
-  dialer: anyValue,
-  clientId: anyValue,
-  connectTimeoutMs: anyValue,
-  socketConnectionSetupTimeoutMs: anyValue,
-  addressFamily: anyValue,
-  receiveMaxFrameBytes: anyValue,
-};
+export const LINK_OPTIONS: OptionTable<Pick<ClientSettings, keyof LinkSettings>> =
+  /* @__PURE__ */ (() => ({
+    redirector: CLIENT_OPTIONS.redirector,
+    tls: CLIENT_OPTIONS.tls,
+    sasl: CLIENT_OPTIONS.sasl,
+    dialer: CLIENT_OPTIONS.dialer,
+    clientId: CLIENT_OPTIONS.clientId,
+    connectTimeoutMs: CLIENT_OPTIONS.connectTimeoutMs,
+    socketConnectionSetupTimeoutMs: CLIENT_OPTIONS.socketConnectionSetupTimeoutMs,
+    addressFamily: CLIENT_OPTIONS.addressFamily,
+    receiveMaxFrameBytes: CLIENT_OPTIONS.receiveMaxFrameBytes,
+  }))();
 
-export const PROXY_CHECKS: Checks<StartProxyOptions> = /* @__PURE__ */ (() => ({
-  ...LINK_CHECKS,
-  bootstrapServers: required({ ...either(aString, anArrayOf(aString)), secret: true }),
+type ProxySettings =
+  & Pick<ClientSettings, keyof LinkSettings>
+  & Resolved<Omit<StartProxyOptions, keyof LinkSettings>, "intercept" | "onError">;
+
+export const PROXY_OPTIONS: OptionTable<ProxySettings> = /* @__PURE__ */ (() => ({
+  ...LINK_OPTIONS,
+  bootstrapServers: required(CLUSTER_OPTIONS.bootstrapServers),
   intercept: aFunction,
-  host: aString,
-  port: anInteger(0, MAX_PORT),
-  advertisedHost: aString,
+  host: withDefault(aString, "127.0.0.1"),
+  port: withDefault(anInteger(0, MAX_PORT), 0),
+  advertisedHost: withDefault(aString, ({ host }: ProxySettings) => host),
   onError: aFunction,
 }))();

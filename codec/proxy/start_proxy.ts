@@ -4,12 +4,17 @@ import type { Duplex } from "../client/dialers/dialer.ts";
 import { toDuplex } from "../client/dialers/socket_dialer.ts";
 import { formatAddress } from "../client/machine/address.ts";
 import { type AsyncDisposal, makeDisposable } from "../client/cluster_client/client.ts";
-import { selectOptions } from "../client/cluster_client/options.ts";
+import { copyOptions, pickOptions, resolveOptions } from "../client/machine/options.ts";
 import type { Endpoint } from "../client/redirect/decision.ts";
 import type { AcceptedSocket } from "../platform/tcp_server.ts";
-import { invalidOption, throwOnErrors, validateOptions } from "../protocol/options/validate.ts";
+import { invalidOption, throwOnErrors } from "../protocol/options/validate.ts";
 import { BrokerLink, type LinkTarget, validateLinkSettings } from "./broker_link.ts";
-import { type LinkSettings, PROXY_CHECKS, type StartProxyOptions } from "./options.ts";
+import {
+  LINK_OPTIONS,
+  type LinkSettings,
+  PROXY_OPTIONS,
+  type StartProxyOptions,
+} from "./options.ts";
 import { Relay } from "./relay.ts";
 import { skipRepeats } from "./repeats.ts";
 import { type ListenOptions, Routes } from "./routes.ts";
@@ -55,17 +60,13 @@ const MAX_CONNECTIONS = 1_000;
  * ```
  */
 export async function startProxy(options: StartProxyOptions): Promise<RunningProxy> {
-  const selected = selectOptions(options, PROXY_CHECKS);
-  validateOptions(selected, PROXY_CHECKS);
-  const { bootstrapServers, host = "127.0.0.1", port = 0, advertisedHost = host, ...rest } =
-    selected;
-  const { addresses, issues } = parseBootstrapList(bootstrapServers!, "bootstrapServers");
-  throwOnErrors(issues);
+  const { bootstrapServers, host, port, advertisedHost } = resolveOptions(options, PROXY_OPTIONS);
+  const { addresses } = parseBootstrapList(bootstrapServers, "bootstrapServers");
   if (["", "0.0.0.0", "::"].includes(advertisedHost)) {
     const expected = "a name or address of this machine that clients can connect to";
     throwOnErrors([invalidOption("advertisedHost", expected, advertisedHost)]);
   }
-  const proxy = new Proxy({ host, port, advertisedHost }, addresses, rest);
+  const proxy = new Proxy({ host, port, advertisedHost }, addresses, copyOptions(options));
   return makeDisposable({
     bootstrapServers: formatAddress({ host: advertisedHost, port: await proxy.listen() }),
     close: () => proxy.close(),
@@ -88,12 +89,10 @@ class Proxy {
   constructor(
     listen: ListenOptions,
     servers: readonly Endpoint[],
-    { intercept, onError, ...settings }:
-      & LinkSettings
-      & Pick<StartProxyOptions, "intercept" | "onError">,
+    { intercept, onError, ...options }: StartProxyOptions,
   ) {
-    validateLinkSettings(settings);
-    this.#settings = settings;
+    this.#settings = pickOptions(options, LINK_OPTIONS);
+    validateLinkSettings(this.#settings);
     this.#intercept = intercept;
     this.#routes = new Routes(listen, servers, (socket, targets) => this.#serve(socket, targets));
     this.#onError = onError;

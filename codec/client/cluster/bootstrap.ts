@@ -1,8 +1,18 @@
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import { anArrayOf, aString, either, throwOnErrors } from "../../protocol/options/validate.ts";
 import { quote } from "../../protocol/wire/escape.ts";
-import { settingError } from "../machine/settings.ts";
+import { type Option, settingError } from "../machine/options.ts";
 import type { Endpoint } from "../redirect/decision.ts";
 import { isPort, parseHost, splitHostPort } from "../redirect/host.ts";
+
+export const aBootstrapList: Option = /* @__PURE__ */ (() => ({
+  ...either(aString, anArrayOf(aString)),
+  secret: true, // It can contain pasted credentials.
+  convert(list: string | readonly string[], name: string) {
+    throwOnErrors(parseBootstrapList(list, name).issues);
+    return list;
+  },
+}))();
 
 /**
  * Parses `bootstrap.servers` or `bootstrap.controllers`. An entry is `host:port` or `[IPv6]:port`.

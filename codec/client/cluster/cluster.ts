@@ -28,7 +28,7 @@ import { LENIENT_DECODING } from "../connection/calls.ts";
 import type { ConnectionEffect, ResponseEvent, VersionTable } from "../connection/effects.ts";
 import { isRetriable } from "../connection/failure.ts";
 import type { Disconnected } from "../connection/rejected_logins.ts";
-import { findConflicts } from "../connection/settings.ts";
+import { findConnectionConflicts, type NodeOptions } from "../connection/options.ts";
 import { addTopicNames } from "../connection/topic_ids.ts";
 import { OK } from "../machine/engine.ts";
 import type { FailureReason } from "../machine/failure.ts";
@@ -47,12 +47,11 @@ import { MetadataUpdater, type RefreshFailure } from "./metadata_updater.ts";
 import { isInternalEffect, type NodeConnection } from "./node_connection.ts";
 import { NodeHealth } from "./node_health.ts";
 import { NodeSelector } from "./node_selector.ts";
-import type { ClusterOptions, NodeOptions } from "./options.ts";
+import { type ClusterOptions, type ClusterSettings, resolveClusterOptions } from "./options.ts";
 import { listPartitionResults } from "./partition_results.ts";
 import { RedirectMonitor } from "./redirect_monitor.ts";
 import { RefreshSchedule } from "./refresh_schedule.ts";
 import { RequestQueue } from "./request_queue.ts";
-import { type ClusterSettings, resolveClusterOptions } from "./settings.ts";
 import { validateInput } from "./validate_input.ts";
 import type { ClusterView } from "./view.ts";
 
@@ -151,7 +150,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   handle(input: ClusterInput, nowMs: number): CommandResult {
     validateInput(input);
     if (input.type === "setRedirector") {
-      throwOnErrors(findConflicts({ ...this.#settings, redirector: input.redirector }));
+      throwOnErrors(
+        findConnectionConflicts({ ...this.#settings, redirector: input.redirector }, {}),
+      );
     }
     this.#engine.advance(nowMs, input.type);
     if (this.#state === "closed") {

@@ -10,7 +10,7 @@ import type { MetadataCache, NodeChanges } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
 import { NodeConnection } from "./node_connection.ts";
 import type { NodeHealth } from "./node_health.ts";
-import type { ClusterSettings } from "./settings.ts";
+import type { ClusterSettings } from "./options.ts";
 
 /**
  * A broker has up to two connections. As in the Java client, coordinator requests have their own,

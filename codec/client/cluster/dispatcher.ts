@@ -29,7 +29,7 @@ import type { PartitionResult } from "./partition_results.ts";
 import type { RefreshSchedule } from "./refresh_schedule.ts";
 import type { Backlog, RequestQueue } from "./request_queue.ts";
 import { describeRoute, isRoleRoute, listGroupNodes, resolveRoute } from "./routes.ts";
-import type { ClusterSettings } from "./settings.ts";
+import type { ClusterSettings } from "./options.ts";
 import { aTopicName } from "./validate_input.ts";
 
 /** The parts of a cluster that the dispatcher and the metadata updater operate on. */

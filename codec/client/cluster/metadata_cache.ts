@@ -8,7 +8,7 @@ import type { Route } from "./inputs.ts";
 import type { MetadataUpdate, TopicMetadata } from "./metadata_messages.ts";
 import { Node } from "./node.ts";
 import type { PartitionResult } from "./partition_results.ts";
-import type { ClusterSettings } from "./settings.ts";
+import type { ClusterSettings } from "./options.ts";
 import type { ClusterNode, ClusterPartition, ClusterView } from "./view.ts";
 
 export type CoordinatorRoute = Extract<Route, { readonly coordinator: string }>;

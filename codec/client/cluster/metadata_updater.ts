@@ -25,7 +25,7 @@ import { listStructs, type PartitionResult } from "./partition_results.ts";
 import type { RedirectMonitor } from "./redirect_monitor.ts";
 import type { RefreshSchedule } from "./refresh_schedule.ts";
 import type { RequestQueue } from "./request_queue.ts";
-import type { ClusterSettings } from "./settings.ts";
+import type { ClusterSettings } from "./options.ts";
 
 /** The delay between two rebootstraps, which doubles while they do not lead to metadata. */
 const REBOOTSTRAP_BACKOFF_MS = 1_000;

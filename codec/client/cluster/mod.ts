@@ -7,5 +7,4 @@ export { Cluster } from "./cluster.ts";
 export type { ClusterEffect, ClusterEvent } from "./effects.ts";
 export type { CallCommand, ClusterInput, Route } from "./inputs.ts";
 export type { ClusterOptions } from "./options.ts";
-export { parseClusterProperties } from "./settings.ts";
 export type { ClusterNode, ClusterPartition, ClusterView } from "./view.ts";

@@ -3,7 +3,7 @@ import type { ClusterEngine } from "./engine.ts";
 import type { Node } from "./node.ts";
 import type { NodeConnection } from "./node_connection.ts";
 import type { NodeHealth } from "./node_health.ts";
-import type { ClusterSettings } from "./settings.ts";
+import type { ClusterSettings } from "./options.ts";
 
 /** A connection that accepts a request now, `"wait"` if there will be one, or else `"none"`. */
 export type Selection = NodeConnection | "wait" | "none";

@@ -1,10 +1,20 @@
-import type { ConnectionOptions } from "../connection/options.ts";
-
-/** The options of a connection that describe its node. */
-export type NodeOptions = Pick<
-  ConnectionOptions,
-  "host" | "port" | "nodeId" | "purpose" | "rack" | "pod" | "clusterId"
->;
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import { aBoolean, anInteger, oneOf } from "../../protocol/options/validate.ts";
+import {
+  type ConnectionOptions,
+  findConnectionConflicts,
+  type NodeOptions,
+  SHARED_OPTIONS,
+} from "../connection/options.ts";
+import {
+  type OptionTable,
+  property,
+  type Resolved,
+  resolveOptions,
+  settingError,
+} from "../machine/options.ts";
+import type { Endpoint } from "../redirect/decision.ts";
+import { aBootstrapList, parseBootstrapList } from "./bootstrap.ts";
 
 /**
  * The options of a cluster. The inherited options apply to each of its connections.
@@ -12,34 +22,111 @@ export type NodeOptions = Pick<
  * Names are Kafka's property names in camel case, and times are in milliseconds. Exactly one of
  * `bootstrapServers` and `bootstrapControllers` is required.
  */
-export interface ClusterOptions extends
-  Omit<
-    ConnectionOptions,
-    "host" | "port" | "nodeId" | "purpose" | "rack" | "pod" | "clusterId"
-  > {
+export interface ClusterOptions extends Omit<ConnectionOptions, keyof NodeOptions> {
   /** The brokers to contact first, as `host:port` in an array or a comma-separated string. */
   readonly bootstrapServers?: string | readonly string[];
   /** The controllers to contact first, for a client that talks only to controllers (KIP-919). */
   readonly bootstrapControllers?: string | readonly string[];
-  /** The age at which metadata is refreshed even if nothing has failed. Default: 300000. */
+  /** The age at which metadata is refreshed even if nothing has failed. Default 300000. */
   readonly metadataMaxAgeMs?: number;
-  /** How long a topic stays in the metadata after the last call routed to it. Default: 300000. */
+  /** How long a topic stays in the metadata after the last call routed to it. Default 300000. */
   readonly metadataMaxIdleMs?: number;
-  /** What to do when no known node is available (KIP-899). Default: `"rebootstrap"`. */
+  /** What to do when no known node is available (KIP-899). Default `"rebootstrap"`. */
   readonly metadataRecoveryStrategy?: "rebootstrap" | "none";
-  /** How long metadata refreshes may fail before a rebootstrap (KIP-1102). Default: 300000. */
+  /** How long metadata refreshes may fail before a rebootstrap (KIP-1102). Default 300000. */
   readonly metadataRecoveryRebootstrapTriggerMs?: number;
   /**
    * Whether brokers must confirm the cluster ID and node ID (KIP-1242), and metadata with another
-   * cluster ID than before is rejected. Default: `true`. With `false`, a client follows its
+   * cluster ID than before is rejected. Default `true`. With `false`, a client follows its
    * addresses to another cluster, which is unsafe for a producer or a consumer unless that cluster
    * has the same offsets.
    */
   readonly metadataClusterCheckEnable?: boolean;
-  /** The delay before the first retry of a call or a metadata refresh. Default: 100. */
+  /** The delay before the first retry of a call or a metadata refresh. Default 100. */
   readonly retryBackoffMs?: number;
-  /** The maximum of that delay, which doubles. Default: 1000, or `retryBackoffMs` if larger. */
+  /** The maximum of that delay, which doubles. Default 1000, or `retryBackoffMs` if larger. */
   readonly retryBackoffMaxMs?: number;
-  /** The timeout of calls that do not set their own, including retries. Default: 60000. */
+  /**
+   * The time limit of calls that do not set their own `timeoutMs`, including retries. Default 60000,
+   * or `requestTimeoutMs` if that is larger.
+   */
   readonly defaultApiTimeoutMs?: number;
+}
+
+export type ResolvedClusterOptions = Resolved<
+  ClusterOptions,
+  "bootstrapServers" | "bootstrapControllers" | "sasl" | "transport"
+>;
+
+export interface ClusterSettings extends ResolvedClusterOptions {
+  /** The parsed bootstrap list. It has at least one address. */
+  readonly bootstrapAddresses: readonly Endpoint[];
+  /** Whether the nodes are controllers rather than brokers. */
+  readonly usesControllers: boolean;
+  /** If set, every call goes to this node, in order, and the cluster fetches no metadata. */
+  readonly onlyNode: NodeOptions | undefined;
+}
+
+export const CLUSTER_OPTIONS: OptionTable<ResolvedClusterOptions> = /* @__PURE__ */ (() => ({
+  bootstrapServers: property("bootstrap.servers", aBootstrapList),
+  bootstrapControllers: property("bootstrap.controllers", aBootstrapList),
+  ...SHARED_OPTIONS,
+  metadataMaxAgeMs: property("metadata.max.age.ms", anInteger(0), 300_000),
+  metadataMaxIdleMs: property("metadata.max.idle.ms", anInteger(0), 300_000),
+  metadataRecoveryStrategy: property(
+    "metadata.recovery.strategy",
+    oneOf("rebootstrap", "none"),
+    "rebootstrap",
+  ),
+  metadataRecoveryRebootstrapTriggerMs: property(
+    "metadata.recovery.rebootstrap.trigger.ms",
+    anInteger(0),
+    300_000,
+  ),
+  metadataClusterCheckEnable: property("metadata.cluster.check.enable", aBoolean, true),
+  retryBackoffMs: property("retry.backoff.ms", anInteger(0), 100),
+  retryBackoffMaxMs: property(
+    "retry.backoff.max.ms",
+    anInteger(0),
+    ({ retryBackoffMs }: ClusterSettings) => Math.max(retryBackoffMs, 1_000),
+  ),
+  defaultApiTimeoutMs: property(
+    "default.api.timeout.ms",
+    anInteger(1),
+    // As in Kafka's admin client, the default must not cut a single request short.
+    ({ requestTimeoutMs }: ClusterSettings) => Math.max(requestTimeoutMs, 60_000),
+  ),
+}))();
+
+/** @throws {OptionsError} If any option is unknown or invalid. The error lists all of them. */
+export function resolveClusterOptions(
+  options: ClusterOptions,
+  onlyNode?: NodeOptions,
+): ClusterSettings {
+  const resolved = resolveOptions(options, CLUSTER_OPTIONS, (settings, given) => [
+    ...onlyNode ? [] : findBootstrapConflicts(given),
+    ...findConnectionConflicts(settings, given),
+  ]);
+  const list = resolved.bootstrapServers ?? resolved.bootstrapControllers!;
+  return {
+    ...resolved,
+    bootstrapAddresses: onlyNode
+      ? [onlyNode]
+      : parseBootstrapList(list, "bootstrapServers").addresses,
+    usesControllers: resolved.bootstrapControllers !== undefined,
+    onlyNode,
+  };
+}
+
+export function findBootstrapConflicts(
+  { bootstrapServers, bootstrapControllers }: Pick<
+    ClusterOptions,
+    "bootstrapServers" | "bootstrapControllers"
+  >,
+): OptionIssue[] {
+  if ((bootstrapServers === undefined) !== (bootstrapControllers === undefined)) return [];
+  const message = bootstrapServers === undefined
+    ? "set either bootstrapServers or bootstrapControllers"
+    : "bootstrapServers and bootstrapControllers cannot be combined; set only one";
+  return [settingError("REQUIRED", "bootstrapServers", message)];
 }

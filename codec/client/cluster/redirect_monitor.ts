@@ -9,7 +9,7 @@ import type { Node } from "./node.ts";
 import type { NodeConnection } from "./node_connection.ts";
 import type { PartitionResult } from "./partition_results.ts";
 import { isRoleRoute } from "./routes.ts";
-import type { ClusterSettings } from "./settings.ts";
+import type { ClusterSettings } from "./options.ts";
 
 /** The number of NOT_LEADER_OR_FOLLOWER errors, each after a refresh, that suggests a misroute. */
 const MISROUTE_THRESHOLD = 3;

@@ -1,6 +1,6 @@
 import { exponentialBackoff } from "../machine/backoff.ts";
 import type { ClusterEngine } from "./engine.ts";
-import type { ClusterSettings } from "./settings.ts";
+import type { ClusterSettings } from "./options.ts";
 
 /** A metadata request that is in flight. */
 export interface Refresh {

@@ -10,7 +10,7 @@ import {
 } from "../../protocol/options/validate.ts";
 import { isWellFormed } from "../../protocol/wire/mod.ts";
 import { checkInput as checkReport, isReport } from "../connection/inputs.ts";
-import { aRedirector } from "../connection/settings.ts";
+import { aRedirector } from "../connection/options.ts";
 import type { ClusterInput } from "./inputs.ts";
 
 type Fields = { readonly [field: string]: Check };

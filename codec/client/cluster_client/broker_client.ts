@@ -1,13 +1,19 @@
 import { Cluster } from "../cluster/cluster.ts";
-import type { ClusterOptions, NodeOptions } from "../cluster/options.ts";
+import { CLUSTER_OPTIONS } from "../cluster/options.ts";
 import type { VersionTable } from "../connection/effects.ts";
-import type { ConnectionOptions } from "../connection/options.ts";
-import { CONNECTION_OPTIONS, validateConnectionOptions } from "../connection/settings.ts";
+import { type ConnectionOptions, NODE_OPTIONS, type NodeOptions } from "../connection/options.ts";
 import type { Failure } from "../errors/advice.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
+import { type OptionTable, pickOptions } from "../machine/options.ts";
 import { BootstrapFailures } from "./bootstrap_failures.ts";
 import { BaseClient, type Client, type ClientEvent } from "./client.ts";
-import { type ClientOptions, configure } from "./options.ts";
+import {
+  CLIENT_OPTIONS,
+  type ClientOptions,
+  type ClientSettings,
+  resolveClientOptions,
+  toMachineOptions,
+} from "./options.ts";
 
 /**
  * The options of `connectBroker`. Only `host` and `port` are required. The cluster's settings in the
@@ -52,26 +58,19 @@ export interface BrokerClient extends Client {
 export async function connectBroker(
   options: BrokerOptions,
 ): Promise<BrokerClient> {
-  const [machine, config] = configure(options, {
-    createMachine,
-    machineOptions: [...Object.keys(CONNECTION_OPTIONS), "defaultApiTimeoutMs"],
-  });
-  const client = new BrokerClientImpl(machine, config);
+  const table: OptionTable<ClientSettings & Required<NodeOptions>> = {
+    ...NODE_OPTIONS,
+    ...CLIENT_OPTIONS,
+  };
+  const settings = resolveClientOptions(options, table);
+  // A broker client is a cluster of one node, so that all calls take the same path.
+  const node = pickOptions<NodeOptions>(settings, NODE_OPTIONS);
+  const machine = new Cluster(toMachineOptions(settings, CLUSTER_OPTIONS), node);
+  const client = new BrokerClientImpl(machine, settings);
   return await client.connect(
     { type: "awaitRoute", id: client.createId(), route: "any", timeoutMs: MAX_TIMEOUT_MS },
-    new BootstrapFailures("broker", config.retryConnect),
-    options.signal,
-  );
-}
-
-/** A broker client is a cluster of one node, so that all calls take the same path. */
-function createMachine(options: ConnectionOptions & ClusterOptions): Cluster {
-  const { defaultApiTimeoutMs: _, ...connectionOptions } = options;
-  validateConnectionOptions(connectionOptions);
-  const { host, port, nodeId, purpose, rack, pod, clusterId, ...clusterOptions } = options;
-  return new Cluster(
-    clusterOptions,
-    { host, port, nodeId, purpose, rack, pod, clusterId } as NodeOptions,
+    new BootstrapFailures("broker", settings.retryConnect),
+    settings.signal,
   );
 }
 

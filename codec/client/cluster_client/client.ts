@@ -11,7 +11,7 @@ import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { AbortListeners } from "./abort_listeners.ts";
 import type { BootstrapFailures } from "./bootstrap_failures.ts";
 import { createCallCommand, estimateSize } from "./call_command.ts";
-import type { CallOptions, ClientConfig } from "./options.ts";
+import type { CallOptions, ClientSettings } from "./options.ts";
 
 /** Supports `await using`, if the compiler's libraries declare `Symbol.asyncDispose`. */
 export type AsyncDisposal = SymbolConstructor extends
@@ -124,14 +124,14 @@ export class BaseClient {
   #nextId = 0;
   #pendingBytes = 0;
 
-  constructor(machine: Cluster, config: ClientConfig) {
+  constructor(machine: Cluster, settings: ClientSettings) {
     this.#machine = machine;
     this.#driver = new Driver<ClusterInput, MachineEvent>(
       machine,
-      config,
+      settings,
       (event) => this.#handleEvent(event),
     );
-    this.#defaultApiTimeoutMs = config.defaultApiTimeoutMs;
+    this.#defaultApiTimeoutMs = settings.defaultApiTimeoutMs;
   }
 
   /** Resolves when the client's first command has succeeded. Closes the client if it fails. */

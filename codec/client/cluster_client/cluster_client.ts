@@ -1,28 +1,28 @@
-import {
-  anArrayOf,
-  type Check,
-  nullable,
-  required,
-  validateOptions,
-} from "../../protocol/options/validate.ts";
+import { anArrayOf, nullable, required, validateOptions } from "../../protocol/options/validate.ts";
 import { Cluster } from "../cluster/cluster.ts";
 import type { Route } from "../cluster/inputs.ts";
-import type { ClusterOptions } from "../cluster/options.ts";
+import {
+  CLUSTER_OPTIONS,
+  type ClusterOptions,
+  findBootstrapConflicts,
+  type ResolvedClusterOptions,
+} from "../cluster/options.ts";
 import type { ClusterView } from "../cluster/view.ts";
-import { CLUSTER_SETTINGS } from "../cluster/settings.ts";
 import { aRoute, aTopicName } from "../cluster/validate_input.ts";
 import type { VersionTable } from "../connection/effects.ts";
-import { aRedirector } from "../connection/settings.ts";
+import { type OptionTable, resolveOptions } from "../machine/options.ts";
 import { BootstrapFailures } from "./bootstrap_failures.ts";
 import { type AsyncDisposal, BaseClient, type Client, type Command } from "./client.ts";
 import {
   aSignal,
   CALL_OPTIONS,
   type CallOptions,
-  type ClientConfig,
+  CLIENT_OPTIONS,
   type ClientOptions,
-  configure,
-  toRedirector,
+  type ClientSettings,
+  REDIRECTOR_OPTION,
+  resolveClientOptions,
+  toMachineOptions,
 } from "./options.ts";
 
 /** The options of `connectCluster`. It requires `bootstrapServers` or `bootstrapControllers`. */
@@ -31,6 +31,16 @@ export interface ClusterClientOptions
   /** The topics to fetch metadata for, in addition to those in routes. `null` means all topics. */
   readonly topics?: readonly string[] | null;
 }
+
+export type ClusterClientSettings =
+  & ClientSettings
+  & Omit<ResolvedClusterOptions, keyof ClientSettings | "transport">
+  & Pick<ClusterClientOptions, "topics">;
+
+export const CLUSTER_CLIENT_OPTIONS: OptionTable<ClusterClientSettings> = /* @__PURE__ */ (() => {
+  const { transport: _, ...inherited } = CLUSTER_OPTIONS;
+  return { ...inherited, ...CLIENT_OPTIONS, topics: nullable(anArrayOf(aTopicName)) };
+})();
 
 /**
  * A client for a cluster. It keeps the metadata up to date, sends each call to the node that its
@@ -98,36 +108,36 @@ export interface ClusterClient extends Client {
 export async function connectCluster(
   options: ClusterClientOptions,
 ): Promise<ClusterClient> {
-  return await connectClusterClient(options);
+  const settings = resolveClientOptions(
+    options,
+    CLUSTER_CLIENT_OPTIONS,
+    (_, given) => findBootstrapConflicts(given),
+  );
+  return await connectClusterClient(settings, settings.topics);
 }
 
 /** Like `connectCluster`, for the producer and the consumer, which use more of the client. */
 export async function connectClusterClient(
-  options: ClusterClientOptions,
+  settings: Omit<ClusterClientSettings, "topics">,
+  topics?: ClusterClientOptions["topics"],
 ): Promise<ClusterClientImpl & AsyncDisposal> {
-  const [machine, config] = configure(options, {
-    createMachine: (options: ClusterOptions) => new Cluster(options),
-    machineOptions: Object.keys(CLUSTER_SETTINGS),
-    extraChecks: { topics: aTopicList },
-  });
-  const client = new ClusterClientImpl(machine, config);
-  const { topics, signal } = options;
+  const machine = new Cluster(toMachineOptions(settings, CLUSTER_OPTIONS));
+  const client = new ClusterClientImpl(machine, settings);
+  const { retryConnect, signal } = settings;
   if (topics !== undefined && !signal?.aborted) client.useTopics(topics);
   const command = { type: "refreshMetadata", id: client.createId() } as const;
   return await client.connect(
     command,
-    new BootstrapFailures("cluster", config.retryConnect),
+    new BootstrapFailures("cluster", retryConnect),
     signal,
   );
 }
 
-const aTopicList: Check = /* @__PURE__ */ (() => nullable(anArrayOf(aTopicName)))();
-
 export class ClusterClientImpl extends BaseClient {
   readonly #machine: Cluster;
 
-  constructor(machine: Cluster, config: ClientConfig) {
-    super(machine, config);
+  constructor(machine: Cluster, settings: ClientSettings) {
+    super(machine, settings);
     this.#machine = machine;
   }
 
@@ -160,13 +170,14 @@ export class ClusterClientImpl extends BaseClient {
   }
 
   useTopics(topics: readonly string[] | null): void {
-    validateOptions({ topics }, { topics: required(aTopicList) });
+    validateOptions({ topics }, { topics: required(CLUSTER_CLIENT_OPTIONS.topics) });
     this.handle({ type: "useTopics", topics });
   }
 
   setRedirector(option: ClientOptions["redirector"] = null): void {
-    const redirector = toRedirector(option);
-    validateOptions({ redirector }, { redirector: aRedirector });
+    const { redirector } = resolveOptions<Pick<ClientSettings, "redirector">, object>({
+      redirector: option,
+    }, { redirector: REDIRECTOR_OPTION });
     this.handle({ type: "setRedirector", redirector });
   }
 }

@@ -1,36 +1,47 @@
 // The options that both clients share, and their validation.
 
 import { findWorkersConnect } from "../../platform/workers.ts";
-import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import {
   aBoolean,
   aFunction,
   anInteger,
   anObject,
-  anyValue,
   type Check,
   type Checks,
   either,
-  findOptionIssues,
   invalidOption,
   nullable,
-  throwOnErrors,
 } from "../../protocol/options/validate.ts";
 import type { Route } from "../cluster/inputs.ts";
+import { CLUSTER_OPTIONS } from "../cluster/options.ts";
 import { aRoute } from "../cluster/validate_input.ts";
-import type { ConnectionOptions } from "../connection/options.ts";
+import {
+  aRedirector,
+  findConnectionConflicts,
+  SHARED_OPTIONS,
+  type SharedSettings,
+} from "../connection/options.ts";
+import { type SaslOptions, validateSasl } from "../connection/sasl_options.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { socketDialer } from "../dialers/socket_dialer.ts";
 import type { TlsOptions } from "../dialers/tls.ts";
 import { workersDialer } from "../dialers/workers_dialer.ts";
-import type { DriverConfig } from "../driver/driver.ts";
+import { aClock, type Clock, createClientClock } from "../driver/clock.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
-import { settingError } from "../machine/settings.ts";
-import { getFileNote } from "../properties/file_note.ts";
+import {
+  copyOptions,
+  type FindConflicts,
+  type OptionTable,
+  pickOptions,
+  property,
+  type Resolved,
+  resolveOptions,
+  settingError,
+  withDefault,
+} from "../machine/options.ts";
 import type { Redirector } from "../redirect/decision.ts";
 import { parseRedirector } from "../redirect/parse.ts";
-import { findSaslIssues, type SaslOptions } from "../connection/sasl_options.ts";
-import { aClock, type Clock, createClientClock } from "../driver/clock.ts";
 
 /** The options that `connectBroker` and `connectCluster` add to those of their state machine. */
 export interface ClientOptions {
@@ -95,8 +106,6 @@ export interface CallOptions {
   readonly retries?: number;
 }
 
-export const DEFAULT_API_TIMEOUT_MS = 60_000;
-
 export const aSignal: Check = /* @__PURE__ */ nullable({
   expected: "an AbortSignal",
   test: (value) => aFunction.test(Object(value).addEventListener) && "aborted" in Object(value),
@@ -114,154 +123,97 @@ export const CALL_OPTIONS: Checks<CallOptions> = /* @__PURE__ */ (() => ({
   retries: anInteger(0, Number.MAX_SAFE_INTEGER),
 }))();
 
-export const CLIENT_OPTIONS: Checks<ClientOptions> = /* @__PURE__ */ (() => ({
-  defaultApiTimeoutMs: anInteger(1),
-  redirector: anyValue, // The machine validates it.
-  sasl: anyValue, // The machine validates it.
-  dialer: {
-    expected: "a function, or an object with an open() method",
-    test: (value) => aFunction.test(value) || aFunction.test(Object(value).open),
-    secret: true,
-  },
-  tls: { ...either(aBoolean, anObject()), secret: true },
-  retryConnect: aBoolean,
-  signal: aSignal,
-  clock: aClock,
-  seed: { expected: "an integer", test: Number.isSafeInteger },
-}))();
-
-/** The machine options that the client needs to read. */
-type CommonOptions =
-  & ClientOptions
-  & Pick<ConnectionOptions, "requestTimeoutMs">;
-
-/** Validated options with defaults filled in. */
-export interface ClientConfig extends DriverConfig {
-  readonly retryConnect: boolean;
-  readonly defaultApiTimeoutMs: number;
+export interface ClientSettings
+  extends
+    Omit<SharedSettings, "transport" | "tls" | "sasl">,
+    Resolved<Omit<ClientOptions, "redirector" | "dialer">, "sasl" | "signal"> {
+  readonly dialer: Dialer;
 }
 
-/**
- * Validates the arguments of `connectBroker` or `connectCluster` and creates the state machine.
- *
- * @param spec `machineOptions` names the options that the machine takes and validates itself.
- *   `extraChecks` validates options that only this kind of client has.
- * @throws {OptionsError} With the issues of both the client's and the machine's options.
- */
-export function configure<MachineOptions, Machine>(
-  givenOptions: CommonOptions,
-  spec: {
-    readonly createMachine: (options: MachineOptions) => Machine;
-    readonly machineOptions: readonly string[];
-    readonly extraChecks?: { readonly [name: string]: Check };
-  },
-): [Machine, ClientConfig] {
-  const { transport: _, ...machineChecks } = Object.fromEntries(
-    spec.machineOptions.map((name) => [name, anyValue]),
-  );
-  const checks = { ...machineChecks, ...CLIENT_OPTIONS, ...spec.extraChecks };
-  const options = selectOptions(givenOptions, checks);
-  const issues = findOptionIssues(options, checks);
-  if (!anObject().test(options)) throwOnErrors(issues);
-  const dialer = selectDialer(options, issues);
-  const { sasl, tls, retryConnect = false } = options;
-  // A machine also accepts a mechanism without credentials, which its driver has to supply.
-  if (sasl && anObject().test(sasl)) issues.push(...findSaslIssues(sasl));
+export const SEED_OPTION: OptionTable<ClientSettings>["seed"] = {
+  expected: "an integer",
+  test: (value) => Number.isSafeInteger(value),
+  defaultValue: () => Math.floor(Math.random() * 2 ** 32),
+};
 
-  const { clock = createClientClock(), requestTimeoutMs = 0 } = options;
-  // The same rule as in Kafka's admin client: the default must not cut a single request short.
-  const defaultApiTimeoutMs = options.defaultApiTimeoutMs ??
-    Math.max(DEFAULT_API_TIMEOUT_MS, anInteger(1).test(requestTimeoutMs) ? requestTimeoutMs : 0);
-  const completed = {
-    ...options,
-    redirector: toRedirector(options.redirector ?? null),
-    tls: anObject().test(tls) || tls,
-    defaultApiTimeoutMs,
-    seed: options.seed ?? randomSeed(),
-    transport: !dialer ? undefined : {
-      ...dialer.capabilities,
-      ...(!dialer.resolve && { resolve: false }),
-      ...(!dialer.secure && { tls: "with-open" }),
+/** Unlike a machine, a client also takes rules that have not been parsed. */
+export const REDIRECTOR_OPTION: OptionTable<ClientSettings>["redirector"] = /* @__PURE__ */ (() => {
+  const isRules = (value: unknown) =>
+    typeof value === "string" ||
+    typeof value === "object" && value !== null && !aFunction.test(Object(value).evaluate);
+  const convert = (value: string) => isRules(value) ? parseRedirector(value) : value;
+  const check = either({ expected: "redirect rules", test: isRules }, aRedirector);
+  return property("broker.redirector", { ...check, convert }, null);
+})();
+
+/** The options of every client. The dialer determines `transport`. */
+export const CLIENT_OPTIONS: OptionTable<ClientSettings> = /* @__PURE__ */ (() => {
+  const { transport: _, ...inherited } = SHARED_OPTIONS;
+  return {
+    ...inherited,
+    defaultApiTimeoutMs: CLUSTER_OPTIONS.defaultApiTimeoutMs,
+    seed: SEED_OPTION,
+    redirector: REDIRECTOR_OPTION,
+    tls: withDefault({ ...either(aBoolean, anObject()), secret: true }, false),
+    sasl: { ...inherited.sasl, convert: validateSasl },
+    dialer: {
+      expected: "a function, or an object with an open() method",
+      test: (value) => aFunction.test(value) || aFunction.test(Object(value).open),
+      secret: true,
+      convert: (dialer: Dial | Dialer) => typeof dialer === "function" ? { open: dialer } : dialer,
+      defaultValue({ tls }: ClientSettings) {
+        // The `node:tls` of Workers lacks most settings, so they use their own sockets.
+        const connect = findWorkersConnect<Parameters<typeof workersDialer>[0]>();
+        if (connect) return workersDialer(connect);
+        return socketDialer(typeof tls === "object" ? copyOptions(tls) : {});
+      },
     },
+    retryConnect: withDefault(aBoolean, false),
+    signal: aSignal,
+    clock: withDefault(aClock, createClientClock),
   };
-  const entries = Object.entries(completed).filter(([name]) => spec.machineOptions.includes(name));
-  try {
-    const machine = spec.createMachine(Object.fromEntries(entries) as MachineOptions);
-    if (dialer && issues.length === 0) {
-      return [machine, { dialer, sasl, clock, defaultApiTimeoutMs, retryConnect }];
-    }
-  } catch (error) {
-    if (!(error instanceof OptionsError)) throw error;
-    const reported = new Set(issues.map(({ setting }) => setting));
-    issues.push(...error.issues.filter(({ setting }) => !reported.has(setting)));
-  }
-  throw new OptionsError(issues);
+})();
+
+/** Like `resolveOptions`, for a table that includes `CLIENT_OPTIONS`. */
+export function resolveClientOptions<
+  Settings extends ClientSettings,
+  Options extends ClientOptions,
+>(
+  options: Options,
+  table: OptionTable<Settings>,
+  findConflicts?: FindConflicts<NoInfer<Settings>, Options>,
+): Settings {
+  return resolveOptions(options, table, (settings, given) => [
+    ...findConflicts?.(settings, given) ?? [],
+    ...findConnectionConflicts(toMachineOptions(settings, SHARED_OPTIONS), given),
+    ...findDialerConflicts(settings, given),
+  ]);
 }
 
-/** Copies the options, except those that a properties file has set for another kind of client. */
-export function selectOptions<Options>(given: Options, checks: object): Options {
-  const options = copyOptions(given);
-  for (const name of getFileNote(given).names) if (!(name in checks)) delete Object(options)[name];
-  return options;
-}
-
-/**
- * Returns the options as a plain object, including inherited ones and the getters of a class. A
- * spread would drop those, and a client that loses `tls` connects without encryption.
- */
-function copyOptions<Options>(options: Options): Options {
-  if (!anObject().test(options)) return options;
-  const entries: [string, unknown][] = [];
-  for (let it = options; it && it !== Object.prototype; it = Object.getPrototypeOf(it)) {
-    for (
-      const [name, { enumerable, get }] of Object.entries(Object.getOwnPropertyDescriptors(it))
-    ) {
-      // The Object.prototype of another realm has a getter for __proto__.
-      if (enumerable || get && name !== "__proto__") entries.push([name, Object(options)[name]]);
-    }
-  }
-  return Object.fromEntries(entries) as Options;
-}
-
-/**
- * Parses rules that are given as text or as a map, and returns any other value unchanged.
- *
- * @throws {OptionsError} If a rule is invalid.
- */
-export function toRedirector(
-  option: Exclude<ClientOptions["redirector"], undefined>,
-): Redirector | null {
-  const isRules = typeof option === "string" ||
-    typeof option === "object" && option !== null && typeof option.evaluate !== "function";
-  return isRules ? parseRedirector(option as string) : option as Redirector | null;
-}
-
-export function randomSeed(): number {
-  return Math.floor(Math.random() * 2 ** 32);
-}
-
-/** Returns the given dialer or the runtime's. If there is none, it adds the reason to `issues`. */
-function selectDialer({ dialer, tls }: CommonOptions, issues: OptionIssue[]): Dialer | undefined {
-  const settings = anObject().test(tls) ? copyOptions(tls as TlsOptions) : undefined;
-  if (dialer === undefined) {
-    // The `node:tls` of Workers lacks most settings, so they use their own sockets.
-    const connect = findWorkersConnect<Parameters<typeof workersDialer>[0]>();
-    try {
-      if (!connect) return socketDialer(settings);
-      dialer = workersDialer(connect);
-    } catch (error) {
-      if (!(error instanceof OptionsError)) throw error;
-      issues.push(...error.issues);
-      return undefined;
-    }
-  }
-  const selected: Dialer = typeof dialer === "function" ? { open: dialer } : dialer;
-  if (settings) {
+function findDialerConflicts(
+  { tls, dialer }: ClientSettings,
+  options: ClientOptions,
+): OptionIssue[] {
+  if (typeof tls === "object" && (options.dialer || findWorkersConnect())) {
     const message = "only the sockets of Node, Deno and Bun take TLS settings. Set tls: true, " +
       "and if your dialer is built on socketDialer(), pass the settings to that function";
-    issues.push(settingError("UNSUPPORTED", "tls", message));
-  } else if (selected?.requiresTls && !tls) {
-    issues.push(invalidOption("tls", "true because the dialer has TLS settings", tls));
+    return [settingError("UNSUPPORTED", "tls", message)];
   }
-  return selected;
+  if (tls || !dialer?.requiresTls) return [];
+  return [invalidOption("tls", "true because the dialer has TLS settings", options.tls)];
+}
+
+/** Returns the settings that a machine's table has. It only needs to know whether to start TLS. */
+export function toMachineOptions<Options>(
+  settings: ClientSettings,
+  table: OptionTable<Options>,
+): Options {
+  // While conflicts are found, the dialer is missing if the runtime has none.
+  const { capabilities, resolve, secure } = settings.dialer ?? {};
+  const transport = {
+    ...capabilities,
+    ...(!resolve && { resolve: false }),
+    ...(!secure && { tls: "with-open" }),
+  };
+  return pickOptions({ ...settings, tls: settings.tls !== false, transport }, table);
 }

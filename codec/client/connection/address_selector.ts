@@ -13,7 +13,13 @@ import type { AttemptHistory } from "./attempt_history.ts";
 import type { FailureDetail } from "./effects.ts";
 import type { Failure } from "./failure.ts";
 import type { InputOf } from "./inputs.ts";
-import type { ClusterInfo, ResolvedOptions } from "./settings.ts";
+import type { ConnectionSettings } from "./options.ts";
+
+/** What a cluster shares with its connections. They read it at the start of every attempt. */
+export interface ClusterInfo extends Pick<RedirectInput, "clusterId" | "generation"> {
+  /** Replaces the `redirector` option. */
+  readonly redirector: Redirector | null;
+}
 
 /** A broker as the cluster advertises it. */
 export interface AdvertisedNode extends Endpoint {
@@ -60,11 +66,15 @@ export class AddressSelector {
   /** The host and address of the most recent attempt that opened a socket. */
   private lastTried: string | null = null;
   private dialled: Endpoint | null = null;
-  private readonly options: ResolvedOptions;
+  private readonly options: ConnectionSettings;
   private readonly history: AttemptHistory;
   private readonly cluster: ClusterInfo | undefined;
 
-  constructor(options: ResolvedOptions, history: AttemptHistory, cluster: ClusterInfo | undefined) {
+  constructor(
+    options: ConnectionSettings,
+    history: AttemptHistory,
+    cluster: ClusterInfo | undefined,
+  ) {
     const { host, port, rack, pod } = options;
     this.node = { host, port, rack, pod };
     this.options = options;

@@ -2,7 +2,7 @@ import { exponentialBackoff } from "../machine/backoff.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import type { Random } from "../machine/random.ts";
 import { FAILURE_POLICIES } from "./failure.ts";
-import type { ResolvedOptions } from "./settings.ts";
+import type { ConnectionSettings } from "./options.ts";
 
 /** Counts attempts and failures, and derives the timeouts and the backoff that grow with them. */
 export class AttemptHistory {
@@ -11,10 +11,10 @@ export class AttemptHistory {
   failedAttempts = 0;
   setupFailures = 0;
   lastFailure: FailureReason | null = null;
-  private readonly options: ResolvedOptions;
+  private readonly options: ConnectionSettings;
   private readonly random: Random;
 
-  constructor(options: ResolvedOptions, random: Random) {
+  constructor(options: ConnectionSettings, random: Random) {
     this.options = options;
     this.random = random;
   }

@@ -29,10 +29,12 @@ import { DecodeError } from "../../protocol/wire/mod.ts";
 import { Engine, OK } from "../machine/engine.ts";
 import type { CommandResult, Machine, RejectionReason } from "../machine/machine.ts";
 import type { Candidate } from "../redirect/candidates.ts";
+import { pickOptions, resolveOptions } from "../machine/options.ts";
 import {
   AddressSelector,
   type AdvertisedNode,
   ALL_ADDRESSES_REJECTED,
+  type ClusterInfo,
   isPending,
   type Redirection,
 } from "./address_selector.ts";
@@ -65,14 +67,14 @@ import {
   type InputOf,
   type SendCommand,
 } from "./inputs.ts";
-import type { ConnectionOptions } from "./options.ts";
-import { SaslSession } from "./sasl_session.ts";
 import {
-  type ClusterInfo,
-  type ResolvedOptions,
-  resolveOptions,
-  validateConnectionOptions,
-} from "./settings.ts";
+  CONNECTION_OPTIONS,
+  type ConnectionOptions,
+  type ConnectionSettings,
+  findConnectionConflicts,
+} from "./options.ts";
+import { hideCredentials } from "./sasl_options.ts";
+import { SaslSession } from "./sasl_session.ts";
 import { type StepResult, VersionNegotiator } from "./version_negotiator.ts";
 
 /** The phase of each state in which an attempt is in progress. */
@@ -177,7 +179,7 @@ export interface ConnectionLoad {
  * ```
  */
 export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
-  private readonly options: ResolvedOptions;
+  private readonly options: ConnectionSettings;
   private readonly engine: ConnectionEngine;
   private readonly history: AttemptHistory;
   private readonly addresses: AddressSelector;
@@ -205,17 +207,20 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
    * @throws {OptionsError} If an option is unknown or invalid. The error lists every problem.
    */
   constructor(options: ConnectionOptions);
-  /** @internal A cluster validates the options once for all of its connections. */
+  /** @internal A cluster resolves the options once for all of its connections. */
   constructor(options: ConnectionOptions, cluster: ClusterInfo | undefined);
   constructor(options: ConnectionOptions, cluster?: ClusterInfo) {
-    if (!cluster) validateConnectionOptions(options);
-    this.options = resolveOptions(options);
-    this.engine = new Engine(TIMERS, options.seed);
+    const settings = cluster
+      ? pickOptions<ConnectionSettings>(options, CONNECTION_OPTIONS)
+      : resolveOptions(options, CONNECTION_OPTIONS, findConnectionConflicts);
+    const sasl = settings.sasl && hideCredentials(settings.sasl);
+    this.options = Object.freeze({ ...settings, ...(sasl && { sasl }) });
+    this.engine = new Engine(TIMERS, settings.seed);
     this.history = new AttemptHistory(this.options, this.engine.random);
     this.addresses = new AddressSelector(this.options, this.history, cluster);
     this.requests = new InFlightRequests(this.options, this.engine);
     this.negotiator = new VersionNegotiator(this.options, this.requests);
-    this.session = new SaslSession(this.options.sasl, this.engine, this.requests);
+    this.session = new SaslSession(sasl, this.engine, this.requests);
   }
 
   /** Applies one input at time `nowMs`, then fires the timers that are due. See {@linkcode Machine}. */

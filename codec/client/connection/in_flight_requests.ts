@@ -8,7 +8,7 @@ import type { RequestFailureReason } from "./effects.ts";
 import type { ConnectionEngine } from "./engine.ts";
 import { type Failure, protocolFailure } from "./failure.ts";
 import type { SendCommand } from "./inputs.ts";
-import type { ResolvedOptions } from "./settings.ts";
+import type { ConnectionSettings } from "./options.ts";
 
 const SIZE_BYTES = 4;
 const CORRELATION_ID_BYTES = 4;
@@ -64,10 +64,10 @@ export class InFlightRequests {
   private flushedWriteSeq = -1;
   /** The correlation ID of this socket's latest request that expects no response. */
   private lastOneWayId: number | undefined = undefined;
-  private readonly options: ResolvedOptions;
+  private readonly options: ConnectionSettings;
   private readonly engine: ConnectionEngine;
 
-  constructor(options: ResolvedOptions, engine: ConnectionEngine) {
+  constructor(options: ConnectionSettings, engine: ConnectionEngine) {
     this.options = options;
     this.engine = engine;
   }

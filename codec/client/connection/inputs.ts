@@ -10,7 +10,7 @@ import {
 import { isBytes } from "../../protocol/wire/mod.ts";
 import type { Tick } from "../machine/machine.ts";
 import type { RedirectDecision } from "../redirect/decision.ts";
-import { aHost, aPort } from "./settings.ts";
+import { aHost, aPort } from "./options.ts";
 
 /** What `Connection.handle` accepts: a command, a report from the driver, or a tick. */
 export type ConnectionInput = ConnectionCommand | ConnectionReport | Tick;

@@ -23,4 +23,3 @@ export type {
   SendCommand,
 } from "./inputs.ts";
 export type { ConnectionOptions } from "./options.ts";
-export { parseConnectionProperties } from "./properties.ts";

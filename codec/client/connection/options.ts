@@ -1,41 +1,34 @@
-import type { RedirectInput, Redirector } from "../redirect/decision.ts";
-import type { SaslOptions } from "./sasl_options.ts";
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import {
+  aBoolean,
+  anInteger,
+  anObject,
+  aString,
+  type Check,
+  either,
+  invalidOption,
+  nullable,
+  oneOf,
+  required,
+} from "../../protocol/options/validate.ts";
+import {
+  aProtocolString,
+  type OptionTable,
+  property,
+  type Resolved,
+  settingError,
+  withDefault,
+} from "../machine/options.ts";
+import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
+import { PURPOSES, type RedirectInput, type Redirector } from "../redirect/decision.ts";
 import type { AddressFamily } from "./effects.ts";
+import { type SaslOptions, validateMechanismName, validateSasl } from "./sasl_options.ts";
 
 /**
- * The settings of a connection. Each is named after its Kafka property in camelCase, so that
+ * The options of a {@linkcode Connection}. Names are Kafka's property names in camel case, so that
  * `connect.timeout.ms` is `connectTimeoutMs`. All times are in milliseconds.
  */
-export interface ConnectionSettings {
-  /** The time allowed for opening the socket, or `null` for no separate limit. Default 5000. */
-  readonly connectTimeoutMs?: number | null;
-  /** Lets the connect timeout double after each failure, up to this value. By default it is fixed. */
-  readonly connectTimeoutMaxMs?: number;
-  /** The time allowed for redirection, DNS, TCP, TLS and SASL together (KIP-601). Default 10000. */
-  readonly socketConnectionSetupTimeoutMs?: number;
-  /** The setup timeout doubles after each failure, up to this value. Default 30000. */
-  readonly socketConnectionSetupTimeoutMaxMs?: number;
-  /** The time to wait for a response before the connection is closed. Default 30000. */
-  readonly requestTimeoutMs?: number;
-  /** Closes the connection after this long without traffic; -1 disables it. Default 540000. */
-  readonly connectionsMaxIdleMs?: number;
-  /** The time to wait before reconnecting after the first failure. Default 50. */
-  readonly reconnectBackoffMs?: number;
-  /**
-   * The backoff doubles after each failure, up to this value (KIP-144). Default 1000, or
-   * `reconnectBackoffMs` if only that is set.
-   */
-  readonly reconnectBackoffMaxMs?: number;
-  /** The maximum number of requests awaiting a response. Default 5. */
-  readonly maxInFlightRequestsPerConnection?: number;
-  /** The maximum size of a frame in bytes, without its length prefix. Default 104857600. */
-  readonly receiveMaxFrameBytes?: number;
-  /** Which of the resolved addresses to try. Default `"any"`. */
-  readonly addressFamily?: AddressFamily;
-}
-
-/** The options of a {@linkcode Connection}. */
-export interface ConnectionOptions extends ConnectionSettings {
+export interface ConnectionOptions {
   /** The broker's advertised host, before redirection. */
   readonly host: string;
   /** The broker's advertised port, before redirection. */
@@ -71,6 +64,31 @@ export interface ConnectionOptions extends ConnectionSettings {
   readonly sasl?: SaslOptions | { readonly mechanism: string };
   /** What the driver's transport can do. */
   readonly transport?: TransportCapabilities;
+  /** The time allowed for opening the socket, or `null` for no separate limit. Default 5000. */
+  readonly connectTimeoutMs?: number | null;
+  /** Lets the connect timeout double after each failure, up to this value. By default it is fixed. */
+  readonly connectTimeoutMaxMs?: number;
+  /** The time allowed for redirection, DNS, TCP, TLS and SASL together (KIP-601). Default 10000. */
+  readonly socketConnectionSetupTimeoutMs?: number;
+  /** The setup timeout doubles after each failure, up to this value. Default 30000. */
+  readonly socketConnectionSetupTimeoutMaxMs?: number;
+  /** The time to wait for a response before the connection is closed. Default 30000. */
+  readonly requestTimeoutMs?: number;
+  /** Closes the connection after this long without traffic; -1 disables it. Default 540000. */
+  readonly connectionsMaxIdleMs?: number;
+  /** The time to wait before reconnecting after the first failure. Default 50. */
+  readonly reconnectBackoffMs?: number;
+  /**
+   * The backoff doubles after each failure, up to this value (KIP-144). Default 1000, or
+   * `reconnectBackoffMs` if only that is set.
+   */
+  readonly reconnectBackoffMaxMs?: number;
+  /** The maximum number of requests awaiting a response. Default 5. */
+  readonly maxInFlightRequestsPerConnection?: number;
+  /** The maximum size of a frame in bytes, without its length prefix. Default 104857600. */
+  readonly receiveMaxFrameBytes?: number;
+  /** Which of the resolved addresses to try. Default `"any"`. */
+  readonly addressFamily?: AddressFamily;
 }
 
 /** What a transport can do. This determines which actions a connection emits. */
@@ -81,4 +99,119 @@ export interface TransportCapabilities {
   readonly tls?: "upgrade" | "with-open";
   /** Set to `false` if the transport cannot override the TLS server name or the name to verify. */
   readonly tlsNames?: boolean;
+}
+
+/** The options that identify the broker. The connections of a cluster share all the others. */
+export type NodeOptions = Pick<
+  ConnectionOptions,
+  "host" | "port" | "nodeId" | "clusterId" | "purpose" | "rack" | "pod"
+>;
+
+export type ConnectionSettings = Resolved<ConnectionOptions, "sasl" | "transport">;
+export type SharedSettings = Omit<ConnectionSettings, keyof NodeOptions>;
+
+export const aHost: Check = {
+  expected: "a non-empty string",
+  test: (value) => typeof value === "string" && value !== "",
+};
+
+export const aPort: Check = /* @__PURE__ */ anInteger(1, 65_535);
+
+export const aRedirector: Check = {
+  expected: "the result of parseRedirector(), a function or null",
+  test: (value) =>
+    value === null || typeof value === "function" ||
+    typeof Object(value).evaluate === "function" &&
+      typeof Object(value).checkTransport === "function",
+};
+
+export const SHARED_OPTIONS: OptionTable<SharedSettings> = /* @__PURE__ */ (() => ({
+  seed: required({ expected: "an integer", test: Number.isSafeInteger }),
+  clientId: property("client.id", nullable(aProtocolString), "kafka-wire"),
+  redirector: withDefault(aRedirector, null),
+  tls: withDefault({ ...aBoolean, secret: true }, false),
+  sasl: {
+    ...anObject(),
+    secret: true,
+    convert: (sasl: SaslOptions) =>
+      Object.keys(sasl).length > 1 ? validateSasl(sasl) : validateMechanismName(sasl),
+  },
+  transport: anObject({
+    resolve: aBoolean,
+    tls: oneOf("upgrade", "with-open"),
+    tlsNames: aBoolean,
+  }),
+  connectTimeoutMs: property("connect.timeout.ms", nullable(anInteger(1)), 5_000),
+  connectTimeoutMaxMs: property(
+    "connect.timeout.max.ms",
+    anInteger(1),
+    ({ connectTimeoutMs }: SharedSettings) => connectTimeoutMs ?? MAX_TIMEOUT_MS,
+  ),
+  socketConnectionSetupTimeoutMs: property(
+    "socket.connection.setup.timeout.ms",
+    anInteger(1),
+    10_000,
+  ),
+  socketConnectionSetupTimeoutMaxMs: property(
+    "socket.connection.setup.timeout.max.ms",
+    anInteger(1),
+    30_000,
+  ),
+  requestTimeoutMs: property("request.timeout.ms", anInteger(1), 30_000),
+  connectionsMaxIdleMs: property(
+    "connections.max.idle.ms",
+    either(anInteger(1), oneOf(-1)),
+    540_000,
+  ),
+  reconnectBackoffMs: property("reconnect.backoff.ms", anInteger(0), 50),
+  reconnectBackoffMaxMs: property(
+    "reconnect.backoff.max.ms",
+    anInteger(0),
+    (_: unknown, options: ConnectionOptions) => options.reconnectBackoffMs ?? 1_000,
+  ),
+  maxInFlightRequestsPerConnection: property(
+    "max.in.flight.requests.per.connection",
+    anInteger(1),
+    5,
+  ),
+  receiveMaxFrameBytes: property("receive.max.frame.bytes", anInteger(4), 104_857_600),
+  addressFamily: property("address.family", oneOf("any", "first", 4, 6), "any"),
+}))();
+
+export const NODE_OPTIONS: OptionTable<Required<NodeOptions>> = /* @__PURE__ */ (() => ({
+  host: required({
+    expected: "a host name or an IP address",
+    test: (value) => aHost.test(value) && !`${value}`.includes("@"),
+    secret: true, // It may be a pasted URL with credentials.
+  }),
+  port: required(aPort),
+  nodeId: withDefault(nullable(anInteger(-2_147_483_648)), null),
+  clusterId: withDefault(nullable(aProtocolString), null),
+  purpose: withDefault(oneOf(...PURPOSES), "broker"),
+  rack: withDefault(nullable(aString), null),
+  pod: withDefault(nullable(aString), null),
+}))();
+
+export const CONNECTION_OPTIONS: OptionTable<ConnectionSettings> =
+  /* @__PURE__ */ (() => ({ ...NODE_OPTIONS, ...SHARED_OPTIONS }))();
+
+/** Also returns warnings about redirect rules that do not suit the transport. */
+export function findConnectionConflicts(
+  { connectTimeoutMs, connectTimeoutMaxMs, tls, redirector, transport }: SharedSettings,
+  options: { readonly sasl?: unknown; readonly tls?: unknown },
+): OptionIssue[] {
+  const issues: OptionIssue[] = [];
+  if (connectTimeoutMs !== null && connectTimeoutMaxMs < connectTimeoutMs) {
+    const expected = `at least connectTimeoutMs (${connectTimeoutMs})`;
+    issues.push(invalidOption("connectTimeoutMaxMs", expected, connectTimeoutMaxMs));
+  }
+  if (options.sasl && options.tls === undefined) {
+    const message = "it is required with sasl. Set tls: true to encrypt the connection " +
+      "(SASL_SSL), or tls: false to send the credentials unencrypted (SASL_PLAINTEXT)";
+    issues.push(settingError("REQUIRED", "tls", message));
+  }
+  if (redirector && typeof redirector === "object") {
+    issues.push(...redirector.checkTransport({ tls, tlsNames: transport?.tlsNames ?? true }));
+  }
+  return issues;
 }

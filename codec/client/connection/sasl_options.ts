@@ -1,15 +1,18 @@
-import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import { OptionsError } from "../../protocol/options/options_error.ts";
 import {
   aBoolean,
   aFunction,
   anObject,
-  anyValue,
+  aString,
   type Check,
   type Checks,
   findOptionIssues,
   invalidOption,
+  oneOf,
   required,
+  throwOnErrors,
 } from "../../protocol/options/validate.ts";
+import { anId } from "../machine/options.ts";
 import type { SaslAuthenticator } from "./sasl_authenticator.ts";
 
 /** How a client authenticates with SASL: a built-in mechanism and its credentials, or your own. */
@@ -68,12 +71,12 @@ const anExtensionMap: Check = {
 };
 
 const MECHANISMS = /* @__PURE__ */ (() => {
-  const mechanism = anyValue;
+  const mechanism = aString;
   const plain = { mechanism, username: aCredential, password: aCredential };
   const scram: Checks<PasswordOptions> = { ...plain, delegationToken: aBoolean };
   const token = { ...required(aFunction), secret: true };
   const oauth: Checks<OAuthBearerOptions> = { mechanism, token, extensions: anExtensionMap };
-  return new Map<unknown, { readonly [name: string]: Check }>([
+  return new Map<string, { readonly [name: string]: Check }>([
     ["PLAIN", plain],
     ["SCRAM-SHA-256", scram],
     ["SCRAM-SHA-512", scram],
@@ -86,12 +89,38 @@ export function isAuthenticator(sasl: object): sasl is SaslAuthenticator {
   return aFunction.test((sasl as SaslAuthenticator).start);
 }
 
-/** Returns the issues of an object that was passed as the `sasl` option. */
-export function findSaslIssues(sasl: { readonly mechanism: string }): OptionIssue[] {
-  if (isAuthenticator(sasl)) return [];
+/** Throws an `OptionsError` unless `sasl` has what its mechanism needs, and otherwise returns it. */
+export function validateSasl(sasl: SaslOptions): SaslOptions {
+  if (isAuthenticator(sasl)) return validateMechanismName(sasl);
   const checks = MECHANISMS.get(sasl.mechanism);
-  if (checks) return findOptionIssues(sasl, checks, "sasl");
-  const names = [...MECHANISMS.keys()].map((name) => `"${name}"`).join(", ");
-  const expected = `one of ${names} (another mechanism needs a start() method)`;
-  return [invalidOption("sasl.mechanism", expected, sasl.mechanism)];
+  const expected = `${
+    oneOf(...MECHANISMS.keys()).expected
+  } (another mechanism needs a start() method)`;
+  if (checks) throwOnErrors(findOptionIssues(sasl, checks, "sasl"));
+  else throwOnErrors([invalidOption("sasl.mechanism", expected, sasl.mechanism)]);
+  return sasl;
+}
+
+/** Like `validateSasl`, for a mechanism that the application or the driver implements. */
+export function validateMechanismName(sasl: SaslOptions): SaslOptions {
+  if (anId.test(sasl.mechanism)) return sasl;
+  throw new OptionsError([
+    invalidOption("sasl.mechanism", "the name of a mechanism", sasl.mechanism),
+  ]);
+}
+
+/** What a connection keeps of the `sasl` option. */
+export interface HiddenSasl {
+  readonly mechanism: string;
+  /** Returns the token, if the connection performs PLAIN itself. A function hides it from logs. */
+  readonly getPlainToken: (() => string) | undefined;
+}
+
+/** Returns a copy in which no property leads to the credentials. */
+export function hideCredentials(sasl: { readonly mechanism: string }): HiddenSasl {
+  const { mechanism, username, password } = sasl as PasswordOptions;
+  const isPlain = mechanism === "PLAIN" && password !== undefined && !isAuthenticator(sasl);
+  // RFC 4616, with an empty authorization identity.
+  const getPlainToken = isPlain ? () => `\0${username}\0${password}` : undefined;
+  return Object.freeze({ mechanism, getPlainToken });
 }

@@ -10,7 +10,7 @@ import type { ConnectionEngine } from "./engine.ts";
 import { driverFailure, type Failure } from "./failure.ts";
 import type { InFlightRequests, InternalResponse } from "./in_flight_requests.ts";
 import type { InputOf } from "./inputs.ts";
-import type { ResolvedSasl } from "./settings.ts";
+import type { HiddenSasl } from "./sasl_options.ts";
 import type { StepResult } from "./version_negotiator.ts";
 
 const MAX_BROKER_MESSAGE_LENGTH = 1_000;
@@ -51,12 +51,12 @@ export class SaslSession {
   private wasLate = false;
   private renewAtMs = Infinity;
   private expiresAtMs = Infinity;
-  private readonly options: ResolvedSasl | undefined;
+  private readonly options: HiddenSasl | undefined;
   private readonly engine: ConnectionEngine;
   private readonly requests: InFlightRequests;
 
   constructor(
-    options: ResolvedSasl | undefined,
+    options: HiddenSasl | undefined,
     engine: ConnectionEngine,
     requests: InFlightRequests,
   ) {

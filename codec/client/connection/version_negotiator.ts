@@ -4,7 +4,7 @@ import { LENIENT_DECODING } from "./calls.ts";
 import type { VersionTable } from "./effects.ts";
 import type { Failure } from "./failure.ts";
 import type { InFlightRequests, InternalResponse } from "./in_flight_requests.ts";
-import type { ResolvedOptions } from "./settings.ts";
+import type { ConnectionSettings } from "./options.ts";
 
 /** The client's name and version, which brokers show in their metrics (KIP-511). */
 export const SOFTWARE = { clientSoftwareName: "kafka-wire", clientSoftwareVersion: "0.1.0" };
@@ -25,10 +25,10 @@ export class VersionNegotiator {
   private hasRetried = false;
   /** The version of the last request. */
   private version = 0;
-  private readonly options: ResolvedOptions;
+  private readonly options: ConnectionSettings;
   private readonly requests: InFlightRequests;
 
-  constructor(options: ResolvedOptions, requests: InFlightRequests) {
+  constructor(options: ConnectionSettings, requests: InFlightRequests) {
     this.options = options;
     this.requests = requests;
   }

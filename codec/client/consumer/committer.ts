@@ -11,7 +11,7 @@ import type {
   PartitionOffset,
   TransactionInput,
 } from "../context/transaction_input.ts";
-import { settingError } from "../machine/settings.ts";
+import { settingError } from "../machine/options.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { findFailures } from "../errors/response_errors.ts";
 import type { Assignment } from "./assignment.ts";

@@ -22,9 +22,10 @@ import { ClientError } from "../errors/client_error.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
 import { Context } from "../context/context.ts";
 import { addContext } from "../errors/causes.ts";
-import { type CloseOptions, resolveOptions, validateCloseOptions } from "../context/options.ts";
+import { resolveClientOptions } from "../cluster_client/options.ts";
+import { type CloseOptions, validateCloseOptions } from "../context/options.ts";
 import { transactionInputs } from "../context/transaction_input.ts";
-import { settingError } from "../machine/settings.ts";
+import { settingError } from "../machine/options.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { Assignment, listPartitions } from "./assignment.ts";
 import { ClassicMembership } from "./classic_membership.ts";
@@ -38,7 +39,7 @@ import { Loop, runLoops } from "./loops.ts";
 import type { Membership } from "./membership.ts";
 import {
   aPosition,
-  CONSUMER_SETTINGS,
+  CONSUMER_OPTIONS,
   type ConsumerOptions,
   findConsumerConflicts,
 } from "./options.ts";
@@ -90,7 +91,7 @@ const MAX_POLL_TIMEOUTS = 3;
  * ```
  */
 export async function connectConsumer(options: ConsumerOptions): Promise<Consumer> {
-  const settings = resolveOptions(options, CONSUMER_SETTINGS, findConsumerConflicts);
+  const settings = resolveClientOptions(options, CONSUMER_OPTIONS, findConsumerConflicts);
   return await Context.open(settings, async (context: ConsumerContext) => {
     const { groupId, groupProtocol } = settings;
     if (groupId !== undefined) await MEMBERSHIPS[groupProtocol].checkSupport(context);

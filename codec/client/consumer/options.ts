@@ -14,8 +14,15 @@ import {
 import type { Codec, Decompress } from "../../protocol/records/batch.ts";
 import { codecFunctions } from "../../protocol/records/options.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
-import type { CommonOptions, CommonSettings, OwnSettings } from "../context/options.ts";
-import { anId, setting, settingError, withDefault } from "../machine/settings.ts";
+import { COMMON_OPTIONS, type CommonOptions, type CommonSettings } from "../context/options.ts";
+import {
+  anId,
+  type OptionTable,
+  property,
+  type Resolved,
+  settingError,
+  withDefault,
+} from "../machine/options.ts";
 import type { Assignor } from "./assignors.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
 import type { Consumer, Position } from "./types.ts";
@@ -74,7 +81,7 @@ export interface ConsumerOptions extends CommonOptions {
    * (`"none"`), which makes the loop throw.
    */
   readonly autoOffsetReset?: "earliest" | "latest" | "none";
-  /** Whether to hide open and aborted transactions. The default, unlike Java's, is to do so. */
+  /** `"read_committed"` (the default, unlike Java's) hides open and aborted transactions. */
   readonly isolationLevel?: "read_committed" | "read_uncommitted";
   /** The bytes that a broker collects before it responds to a Fetch. Default 1. */
   readonly fetchMinBytes?: number;
@@ -97,21 +104,19 @@ export interface ConsumerOptions extends CommonOptions {
   readonly onPartitionsLost?: RebalanceListener;
 }
 
-type Optional =
-  | "partitions"
-  | "from"
-  | "until"
-  | "groupId"
-  | "groupInstanceId"
-  | "groupRemoteAssignor"
-  | "decompressors"
-  | `onPartitions${"Assigned" | "Revoked" | "Lost"}`;
-
-export interface ConsumerSettings
-  extends
-    CommonSettings,
-    Required<Omit<ConsumerOptions, keyof CommonOptions | Optional>>,
-    Pick<ConsumerOptions, Optional> {}
+export type ConsumerSettings =
+  & CommonSettings
+  & Resolved<
+    Omit<ConsumerOptions, keyof CommonOptions>,
+    | "partitions"
+    | "from"
+    | "until"
+    | "groupId"
+    | "groupInstanceId"
+    | "groupRemoteAssignor"
+    | "decompressors"
+    | `onPartitions${"Assigned" | "Revoked" | "Lost"}`
+  >;
 
 export const aPosition: Check = {
   expected: '"start", "end", an offset as a bigint, or a Date from 1970 on',
@@ -121,7 +126,7 @@ export const aPosition: Check = {
     typeof Object(value).getTime === "function" && (value as Date).getTime() >= 0,
 };
 
-export const CONSUMER_SETTINGS: OwnSettings<ConsumerOptions> = /* @__PURE__ */ (() => {
+export const CONSUMER_OPTIONS: OptionTable<ConsumerSettings> = /* @__PURE__ */ (() => {
   const aPattern = {
     expected: "a RegExp",
     test: (value: unknown) => Object.prototype.toString.call(value) === "[object RegExp]",
@@ -139,38 +144,39 @@ export const CONSUMER_SETTINGS: OwnSettings<ConsumerOptions> = /* @__PURE__ */ (
     from: aPosition,
   });
   return {
+    ...COMMON_OPTIONS,
     topics: withDefault(anArrayOf(either(aTopicName, aPattern)), []),
     partitions: anArrayOf(aPartition),
     from: aPosition,
     until: oneOf("end"),
-    groupId: setting("group.id", anId),
-    groupProtocol: setting("group.protocol", oneOf("classic", "consumer"), "classic"),
-    groupInstanceId: setting("group.instance.id", anId),
-    groupRemoteAssignor: setting("group.remote.assignor", anId),
-    partitionAssignmentStrategy: withDefault(anArrayOf(anAssignor), [
+    groupId: property("group.id", anId),
+    groupProtocol: property("group.protocol", oneOf("classic", "consumer"), "classic"),
+    groupInstanceId: property("group.instance.id", anId),
+    groupRemoteAssignor: property("group.remote.assignor", anId),
+    partitionAssignmentStrategy: property("partition.assignment.strategy", anArrayOf(anAssignor), [
       "range",
       "cooperative-sticky",
     ]),
-    sessionTimeoutMs: setting("session.timeout.ms", anInteger(2), 45_000),
-    heartbeatIntervalMs: setting(
+    sessionTimeoutMs: property("session.timeout.ms", anInteger(2), 45_000),
+    heartbeatIntervalMs: property(
       "heartbeat.interval.ms",
       anInteger(1),
       ({ sessionTimeoutMs }: ConsumerSettings) => Math.min(3_000, Math.ceil(sessionTimeoutMs / 3)),
     ),
-    maxPollIntervalMs: setting("max.poll.interval.ms", anInteger(1), 300_000),
-    maxPollRecords: setting("max.poll.records", anInteger(1), 500),
-    enableAutoCommit: setting("enable.auto.commit", aBoolean, true),
-    autoCommitIntervalMs: setting("auto.commit.interval.ms", anInteger(0), 5_000),
-    autoOffsetReset: setting("auto.offset.reset", oneOf("earliest", "latest", "none"), "earliest"),
-    isolationLevel: setting(
+    maxPollIntervalMs: property("max.poll.interval.ms", anInteger(1), 300_000),
+    maxPollRecords: property("max.poll.records", anInteger(1), 500),
+    enableAutoCommit: property("enable.auto.commit", aBoolean, true),
+    autoCommitIntervalMs: property("auto.commit.interval.ms", anInteger(0), 5_000),
+    autoOffsetReset: property("auto.offset.reset", oneOf("earliest", "latest", "none"), "earliest"),
+    isolationLevel: property(
       "isolation.level",
       oneOf("read_committed", "read_uncommitted"),
       "read_committed",
     ),
-    fetchMinBytes: setting("fetch.min.bytes", anInteger(1), 1),
-    fetchMaxWaitMs: setting("fetch.max.wait.ms", anInteger(1), 500),
-    fetchMaxBytes: setting("fetch.max.bytes", anInteger(1), 50 << 20),
-    maxPartitionFetchBytes: setting("max.partition.fetch.bytes", anInteger(1), 1 << 20),
+    fetchMinBytes: property("fetch.min.bytes", anInteger(1), 1),
+    fetchMaxWaitMs: property("fetch.max.wait.ms", anInteger(1), 500),
+    fetchMaxBytes: property("fetch.max.bytes", anInteger(1), 50 << 20),
+    maxPartitionFetchBytes: property("max.partition.fetch.bytes", anInteger(1), 1 << 20),
     decompressors: codecFunctions,
     onPartitionsAssigned: aFunction,
     onPartitionsRevoked: aFunction,

@@ -77,7 +77,7 @@ export class Subscription {
         const error = this.#findError();
         return !error || isFatalLookupError(error.errorCode!);
       };
-      const { retryConnect } = settings.cluster;
+      const { retryConnect } = settings;
       await context.waitUntil(
         isFinal,
         retryConnect ? deadlineMs : clock.nowMs() + MISSING_TOPIC_WAIT_MS,

@@ -14,11 +14,10 @@ import type { FailureReason } from "../machine/failure.ts";
 import { MAX_TIMEOUT_MS, timerDelayMs } from "../machine/machine.ts";
 import { Random } from "../machine/random.ts";
 import { type AsyncDisposal, makeDisposable } from "../cluster_client/client.ts";
-import { type Clock, createClientClock } from "../driver/clock.ts";
+import type { Clock } from "../driver/clock.ts";
 import { type ClusterClientImpl, connectClusterClient } from "../cluster_client/cluster_client.ts";
 import { ADVICE } from "../errors/advice.ts";
 import { EventHub } from "../driver/event_hub.ts";
-import { randomSeed } from "../cluster_client/options.ts";
 import { toClientError } from "../errors/causes.ts";
 import type { CommonEvent } from "./events.ts";
 import type { CommonSettings } from "./options.ts";
@@ -68,10 +67,10 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
     settings: Settings,
     start: (context: Context<Settings, Event>) => Promise<Client>,
   ): Promise<Client & AsyncDisposal> {
-    const { signal } = settings.cluster;
+    const { signal } = settings;
     const context = new Context<Settings, Event>(
       settings,
-      await connectClusterClient(settings.cluster),
+      await connectClusterClient(settings),
     );
     let client: Client | undefined;
     const close = () => void (client ?? context).close().catch(() => {});
@@ -93,8 +92,8 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
   private constructor(settings: Settings, client: ClusterClientImpl) {
     this.settings = settings;
     this.client = client;
-    this.clock = settings.cluster.clock ?? createClientClock();
-    this.random = new Random(settings.cluster.seed ?? randomSeed());
+    this.clock = settings.clock;
+    this.random = new Random(settings.seed);
     this.#view = client.view();
     this.spawn(() => this.#forwardEvents());
   }

@@ -1,20 +1,13 @@
-// The options that the producer and the consumer share, and their validation.
+// The options that the producer and the consumer share.
 
-import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import { anInteger, required, validateOptions } from "../../protocol/options/validate.ts";
 import {
-  anInteger,
-  anyValue,
-  findOptionIssues,
-  oneOf,
-  required,
-  throwOnErrors,
-  validateOptions,
-} from "../../protocol/options/validate.ts";
-import { CLUSTER_SETTINGS, type ClusterSettings } from "../cluster/settings.ts";
-import { applyDefaults, type Setting, setting, type SettingsTable } from "../machine/settings.ts";
-import type { ClusterClientOptions } from "../cluster_client/cluster_client.ts";
-import { CLIENT_OPTIONS, selectOptions } from "../cluster_client/options.ts";
-import { getFileNote } from "../properties/file_note.ts";
+  CLUSTER_CLIENT_OPTIONS,
+  type ClusterClientOptions,
+  type ClusterClientSettings,
+} from "../cluster_client/cluster_client.ts";
+import { FOLLOW_OPTIONS } from "../dynamic_config/options.ts";
+import type { OptionTable } from "../machine/options.ts";
 
 /** The options of both `connectProducer` and `connectConsumer`. Those of `connectCluster` apply. */
 export interface CommonOptions
@@ -34,64 +27,18 @@ export interface CloseOptions {
   readonly timeoutMs?: number;
 }
 
-/** The settings that both clients read, with their defaults. */
-export interface CommonSettings extends
-  Pick<
-    ClusterSettings,
-    | "clientId"
-    | "requestTimeoutMs"
-    | "receiveMaxFrameBytes"
-    | "defaultApiTimeoutMs"
-    | "retryBackoffMs"
-    | "retryBackoffMaxMs"
-    | "metadataMaxAgeMs"
-    | "metadataMaxIdleMs"
-  >,
-  Required<Pick<CommonOptions, "enableDynamicConfig">> {
-  /** The options for `connectCluster`. */
-  readonly cluster: ClusterClientOptions;
-}
+export type CommonSettings =
+  & Omit<ClusterClientSettings, "bootstrapControllers" | "topics">
+  & Required<Pick<CommonOptions, "bootstrapServers" | "enableDynamicConfig">>;
 
-/** A table of the options that a producer or a consumer adds to `CommonOptions`. */
-export type OwnSettings<Options> = SettingsTable<Omit<Options, keyof CommonOptions>>;
-
-export const COMMON_SETTINGS: { readonly enableDynamicConfig: Setting } = /* @__PURE__ */ (() => ({
-  enableDynamicConfig: setting("enable.dynamic.config", oneOf("auto", true, false), "auto"),
-}))();
-
-/**
- * Validates the options that `table` declares, and fills in their defaults. `connectCluster`
- * validates the others.
- *
- * @param findConflicts Returns the issues of options that are valid one by one.
- * @throws {OptionsError} If an option is unknown or invalid.
- */
-export function resolveOptions<Options extends CommonOptions, Settings extends CommonSettings>(
-  givenOptions: Options,
-  table: OwnSettings<Options>,
-  findConflicts: (settings: Settings, options: Options) => OptionIssue[],
-): Settings {
-  const own = { ...COMMON_SETTINGS, ...table };
-  const { bootstrapControllers: _, transport: __, ...clusterSettings } = CLUSTER_SETTINGS;
-  const inherited = Object.keys({ ...clusterSettings, ...CLIENT_OPTIONS });
-  const checks = {
-    ...Object.fromEntries(inherited.map((name) => [name, anyValue])),
-    bootstrapServers: required(clusterSettings.bootstrapServers),
-    ...own,
+export const COMMON_OPTIONS: OptionTable<CommonSettings> = /* @__PURE__ */ (() => {
+  const { bootstrapControllers: _, topics: __, ...inherited } = CLUSTER_CLIENT_OPTIONS;
+  return {
+    ...inherited,
+    bootstrapServers: required(inherited.bootstrapServers),
+    enableDynamicConfig: FOLLOW_OPTIONS.enabled,
   };
-  const options = selectOptions(givenOptions, checks);
-  const problems = getFileNote(givenOptions).problems.filter(({ option }) =>
-    option === undefined || option in own && Object(options)[option] === undefined
-  );
-  throwOnErrors([...problems.map(({ issue }) => issue), ...findOptionIssues(options, checks)]);
-  const cluster = Object.entries(options).filter(([name]) => inherited.includes(name));
-  const settings = {
-    ...applyDefaults<Settings>({ ...clusterSettings, ...own }, options),
-    cluster: Object.fromEntries(cluster),
-  };
-  throwOnErrors(findConflicts(settings, options));
-  return settings;
-}
+})();
 
 /** @throws {OptionsError} If an option is unknown or invalid. */
 export function validateCloseOptions(options: CloseOptions): void {

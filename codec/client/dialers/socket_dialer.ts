@@ -10,7 +10,7 @@ import { getReadBuffer } from "../../protocol/frame/read_buffer.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { findOptionIssues, throwOnErrors } from "../../protocol/options/validate.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { settingError } from "../machine/settings.ts";
+import { settingError } from "../machine/options.ts";
 import { abortable } from "./abortable.ts";
 import type { Dialer, Duplex } from "./dialer.ts";
 import { pushDuplex } from "./push_duplex.ts";

@@ -22,7 +22,7 @@ export interface MachineEvent {
 export interface DriverConfig {
   readonly dialer: Dialer;
   readonly clock: Clock;
-  readonly sasl: SaslOptions | undefined;
+  readonly sasl?: SaslOptions;
 }
 
 type Action = ConnectionAction & { readonly connection?: string };

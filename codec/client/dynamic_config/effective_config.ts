@@ -11,7 +11,8 @@ import {
   SOURCE_CLIENT,
   SOURCE_CLIENT_DEFAULT,
 } from "./keys.ts";
-import { completeStaticConfig, type FollowConfigOptions, type StaticConfig } from "./options.ts";
+import { resolveOptions } from "../machine/options.ts";
+import { type FollowConfigOptions, STATIC_CONFIG, type StaticConfig } from "./options.ts";
 
 type ConfigOrigin = EventOf<"applied">["changes"][number]["source"];
 type IgnoreReason = EventOf<"ignored">["reason"];
@@ -61,7 +62,7 @@ export class EffectiveConfig {
     staticConfig: StaticConfig,
     emit: (event: Unnumbered<DynamicConfigEvent>) => void,
   ) {
-    const config = completeStaticConfig(staticConfig);
+    const config = resolveOptions(staticConfig, STATIC_CONFIG);
     validateStaticConfig(role, config);
     const source = "static";
     this.emit = emit;

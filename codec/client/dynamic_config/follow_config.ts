@@ -17,7 +17,8 @@ import { DeadlineTimer, sleep } from "../driver/clock.ts";
 import { EventHub } from "../driver/event_hub.ts";
 import { EffectiveConfig } from "./effective_config.ts";
 import type { DynamicConfigEvent, EventOf } from "./events.ts";
-import { type FollowConfigOptions, resolveOptions, type StaticConfig } from "./options.ts";
+import { resolveOptions } from "../machine/options.ts";
+import { FOLLOW_OPTIONS, type FollowConfigOptions, type StaticConfig } from "./options.ts";
 
 /** The longest time that a consumer's first JoinGroup waits for its configuration. */
 const GATE_TIMEOUT_MS = 3_000;
@@ -69,7 +70,7 @@ export function followConfig(client: ConfigClient, options: FollowConfigOptions)
         "connectCluster() to get one.",
     );
   }
-  return new Follower(client, resolveOptions(options));
+  return new Follower(client, resolveOptions(options, FOLLOW_OPTIONS));
 }
 
 /** The result of one request: a response that is not final, no response, or why polling ends. */

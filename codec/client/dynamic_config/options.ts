@@ -4,20 +4,12 @@ import {
   anInteger,
   anObject,
   type Check,
-  type Checks,
   oneOf,
   required,
-  validateOptions,
 } from "../../protocol/options/validate.ts";
-import {
-  applyDefaults,
-  aProtocolString,
-  aSeed,
-  type SettingsTable,
-  withDefault,
-} from "../machine/settings.ts";
+import { SEED_OPTION } from "../cluster_client/options.ts";
 import { aClock, type Clock, createClientClock } from "../driver/clock.ts";
-import { randomSeed } from "../cluster_client/options.ts";
+import { aProtocolString, type OptionTable, property, withDefault } from "../machine/options.ts";
 import { CLIENT_RESOURCE_TYPE } from "./keys.ts";
 
 /** The options of {@linkcode followConfig}. Times are in milliseconds. */
@@ -31,9 +23,9 @@ export interface FollowConfigOptions {
   /** Set this if `clientId` was generated. Only the default is read then. Defaults to `false`. */
   readonly clientIdGenerated?: boolean;
   /**
-   * `enable.dynamic.config`. With `auto`, the follower polls only after ListConfigResources has
+   * `enable.dynamic.config`. With `"auto"`, the follower polls only after ListConfigResources has
    * shown that the broker supports KIP-649. `true` skips that probe, delays a consumer's first
-   * JoinGroup, and warns if the broker lacks support. `false` sends nothing. Defaults to `auto`.
+   * JoinGroup, and warns if the broker lacks support. `false` sends nothing. Defaults to `"auto"`.
    */
   readonly enabled?: "auto" | boolean;
   /** The config resource type of clients. Defaults to 9. */
@@ -66,21 +58,10 @@ export interface StaticConfig {
   /** `heartbeat.interval.ms`, which must be below the session timeout. Defaults to 3,000. */
   readonly heartbeatIntervalMs?: number;
   /**
-   * `group.protocol`. With `consumer` (KIP-848), the broker controls both times. Defaults to
-   * `classic`.
+   * `group.protocol`. With `"consumer"` (KIP-848), the broker controls both times. Defaults to
+   * `"classic"`.
    */
   readonly groupProtocol?: "classic" | "consumer";
-}
-
-/** Fills in the defaults of a static config. */
-export function completeStaticConfig({
-  acks = -1,
-  acksLocked = false,
-  sessionTimeoutMs = 45_000,
-  heartbeatIntervalMs = 3_000,
-  groupProtocol = "classic",
-}: StaticConfig): Required<StaticConfig> {
-  return { acks, acksLocked, sessionTimeoutMs, heartbeatIntervalMs, groupProtocol };
 }
 
 /** A released broker would report success for these types and describe some other resource. */
@@ -91,30 +72,27 @@ const aResourceType: Check = {
   test: (value) => anInteger(1, 127).test(value) && !RESERVED_RESOURCE_TYPES.includes(value),
 };
 
-/** Validates the options and fills in their defaults. */
-export function resolveOptions(options: FollowConfigOptions): Required<FollowConfigOptions> {
-  const aTime = { expected: "an integer", test: Number.isInteger };
-  const config: Checks<StaticConfig> = {
-    acks: oneOf(-1, 0, 1),
-    acksLocked: aBoolean,
-    sessionTimeoutMs: aTime,
-    heartbeatIntervalMs: aTime,
-    groupProtocol: oneOf("classic", "consumer"),
-  };
-  const settings: SettingsTable<FollowConfigOptions> = {
-    role: required(oneOf("producer", "consumer")),
-    config: required(anObject(config)),
-    clientId: required(aProtocolString),
-    clientIdGenerated: withDefault(aBoolean, false),
-    enabled: withDefault(oneOf("auto", true, false), "auto"),
-    resourceType: withDefault(aResourceType, CLIENT_RESOURCE_TYPE),
-    requestTimeoutMs: withDefault(anInteger(1), 30_000),
-    metadataMaxAgeMs: withDefault(anInteger(0), 300_000),
-    retryBackoffMs: withDefault(anInteger(0), 100),
-    retryBackoffMaxMs: withDefault(anInteger(0), 1_000),
-    seed: withDefault({ ...aSeed, required: false }, randomSeed()),
-    clock: withDefault(aClock, createClientClock),
-  };
-  validateOptions(options, settings);
-  return applyDefaults(settings, options);
-}
+const aTime: Check = { expected: "an integer", test: Number.isInteger };
+
+export const STATIC_CONFIG: OptionTable<Required<StaticConfig>> = /* @__PURE__ */ (() => ({
+  acks: withDefault(oneOf(-1, 0, 1), -1),
+  acksLocked: withDefault(aBoolean, false),
+  sessionTimeoutMs: withDefault(aTime, 45_000),
+  heartbeatIntervalMs: withDefault(aTime, 3_000),
+  groupProtocol: withDefault(oneOf("classic", "consumer"), "classic"),
+}))();
+
+export const FOLLOW_OPTIONS: OptionTable<Required<FollowConfigOptions>> = /* @__PURE__ */ (() => ({
+  role: required(oneOf("producer", "consumer")),
+  config: required(anObject(STATIC_CONFIG)),
+  clientId: required(aProtocolString),
+  clientIdGenerated: withDefault(aBoolean, false),
+  enabled: property("enable.dynamic.config", oneOf("auto", true, false), "auto"),
+  resourceType: withDefault(aResourceType, CLIENT_RESOURCE_TYPE),
+  requestTimeoutMs: withDefault(anInteger(1), 30_000),
+  metadataMaxAgeMs: withDefault(anInteger(0), 300_000),
+  retryBackoffMs: withDefault(anInteger(0), 100),
+  retryBackoffMaxMs: withDefault(anInteger(0), 1_000),
+  seed: SEED_OPTION,
+  clock: withDefault(aClock, createClientClock),
+}))();

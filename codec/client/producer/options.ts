@@ -8,8 +8,8 @@ import {
 } from "../../protocol/options/validate.ts";
 import type { Codec, Compress } from "../../protocol/records/batch.ts";
 import { codecFunctions } from "../../protocol/records/options.ts";
-import type { CommonOptions, CommonSettings, OwnSettings } from "../context/options.ts";
-import { anId, setting } from "../machine/settings.ts";
+import { COMMON_OPTIONS, type CommonOptions, type CommonSettings } from "../context/options.ts";
+import { anId, type OptionTable, property, type Resolved } from "../machine/options.ts";
 import type { Partitioner } from "./partitioner.ts";
 
 /** The options of `connectProducer`: the Java producer's properties in camel case. */
@@ -42,7 +42,7 @@ export interface ProducerOptions extends CommonOptions {
    * `requestTimeoutMs`.
    */
   readonly deliveryTimeoutMs?: number;
-  /** How often a batch is sent again. By default, only `deliveryTimeoutMs` limits that. */
+  /** How often a batch is sent again within `deliveryTimeoutMs`. Default 2147483647. */
   readonly retries?: number;
   /** The bytes of unacknowledged records at which `send` fails and `ready` waits. Default 32 MiB. */
   readonly bufferMemory?: number;
@@ -58,40 +58,40 @@ export interface ProducerOptions extends CommonOptions {
   readonly transactionTimeoutMs?: number;
 }
 
-type Optional = "batchSize" | "compressors" | "lingerMs" | "partitioner" | "transactionalId";
-
-export interface ProducerSettings
-  extends
-    CommonSettings,
-    Required<Omit<ProducerOptions, keyof CommonOptions | Optional>>,
-    Pick<ProducerOptions, Optional> {}
+export type ProducerSettings =
+  & CommonSettings
+  & Resolved<
+    Omit<ProducerOptions, keyof CommonOptions>,
+    "batchSize" | "compressors" | "lingerMs" | "partitioner" | "transactionalId"
+  >;
 
 /** A broker remembers this many batches of each producer and partition, to detect duplicates. */
 export const MAX_IN_FLIGHT_BATCHES = 5;
 
-export const PRODUCER_SETTINGS: OwnSettings<ProducerOptions> = /* @__PURE__ */ (() => ({
-  acks: setting("acks", oneOf("all", -1, 0, 1), "all"),
-  retries: setting("retries", anInteger(0), 2_147_483_647),
-  enableIdempotence: setting(
+export const PRODUCER_OPTIONS: OptionTable<ProducerSettings> = /* @__PURE__ */ (() => ({
+  ...COMMON_OPTIONS,
+  acks: property("acks", oneOf("all", -1, 0, 1), "all"),
+  retries: property("retries", anInteger(0), 2_147_483_647),
+  enableIdempotence: property(
     "enable.idempotence",
     aBoolean,
     ({ acks, retries }: ProducerSettings) => (acks === "all" || acks === -1) && retries > 0,
   ),
-  lingerMs: setting("linger.ms", anInteger(0)),
-  batchSize: setting("batch.size", anInteger(0)),
-  compressionType: setting(
+  lingerMs: property("linger.ms", anInteger(0)),
+  batchSize: property("batch.size", anInteger(0)),
+  compressionType: property(
     "compression.type",
     oneOf("none", "gzip", "snappy", "lz4", "zstd"),
     "none",
   ),
   compressors: codecFunctions,
-  deliveryTimeoutMs: setting("delivery.timeout.ms", anInteger(1), 120_000),
-  bufferMemory: setting("buffer.memory", anInteger(1, Number.MAX_SAFE_INTEGER), 32 << 20),
-  maxRequestSize: setting("max.request.size", anInteger(1), 1 << 20),
-  maxBlockMs: setting("max.block.ms", anInteger(1), 60_000),
+  deliveryTimeoutMs: property("delivery.timeout.ms", anInteger(1), 120_000),
+  bufferMemory: property("buffer.memory", anInteger(1, Number.MAX_SAFE_INTEGER), 32 << 20),
+  maxRequestSize: property("max.request.size", anInteger(1), 1 << 20),
+  maxBlockMs: property("max.block.ms", anInteger(1), 60_000),
   partitioner: aFunction,
-  transactionalId: setting("transactional.id", anId),
-  transactionTimeoutMs: setting("transaction.timeout.ms", anInteger(1), 60_000),
+  transactionalId: property("transactional.id", anId),
+  transactionTimeoutMs: property("transaction.timeout.ms", anInteger(1), 60_000),
 }))();
 
 /** Less could keep the producer from connecting to a distant cluster. */
@@ -101,14 +101,17 @@ const MIN_REQUEST_TIMEOUT_MS = 1_000;
  * Only a request's timeout reveals a frozen leader, so it must leave time for a retry. Without
  * idempotence, that retry would duplicate the records if the leader is only slow.
  */
-export function fitRequestTimeout(settings: ProducerSettings): ProducerSettings {
+export function fitRequestTimeout(
+  settings: ProducerSettings,
+  options: ProducerOptions,
+): ProducerSettings {
   if (!settings.enableIdempotence) return settings;
-  const { cluster, deliveryTimeoutMs, transactionalId, transactionTimeoutMs } = settings;
+  const { deliveryTimeoutMs, transactionalId, transactionTimeoutMs } = settings;
   const limitMs = Math.min(deliveryTimeoutMs, transactionalId ? transactionTimeoutMs : Infinity);
   const requestTimeoutMs = Math.max(limitMs >> 1, MIN_REQUEST_TIMEOUT_MS);
-  const toleratedMs = cluster.requestTimeoutMs === undefined ? 0 : limitMs - 1;
-  if (!(settings.requestTimeoutMs > Math.max(requestTimeoutMs, toleratedMs))) return settings;
-  return { ...settings, requestTimeoutMs, cluster: { ...cluster, requestTimeoutMs } };
+  const toleratedMs = options.requestTimeoutMs === undefined ? 0 : limitMs - 1;
+  const fits = settings.requestTimeoutMs <= Math.max(requestTimeoutMs, toleratedMs);
+  return fits ? settings : { ...settings, requestTimeoutMs };
 }
 
 export function findProducerConflicts(settings: ProducerSettings): OptionIssue[] {

@@ -18,9 +18,10 @@ import { findCompressor } from "../../protocol/records/encode_batch.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { Context } from "../context/context.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
-import { type CloseOptions, resolveOptions, validateCloseOptions } from "../context/options.ts";
+import { resolveClientOptions } from "../cluster_client/options.ts";
+import { type CloseOptions, validateCloseOptions } from "../context/options.ts";
 import { type TransactionInput, transactionInputs } from "../context/transaction_input.ts";
-import { settingError } from "../machine/settings.ts";
+import { settingError } from "../machine/options.ts";
 import { throwOnError } from "../errors/response_errors.ts";
 import { Accumulator } from "./accumulator.ts";
 import type { Compression } from "./batch.ts";
@@ -29,7 +30,7 @@ import { TransactionCoordinator } from "./coordinator.ts";
 import {
   findProducerConflicts,
   fitRequestTimeout,
-  PRODUCER_SETTINGS,
+  PRODUCER_OPTIONS,
   type ProducerOptions,
   type ProducerSettings,
 } from "./options.ts";
@@ -70,7 +71,8 @@ const MAX_ABORT_MS = 1_000;
  */
 export async function connectProducer(options: ProducerOptions): Promise<Producer> {
   const settings = fitRequestTimeout(
-    resolveOptions(options, PRODUCER_SETTINGS, findProducerConflicts),
+    resolveClientOptions(options, PRODUCER_OPTIONS, findProducerConflicts),
+    options,
   );
   const compression = selectCompression(settings);
   return await Context.open(settings, async (context: ProducerContext) => {

@@ -1,5 +1,6 @@
 import { OptionsError } from "../../protocol/options/options_error.ts";
-import { type Properties, settingError } from "../machine/settings.ts";
+import { settingError } from "../machine/options.ts";
+import type { Properties } from "./properties.ts";
 
 const ESCAPES: { readonly [letter: string]: string } = { t: "\t", n: "\n", r: "\r", f: "\f" };
 /** A name ends at the first `=`, `:` or blank that is not escaped. */

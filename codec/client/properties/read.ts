@@ -1,15 +1,16 @@
 import { readFileStart } from "../../platform/files.ts";
 import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
-import { anyValue, validateOptions } from "../../protocol/options/validate.ts";
-import { parseClusterSettings } from "../cluster/settings.ts";
-import type { ConsumerOptions } from "../consumer/options.ts";
-import { type Properties, settingError, validateProperties } from "../machine/settings.ts";
-import type { ProducerOptions } from "../producer/options.ts";
+import { anyValue, throwOnErrors, validateOptions } from "../../protocol/options/validate.ts";
+import { CLUSTER_OPTIONS } from "../cluster/options.ts";
 import type { ClusterClientOptions } from "../cluster_client/cluster_client.ts";
 import type { SaslOptions } from "../connection/sasl_options.ts";
+import { CONSUMER_OPTIONS, type ConsumerOptions } from "../consumer/options.ts";
+import { FILE_FILTER, type FileFilter, settingError } from "../machine/options.ts";
+import { PRODUCER_OPTIONS, type ProducerOptions } from "../producer/options.ts";
 import { parsePropertiesFile } from "./file.ts";
-import { addFileNote } from "./file_note.ts";
-import { parseProducerAndConsumerProperties } from "./producer_consumer.ts";
+import { ASSIGNORS_PROPERTY, findUnsupportedClasses } from "./java_classes.ts";
+import { parseProperties } from "./parse.ts";
+import { type Properties, validateProperties } from "./properties.ts";
 import { parseSecurityProperties, type SecurityContext } from "./security.ts";
 
 const MAX_FILE_BYTES = 4 << 20;
@@ -74,9 +75,27 @@ export function toClientOptions(
   validateProperties(properties);
   const issues: OptionIssue[] = [];
   const security = parseSecurityProperties(properties, issues, { readFile, ...context });
-  const cluster = parseClusterSettings(properties, issues);
-  const { options, problems } = parseProducerAndConsumerProperties(properties);
-  return addFileNote({ ...cluster, ...options, ...security }, problems);
+  const { options, problems } = parseProperties({
+    ...CLUSTER_OPTIONS,
+    ...PRODUCER_OPTIONS,
+    ...CONSUMER_OPTIONS,
+    partitionAssignmentStrategy: ASSIGNORS_PROPERTY,
+  }, properties);
+  for (const { option, issue } of problems) if (option! in CLUSTER_OPTIONS) issues.push(issue);
+  throwOnErrors(issues);
+
+  // As in Kafka, a client is not affected by the properties of another kind of client.
+  problems.push(...findUnsupportedClasses(properties));
+  const filter: FileFilter = (given, table) => {
+    for (const name in options) if (!(name in table)) delete given[name];
+    const handlesRecords = "compressors" in table || "decompressors" in table;
+    return problems
+      .filter(({ option }) =>
+        option ? option in table && given[option] === undefined : handlesRecords
+      )
+      .map(({ issue }) => issue);
+  };
+  return { ...options, ...security, [Symbol(FILE_FILTER)]: filter };
 }
 
 /** Reads a small file or a pipe as ISO 8859-1. */

@@ -7,7 +7,8 @@ import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import { invalidOption, oneOf } from "../../protocol/options/validate.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import type { TlsOptions } from "../dialers/tls.ts";
-import { getProperty, type Properties, settingError } from "../machine/settings.ts";
+import { settingError } from "../machine/options.ts";
+import { getProperty, type Properties } from "./properties.ts";
 import type { SaslOptions } from "../connection/sasl_options.ts";
 import { parseJaasConfig } from "./jaas.ts";
 

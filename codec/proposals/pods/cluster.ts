@@ -1,6 +1,6 @@
 // The cluster model that the pod functions share, and its validation.
 
-import { settingError } from "../../client/machine/settings.ts";
+import { settingError } from "../../client/machine/options.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { anInteger, type Check, invalidOption, required } from "../../protocol/options/validate.ts";
 

@@ -231,6 +231,6 @@ export function nullable(check: Check): Check {
 }
 
 /** Makes an option mandatory. */
-export function required(check: Check): Check {
+export function required(check: Check): Check & { readonly required: true } {
   return { ...check, required: true };
 }

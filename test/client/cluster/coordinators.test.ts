@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { EffectQueue } from "../../../codec/client/cluster/effect_queue.ts";
 import { ClusterEngine } from "../../../codec/client/cluster/engine.ts";
 import { MetadataCache } from "../../../codec/client/cluster/metadata_cache.ts";
-import { resolveClusterOptions } from "../../../codec/client/cluster/settings.ts";
+import { resolveClusterOptions } from "../../../codec/client/cluster/options.ts";
 
 import { FindCoordinatorServer } from "../../../codec/protocol/messages/find-coordinator.ts";
 import {

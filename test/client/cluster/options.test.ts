@@ -1,19 +1,18 @@
 import { describe, expect, it } from "vitest";
-import { parseBootstrapList } from "../../../codec/client/cluster/bootstrap.ts";
+import { OptionsError, parseRedirector } from "kafka-wire";
 import {
   Cluster,
   type ClusterOptions,
   parseClusterProperties,
-} from "../../../codec/client/cluster/mod.ts";
-import { resolveClusterOptions } from "../../../codec/client/cluster/settings.ts";
-import { parseConnectionProperties } from "../../../codec/client/connection/properties.ts";
-import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
-import { type OptionIssue, OptionsError } from "../../../codec/protocol/options/options_error.ts";
+  parseConnectionProperties,
+} from "kafka-wire/client";
+import { parseBootstrapList } from "../../../codec/client/cluster/bootstrap.ts";
+import { resolveClusterOptions } from "../../../codec/client/cluster/options.ts";
 
 const MAX = 2_147_483_647;
 const BASE: ClusterOptions = { bootstrapServers: "b1:9092", seed: 1 };
 
-function findIssues(action: () => unknown): readonly OptionIssue[] {
+function findIssues(action: () => unknown): OptionsError["issues"] {
   try {
     action();
   } catch (error) {
@@ -29,45 +28,63 @@ function check(options: object): string[] {
     .map(({ setting, code }) => `${setting} ${code}`);
 }
 
+const NOT_INT32 = [1.5, NaN, Infinity, "1", true, {}, MAX + 1];
+const NOT_POSITIVE = [-1, 0, ...NOT_INT32];
+const NOT_A_COUNT = [null, -1, ...NOT_INT32];
+
+const PROPERTIES: [name: string, valid: unknown[], invalid: unknown[]][] = [
+  ["connect.timeout.ms", [null, 1, 5_000], NOT_POSITIVE],
+  ["connect.timeout.max.ms", [5_000, MAX], [4_999, 1.5, "1", MAX + 1]],
+  ["socket.connection.setup.timeout.ms", [1, MAX], [null, ...NOT_POSITIVE]],
+  ["socket.connection.setup.timeout.max.ms", [1, MAX], [null, ...NOT_POSITIVE]],
+  ["request.timeout.ms", [1, MAX], [null, ...NOT_POSITIVE]],
+  ["connections.max.idle.ms", [-1, 1, MAX], [null, -2, 0, ...NOT_INT32]],
+  ["reconnect.backoff.ms", [0, MAX], NOT_A_COUNT],
+  ["reconnect.backoff.max.ms", [0, MAX], NOT_A_COUNT],
+  ["max.in.flight.requests.per.connection", [1, MAX], [null, ...NOT_POSITIVE]],
+  ["receive.max.frame.bytes", [4, MAX], [null, 3, ...NOT_POSITIVE]],
+  ["address.family", ["first", 4, 6], [5, "4", null]],
+  ["metadata.max.age.ms", [0, MAX], NOT_A_COUNT],
+  ["metadata.max.idle.ms", [0, MAX], NOT_A_COUNT],
+  ["metadata.recovery.strategy", ["none"], ["NONE"]],
+  ["metadata.recovery.rebootstrap.trigger.ms", [0, MAX], NOT_A_COUNT],
+  ["metadata.cluster.check.enable", [false], [0, "true"]],
+  ["retry.backoff.ms", [0, MAX], NOT_A_COUNT],
+  ["retry.backoff.max.ms", [0, MAX], NOT_A_COUNT],
+  ["default.api.timeout.ms", [1, MAX], [null, ...NOT_POSITIVE]],
+];
+
 describe("Cluster options", () => {
-  const NOT_A_COUNT = [null, -1, 1.5, NaN, Infinity, "1", MAX + 1];
-  for (
-    const [option, property, defaultValue, valid, invalid] of [
-      ["metadataMaxAgeMs", "metadata.max.age.ms", 300_000, [0, MAX], NOT_A_COUNT],
-      ["metadataMaxIdleMs", "metadata.max.idle.ms", 300_000, [0, MAX], NOT_A_COUNT],
-      ["metadataRecoveryStrategy", "metadata.recovery.strategy", "rebootstrap", ["none"], ["NONE"]],
-      [
-        "metadataRecoveryRebootstrapTriggerMs",
-        "metadata.recovery.rebootstrap.trigger.ms",
-        300_000,
-        [0, MAX],
-        NOT_A_COUNT,
-      ],
-      ["metadataClusterCheckEnable", "metadata.cluster.check.enable", true, [false], [0, "true"]],
-
-      ["retryBackoffMs", "retry.backoff.ms", 100, [0, MAX], NOT_A_COUNT],
-      ["retryBackoffMaxMs", "retry.backoff.max.ms", 1_000, [0, MAX], NOT_A_COUNT],
-      ["defaultApiTimeoutMs", "default.api.timeout.ms", 60_000, [1, MAX], [0, ...NOT_A_COUNT]],
-
-      ["requestTimeoutMs", "request.timeout.ms", 30_000, [1, MAX], [0, ...NOT_A_COUNT]],
-    ] as const
-  ) {
-    it(`${option} defaults to ${defaultValue}, is validated, and is parsed from ${property}`, () => {
-      expect(resolveClusterOptions(BASE)[option]).toBe(defaultValue);
+  for (const [property, valid, invalid] of PROPERTIES) {
+    const option = property.replace(/\.(\w)/g, (_, letter: string) => letter.toUpperCase());
+    it(`${option} is validated, and is parsed from ${property}`, () => {
+      for (const value of [...valid, undefined]) expect(check({ [option]: value })).toEqual([]);
       for (const value of valid) {
-        expect(resolveClusterOptions({ ...BASE, [option]: value })[option]).toBe(value);
         expect(parseClusterProperties({ [property]: ` ${value} ` })).toEqual({ [option]: value });
       }
       for (const value of invalid) expect(check({ [option]: value })).toEqual([`${option} RANGE`]);
     });
   }
 
-  it("the default of retryBackoffMaxMs is never below retryBackoffMs", () => {
-    const resolve = (options: object) =>
-      resolveClusterOptions({ ...BASE, ...options }).retryBackoffMaxMs;
-    expect(resolve({ retryBackoffMs: 2_000 })).toBe(2_000);
-    expect(resolve({ retryBackoffMs: 50 })).toBe(1_000);
-    expect(resolve({ retryBackoffMs: 2_000, retryBackoffMaxMs: 500 })).toBe(500);
+  for (
+    const [options, expected] of [
+      [{ connectTimeoutMs: 7_000 }, { connectTimeoutMaxMs: 7_000 }],
+      [{ reconnectBackoffMs: 2_000 }, { reconnectBackoffMaxMs: 2_000 }],
+      [{ reconnectBackoffMs: 0 }, { reconnectBackoffMaxMs: 0 }],
+      [{ retryBackoffMs: 2_000 }, { retryBackoffMaxMs: 2_000 }],
+      [{ retryBackoffMs: 50 }, { retryBackoffMaxMs: 1_000 }],
+      [{ retryBackoffMs: 2_000, retryBackoffMaxMs: 500 }, { retryBackoffMaxMs: 500 }],
+      [{ requestTimeoutMs: 90_000 }, { defaultApiTimeoutMs: 90_000 }],
+    ] as const
+  ) {
+    it(`${JSON.stringify(options)} results in ${JSON.stringify(expected)}`, () =>
+      expect(resolveClusterOptions({ ...BASE, ...options })).toMatchObject(expected));
+  }
+
+  it("connectTimeoutMaxMs must be at least connectTimeoutMs, if there is one", () => {
+    expect(() => new Cluster({ ...BASE, connectTimeoutMs: 2, connectTimeoutMaxMs: 1 }))
+      .toThrow("Invalid connectTimeoutMaxMs: expected at least connectTimeoutMs (2), found 1");
+    expect(check({ connectTimeoutMs: null, connectTimeoutMaxMs: 10 })).toEqual([]);
   });
 
   it("Cluster requires exactly one of bootstrapServers and bootstrapControllers", () => {
@@ -115,8 +132,8 @@ describe("Cluster options", () => {
       sasl: { mechanism: "X" },
     };
     expect(check(options)).toEqual([
-      "metadataMaxAgeMs RANGE",
       "seed RANGE",
+      "metadataMaxAgeMs RANGE",
       "bootstrapServers NO_PORT",
       "bootstrapServers BAD_PORT",
       "tls REQUIRED",
@@ -154,9 +171,9 @@ describe("parseClusterProperties", () => {
     const properties = {
       "bootstrap.servers": "b1:9092,b2",
       "bootstrap.controllers": "",
-      "metadata.max.age.ms": "5m",
-      "request.timeout.ms": "",
       "broker.redirector": "* => b:0",
+      "request.timeout.ms": "",
+      "metadata.max.age.ms": "5m",
     };
     expect(findIssues(() => parseClusterProperties(properties)).map(({ setting }) => setting))
       .toEqual(Object.keys(properties));

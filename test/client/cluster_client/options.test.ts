@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker, connectCluster } from "kafka-wire";
+import { connectBroker, connectCluster, connectConsumer, connectProducer } from "kafka-wire";
 import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
 import { ClusterWorld, getRejection, never } from "./kit.ts";
 
@@ -10,6 +10,8 @@ for (
   const [connect, address] of [
     [connectBroker, { host: "b1", port: 9091 }],
     [connectCluster, { bootstrapServers: "b1:9091" }],
+    [connectProducer, { bootstrapServers: "b1:9091" }],
+    [connectConsumer, { bootstrapServers: "b1:9091", topics: ["orders"] }],
   ] as const
 ) {
   /** Returns the error for invalid options, after checking that nothing was started. */
@@ -32,9 +34,23 @@ for (
       }
     });
 
-    it("are reported all at once, for both the client and its state machine", async () => {
-      const options = { requestTimeoutMs: -1, retryConnect: "no", seed: 0.5, redirector: 5 };
-      expect((await getSettings(options)).sort()).toEqual(Object.keys(options).sort());
+    it("are reported all at once, with their conflicts and the problems of redirect rules", async () => {
+      const options = { requestTimeoutMs: -1, retryConnect: "no", seed: 0.5, typo: 1 };
+      const settings = await getSettings({ ...options, sasl: plain, redirector: "nonsense" });
+      expect(settings.sort()).toEqual([...Object.keys(options), "broker.redirector", "tls"].sort());
+    });
+
+    it("include inherited options and getters", async () => {
+      class Options {
+        get sasl() {
+          return plain;
+        }
+      }
+      for (const inherited of [new Options(), Object.create({ sasl: plain })]) {
+        await expect(connect(Object.assign(inherited, address))).rejects.toThrow(
+          "Invalid tls: it is required",
+        );
+      }
     });
 
     it("get a suggestion if their name is misspelled", async () => {

@@ -11,7 +11,7 @@ import {
   type FailureReason,
   isRetriable,
 } from "kafka-wire/client";
-import type { ResolvedOptions } from "../../../codec/client/connection/settings.ts";
+import type { ConnectionSettings } from "../../../codec/client/connection/options.ts";
 import { exponentialBackoff } from "../../../codec/client/machine/backoff.ts";
 import { listTimers } from "../../support/machine_state.ts";
 import { APPLICATION_API, BROKER_VERSIONS, readFrame, responseBody } from "./broker.ts";
@@ -43,7 +43,7 @@ export interface Polled<Effect = ConnectionEffect> {
 
 /** One or two inputs at the same time, and the effects that were polled after them. */
 export interface Transition {
-  readonly options: ResolvedOptions;
+  readonly options: ConnectionSettings;
   readonly nowMs: number;
   readonly before: ConnectionModelState;
   readonly calls: readonly Call[];

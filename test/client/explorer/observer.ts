@@ -10,7 +10,7 @@ import type {
   SendCommand,
 } from "kafka-wire/client";
 import type { InputOf } from "../../../codec/client/connection/inputs.ts";
-import type { ResolvedOptions } from "../../../codec/client/connection/settings.ts";
+import type { ConnectionSettings } from "../../../codec/client/connection/options.ts";
 import { type Frame, readFrame } from "./broker.ts";
 
 export interface AcceptedRequest {
@@ -130,7 +130,7 @@ export function afterInput(
   input: ConnectionInput,
   result: CommandResult,
   nowMs: number,
-  { requestTimeoutMs, connectTimeoutMs }: ResolvedOptions,
+  { requestTimeoutMs, connectTimeoutMs }: ConnectionSettings,
   delivery?: Delivery,
 ): Observed {
   if (!result.ok) return seen;

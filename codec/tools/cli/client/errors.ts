@@ -1,10 +1,10 @@
 // Rewords the library's errors for a shell user, who has flags and properties instead of options.
 
 import { ClientError, type ClientErrorReason } from "../../../client/errors/client_error.ts";
-import { CLUSTER_SETTINGS } from "../../../client/cluster/settings.ts";
-import { CONSUMER_SETTINGS } from "../../../client/consumer/options.ts";
-import type { Setting } from "../../../client/machine/settings.ts";
-import { PRODUCER_SETTINGS } from "../../../client/producer/options.ts";
+import { CLUSTER_OPTIONS } from "../../../client/cluster/options.ts";
+import { CONSUMER_OPTIONS } from "../../../client/consumer/options.ts";
+import type { Option } from "../../../client/machine/options.ts";
+import { PRODUCER_OPTIONS } from "../../../client/producer/options.ts";
 import { ADVICE } from "../../../client/errors/advice.ts";
 import { OptionsError } from "../../../protocol/options/options_error.ts";
 import { DecodeError, EncodeError } from "../../../protocol/wire/mod.ts";
@@ -44,7 +44,7 @@ export const PHRASES: { readonly [phrase: string]: string } = {
 
 /** The flag for each option that has one, and otherwise its Kafka property. */
 const OPTION_NAMES = new Map([
-  ...Object.entries<Setting>({ ...CLUSTER_SETTINGS, ...PRODUCER_SETTINGS, ...CONSUMER_SETTINGS })
+  ...Object.entries<Option>({ ...CLUSTER_OPTIONS, ...PRODUCER_OPTIONS, ...CONSUMER_OPTIONS })
     .map(([option, { property }]) => [option, property] as const),
   ["bootstrapServers", "--bootstrap-server"],
   ["bootstrapControllers", "--bootstrap-controller"],

@@ -1,22 +1,22 @@
 // Converts the arguments of the commands that connect to a cluster to the options of a client.
 
-import { CLUSTER_SETTINGS } from "../../../client/cluster/settings.ts";
-import type { Properties, Setting } from "../../../client/machine/settings.ts";
+import { CLUSTER_OPTIONS } from "../../../client/cluster/options.ts";
+import { CLIENT_OPTIONS } from "../../../client/cluster_client/options.ts";
+import { type AnyTable, pickOptions } from "../../../client/machine/options.ts";
+import type { Properties } from "../../../client/properties/properties.ts";
 import {
   type ClientProperties,
   readPropertiesFile,
   toClientOptions,
 } from "../../../client/properties/read.ts";
 import type { CanaryOptions } from "../../../proposals/pods/canary.ts";
-import { LINK_CHECKS, type LinkSettings } from "../../../proxy/options.ts";
+import { LINK_OPTIONS, type LinkSettings, PROXY_OPTIONS } from "../../../proxy/options.ts";
 import { type Arguments, describeUnknown, MAX_INT32 } from "../arguments.ts";
 import { rethrowAsCliError } from "./errors.ts";
 import { convertStore } from "./stores/convert.ts";
 
 const DEFAULT_TIMEOUT_MS = 30_000;
 
-/** The properties that are read, but are in no table of settings. */
-const OTHER_PROPERTIES = ["bootstrap.servers", "client.id", "broker.redirector"];
 /** The library reports those that it does not support. */
 const SECURITY_PROPERTY = /^(?:security|sasl|ssl)\./;
 
@@ -24,13 +24,13 @@ const SECURITY_PROPERTY = /^(?:security|sasl|ssl)\./;
  * Returns the client's options. Other arguments override `--command-property`, which overrides the
  * `--command-config` file.
  *
- * @param ownProperties The properties that this command has in addition to those of a cluster.
+ * @param table The options of this command's kind of client.
  */
 export function readClientOptions(
   args: Arguments,
-  ownProperties: readonly string[] = [],
+  table: AnyTable = CLIENT_OPTIONS,
 ): ClientProperties {
-  const options = readOptions(args, [...listProperties(CLUSTER_SETTINGS), ...ownProperties]);
+  const options = readOptions(args, { ...CLUSTER_OPTIONS, ...table });
   if ((options.bootstrapServers ?? options.bootstrapControllers) !== undefined) return options;
   throw args.usageError("Missing --bootstrap-server.");
 }
@@ -43,15 +43,17 @@ export const EXPOSURE_WARNING = "Warning: anyone who can reach this address can 
 export function readLinkOptions(
   args: Arguments,
 ): { bootstrapServers: ClientProperties["bootstrapServers"]; settings: LinkSettings } {
-  const pick = <Values extends object>(values: Values) =>
-    Object.fromEntries(Object.entries(values).filter(([name]) => name in LINK_CHECKS));
-  const options = readOptions(args, listProperties(pick(CLUSTER_SETTINGS)));
-  return { bootstrapServers: options.bootstrapServers, settings: pick(options) };
+  const options = readOptions(args, PROXY_OPTIONS);
+  return {
+    bootstrapServers: options.bootstrapServers,
+    settings: pickOptions(options, LINK_OPTIONS),
+  };
 }
 
-function readOptions(args: Arguments, known: readonly string[]): ClientProperties {
+function readOptions(args: Arguments, table: AnyTable): ClientProperties {
   args.rejectCombination("bootstrap-server", "bootstrap-controller");
-  const overrides = parseCommandProperties(args, [...known, ...OTHER_PROPERTIES]);
+  const known = Object.values(table).flatMap(({ property }) => property ?? []);
+  const overrides = parseCommandProperties(args, known);
   const path = args.get("command-config");
   let properties: ClientProperties = {};
   try {
@@ -67,7 +69,6 @@ function readOptions(args: Arguments, known: readonly string[]): ClientPropertie
   const [connectTimeoutMs] = args.getIntegers("connect-timeout", 1, MAX_INT32);
   const [timeoutMs] = args.getIntegers("timeout", 1, MAX_INT32);
   return {
-    clientId: "kafka-wire",
     defaultApiTimeoutMs: DEFAULT_TIMEOUT_MS,
     // The setup timeout includes the connect timeout, and must not cut a longer one short.
     ...(connectTimeoutMs !== undefined && {
@@ -80,11 +81,6 @@ function readOptions(args: Arguments, known: readonly string[]): ClientPropertie
     ...(timeoutMs !== undefined && { defaultApiTimeoutMs: timeoutMs }),
     ...(args.has("redirect") && { redirector: args.getAll("redirect").join("\n") }),
   };
-}
-
-/** Returns the Kafka properties in a table of settings. */
-export function listProperties(table: { readonly [option: string]: Setting }): string[] {
-  return Object.values(table).flatMap(({ property }) => property ?? []);
 }
 
 /** Unlike a file, an argument is meant for this command, so an unknown property is an error. */

@@ -1,8 +1,7 @@
 import { formatPartition } from "../../../client/cluster/partitions.ts";
-import { COMMON_SETTINGS } from "../../../client/context/options.ts";
 import { connectConsumer } from "../../../client/consumer/consumer.ts";
 import {
-  CONSUMER_SETTINGS,
+  CONSUMER_OPTIONS,
   type ConsumerOptions,
   type RebalanceListener,
 } from "../../../client/consumer/options.ts";
@@ -15,12 +14,7 @@ import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
 import { runInterruptibly, waitForAbort } from "../signals.ts";
 import { rethrowAsCliError } from "./errors.ts";
-import {
-  listProperties,
-  parseCanaryOptions,
-  readClientOptions,
-  validateRecordArguments,
-} from "./options.ts";
+import { parseCanaryOptions, readClientOptions, validateRecordArguments } from "./options.ts";
 import { formatJsonRecord, formatPlainRecord } from "./record_lines.ts";
 import { CLOSE_TIMEOUT_MS, connectUnlessStopped, reportEvents } from "./session.ts";
 
@@ -87,10 +81,7 @@ function readConsumerOptions(args: Arguments): ConsumerOptions {
   if (topics.length === 0) throw args.usageError("Missing --topic.");
   args.requireCombination("offset", "partition");
   args.rejectCombination("offset", "from-beginning");
-  const options = readClientOptions(args, [
-    ...listProperties({ ...COMMON_SETTINGS, ...CONSUMER_SETTINGS }),
-    "partition.assignment.strategy",
-  ]);
+  const options = readClientOptions(args, CONSUMER_OPTIONS);
   const groupId = args.get("group") ?? options.groupId;
   for (const name of ["partition", "until-end"]) {
     if (groupId === undefined || !args.has(name)) continue;

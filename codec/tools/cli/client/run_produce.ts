@@ -1,11 +1,5 @@
 import { formatCount } from "../../../capture/format.ts";
-import { COMMON_SETTINGS } from "../../../client/context/options.ts";
-import { applyDefaults } from "../../../client/machine/settings.ts";
-import {
-  PRODUCER_SETTINGS,
-  type ProducerOptions,
-  type ProducerSettings,
-} from "../../../client/producer/options.ts";
+import { PRODUCER_OPTIONS, type ProducerOptions } from "../../../client/producer/options.ts";
 import { connectProducer } from "../../../client/producer/producer.ts";
 import type { Producer, ProducerRecord } from "../../../client/producer/types.ts";
 import { canaryPartitioner } from "../../../proposals/pods/partitioner.ts";
@@ -16,12 +10,7 @@ import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
 import { runInterruptibly, waitForAbort } from "../signals.ts";
 import { describeError } from "./errors.ts";
-import {
-  listProperties,
-  parseCanaryOptions,
-  readClientOptions,
-  validateRecordArguments,
-} from "./options.ts";
+import { parseCanaryOptions, readClientOptions, validateRecordArguments } from "./options.ts";
 import { parseJsonRecord, parsePlainRecord, readLines } from "./record_lines.ts";
 import { CLOSE_TIMEOUT_MS, connectUnlessStopped, reportEvents } from "./session.ts";
 
@@ -37,7 +26,7 @@ export function runProduce(args: Arguments, io: CliIo, output: Output): Promise<
   validateRecordArguments(args);
   const parse = createLineParser(args);
   const options = readProducerOptions(args);
-  const { maxRequestSize } = applyDefaults<ProducerSettings>(PRODUCER_SETTINGS, options);
+  const { maxRequestSize = PRODUCER_OPTIONS.maxRequestSize.defaultValue as number } = options;
   return runInterruptibly(async (stop) => {
     const connect = (signal: AbortSignal) => connectProducer({ ...options, signal });
     const producer = await connectUnlessStopped(connect, stop.signal);
@@ -57,10 +46,7 @@ export function runProduce(args: Arguments, io: CliIo, output: Output): Promise<
 }
 
 function readProducerOptions(args: Arguments): ProducerOptions {
-  const options = readClientOptions(
-    args,
-    listProperties({ ...COMMON_SETTINGS, ...PRODUCER_SETTINGS }),
-  );
+  const options = readClientOptions(args, PRODUCER_OPTIONS);
   // Connecting would also fence the application that the properties belong to.
   if (options.transactionalId !== undefined) {
     throw args.usageError("This command does not use transactions. Remove transactional.id.");

@@ -9,7 +9,7 @@ import type {
   CallCompletedEvent,
   CallFailedEvent,
 } from "../../../../codec/client/cluster/effects.ts";
-import type { ClusterSettings } from "../../../../codec/client/cluster/settings.ts";
+import type { ClusterSettings } from "../../../../codec/client/cluster/options.ts";
 import type { CommandResult } from "../../../../codec/client/machine/machine.ts";
 import { ApiKey, ErrorCode } from "../../../../codec/protocol/catalog/constants.ts";
 import { FrameReader, peekRequestFrame } from "../../../../codec/protocol/frame/mod.ts";

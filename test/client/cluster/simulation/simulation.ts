@@ -11,7 +11,7 @@ import {
 import {
   type ClusterSettings,
   resolveClusterOptions,
-} from "../../../../codec/client/cluster/settings.ts";
+} from "../../../../codec/client/cluster/options.ts";
 import { timerDelayMs } from "../../../../codec/client/machine/machine.ts";
 import { ActionRunner, type SocketId, type SocketReport } from "../../../support/action_runner.ts";
 import type { Network } from "../../../support/network.ts";

@@ -1,0 +1,52 @@
+// The properties that name Java classes. Those of the built-in assignors and partitioner are accepted.
+
+import { aString, throwOnErrors } from "../../protocol/options/validate.ts";
+import { type Option, property, settingError } from "../machine/options.ts";
+import type { Problem } from "./parse.ts";
+import { getProperty, type Properties } from "./properties.ts";
+
+/** The Java classes of the built-in assignors, by the name that librdkafka has for them too. */
+const ASSIGNOR_CLASSES = {
+  "range": "org.apache.kafka.clients.consumer.RangeAssignor",
+  "roundrobin": "org.apache.kafka.clients.consumer.RoundRobinAssignor",
+  "cooperative-sticky": "org.apache.kafka.clients.consumer.CooperativeStickyAssignor",
+};
+
+/** The properties that choose a partitioner, with the value that means the built-in one. */
+const PARTITIONER_PROPERTIES = {
+  "partitioner.class": "org.apache.kafka.clients.producer.internals.DefaultPartitioner",
+  "partitioner.ignore.keys": "false",
+  "partitioner": "murmur2_random", // librdkafka
+};
+
+/** Replaces the consumer's row, because a file has text where the option has an array. */
+export const ASSIGNORS_PROPERTY: Option = /* @__PURE__ */ (() => {
+  const convert = (list: string, name: string) => {
+    const assignors = list.split(",").map((text) =>
+      Object.entries(ASSIGNOR_CLASSES).find((names) => names.includes(text.trim()))?.[0]
+    );
+    const message = "expected a list of range, roundrobin and cooperative-sticky, or of their " +
+      "Java classes";
+    if (assignors.includes(undefined)) throwOnErrors([settingError("UNSUPPORTED", name, message)]);
+    return assignors;
+  };
+  return property("partition.assignment.strategy", { ...aString, convert });
+})();
+
+/** Returns the properties that would change the results of a client, but cannot be applied. */
+export function findUnsupportedClasses(properties: Properties): Problem[] {
+  const problems: Problem[] = [];
+  for (const [name, builtIn] of Object.entries(PARTITIONER_PROPERTIES)) {
+    const text = getProperty(properties, name) || builtIn;
+    if (text.toLowerCase() === builtIn.toLowerCase()) continue;
+    const message = "only the Java producer's default partitioning is built in, and it would " +
+      "choose other partitions. Remove the property, or set the partitioner option";
+    problems.push({ option: "partitioner", issue: settingError("UNSUPPORTED", name, message) });
+  }
+  if (getProperty(properties, "interceptor.classes")) {
+    const message = "Java interceptors cannot run here, and they may change records. Remove the " +
+      "property to continue without them";
+    problems.push({ issue: settingError("UNSUPPORTED", "interceptor.classes", message) });
+  }
+  return problems;
+}
