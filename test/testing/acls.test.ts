@@ -1,34 +1,28 @@
 // The conformance suite compares these permissions with Kafka's, in every version.
 
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
+import { decodeResponseFrame, findApi } from "kafka-wire";
 import {
   AclOperation,
   AclPatternType,
   AclPermissionType,
   AclResourceType,
-} from "../../codec/protocol/enums.ts";
-import { decodeResponseFrame } from "../../codec/protocol/frame/frames.ts";
-import { findApi } from "../../codec/protocol/frame/headers.ts";
-import { CreateAcls } from "../../codec/protocol/messages/create-acls.ts";
-import { Fetch } from "../../codec/protocol/messages/fetch.ts";
-import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
-import { InitProducerId } from "../../codec/protocol/messages/init-producer-id.ts";
-import { ListGroups } from "../../codec/protocol/messages/list-groups.ts";
-import { ListTransactions } from "../../codec/protocol/messages/list-transactions.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { OffsetCommit } from "../../codec/protocol/messages/offset-commit.ts";
-import { Produce } from "../../codec/protocol/messages/produce.ts";
-import { SaslAuthenticate } from "../../codec/protocol/messages/sasl-authenticate.ts";
-import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
-import { UnregisterBroker } from "../../codec/protocol/messages/unregister-broker.ts";
-import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import {
-  FakeBroker,
-  FakeCluster,
-  type FakeConfigs,
-  type FakeSession,
-} from "../../codec/testing/mod.ts";
+  CreateAcls,
+  ErrorCode,
+  Fetch,
+  IncrementalAlterConfigs,
+  InitProducerId,
+  ListGroups,
+  ListTransactions,
+  Metadata,
+  OffsetCommit,
+  Produce,
+  SaslAuthenticate,
+  SaslHandshake,
+  UnregisterBroker,
+} from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
+import { FakeBroker, FakeCluster, type FakeConfigs, type FakeSession } from "kafka-wire/testing";
 import { allMessageVersions, type Plan } from "../support/plan.ts";
 import { call, send } from "./requests.ts";
 

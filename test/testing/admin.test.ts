@@ -1,22 +1,24 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker } from "kafka-wire";
 import {
+  AlterClientQuotas,
+  AlterPartitionReassignments,
+  AlterUserScramCredentials,
+  DescribeClientQuotas,
+  DescribeUserScramCredentials,
+  ElectLeaders,
+  ErrorCode,
+  ListPartitionReassignments,
+  Metadata,
+} from "kafka-wire/messages";
+import {
   auditPlacement,
   canaryRules,
   clusterFromMetadata,
   planReassignment,
-} from "../../codec/proposals/pods/mod.ts";
+  } from "kafka-wire/pods";
+import { FakeBroker, FakeCluster, memoryDial } from "kafka-wire/testing";
 import type { Reassignment } from "../../codec/proposals/pods/reassignment.ts";
-import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
-import { AlterClientQuotas } from "../../codec/protocol/messages/alter-client-quotas.ts";
-import { AlterPartitionReassignments } from "../../codec/protocol/messages/alter-partition-reassignments.ts";
-import { AlterUserScramCredentials } from "../../codec/protocol/messages/alter-user-scram-credentials.ts";
-import { DescribeClientQuotas } from "../../codec/protocol/messages/describe-client-quotas.ts";
-import { DescribeUserScramCredentials } from "../../codec/protocol/messages/describe-user-scram-credentials.ts";
-import { ElectLeaders } from "../../codec/protocol/messages/elect-leaders.ts";
-import { ListPartitionReassignments } from "../../codec/protocol/messages/list-partition-reassignments.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { FakeBroker, FakeCluster, memoryDial } from "../../codec/testing/mod.ts";
 import { call } from "./requests.ts";
 
 function reassign(cluster: FakeCluster, { partitions }: Pick<Reassignment, "partitions">): void {

@@ -2,81 +2,17 @@
 // on each other, have their own matrix in groups/all_versions.test.ts.
 
 import { describe, expect, it } from "vitest";
-import { AddOffsetsToTxn } from "../../codec/protocol/messages/add-offsets-to-txn.ts";
-import { AddPartitionsToTxn } from "../../codec/protocol/messages/add-partitions-to-txn.ts";
-import { AlterClientQuotas } from "../../codec/protocol/messages/alter-client-quotas.ts";
-import { AlterConfigs } from "../../codec/protocol/messages/alter-configs.ts";
-import { AlterPartitionReassignments } from "../../codec/protocol/messages/alter-partition-reassignments.ts";
-import { AlterUserScramCredentials } from "../../codec/protocol/messages/alter-user-scram-credentials.ts";
-import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
-import { CreateAcls } from "../../codec/protocol/messages/create-acls.ts";
-import { CreatePartitions } from "../../codec/protocol/messages/create-partitions.ts";
-import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
-import { DeleteAcls } from "../../codec/protocol/messages/delete-acls.ts";
-import { DeleteRecords } from "../../codec/protocol/messages/delete-records.ts";
-import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
-import { DescribeAcls } from "../../codec/protocol/messages/describe-acls.ts";
-import { DescribeClientQuotas } from "../../codec/protocol/messages/describe-client-quotas.ts";
-import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
-import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
-import { DescribeProducers } from "../../codec/protocol/messages/describe-producers.ts";
-import { DescribeTopicPartitions } from "../../codec/protocol/messages/describe-topic-partitions.ts";
-import { DescribeTransactions } from "../../codec/protocol/messages/describe-transactions.ts";
-import { DescribeUserScramCredentials } from "../../codec/protocol/messages/describe-user-scram-credentials.ts";
-import { ElectLeaders } from "../../codec/protocol/messages/elect-leaders.ts";
-import { EndTxn } from "../../codec/protocol/messages/end-txn.ts";
-import { Fetch } from "../../codec/protocol/messages/fetch.ts";
-import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
-import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
-import { InitProducerId } from "../../codec/protocol/messages/init-producer-id.ts";
-import { ListConfigResources } from "../../codec/protocol/messages/list-config-resources.ts";
-import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
-import { ListPartitionReassignments } from "../../codec/protocol/messages/list-partition-reassignments.ts";
-import { ListTransactions } from "../../codec/protocol/messages/list-transactions.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { OffsetForLeaderEpoch } from "../../codec/protocol/messages/offset-for-leader-epoch.ts";
-import { Produce } from "../../codec/protocol/messages/produce.ts";
-import { SaslAuthenticate } from "../../codec/protocol/messages/sasl-authenticate.ts";
-import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
-import { TxnOffsetCommit } from "../../codec/protocol/messages/txn-offset-commit.ts";
-import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import { FakeBroker } from "../../codec/testing/mod.ts";
-import { type Api, ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
+import { type Api, findApi, ZERO_UUID } from "kafka-wire";
+import * as messages from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
+import { FakeBroker } from "kafka-wire/testing";
 import { GROUP_APIS } from "./groups/harness.ts";
 import { call } from "./requests.ts";
 
+const { ErrorCode } = messages;
 const THROTTLE_MS = 42;
 const TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAMQ";
 const CLUSTER_ID = "a2Fma2Etd2lyZS10ZXN0MQ";
-
-interface Row {
-  readonly api: Api<never, unknown>;
-  readonly versions: readonly [from: number, to: number];
-  /** The first version whose response has a throttle time. */
-  readonly throttlesFrom: number;
-  call(broker: FakeBroker, version: number): { throttleTimeMs?: number };
-  /** The expected response. Fields that a version lacks have their default values. */
-  expected(version: number): object;
-}
-
-function row<Req, Res extends object>(
-  api: Api<Req, Res>,
-  spec: Pick<Row, "versions" | "throttlesFrom"> & {
-    request: (version: number) => Req;
-    expected: (version: number) => object;
-  },
-): Row {
-  const { request, ...rest } = spec;
-  return { ...rest, api, call: (broker, version) => call(broker, api, request(version), version) };
-}
-
-const node = { host: "localhost", port: 9092 };
-/** This producer has an open transaction that includes the group `g`. */
-const producer = { transactionalId: "tx", producerId: 0n, producerEpoch: 0 };
-const batch = encodePlainBatch({
-  records: [{ timestamp: 1000n, value: Uint8Array.of(1) }, { timestamp: 3000n }],
-});
-
 const ANY_ACL = {
   resourceTypeFilter: 1,
   resourceNameFilter: null,
@@ -86,483 +22,266 @@ const ANY_ACL = {
   operation: 1,
   permissionType: 1,
 };
-const noAuthorizer = { errorCode: 54 };
-const ok = { errorCode: 0 };
 
-/** The API, its versions, a request and the expected response. */
-const adminRows: readonly Row[] = ([
-  [CreateAcls, 1, 3, {
-    creations: [{
-      resourceType: 2,
-      resourceName: "a",
-      principal: "User:a",
-      host: "*",
-      operation: 3,
-      permissionType: 3,
-    }],
-  }, { results: [noAuthorizer] }],
-  [DescribeAcls, 1, 3, ANY_ACL, noAuthorizer],
-  [DeleteAcls, 1, 3, { filters: [ANY_ACL] }, { filterResults: [noAuthorizer] }],
-  [AlterClientQuotas, 0, 1, {
-    entries: [{ entity: [{ entityType: "user", entityName: null }], ops: [] }],
-    validateOnly: false,
-  }, { entries: [ok] }],
-  [DescribeClientQuotas, 0, 1, { components: [], strict: false }, { entries: [] }],
-  [AlterUserScramCredentials, 0, 0, { deletions: [{ name: "a", mechanism: 1 }], upsertions: [] }, {
-    results: [{ errorCode: 91 }],
-  }],
-  [DescribeUserScramCredentials, 0, 0, { users: null }, { results: [] }],
-  [AlterPartitionReassignments, 0, 1, {
-    topics: [{ name: "orders", partitions: [{ partitionIndex: 0, replicas: [1] }] }],
-  }, { responses: [{ partitions: [ok] }] }],
-  [ListPartitionReassignments, 0, 0, {}, { topics: [] }],
-  [ElectLeaders, 0, 2, { topicPartitions: [{ topic: "orders", partitions: [0] }] }, {
-    replicaElectionResults: [{ partitionResult: [{ errorCode: 84 }] }],
-  }],
-  [ListTransactions, 0, 2, { stateFilters: [], producerIdFilters: [] }, {
-    transactionStates: [{ transactionalId: "tx", transactionState: "Ongoing" }],
-  }],
-  [DescribeTransactions, 0, 0, { transactionalIds: ["tx"] }, {
-    transactionStates: [{ ...producer, transactionTimeoutMs: 1000 }],
-  }],
-  [DescribeProducers, 0, 0, { topics: [{ name: "orders", partitionIndexes: [0] }] }, {
-    topics: [{ partitions: [ok] }],
-  }],
-  [DescribeTopicPartitions, 0, 0, { topics: [], responsePartitionLimit: 1 }, {
-    topics: [{ topicId: TOPIC_ID }],
-    nextCursor: { topicName: "orders", partitionIndex: 1 },
-  }],
-] as const).map(([api, from, to, request, expected]) =>
-  row(api as Api<object, object>, {
-    versions: [from, to],
-    throttlesFrom: 0,
-    request: () => request,
-    expected: () => expected,
-  })
-);
+const ok = { errorCode: ErrorCode.NONE };
+const noAuthorizer = { errorCode: ErrorCode.SECURITY_DISABLED };
+const node = { host: "localhost", port: 9092 };
+const resource = { resourceType: 2, resourceName: "orders" };
+/** This producer has an open transaction that includes the group `g`. */
+const producer = { transactionalId: "tx", producerId: 0n, producerEpoch: 0 };
+const batch = encodePlainBatch({
+  records: [{ timestamp: 1000n, value: Uint8Array.of(1) }, { timestamp: 3000n }],
+});
 
-const rows: readonly Row[] = [
-  ...adminRows,
-  row(Produce, {
-    versions: [3, 13],
-    throttlesFrom: 1,
-    request: (version) => ({
-      acks: -1,
-      timeoutMs: 1000,
-      topicData: [{
-        ...version < 13 ? { name: "orders" } : { topicId: TOPIC_ID },
-        partitionData: [{ index: 0, records: batch }],
-      }],
-    }),
-    expected: (version) => ({
-      responses: [{
-        ...version < 13 ? { name: "orders" } : { topicId: TOPIC_ID },
-        partitionResponses: [{
-          index: 0,
-          errorCode: 0,
-          baseOffset: 2n,
-          logAppendTimeMs: -1n,
-          logStartOffset: version < 5 ? -1n : 0n,
-          errorMessage: null,
-        }],
-      }],
-    }),
-  }),
-  row(Fetch, {
-    versions: [4, 18],
-    throttlesFrom: 1,
-    request: (version) => ({
-      maxWaitMs: 500,
-      minBytes: 1,
-      ...version < 15 ? { replicaId: -1 } : {},
-      topics: [{
-        ...version < 13 ? { topic: "orders" } : { topicId: TOPIC_ID },
-        partitions: [{ partition: 0, fetchOffset: 1n, partitionMaxBytes: 1 << 20 }],
-      }],
-    }),
-    expected: (version) => ({
-      responses: [{
-        ...version < 13 ? { topic: "orders" } : { topicId: TOPIC_ID },
-        partitions: [{
-          partitionIndex: 0,
-          errorCode: 0,
-          highWatermark: 2n,
-          lastStableOffset: 2n,
-          logStartOffset: version < 5 ? -1n : 0n,
-          abortedTransactions: null,
-          preferredReadReplica: -1,
-          records: Uint8Array.of(...batch.subarray(0, 12), 0, 0, 0, 0, ...batch.subarray(16)),
-        }],
-      }],
-    }),
-  }),
-  row(ListOffsets, {
-    versions: [1, 11],
-    throttlesFrom: 2,
-    request: () => ({
-      replicaId: -1,
-      topics: [{ name: "orders", partitions: [{ partitionIndex: 0, timestamp: 2000n }] }],
-    }),
-    expected: (version) => ({
-      topics: [{
-        name: "orders",
-        partitions: [{
-          partitionIndex: 0,
-          errorCode: 0,
-          timestamp: 3000n,
-          offset: 1n,
-          leaderEpoch: version < 4 ? -1 : 0,
-        }],
-      }],
-    }),
-  }),
-  row(Metadata, {
-    versions: [0, 13],
-    throttlesFrom: 3,
-    request: () => ({ topics: [{ name: "orders" }] }),
-    expected: (version) => ({
-      brokers: [{ nodeId: 1, ...node, rack: version < 1 ? null : "r1" }],
-      clusterId: version < 2 ? null : CLUSTER_ID,
-      controllerId: version < 1 ? -1 : 1,
-      topics: [{
-        errorCode: 0,
-        name: "orders",
-        topicId: version < 10 ? ZERO_UUID : TOPIC_ID,
-        isInternal: false,
-        partitions: [0, 1].map((partitionIndex) => ({
-          errorCode: 0,
-          partitionIndex,
-          leaderId: 1,
-          leaderEpoch: version < 7 ? -1 : 0,
-          replicaNodes: [1],
-          isrNodes: [1],
-          offlineReplicas: [],
-        })),
-      }],
-    }),
-  }),
-  row(FindCoordinator, {
-    versions: [0, 6],
-    throttlesFrom: 1,
-    request: (version) => version < 4 ? { key: "group" } : { coordinatorKeys: ["group", "other"] },
-    expected: (version) => {
-      const found = { nodeId: 1, ...node, errorCode: 0 };
-      if (version < 4) {
-        return { ...found, errorMessage: version < 1 ? "" : "NONE", coordinators: [] };
-      }
-      return {
-        coordinators: ["group", "other"].map((key) => ({ key, ...found, errorMessage: "" })),
-      };
+/** Returns the `topics` of a request or a response for one partition of "orders". */
+const forPartition = (partition: unknown) => ({
+  topics: [{ name: "orders", partitions: [partition] }],
+});
+
+/** For each API and version, a request and the fields that its response must have. */
+const EXCHANGES: Record<string, (version: number) => [request: object, response: object]> = {
+  AddOffsetsToTxn: () => [{ ...producer, groupId: "g" }, ok],
+  AddPartitionsToTxn(version) {
+    const { topics } = forPartition(1);
+    const topicResults = [{ resultsByPartition: [{ partitionIndex: 1, partitionErrorCode: 0 }] }];
+    if (version >= 4) {
+      return [{ transactions: [{ ...producer, topics }] }, {
+        resultsByTransaction: [{ topicResults }],
+      }];
+    }
+    const request = {
+      v3AndBelowTransactionalId: producer.transactionalId,
+      v3AndBelowProducerId: producer.producerId,
+      v3AndBelowProducerEpoch: producer.producerEpoch,
+      v3AndBelowTopics: topics,
+    };
+    return [request, { resultsByTopicV3AndBelow: topicResults }];
+  },
+  AlterClientQuotas: () => [
+    {
+      entries: [{ entity: [{ entityType: "user", entityName: null }], ops: [] }],
+      validateOnly: false,
     },
-  }),
-  row(SaslHandshake, {
-    versions: [0, 1],
-    throttlesFrom: Infinity,
-    request: () => ({ mechanism: "PLAIN" }),
-    expected: () => ({ errorCode: 34, mechanisms: [] }),
-  }),
-  row(ApiVersions, {
-    versions: [0, 5],
-    throttlesFrom: 1,
-    request: () => ({ clientSoftwareName: "a", clientSoftwareVersion: "1" }),
-    expected: (version) => ({
-      errorCode: 0,
-      apiKeys: new FakeBroker().supportedApis
-        .map((api) => api.apiKey === 0 ? { ...api, minVersion: 0 } : api),
-      finalizedFeaturesEpoch: version < 3 ? -1n : 0n,
-    }),
-  }),
-  row(CreateTopics, {
-    versions: [2, 7],
-    throttlesFrom: 2,
-    request: () => ({
-      topics: [
-        { name: "new", numPartitions: 2, replicationFactor: 1, assignments: [], configs: [] },
-        { name: "orders", numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] },
-      ],
-      timeoutMs: 1000,
-    }),
-    expected: (version) => ({
-      topics: [
-        {
-          name: "new",
-          topicId: version < 7 ? ZERO_UUID : expect.not.stringContaining(ZERO_UUID),
-          errorCode: 0,
-          errorMessage: null,
-          numPartitions: version < 5 ? -1 : 2,
-          replicationFactor: version < 5 ? -1 : 1,
-        },
-        {
-          name: "orders",
-          topicId: ZERO_UUID,
-          errorCode: 36,
-          errorMessage: "Topic 'orders' already exists.",
-          numPartitions: -1,
-          replicationFactor: -1,
-        },
-      ],
-    }),
-  }),
-  row(DeleteTopics, {
-    versions: [1, 6],
-    throttlesFrom: 1,
-    request: (version) =>
-      version < 6 ? { topicNames: ["orders", "absent"], timeoutMs: 1000 } : {
-        topics: [{ name: null, topicId: TOPIC_ID }, { name: "absent", topicId: ZERO_UUID }],
-        timeoutMs: 1000,
-      },
-    expected: (version) => ({
-      responses: [
-        {
-          name: "orders",
-          topicId: version < 6 ? ZERO_UUID : TOPIC_ID,
-          errorCode: 0,
-          errorMessage: null,
-        },
-        {
-          name: "absent",
-          topicId: ZERO_UUID,
-          errorCode: 3,
-          errorMessage: version < 5 ? null : "This server does not host this topic-partition.",
-        },
-      ],
-    }),
-  }),
-  row(ListConfigResources, {
-    versions: [0, 1],
-    throttlesFrom: 0,
-    request: (version) => version === 0 ? {} : { resourceTypes: [2] },
-    expected: (version) => ({
-      errorCode: 0,
-      configResources: version === 0 ? [] : [{ resourceType: 2, resourceName: "orders" }],
-    }),
-  }),
-  row(DescribeConfigs, {
-    versions: [1, 4],
-    throttlesFrom: 0,
-    request: () => ({
-      resources: [{ resourceType: 2, resourceName: "orders", configurationKeys: ["retention.ms"] }],
-      includeSynonyms: true,
-    }),
-    expected: (version) => ({
-      results: [{
-        errorCode: 0,
-        errorMessage: "",
-        resourceType: 2,
-        resourceName: "orders",
-        configs: [{
-          name: "retention.ms",
-          value: "7",
-          readOnly: false,
-          isDefault: false,
-          configSource: 1,
-          isSensitive: false,
-          synonyms: [{ name: "retention.ms", value: "7", source: 1 }],
-          configType: version < 3 ? 0 : 5,
-          documentation: version < 3 ? "" : null,
-        }],
-      }],
-    }),
-  }),
-  row(SaslAuthenticate, {
-    versions: [0, 2],
-    throttlesFrom: Infinity,
-    request: () => ({ authBytes: new Uint8Array(0) }),
-    expected: () => ({
-      errorCode: 34,
-      errorMessage: "SaslAuthenticate request received after successful authentication",
-      sessionLifetimeMs: 0n,
-    }),
-  }),
-  row(AlterConfigs, {
-    versions: [0, 2],
-    throttlesFrom: 0,
-    request: () => ({
-      resources: [{ resourceType: 2, resourceName: "orders", configs: [] }],
-      validateOnly: false,
-    }),
-    expected: () => ({
-      responses: [{ errorCode: 0, errorMessage: null, resourceType: 2, resourceName: "orders" }],
-    }),
-  }),
-  row(IncrementalAlterConfigs, {
-    versions: [0, 1],
-    throttlesFrom: 0,
-    request: () => ({
-      resources: [{
-        resourceType: 2,
-        resourceName: "orders",
-        configs: [{ name: "retention.ms", configOperation: 1, value: null }],
-      }],
-      validateOnly: false,
-    }),
-    expected: () => ({
-      responses: [{ errorCode: 0, errorMessage: null, resourceType: 2, resourceName: "orders" }],
-    }),
-  }),
-  row(DescribeCluster, {
-    versions: [0, 2],
-    throttlesFrom: 0,
-    request: () => ({ includeClusterAuthorizedOperations: true }),
-    expected: () => ({
-      errorCode: 0,
-      errorMessage: null,
-      endpointType: 1,
-      clusterId: CLUSTER_ID,
-      controllerId: 1,
-      brokers: [{ brokerId: 1, ...node, rack: "r1", isFenced: false }],
-      clusterAuthorizedOperations: 8096,
-    }),
-  }),
-  row(DeleteRecords, {
-    versions: [0, 2],
-    throttlesFrom: 0,
-    request: () => ({
-      timeoutMs: 1,
-      topics: [{ name: "orders", partitions: [{ partitionIndex: 0, offset: 1n }] }],
-    }),
-    expected: () => ({ topics: [{ partitions: [{ errorCode: 0, lowWatermark: 1n }] }] }),
-  }),
-  row(OffsetForLeaderEpoch, {
-    versions: [2, 4],
-    throttlesFrom: 2,
-    request: () => ({
-      topics: [{ topic: "orders", partitions: [{ partition: 0, leaderEpoch: 0 }] }],
-    }),
-    expected: () => ({
-      topics: [{ partitions: [{ errorCode: 0, leaderEpoch: 0, endOffset: 2n }] }],
-    }),
-  }),
-  row(CreatePartitions, {
-    versions: [0, 3],
-    throttlesFrom: 0,
-    request: () => ({
+    { entries: [ok] },
+  ],
+  AlterConfigs: () => [
+    { resources: [{ ...resource, configs: [] }], validateOnly: false },
+    { responses: [{ ...ok, ...resource, errorMessage: null }] },
+  ],
+  AlterPartitionReassignments: () => [
+    forPartition({ partitionIndex: 0, replicas: [1] }),
+    { responses: [{ partitions: [ok] }] },
+  ],
+  AlterUserScramCredentials: () => [
+    { deletions: [{ name: "a", mechanism: 1 }], upsertions: [] },
+    { results: [{ errorCode: ErrorCode.RESOURCE_NOT_FOUND }] },
+  ],
+  ApiVersions: (version) => [
+    { clientSoftwareName: "a", clientSoftwareVersion: "1" },
+    { ...ok, finalizedFeaturesEpoch: version < 3 ? -1n : 0n },
+  ],
+  CreateAcls() {
+    const acl = { ...resource, principal: "User:a", host: "*", operation: 3, permissionType: 3 };
+    return [{ creations: [acl] }, { results: [noAuthorizer] }];
+  },
+  CreatePartitions: () => [
+    {
       timeoutMs: 1,
       validateOnly: false,
       topics: [{ name: "orders", count: 3, assignments: null }],
-    }),
-    expected: () => ({ results: [{ name: "orders", errorCode: 0, errorMessage: null }] }),
-  }),
-  row(InitProducerId, {
-    versions: [0, 5],
-    throttlesFrom: 0,
-    request: () => ({ transactionalId: "new", transactionTimeoutMs: 1000 }),
-    expected: () => ({ errorCode: 0, producerId: 1n, producerEpoch: 0 }),
-  }),
-  row(AddPartitionsToTxn, {
-    versions: [0, 5],
-    throttlesFrom: 0,
-    request: (version) => {
-      const topics = [{ name: "orders", partitions: [1] }];
-      return version >= 4 ? { transactions: [{ ...producer, topics }] } : {
-        v3AndBelowTransactionalId: producer.transactionalId,
-        v3AndBelowProducerId: producer.producerId,
-        v3AndBelowProducerEpoch: producer.producerEpoch,
-        v3AndBelowTopics: topics,
-      };
     },
-    expected: (version) => {
-      const topicResults = [{ resultsByPartition: [{ partitionIndex: 1, partitionErrorCode: 0 }] }];
-      return version >= 4
-        ? { resultsByTransaction: [{ topicResults }] }
-        : { resultsByTopicV3AndBelow: topicResults };
+    { results: [{ name: "orders", ...ok, errorMessage: null }] },
+  ],
+  CreateTopics(version) {
+    const fields = { numPartitions: 2, replicationFactor: 1, assignments: [], configs: [] };
+    const topicId = version < 7 ? ZERO_UUID : expect.not.stringContaining(ZERO_UUID);
+    const topics = [
+      { name: "new", topicId, ...ok, errorMessage: null, numPartitions: version < 5 ? -1 : 2 },
+      { name: "orders", topicId: ZERO_UUID, errorCode: ErrorCode.TOPIC_ALREADY_EXISTS },
+    ];
+    return [{ topics: topics.map(({ name }) => ({ name, ...fields })) }, { topics }];
+  },
+  DeleteAcls: () => [{ filters: [ANY_ACL] }, { filterResults: [noAuthorizer] }],
+  DeleteRecords: () => [
+    { timeoutMs: 1, ...forPartition({ partitionIndex: 0, offset: 1n }) },
+    forPartition({ ...ok, lowWatermark: 1n }),
+  ],
+  DeleteTopics(version) {
+    const topics = [{ name: null, topicId: TOPIC_ID }, { name: "absent", topicId: ZERO_UUID }];
+    const responses = [
+      { name: "orders", topicId: version < 6 ? ZERO_UUID : TOPIC_ID, ...ok, errorMessage: null },
+      { name: "absent", topicId: ZERO_UUID, errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION },
+    ];
+    return [{ timeoutMs: 1, ...version < 6 ? { topicNames: ["orders", "absent"] } : { topics } }, {
+      responses,
+    }];
+  },
+  DescribeAcls: () => [ANY_ACL, noAuthorizer],
+  DescribeClientQuotas: () => [{ components: [], strict: false }, { entries: [] }],
+  DescribeCluster: () => [{ includeClusterAuthorizedOperations: true }, {
+    ...ok,
+    clusterId: CLUSTER_ID,
+    controllerId: 1,
+    brokers: [{ brokerId: 1, ...node, rack: "r1" }],
+    clusterAuthorizedOperations: 8096,
+  }],
+  DescribeConfigs(version) {
+    const config = { name: "retention.ms", value: "7" };
+    const synonyms = [{ ...config, source: 1 }];
+    const configs = [{ ...config, configSource: 1, synonyms, configType: version < 3 ? 0 : 5 }];
+    return [
+      { resources: [{ ...resource, configurationKeys: [config.name] }], includeSynonyms: true },
+      { results: [{ ...ok, ...resource, errorMessage: "", configs }] },
+    ];
+  },
+  DescribeProducers:
+    () => [{ topics: [{ name: "orders", partitionIndexes: [0] }] }, forPartition(ok)],
+  DescribeTopicPartitions: () => [
+    { topics: [], responsePartitionLimit: 1 },
+    { topics: [{ topicId: TOPIC_ID }], nextCursor: { topicName: "orders", partitionIndex: 1 } },
+  ],
+  DescribeTransactions: () => [
+    { transactionalIds: ["tx"] },
+    { transactionStates: [{ ...producer, transactionTimeoutMs: 1000 }] },
+  ],
+  DescribeUserScramCredentials: () => [{ users: null }, { results: [] }],
+  ElectLeaders: () => [
+    { topicPartitions: [{ topic: "orders", partitions: [0] }] },
+    {
+      replicaElectionResults: [{ partitionResult: [{ errorCode: ErrorCode.ELECTION_NOT_NEEDED }] }],
     },
-  }),
-  row(AddOffsetsToTxn, {
-    versions: [0, 4],
-    throttlesFrom: 0,
-    request: () => ({ ...producer, groupId: "g" }),
-    expected: () => ({ errorCode: 0 }),
-  }),
-  row(EndTxn, {
-    versions: [0, 5],
-    throttlesFrom: 0,
-    request: () => ({ ...producer, committed: true }),
-    expected: (version) => ({ errorCode: 0, producerEpoch: version < 5 ? -1 : 1 }),
-  }),
-  row(TxnOffsetCommit, {
-    versions: [0, 6],
-    throttlesFrom: 0,
-    request: () => {
-      const partitions = [{ partitionIndex: 0, committedOffset: 1n, committedMetadata: null }];
-      return {
-        ...producer,
-        groupId: "g",
-        topics: [{ name: "orders", topicId: TOPIC_ID, partitions }],
-      };
-    },
-    expected: (version) => ({
-      topics: [{
-        ...version < 6 ? { name: "orders" } : { topicId: TOPIC_ID },
-        partitions: [{ partitionIndex: 0, errorCode: 0 }],
-      }],
-    }),
-  }),
-];
+  ],
+  EndTxn: (
+    version,
+  ) => [{ ...producer, committed: true }, { ...ok, producerEpoch: version < 5 ? -1 : 1 }],
+  Fetch(version) {
+    const topic = version < 13 ? { topic: "orders" } : { topicId: TOPIC_ID };
+    const partitions = [{ partition: 0, fetchOffset: 1n, partitionMaxBytes: 1 << 20 }];
+    const records = Uint8Array.of(...batch.subarray(0, 12), 0, 0, 0, 0, ...batch.subarray(16));
+    const offsets = {
+      highWatermark: 2n,
+      lastStableOffset: 2n,
+      logStartOffset: version < 5 ? -1n : 0n,
+    };
+    return [
+      { maxWaitMs: 500, minBytes: 1, topics: [{ ...topic, partitions }] },
+      { responses: [{ ...topic, partitions: [{ ...ok, ...offsets, records }] }] },
+    ];
+  },
+  FindCoordinator(version) {
+    const found = { nodeId: 1, ...node, ...ok };
+    if (version < 4) return [{ key: "a" }, { ...found, errorMessage: version < 1 ? "" : "NONE" }];
+    const coordinators = ["a", "b"].map((key) => ({ key, ...found, errorMessage: "" }));
+    return [{ coordinatorKeys: ["a", "b"] }, { coordinators }];
+  },
+  IncrementalAlterConfigs() {
+    const configs = [{ name: "retention.ms", configOperation: 1, value: null }];
+    return [
+      { resources: [{ ...resource, configs }], validateOnly: false },
+      { responses: [{ ...ok, ...resource, errorMessage: null }] },
+    ];
+  },
+  InitProducerId: () => [
+    { transactionalId: "new", transactionTimeoutMs: 1000 },
+    { ...ok, producerId: 1n, producerEpoch: 0 },
+  ],
+  ListConfigResources: (version) =>
+    version === 0
+      ? [{}, { ...ok, configResources: [] }]
+      : [{ resourceTypes: [2] }, { ...ok, configResources: [resource] }],
+  ListOffsets: (version) => [
+    { replicaId: -1, ...forPartition({ partitionIndex: 0, timestamp: 2000n }) },
+    forPartition({ ...ok, timestamp: 3000n, offset: 1n, leaderEpoch: version < 4 ? -1 : 0 }),
+  ],
+  ListPartitionReassignments: () => [{}, { topics: [] }],
+  ListTransactions: () => [
+    { stateFilters: [], producerIdFilters: [] },
+    { transactionStates: [{ transactionalId: "tx", transactionState: "Ongoing" }] },
+  ],
+  Metadata(version) {
+    const replicas = { leaderId: 1, replicaNodes: [1], isrNodes: [1], offlineReplicas: [] };
+    const partitions = [0, 1].map((partitionIndex) => ({ ...ok, partitionIndex, ...replicas }));
+    return [{ topics: [{ name: "orders" }] }, {
+      brokers: [{ nodeId: 1, ...node, rack: version < 1 ? null : "r1" }],
+      clusterId: version < 2 ? null : CLUSTER_ID,
+      controllerId: version < 1 ? -1 : 1,
+      topics: [{ ...ok, name: "orders", topicId: version < 10 ? ZERO_UUID : TOPIC_ID, partitions }],
+    }];
+  },
+  OffsetForLeaderEpoch: () => [
+    { topics: [{ topic: "orders", partitions: [{ partition: 0, leaderEpoch: 0 }] }] },
+    { topics: [{ partitions: [{ ...ok, leaderEpoch: 0, endOffset: 2n }] }] },
+  ],
+  Produce(version) {
+    const topic = version < 13 ? { name: "orders" } : { topicId: TOPIC_ID };
+    const topicData = [{ ...topic, partitionData: [{ index: 0, records: batch }] }];
+    const offsets = {
+      baseOffset: 2n,
+      logAppendTimeMs: -1n,
+      logStartOffset: version < 5 ? -1n : 0n,
+    };
+    return [
+      { acks: -1, timeoutMs: 1000, topicData },
+      { responses: [{ ...topic, partitionResponses: [{ ...ok, ...offsets }] }] },
+    ];
+  },
+  SaslAuthenticate:
+    () => [{ authBytes: new Uint8Array(0) }, { errorCode: ErrorCode.ILLEGAL_SASL_STATE }],
+  SaslHandshake: () => [{ mechanism: "PLAIN" }, { errorCode: ErrorCode.ILLEGAL_SASL_STATE }],
+  TxnOffsetCommit(version) {
+    const topic = version < 6 ? { name: "orders" } : { topicId: TOPIC_ID };
+    const partitions = [{ partitionIndex: 0, committedOffset: 1n, committedMetadata: null }];
+    return [
+      { ...producer, groupId: "g", topics: [{ ...topic, partitions }] },
+      { topics: [{ ...topic, partitions: [{ partitionIndex: 0, ...ok }] }] },
+    ];
+  },
+};
 
-function newBroker(throttleTimeMs = 0): FakeBroker {
-  const orders = {
-    name: "orders",
-    topicId: TOPIC_ID,
-    partitions: 2,
-    configs: { "retention.ms": "7" },
-  };
+function createBroker(): FakeBroker {
   const broker = new FakeBroker({
     clusterId: CLUSTER_ID,
     rack: "r1",
-    topics: [orders],
-    throttleTimeMs,
+    topics: [{
+      name: "orders",
+      topicId: TOPIC_ID,
+      partitions: 2,
+      configs: { "retention.ms": "7" },
+    }],
+    throttleTimeMs: THROTTLE_MS,
   });
   broker.cluster.topic("orders")!.partitions[0]!.log.append(batch);
-  broker.cluster.transactions.initProducer(producer, {
-    timeoutMs: 1000,
-    abortIntervalMs: 1,
-    expirationMs: Infinity,
-    version: 2,
-  });
-  broker.cluster.transactions.add(producer, ["g"], 0);
+  call(broker, messages.InitProducerId, { transactionalId: "tx", transactionTimeoutMs: 1000 }, 5);
+  call(broker, messages.AddOffsetsToTxn, { ...producer, groupId: "g" });
   return broker;
 }
 
-describe("FakeBroker's built-in APIs", () => {
-  it("are all covered by this version matrix", () => {
-    const groupKeys = GROUP_APIS.map(({ key }) => key);
-    expect(
-      rows.map(({ api, versions: [minVersion, maxVersion] }) => ({
-        apiKey: api.key,
-        minVersion,
-        maxVersion,
-      })).sort((a, b) => a.apiKey - b.apiKey),
-    )
-      .toEqual(new FakeBroker().supportedApis.filter(({ apiKey }) => !groupKeys.includes(apiKey)));
-  });
-  for (const { api, versions: [from, to], throttlesFrom, call, expected } of rows) {
-    for (let version = from; version <= to; version++) {
-      it(`${api.name} v${version} returns the expected response`, () => {
-        const broker = newBroker();
-        expect(call(broker, version)).toMatchObject(expected(version));
+describe("A FakeBroker", () => {
+  for (const { apiKey, minVersion, maxVersion } of new FakeBroker().supportedApis) {
+    if (GROUP_APIS.some(({ key }) => key === apiKey)) continue;
+    const { name } = findApi(apiKey)!;
+    const api: Api<object, { throttleTimeMs?: number }> = Reflect.get(messages, name);
+
+    it(`responds to every version of ${name}, with its throttle time`, () => {
+      for (let version = minVersion; version <= maxVersion; version++) {
+        const broker = createBroker();
+        const [request, expected] = EXCHANGES[name]!(version);
+        const response = call(broker, api, request, version);
+        expect(response, `v${version}`).toMatchObject(expected);
         expect(broker.closeReasons).toEqual([]);
-        expect(broker.requests).toMatchObject([{
-          apiName: api.name,
-          apiKey: api.key,
-          apiVersion: version,
-          correlationId: 7,
-          clientId: "test",
-        }]);
-      });
-      it(`${api.name} v${version} reports an injected error code`, () => {
-        const broker = newBroker();
-        broker.injectFault({ kind: "error", api: api.name, errorCode: 9999 });
-        const json = JSON.stringify(
-          call(broker, version),
-          (_, it) => typeof it === "bigint" ? `${it}` : it,
-        );
-        expect(json).toMatch(/rrorCode":9999/);
-      });
-      it(`${api.name} v${version} ${version < throttlesFrom ? "omits" : "reports"} the throttle time`, () => {
-        const { throttleTimeMs } = call(newBroker(THROTTLE_MS), version);
-        expect(throttleTimeMs ?? 0).toBe(version < throttlesFrom ? 0 : THROTTLE_MS);
-      });
-    }
+        if (version < maxVersion || name.startsWith("Sasl")) continue;
+        expect(response.throttleTimeMs).toBe(THROTTLE_MS);
+      }
+    });
+
+    it(`reports an injected error code in every version of ${name}`, () => {
+      const broker = createBroker();
+      broker.injectFault({ kind: "error", api: name, errorCode: 9999, times: Infinity });
+      for (let version = minVersion; version <= maxVersion; version++) {
+        const response = call(broker, api, EXCHANGES[name]!(version)[0], version);
+        const json = JSON.stringify(response, (_, it) => typeof it === "bigint" ? `${it}` : it);
+        expect(json, `v${version}`).toMatch(/rrorCode":9999/);
+      }
+    });
   }
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ClientConfigStore } from "../../codec/testing/mod.ts";
+import { ClientConfigStore } from "kafka-wire/testing";
 
 const SESSION = "session.timeout.ms";
 const HEARTBEAT = "heartbeat.interval.ms";

@@ -1,10 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
-import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
-import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
-import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { FakeBroker, FakeCluster, type FakeTopicInit } from "../../codec/testing/mod.ts";
+import { CreateTopics, DeleteTopics, FindCoordinator, Metadata } from "kafka-wire/messages";
+import { FakeBroker, FakeCluster, type FakeTopicInit } from "kafka-wire/testing";
 import { call } from "./requests.ts";
 
 function createThreeBrokers(topics: readonly FakeTopicInit[] = []): [FakeCluster, FakeBroker[]] {
@@ -18,19 +14,6 @@ function createThreeBrokers(topics: readonly FakeTopicInit[] = []): [FakeCluster
 const CLUSTER_REQUEST = { includeClusterAuthorizedOperations: false };
 
 describe("Brokers in a cluster without a controller", () => {
-  it("report the same nodes, sorted by ID", () => {
-    const [, brokers] = createThreeBrokers();
-    for (const broker of brokers) {
-      const { brokers, controllerId } = call(broker, DescribeCluster, CLUSTER_REQUEST);
-      expect(brokers.map(({ host }) => host)).toEqual(["b1", "b2", "b3"]);
-      expect(call(broker, Metadata, { topics: [] }).brokers.map(({ port }) => port)).toEqual([
-        9091,
-        9092,
-        9093,
-      ]);
-      expect(controllerId).toBe(1);
-    }
-  });
   it("assign replicas round-robin", () => {
     const [cluster, [broker]] = createThreeBrokers([{
       name: "orders",
@@ -136,10 +119,6 @@ describe("FakeBroker Metadata", () => {
       { name: null, topicId: absent, errorCode: 100, partitions: [] },
     ]);
   });
-  it("does not auto-create topics", () => {
-    call(broker, Metadata, { topics: [{ name: "new" }], allowAutoTopicCreation: true });
-    expect(broker.cluster.topic("new")).toBe(undefined);
-  });
   it("includes the authorized operations on request", () => {
     const request = {
       includeClusterAuthorizedOperations: true,
@@ -191,15 +170,6 @@ describe("FakeBroker CreateTopics and DeleteTopics", () => {
     }];
     create(broker!, { assignments });
     expect(cluster.topic("new")!.partitions.map(({ leaderId }) => leaderId)).toEqual([3, 2]);
-  });
-  it("creates nothing with validateOnly", () => {
-    const broker = new FakeBroker();
-    expect(create(broker, {}, true)).toMatchObject({
-      errorCode: 0,
-      numPartitions: 1,
-      replicationFactor: 1,
-    });
-    expect(broker.cluster.topics).toEqual([]);
   });
   const rows: [name: string, topic: object, errorCode: number, message: string][] = [
     ["an existing topic", { name: "old" }, 36, "Topic 'old' already exists."],

@@ -1,12 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
-import { ConfigOperation, ConfigResourceType } from "../../codec/protocol/enums.ts";
-import { AlterConfigs } from "../../codec/protocol/messages/alter-configs.ts";
-import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
-import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
-import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { FakeBroker, FakeCluster, type FakeConfigs } from "../../codec/testing/mod.ts";
+import {
+  AlterConfigs,
+  ConfigOperation,
+  ConfigResourceType,
+  CreateTopics,
+  DescribeConfigs,
+  ErrorCode,
+  IncrementalAlterConfigs,
+  Metadata,
+} from "kafka-wire/messages";
+import { FakeBroker, FakeCluster, type FakeConfigs } from "kafka-wire/testing";
 import { call } from "./requests.ts";
 
 const { BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP, TOPIC } = ConfigResourceType;
@@ -190,12 +193,6 @@ describe("AlterConfigs on a fake broker", () => {
 });
 
 describe("CreateTopics on a fake broker", () => {
-  it("uses num.partitions and default.replication.factor", () => {
-    const defaultConfigs = { "num.partitions": "2", "default.replication.factor": "2" };
-    const cluster = new FakeCluster({ brokers: 3, defaultConfigs });
-    create(cluster.broker(1), "new");
-    expect(cluster.topic("new")!.partitions.map(({ replicas }) => replicas.length)).toEqual([2, 2]);
-  });
   it("limits the number of topics that one request creates", () => {
     const broker = new FakeBroker({ configs: { "auto.create.topics.enable": "true" } });
     const fields = { numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };

@@ -1,7 +1,7 @@
 // Encodes metadata records and responses as hex by hand, so that tests do not rely on the codecs.
 
-import { varint as varintBytes } from "../support/varint.ts";
 import { fromHex, toHex } from "../support/hex.ts";
+import { varint as varintBytes } from "../support/varint.ts";
 
 /** The end offset of a new metadata log: three control records and eight bootstrap records. */
 export const BOOTSTRAP_END_OFFSET = 11;

@@ -1,10 +1,9 @@
 // Replays recorded requests against fake brokers and compares the responses byte for byte.
 
 import { describe, expect, it } from "vitest";
-import { decodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
-import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
-import { FakeBroker, FakeCluster, type FakeSession } from "../../codec/testing/mod.ts";
-import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
+import { decodeResponseFrame, ZERO_UUID } from "kafka-wire";
+import { ApiVersions } from "kafka-wire/messages";
+import { FakeBroker, FakeCluster, type FakeSession } from "kafka-wire/testing";
 import { fromHex, toHex } from "../support/hex.ts";
 import { type Exchange, findTopics, isAdvertised, readExchanges } from "./recordings.ts";
 

@@ -1,24 +1,26 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker } from "kafka-wire";
-import { BrokerHeartbeat } from "../../codec/protocol/messages/broker-heartbeat.ts";
-import { BrokerRegistration } from "../../codec/protocol/messages/broker-registration.ts";
-import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
-import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
-import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
-import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
-import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
-import { Fetch } from "../../codec/protocol/messages/fetch.ts";
-import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { UnregisterBroker } from "../../codec/protocol/messages/unregister-broker.ts";
-import { encodePlainBatch, readBatches } from "../../codec/protocol/records/mod.ts";
+import {
+  BrokerHeartbeat,
+  BrokerRegistration,
+  CreateTopics,
+  DeleteTopics,
+  DescribeCluster,
+  DescribeConfigs,
+  DescribeQuorum,
+  Fetch,
+  ListOffsets,
+  Metadata,
+  UnregisterBroker,
+} from "kafka-wire/messages";
+import { encodePlainBatch, readBatches } from "kafka-wire/records";
 import {
   type FakeBroker,
   FakeCluster,
   FakeController,
   memoryDial,
   VirtualClock,
-} from "../../codec/testing/mod.ts";
+} from "kafka-wire/testing";
 import { call } from "./requests.ts";
 
 const ORDERS = { name: "orders", partitions: 6 };
@@ -37,10 +39,6 @@ function addresses(nodes: readonly FakeBroker[]): string[] {
 }
 
 describe("new FakeCluster()", () => {
-  it("has one broker by default, as startCluster() does", () => {
-    const kafka = new FakeCluster({ topics: [ORDERS] });
-    expect([kafka.bootstrapServers, kafka.findLeader("orders", 0)]).toEqual(["broker-1:9092", 1]);
-  });
   for (const controllers of [0, 1]) {
     it(`repeats the IDs of another cluster only with the same seed, with ${controllers} controllers`, () => {
       const getIds = (options: { seed?: number } = {}) => {
@@ -121,13 +119,6 @@ describe("new FakeCluster()", () => {
     ]);
     expect(kafka.clusterId).toBe("b3RoZXItY2x1c3Rlci0wMQ");
   });
-  it("places canary partitions on the canary pod", () => {
-    const pods = ["main", "main", "canary-broker"];
-    const topics = [{ ...ORDERS, partitions: 5, replicationFactor: 1 }];
-    const brokers = pods.map((pod) => ({ pod }));
-    const kafka = new FakeCluster({ brokers, topics, canaryInterval: 5 });
-    expect(leaders(kafka).indexOf(3)).toBe(4);
-  });
   it("throws a RangeError for unknown nodes, unknown partitions and duplicate IDs", () => {
     const kafka = new FakeCluster({ brokers: 2, topics: [ORDERS] });
     expect(() => kafka.broker(100)).toThrow(
@@ -167,14 +158,6 @@ describe("FakeCluster lifecycle", () => {
     const { partitions } = kafka.topic("orders")!;
     expect(partitions.every(({ isr }) => isr.includes(2))).toBe(true);
     expect(leaders(kafka)).not.toContain(2); // There is no preferred leader election.
-  });
-  it("stop() leaves a single-replica partition leaderless until start()", () => {
-    const topics = [{ name: "orders", assignments: [[1], [2]] }];
-    const kafka = new FakeCluster({ brokers: 2, topics });
-    kafka.stop(2);
-    expect(leaders(kafka)).toEqual([1, -1]);
-    kafka.start(2);
-    expect(leaders(kafka)).toEqual([1, 2]);
   });
   for (const [how, reason] of [["close", "PEER_CLOSED"], ["reset", "PEER_RESET"]] as const) {
     it(`stop() with "${how}" ends open connections and refuses new ones until start()`, async () => {

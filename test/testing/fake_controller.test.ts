@@ -1,40 +1,39 @@
 import { describe, expect, it } from "vitest";
-import { AbortTransactionRecordCodec } from "../../codec/protocol/messages/abort-transaction-record.ts";
-import { BeginTransactionRecordCodec } from "../../codec/protocol/messages/begin-transaction-record.ts";
-import { BrokerHeartbeat } from "../../codec/protocol/messages/broker-heartbeat.ts";
+import { ZERO_UUID } from "kafka-wire";
 import {
+  AbortTransactionRecordCodec,
+  BeginTransactionRecordCodec,
+  BrokerHeartbeat,
   BrokerRegistration,
   type BrokerRegistrationRequestInit,
-} from "../../codec/protocol/messages/broker-registration.ts";
-import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
-import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
-import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
-import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
-import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
-import { EndTransactionRecordCodec } from "../../codec/protocol/messages/end-transaction-record.ts";
-import { FeatureLevelRecordCodec } from "../../codec/protocol/messages/feature-level-record.ts";
-import { FenceBrokerRecordCodec } from "../../codec/protocol/messages/fence-broker-record.ts";
-import { Fetch } from "../../codec/protocol/messages/fetch.ts";
-import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { RegisterBrokerRecordCodec } from "../../codec/protocol/messages/register-broker-record.ts";
-import { UnfenceBrokerRecordCodec } from "../../codec/protocol/messages/unfence-broker-record.ts";
-import { UnregisterBroker } from "../../codec/protocol/messages/unregister-broker.ts";
-import { encodeMetadataRecord } from "../../codec/protocol/records/mod.ts";
-import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
+  CreateTopics,
+  DeleteTopics,
+  DescribeCluster,
+  DescribeConfigs,
+  DescribeQuorum,
+  EndTransactionRecordCodec,
+  FeatureLevelRecordCodec,
+  FenceBrokerRecordCodec,
+  Fetch,
+  ListOffsets,
+  Metadata,
+  RegisterBrokerRecordCodec,
+  UnfenceBrokerRecordCodec,
+  UnregisterBroker,
+} from "kafka-wire/messages";
+import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import {
   FakeBroker,
   FakeController,
   type FakeControllerOptions,
   VirtualClock,
-} from "../../codec/testing/mod.ts";
-import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
+} from "kafka-wire/testing";
 import { BROKER_RECORD, ID } from "../protocol/messages/sample_messages.ts";
 import { POD } from "../protocol/messages/sample_vectors.ts";
 import { fromHex, toHex } from "../support/hex.ts";
-import { call, send } from "./requests.ts";
-import * as expected from "./expected_bytes.ts";
 import { BOOTSTRAP_END_OFFSET as START } from "./expected_bytes.ts";
+import * as expected from "./expected_bytes.ts";
+import { call, send } from "./requests.ts";
 
 const CLUSTER_ID = "ZmFrZS1jbHVzdGVyLTAwMQ";
 

@@ -3,21 +3,17 @@
 
 import { describe, expect, it } from "vitest";
 import {
-  canaryRules,
-  createStripedPlacer,
-  placePartitions,
-} from "../../codec/proposals/pods/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { BrokerHeartbeat } from "../../codec/protocol/messages/broker-heartbeat.ts";
-import {
+  BrokerHeartbeat,
   BrokerRegistration,
   type BrokerRegistrationRequestInit,
-} from "../../codec/protocol/messages/broker-registration.ts";
-import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
-import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+  CreateTopics,
+  DescribeCluster,
+  Metadata,
+  registry,
+} from "kafka-wire/messages";
+import { canaryRules, createStripedPlacer, placePartitions } from "kafka-wire/pods";
+import { FakeBroker, FakeController, type FakeControllerOptions } from "kafka-wire/testing";
 import { readRegistrations } from "../../codec/protocol/records/registrations.ts";
-import { FakeBroker, FakeController, type FakeControllerOptions } from "../../codec/testing/mod.ts";
 import { toHex } from "../support/hex.ts";
 import * as expected from "./expected_bytes.ts";
 import { call, responseHex, send } from "./requests.ts";

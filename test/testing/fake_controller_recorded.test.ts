@@ -2,23 +2,20 @@
 // with the same records and responses, byte for byte.
 
 import { describe, expect, it } from "vitest";
-import { decodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
-import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
-import { BrokerHeartbeat } from "../../codec/protocol/messages/broker-heartbeat.ts";
-import { NoOpRecordCodec } from "../../codec/protocol/messages/no-op-record.ts";
-import { UnregisterBroker } from "../../codec/protocol/messages/unregister-broker.ts";
-import { encodeMetadataRecord } from "../../codec/protocol/records/mod.ts";
-import { type Batch, readBatches, readRecords } from "../../codec/protocol/records/mod.ts";
+import { decodeResponseFrame } from "kafka-wire";
 import {
-  FakeController,
-  type FakeControllerOptions,
-  type FakeSession,
-} from "../../codec/testing/mod.ts";
-import { readRepoFile } from "../support/read_file.ts";
+  ApiVersions,
+  BrokerHeartbeat,
+  NoOpRecordCodec,
+  UnregisterBroker,
+} from "kafka-wire/messages";
+import { type Batch, encodeMetadataRecord, readBatches, readRecords } from "kafka-wire/records";
+import { FakeController, type FakeControllerOptions, type FakeSession } from "kafka-wire/testing";
 import { fromHex, toHex } from "../support/hex.ts";
-import { call } from "./requests.ts";
+import { readRepoFile } from "../support/read_file.ts";
 import { withPod } from "./expected_bytes.ts";
 import { type Exchange, isAdvertised, readExchanges } from "./recordings.ts";
+import { call } from "./requests.ts";
 
 const LOG = "test/fixtures/captures/logs/single/__cluster_metadata-0/00000000000000000000.log";
 

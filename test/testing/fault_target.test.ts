@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
-import * as messages from "../../codec/protocol/catalog/mod.ts";
-import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import type { Api } from "../../codec/protocol/wire/mod.ts";
+import type { Api } from "kafka-wire";
+import { ErrorCode } from "kafka-wire/messages";
+import * as messages from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
+import { FakeCluster } from "kafka-wire/testing";
 import { GROUP_APIS, TOPIC_APIS } from "../../codec/testing/faults/fault_target.ts";
-import { FakeCluster } from "../../codec/testing/mod.ts";
 import { GroupHarness } from "./groups/harness.ts";
 import { call } from "./requests.ts";
 

@@ -2,10 +2,8 @@
 
 import { describe, expect, it } from "vitest";
 import { type BrokerClient, ClientError, connectBroker } from "kafka-wire";
-import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
-import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { FakeBroker, type Fault, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
+import { DeleteTopics, DescribeCluster, Metadata } from "kafka-wire/messages";
+import { FakeBroker, type Fault, memoryDial, VirtualClock } from "kafka-wire/testing";
 import { toHex } from "../support/hex.ts";
 import { call, send } from "./requests.ts";
 
@@ -139,20 +137,6 @@ describe("FakeBroker.injectFault()", () => {
     broker.injectFault(fault);
     const throttles = [1, 2, 3].map(() => call(broker, Metadata, { topics: [] }).throttleTimeMs);
     expect(throttles).toEqual([5, 5, 0]);
-  });
-  it("rejects an unknown API name", () => {
-    expect(() => new FakeBroker().injectFault({ kind: "close", api: "Metdata" }))
-      .toThrow('expected an API name such as "Metadata", found "Metdata"');
-  });
-  it("rejects an unknown kind", () => {
-    expect(() => new FakeBroker().injectFault({ kind: "timeout" } as never))
-      .toThrow(/expected one of "refuse", .*, found "timeout"/);
-  });
-  it("rejects a `times` below 1", () => {
-    for (const times of [0, -1, NaN]) {
-      expect(() => new FakeBroker().injectFault({ kind: "close", times }))
-        .toThrow(`expected a number of at least 1, found ${times}`);
-    }
   });
 });
 

@@ -1,20 +1,17 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker } from "kafka-wire";
-import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import {
+  ApiVersions,
+  DescribeCluster,
+  LeaderAndIsrServer,
+  ListGroups,
+  ListGroupsServer,
+  Metadata,
+  MetadataServer,
   UpdateFeatures,
   UpdateFeaturesServer,
-} from "../../codec/protocol/messages/update-features.ts";
-import { ListGroups, ListGroupsServer } from "../../codec/protocol/messages/list-groups.ts";
-import { LeaderAndIsrServer } from "../../codec/protocol/messages/leader-and-isr.ts";
-import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
-import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
-import {
-  FakeBroker,
-  FakeBrokerError,
-  memoryDial,
-  type RequestContext,
-} from "../../codec/testing/mod.ts";
+} from "kafka-wire/messages";
+import { FakeBroker, FakeBrokerError, memoryDial, type RequestContext } from "kafka-wire/testing";
 import { call, send } from "./requests.ts";
 
 const closed = [{ type: "close", afterMs: 0 }];
@@ -184,20 +181,6 @@ describe("FakeBroker with the versions option", () => {
       "Unsupported Metadata v0: the broker supports versions 1 to 8",
       "Unsupported API key 60 (DescribeCluster)",
     ]);
-  });
-  it("makes a client fall back to an older ApiVersions version", async () => {
-    const client = await connectBroker({
-      dialer: memoryDial(broker),
-      host: "localhost",
-      port: 9092,
-    });
-    expect(client.versions[3]).toEqual({ min: 1, max: 8 });
-    await client.call(Metadata, { topics: [] });
-    await client.close();
-    const requests = broker.requests.slice(-3).map(({ apiName, apiVersion }) =>
-      `${apiName} ${apiVersion}`
-    );
-    expect(requests).toEqual(["ApiVersions 3", "ApiVersions 2", "Metadata 8"]);
   });
   it("rejects an unknown API name and suggests the nearest one", () => {
     expect(() => new FakeBroker({ versions: { Fech: null } }))

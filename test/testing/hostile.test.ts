@@ -1,16 +1,18 @@
 // Sends requests that can be decoded but contain extreme values, in every version of every API.
 
 import { describe, expect, it } from "vitest";
-import { findApi } from "../../codec/protocol/frame/headers.ts";
-import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
-import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
-import { Fetch } from "../../codec/protocol/messages/fetch.ts";
-import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
-import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { findApi } from "kafka-wire";
+import {
+  CreateTopics,
+  DescribeConfigs,
+  Fetch,
+  IncrementalAlterConfigs,
+  ListOffsets,
+  Metadata,
+} from "kafka-wire/messages";
+import { encodePlainBatch, readBatches } from "kafka-wire/records";
+import { FakeBroker, FakeCluster } from "kafka-wire/testing";
 import { crc32c } from "../../codec/protocol/records/crc32.ts";
-import { encodePlainBatch, readBatches } from "../../codec/protocol/records/mod.ts";
-import { FakeBroker, FakeCluster } from "../../codec/testing/mod.ts";
 import { allMessageVersions, type Plan, type PlannedField } from "../support/plan.ts";
 import { hashSeed, Random } from "../support/random.ts";
 import { call, LONGEST_STRING, send } from "./requests.ts";

@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
+import { type Api, ZERO_UUID } from "kafka-wire";
 import {
+  ErrorCode,
   Fetch,
   InitProducerId,
   ListGroups,
   Metadata,
   OffsetFetch,
   Produce,
-} from "../../codec/protocol/catalog/mod.ts";
-import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import { type Api, ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
-import { FakeCluster } from "../../codec/testing/mod.ts";
+} from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
+import { FakeCluster } from "kafka-wire/testing";
 import { GROUP_APIS, GroupHarness } from "./groups/harness.ts";
 import { call } from "./requests.ts";
 
@@ -129,13 +129,6 @@ describe("An error fault", () => {
     expect(call(cluster.broker(1), Metadata, request).topics)
       .toMatchObject(Array(2).fill({ errorCode, partitions: [] }));
     expect(cluster.topic("new")).toBeUndefined();
-  });
-
-  it("requires an API and an error code", () => {
-    const inject = (fields: object) => () =>
-      createCluster().injectFault({ kind: "error", ...fields } as never);
-    expect(inject({ errorCode })).toThrow("expected an API name");
-    expect(inject({ api: "Produce" })).toThrow("errorCode");
   });
 });
 

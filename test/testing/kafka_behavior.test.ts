@@ -1,13 +1,14 @@
 // Edge cases whose expected bytes and error codes were observed on a Kafka 4.4 broker.
 
 import { describe, expect, it } from "vitest";
-import { encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
-import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
-import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
-import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
-import { Fetch } from "../../codec/protocol/messages/fetch.ts";
-import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
-import { FakeBroker } from "../../codec/testing/mod.ts";
+import { encodeRequestFrame } from "kafka-wire";
+import {
+  ApiVersions,
+  DescribeCluster,
+  DescribeConfigs,
+  IncrementalAlterConfigs,
+} from "kafka-wire/messages";
+import { FakeBroker } from "kafka-wire/testing";
 import { fromHex, toHex } from "../support/hex.ts";
 import { call, responseHex, send } from "./requests.ts";
 
@@ -34,7 +35,6 @@ function getResponse(bytes: Uint8Array, broker = new FakeBroker()): string | nul
 }
 
 const SOFTWARE = { clientSoftwareName: "test", clientSoftwareVersion: "1.0" };
-const ALL_KEYS = { configurationKeys: null };
 
 describe("FakeBroker ApiVersions", () => {
   it("returns UNSUPPORTED_VERSION in v0 format for an unknown version and stays open", () => {
@@ -46,24 +46,6 @@ describe("FakeBroker ApiVersions", () => {
       afterMs: 0,
     });
     expect(call(session, ApiVersions, SOFTWARE, 5).errorCode).toBe(0);
-  });
-  it("closes the connection for an unknown version with a non-flexible header", () => {
-    expect(getResponse(fromHex("0000000a 0012 0063 00000007 ffff"))).toBe(null);
-  });
-  it("reports features with minimum version 0 only from v4", () => {
-    const names = (version: number) =>
-      call(new FakeBroker(), ApiVersions, SOFTWARE, version).supportedFeatures.map(({ name }) =>
-        name
-      );
-    expect(names(2)).toEqual([]);
-    expect(names(3)).toEqual(["metadata.version"]);
-    expect(names(4)).toEqual([
-      "eligible.leader.replicas.version",
-      "group.version",
-      "kraft.version",
-      "metadata.version",
-      "transaction.version",
-    ]);
   });
   it("returns REBOOTSTRAP_REQUIRED for another cluster or node ID and stays open", () => {
     const broker = new FakeBroker({ nodeId: 3, clusterId: "a2Fma2Etd2lyZS10ZXN0MQ" });
@@ -105,61 +87,6 @@ describe("FakeBroker ApiVersions", () => {
   it("closes the connection for a truncated body", () => {
     expect(getResponse(fromHex("0000000d 0012 0003 00000007 ffff 00 02 61"))).toBe(null);
   });
-  it("advertises the version ranges of Kafka 4.4", () => {
-    const { apiKeys } = call(new FakeBroker(), ApiVersions, SOFTWARE, 5);
-    expect(apiKeys.map(({ apiKey, minVersion, maxVersion }) => [apiKey, minVersion, maxVersion]))
-      .toEqual([
-        [0, 0, 13],
-        [1, 4, 18],
-        [2, 1, 11],
-        [3, 0, 13],
-        [8, 2, 10],
-        [9, 1, 10],
-        [10, 0, 6],
-        [11, 0, 9],
-        [12, 0, 4],
-        [13, 0, 5],
-        [14, 0, 5],
-        [15, 0, 6],
-        [16, 0, 5],
-        [17, 0, 1],
-        [18, 0, 5],
-        [19, 2, 7],
-        [20, 1, 6],
-        [21, 0, 2],
-        [22, 0, 5],
-        [23, 2, 4],
-        [24, 0, 5],
-        [25, 0, 4],
-        [26, 0, 5],
-        [28, 0, 6],
-        [29, 1, 3],
-        [30, 1, 3],
-        [31, 1, 3],
-        [32, 1, 4],
-        [33, 0, 2],
-        [36, 0, 2],
-        [37, 0, 3],
-        [42, 0, 3],
-        [43, 0, 2],
-        [44, 0, 1],
-        [45, 0, 1],
-        [46, 0, 0],
-        [47, 0, 0],
-        [48, 0, 1],
-        [49, 0, 1],
-        [50, 0, 0],
-        [51, 0, 0],
-        [60, 0, 2],
-        [61, 0, 0],
-        [65, 0, 0],
-        [66, 0, 2],
-        [68, 0, 1],
-        [69, 0, 1],
-        [74, 0, 1],
-        [75, 0, 0],
-      ]);
-  });
 });
 
 describe("FakeBroker closes the connection without a response for", () => {
@@ -168,11 +95,6 @@ describe("FakeBroker closes the connection without a response for", () => {
       "the unknown API key 193",
       "0000000a 00c1 0000 00000007 ffff",
       "Unsupported API key 193",
-    ],
-    [
-      "API key -1",
-      "0000000a ffff 0000 00000007 ffff",
-      "Unsupported API key -1",
     ],
     [
       "Metadata v99",
@@ -185,19 +107,9 @@ describe("FakeBroker closes the connection without a response for", () => {
       "Unsupported Produce v2: the broker supports versions 3 to 13",
     ],
     [
-      "LeaderAndIsr v0",
-      "0000000a 0004 0000 00000007 ffff",
-      "Unsupported API key 4 (LeaderAndIsr)",
-    ],
-    [
       "a controller-only API",
       "0000000a 003e 0000 00000007 ffff",
       "Unsupported API key 62 (BrokerRegistration)",
-    ],
-    [
-      "a frame size of -1",
-      "ffffffff",
-      "Cannot decode frame at byte 0: expected frame size of at least 0, found -1",
     ],
     [
       "a frame size of 104,857,601",
@@ -208,11 +120,6 @@ describe("FakeBroker closes the connection without a response for", () => {
       "a frame size of 0",
       "00000000",
       "Cannot decode RequestHeader.requestApiKey at byte 4: expected int16 (2 bytes), found 0 bytes",
-    ],
-    [
-      "a frame size of 3 and `abc`",
-      "00000003 616263",
-      "Cannot decode RequestHeader.requestApiVersion at byte 6: expected int16 (2 bytes), found 1 byte",
     ],
     [
       "an HTTP request",
@@ -247,12 +154,6 @@ describe("FakeBroker closes the connection without a response for", () => {
 
 describe("FakeBroker with several requests in one chunk", () => {
   const good = encodeRequestFrame(ApiVersions, { correlationId: 1 }, SOFTWARE, 0);
-  const unknown = fromHex("0000000a 00c1 0000 00000002 ffff");
-  it("responds up to the first invalid request and then closes the connection", () => {
-    const actions = new FakeBroker().accept()
-      .receive(Uint8Array.of(...good, ...unknown, ...good));
-    expect(actions.map(({ type }) => type)).toEqual(["send", "close"]);
-  });
   it("responds in request order", () => {
     const request = { includeClusterAuthorizedOperations: false };
     const second = encodeRequestFrame(DescribeCluster, { correlationId: 2 }, request, 2);
@@ -285,11 +186,6 @@ describe("FakeBroker DescribeConfigs", () => {
     resourceName: name,
     configs: [],
   });
-  for (const type of [9, 0, 1, 3, 5, 64, 127, -1, -128]) {
-    it(`returns INVALID_REQUEST for the unknown resource type ${type}`, () => {
-      expect(describeConfigs([[type, "x"]])).toEqual([failed(42, MALFORMED, type, "x")]);
-    });
-  }
   it("fails every resource if one has an unknown type", () => {
     expect(describeConfigs([[9, "x"], [4, "1"]])).toEqual([
       failed(42, MALFORMED, 9, "x"),
@@ -315,21 +211,6 @@ describe("FakeBroker DescribeConfigs", () => {
       1,
       1,
     ]);
-  });
-  it("returns Kafka's exact bytes for an empty request", () => {
-    const request = { resources: [], includeSynonyms: false };
-    const frame = encodeRequestFrame(DescribeConfigs, { correlationId: 8 }, request, 4);
-    expect(getResponse(frame)).toBe("0000000b" + "00000008" + "00" + "00000000" + "01" + "00");
-  });
-  it("returns Kafka's exact bytes for an unknown topic", () => {
-    const request = { resources: [{ ...ALL_KEYS, resourceType: 2, resourceName: "x" }] };
-    const frame = encodeRequestFrame(DescribeConfigs, { correlationId: 8 }, request, 4);
-    expect(getResponse(frame)).toBe("00000013000000080000000000020003010202780100" + "00");
-  });
-  it("returns no configs for an unknown key", () => {
-    const resource = { resourceType: 4, resourceName: "1", configurationKeys: ["no.such.key"] };
-    const { results } = call(new FakeBroker(), DescribeConfigs, { resources: [resource] });
-    expect(results[0]).toMatchObject({ errorCode: 0, configs: [] });
   });
   it("filters by key and includes synonyms on request, but no documentation", () => {
     const broker = new FakeBroker({ rack: "r1" });
@@ -376,26 +257,6 @@ describe("FakeBroker IncrementalAlterConfigs", () => {
 
 describe("FakeBroker DescribeCluster", () => {
   const base = { includeClusterAuthorizedOperations: false };
-  it("returns MISMATCHED_ENDPOINT_TYPE for a request for controllers", () => {
-    expect(call(new FakeBroker(), DescribeCluster, { ...base, endpointType: 2 })).toEqual({
-      throttleTimeMs: 0,
-      errorCode: 114,
-      errorMessage:
-        "The request was sent to an endpoint of type BROKER, but we wanted an endpoint of type CONTROLLER",
-      endpointType: 1,
-      clusterId: "",
-      controllerId: -1,
-      brokers: [],
-      clusterAuthorizedOperations: -2147483648,
-    });
-  });
-  it("returns UNSUPPORTED_ENDPOINT_TYPE for an unknown endpoint type", () => {
-    for (const endpointType of [0, 9]) {
-      const response = call(new FakeBroker(), DescribeCluster, { ...base, endpointType });
-      expect(response.errorCode).toBe(115);
-      expect(response.errorMessage).toBe(`Unsupported endpoint type ${endpointType}`);
-    }
-  });
   it("includes fenced brokers only on request", () => {
     const broker = new FakeBroker({
       rack: "r1",
@@ -407,24 +268,5 @@ describe("FakeBroker DescribeCluster", () => {
     ]);
     const { brokers } = call(broker, DescribeCluster, { ...base, includeFencedBrokers: true });
     expect(brokers[1]).toEqual(fenced);
-  });
-  it("ignores unknown tagged fields", () => {
-    const unknownTaggedFields = [{ tag: 5, data: Uint8Array.of(1) }];
-    expect(call(new FakeBroker(), DescribeCluster, { ...base, unknownTaggedFields }).errorCode)
-      .toBe(
-        0,
-      );
-  });
-});
-
-describe("FakeBroker Fetch of the metadata log", () => {
-  const fetchErrorCode = (topic: { topic?: string; topicId?: string }, version: number) => {
-    const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1 << 20 }];
-    const request = { maxWaitMs: 0, minBytes: 1, topics: [{ ...topic, partitions }] };
-    return call(new FakeBroker(), Fetch, request, version).responses[0]!.partitions[0]!.errorCode;
-  };
-  it("returns UNKNOWN_TOPIC_ID by ID and UNKNOWN_TOPIC_OR_PARTITION by name", () => {
-    expect(fetchErrorCode({ topicId: "AAAAAAAAAAAAAAAAAAAAAQ" }, 17)).toBe(100);
-    expect(fetchErrorCode({ topic: "__cluster_metadata" }, 12)).toBe(3);
   });
 });

@@ -1,19 +1,20 @@
 // The limits that keep one client from blocking the fake or filling its memory.
 
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
-import { AddPartitionsToTxn } from "../../codec/protocol/messages/add-partitions-to-txn.ts";
-import { BrokerRegistration } from "../../codec/protocol/messages/broker-registration.ts";
-import { DescribeGroups } from "../../codec/protocol/messages/describe-groups.ts";
-import { ElectLeaders } from "../../codec/protocol/messages/elect-leaders.ts";
-import { EndTxn } from "../../codec/protocol/messages/end-txn.ts";
-import { Fetch } from "../../codec/protocol/messages/fetch.ts";
-import { InitProducerId } from "../../codec/protocol/messages/init-producer-id.ts";
-import { NoOpRecordCodec } from "../../codec/protocol/messages/no-op-record.ts";
-import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_record.ts";
-import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
+import {
+  AddPartitionsToTxn,
+  BrokerRegistration,
+  DescribeGroups,
+  ElectLeaders,
+  EndTxn,
+  ErrorCode,
+  Fetch,
+  InitProducerId,
+  NoOpRecordCodec,
+} from "kafka-wire/messages";
+import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
+import { FakeBroker, FakeBrokerError, FakeController } from "kafka-wire/testing";
 import { createUuid } from "../../codec/testing/metadata/cluster_state.ts";
-import { FakeBroker, FakeBrokerError, FakeController } from "../../codec/testing/mod.ts";
 import { call, send } from "./requests.ts";
 
 function elect(broker: FakeBroker, topic: string, count: number) {

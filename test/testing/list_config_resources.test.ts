@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
-import { ListConfigResources } from "../../codec/protocol/messages/list-config-resources.ts";
-import { enableClientConfigs, FakeBroker } from "../../codec/testing/mod.ts";
+import { ErrorCode, ListConfigResources } from "kafka-wire/messages";
+import { enableClientConfigs, FakeBroker } from "kafka-wire/testing";
 import { call } from "./requests.ts";
 
 const KAFKA_RESOURCES = ["32 billing", "16 metrics", "8 1", "4 1", "2 orders"];

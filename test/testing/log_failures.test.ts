@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
 import {
+  ErrorCode,
   Fetch,
   ListOffsets,
   OffsetForLeaderEpoch,
+  OffsetSpec,
   Produce,
-} from "../../codec/protocol/catalog/mod.ts";
-import { OffsetSpec } from "../../codec/protocol/enums.ts";
-import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import { FakeCluster, type FakeClusterOptions } from "../../codec/testing/mod.ts";
+} from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
+import { FakeCluster, type FakeClusterOptions } from "kafka-wire/testing";
 import { call, send } from "./requests.ts";
 
 const name = "orders";

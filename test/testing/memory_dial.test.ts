@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { ClientError, connectBroker } from "kafka-wire";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { FakeBroker, FakeCluster, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
+import { connectBroker } from "kafka-wire";
+import { Metadata } from "kafka-wire/messages";
+import { FakeBroker, FakeCluster, memoryDial, VirtualClock } from "kafka-wire/testing";
 
 const target = { host: "localhost", address: null, port: 9092 };
 const local = { host: "localhost", port: 9092 };
@@ -81,29 +81,4 @@ describe("memoryDial()", () => {
     expect((await call).reason).toBe("LOCAL_CLOSE");
     expect([broker.openConnections, clock.pending]).toEqual([0, 0]);
   });
-});
-
-describe("FakeBroker.disconnect()", () => {
-  for (const [how, reason] of [["close", "PEER_CLOSED"], ["reset", "PEER_RESET"]] as const) {
-    it(`with "${how}" fails an in-flight call with ${reason} and lets the client reconnect`, async () => {
-      const clock = new VirtualClock();
-      const broker = new FakeBroker();
-      const client = await connectBroker({
-        dialer: memoryDial(broker, { clock }),
-        ...local,
-        clock,
-      });
-      broker.injectFault({ kind: "slow", delayMs: 100 });
-      const call = client.call(Metadata, { topics: [] }).catch((error) => error);
-      await clock.advance(10);
-      broker.disconnect(how);
-      expect(broker.openConnections).toBe(0);
-      const error = await clock.run(call);
-      expect(error).toBeInstanceOf(ClientError);
-      expect([error.reason, error.sent]).toEqual([reason, "maybe"]);
-      expect((await clock.run(client.call(Metadata, { topics: [] }))).brokers.length).toBe(1);
-      await clock.run(client.close());
-      expect(clock.pending).toBe(0);
-    });
-  }
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { OptionsError } from "../../codec/protocol/options/options_error.ts";
+import { OptionsError } from "kafka-wire";
 import {
   enableClientConfigs,
   FakeBroker,
@@ -8,7 +8,7 @@ import {
   type Fault,
   memoryDial,
   VirtualClock,
-} from "../../codec/testing/mod.ts";
+} from "kafka-wire/testing";
 
 const misspelled: object = { sals: {} };
 
@@ -47,6 +47,11 @@ describe("Option validation of the fakes", () => {
   }
 
   const invalidFaults: [object, string | RegExp][] = [
+    [{ kind: "timeout" }, /expected one of "refuse", .*, found "timeout"/],
+    [{ kind: "close", api: "Metdata" }, 'expected an API name such as "Metadata", found "Metdata"'],
+    [{ kind: "close", times: 0 }, "expected a number of at least 1, found 0"],
+    [{ kind: "error", errorCode: 1 }, "expected an API name"],
+    [{ kind: "error", api: "Produce" }, "errorCode"],
     [{ kind: "slow" }, "Invalid delayMs"],
     [{ kind: "throttle" }, "Invalid throttleTimeMs"],
     [{ kind: "garbage", bytes: 3 }, "Invalid bytes: expected a Uint8Array"],

@@ -1,9 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { CreatePartitions } from "../../codec/protocol/messages/create-partitions.ts";
-import { DeleteRecords } from "../../codec/protocol/messages/delete-records.ts";
-import { OffsetForLeaderEpoch } from "../../codec/protocol/messages/offset-for-leader-epoch.ts";
-import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import { FakeBroker, FakeCluster } from "../../codec/testing/mod.ts";
+import { CreatePartitions, DeleteRecords, OffsetForLeaderEpoch } from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
+import { FakeBroker, FakeCluster } from "kafka-wire/testing";
 import { call } from "./requests.ts";
 
 const BATCH = encodePlainBatch({ records: [{ timestamp: 1n, value: new Uint8Array(1000) }] });

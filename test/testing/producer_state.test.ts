@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type Batch, encodePlainBatch } from "../../codec/protocol/records/mod.ts";
+import { type Batch, encodePlainBatch } from "kafka-wire/records";
 import { parseBatch, PartitionLog } from "../../codec/testing/log/partition_log.ts";
 
 const PRODUCER = { producerId: 7n, producerEpoch: 1 };

@@ -1,8 +1,8 @@
 // Reads the recorded traffic between clients and a Kafka 4.4.0 cluster.
 
-import { type CaptureEvent, decodeCapture, type MessageEvent } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
-import type { FakeTopicInit } from "../../codec/testing/mod.ts";
+import { type CaptureEvent, decodeCapture, type MessageEvent } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
+import type { FakeTopicInit } from "kafka-wire/testing";
 import { readRepoFile } from "../support/read_file.ts";
 
 /** A recorded request and its response. */

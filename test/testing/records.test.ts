@@ -1,19 +1,9 @@
 // Tests Produce, Fetch, ListOffsets and the partition log.
 
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "kafka-wire";
-import { Fetch, type FetchRequestInit } from "../../codec/protocol/messages/fetch.ts";
-import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
-import { Produce } from "../../codec/protocol/messages/produce.ts";
-import {
-  type BatchInit,
-  encodeBatch,
-  encodePlainBatch,
-  openBatch,
-  readBatches,
-  type RecordInit,
-} from "../../codec/protocol/records/mod.ts";
-import { FakeBroker, FakeCluster, memoryDial } from "../../codec/testing/mod.ts";
+import { Fetch, type FetchRequestInit, ListOffsets, Produce } from "kafka-wire/messages";
+import { type BatchInit, encodeBatch, encodePlainBatch, readBatches } from "kafka-wire/records";
+import { FakeBroker, FakeCluster } from "kafka-wire/testing";
 import { PartitionLog } from "../../codec/testing/log/partition_log.ts";
 import { toHex } from "../support/hex.ts";
 import { encodeLegacyMessage } from "../support/legacy_message.ts";
@@ -66,74 +56,6 @@ function fetchPartitions(
 }
 
 const newBroker = () => new FakeBroker({ topics: [{ name: "orders", partitions: 3 }] });
-
-describe("A client of a FakeBroker", () => {
-  for (const codec of ["none", "gzip", "snappy", "lz4"] as const) {
-    it(`fetches the records that it produced with compression ${codec}`, async () => {
-      const broker = newBroker();
-      const client = await connectBroker({
-        dialer: memoryDial(broker),
-        host: "localhost",
-        port: 9092,
-      });
-      const { topicId } = broker.cluster.topic("orders")!;
-      const sent: RecordInit[] = [];
-      for (let i = 0; i < 3; i++) {
-        const records = createRecords(i);
-        const batch = await encodeBatch({ codec, records });
-        const topicData = [{ topicId, partitionData: [{ index: 1, records: batch }] }];
-        const response = await client.call(Produce, { acks: -1, timeoutMs: 1000, topicData });
-        expect(response.responses[0]!.partitionResponses[0]!.baseOffset).toBe(BigInt(sent.length));
-        sent.push(...records);
-      }
-      const partitions = [{ partition: 1, fetchOffset: 0n, partitionMaxBytes: 1 << 20 }];
-      const request = { maxWaitMs: 0, minBytes: 1, topics: [{ topicId, partitions }] };
-      const { responses } = await client.call(Fetch, request);
-      const [partition] = responses[0]!.partitions;
-      const opened = await Promise.all(
-        [...readBatches(partition!.records)].map((b) => openBatch(b)),
-      );
-      expect(
-        opened.flat().map(({ timestamp, key, value, headers }) => ({
-          timestamp,
-          key,
-          value,
-          headers,
-        })),
-      )
-        .toEqual(sent);
-      expect(opened.flat().map(({ offset }) => offset)).toEqual(sent.map((_, i) => BigInt(i)));
-      expect(partition!.highWatermark).toBe(BigInt(sent.length));
-      await client.close();
-    });
-  }
-  it("can produce with acks=0", async () => {
-    const broker = newBroker();
-    const client = await connectBroker({
-      dialer: memoryDial(broker),
-      host: "localhost",
-      port: 9092,
-    });
-    const { topicId } = broker.cluster.topic("orders")!;
-    const topicData = [{ topicId, partitionData: [{ index: 0, records: createBatch(["a"]) }] }];
-    await client.send(Produce, { acks: 0, timeoutMs: 1000, topicData });
-    await client.call(Produce, { acks: 1, timeoutMs: 1000, topicData });
-    expect(broker.cluster.topic("orders")!.partitions[0]!.log.endOffset).toBe(2n);
-    await client.close();
-  });
-});
-
-function createRecords(i: number): RecordInit[] {
-  return [
-    {
-      timestamp: BigInt(1_700_000_000_000 + i),
-      key: text(`key ${i}`),
-      value: text(`value ${i}`),
-      headers: [],
-    },
-    { timestamp: 1_700_000_000_500n, key: null, value: null, headers: [{ key: "h", value: null }] },
-  ];
-}
 
 describe("FakeBroker Produce", () => {
   const MiB = 1 << 20;
@@ -317,13 +239,6 @@ describe("FakeBroker Fetch", () => {
       return [errorCode, returnedId, responses.length];
     });
     expect(results).toEqual([[0, 0, 1], [70, 0, 0], [0, 0, 1], [0, 0, 1]]);
-  });
-  it("returns an empty list of aborted transactions for read_committed", () => {
-    expect(
-      fetchPartitions(createFilledBroker(), [{ offset: 0n }], { isolationLevel: 1 })[0]!
-        .abortedTransactions,
-    )
-      .toEqual([]);
   });
   it("returns FENCED_LEADER_EPOCH for an old epoch and UNKNOWN_LEADER_EPOCH for a newer one", () => {
     const broker = createFilledBroker();

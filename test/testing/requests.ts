@@ -1,8 +1,7 @@
 // Sends requests directly to a fake broker's session, without a client or a transport.
 
-import { decodeResponseFrame, encodeRequestFrame } from "../../codec/protocol/frame/frames.ts";
-import type { Api } from "../../codec/protocol/wire/api.ts";
-import type { FakeBroker, FakeSession } from "../../codec/testing/mod.ts";
+import { type Api, decodeResponseFrame, encodeRequestFrame } from "kafka-wire";
+import type { FakeBroker, FakeSession } from "kafka-wire/testing";
 import type { FakeAction } from "../../codec/testing/faults/faults.ts";
 import { toHex } from "../support/hex.ts";
 

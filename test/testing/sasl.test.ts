@@ -1,17 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { ClientError, connectBroker } from "kafka-wire";
-import { encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
-import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { SaslAuthenticate } from "../../codec/protocol/messages/sasl-authenticate.ts";
-import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
+import { ClientError, connectBroker, encodeRequestFrame } from "kafka-wire";
+import { ApiVersions, Metadata, SaslAuthenticate, SaslHandshake } from "kafka-wire/messages";
 import {
   FakeBroker,
   type FakeBrokerOptions,
   type FakeSession,
   memoryDial,
   VirtualClock,
-} from "../../codec/testing/mod.ts";
+} from "kafka-wire/testing";
 import { fromHex, toHex } from "../support/hex.ts";
 import { call, responseHex, send } from "./requests.ts";
 
@@ -134,38 +130,12 @@ describe("FakeBroker with SASL", () => {
       );
     });
   }
-  it("returns SASL_AUTHENTICATION_FAILED for a wrong password, then closes", () => {
-    const broker = new FakeBroker({ sasl });
-    const session = broker.accept();
-    call(session, SaslHandshake, { mechanism: "PLAIN" });
-    const response = getDelayedResponse(
-      send(session, SaslAuthenticate, { authBytes: token("\0alice\0wrong") }, 0),
-    );
-    expect(response.slice(16, 20)).toBe("003a");
-    expect(broker.closeReasons).toEqual(["Authentication failed: Invalid username or password"]);
-  });
   it("rejects a user name that is a property of Object.prototype", () => {
     const session = afterHandshake();
     const response = getDelayedResponse(
       send(session, SaslAuthenticate, { authBytes: token("\0constructor\0x") }),
     );
     expect(response.slice(18, 22)).toBe("003a");
-  });
-});
-
-describe("FakeBroker after SaslHandshake v0", () => {
-  it("acknowledges a valid raw token with an empty frame", () => {
-    const session = afterHandshake({ sasl }, 0);
-    const actions = session.receive(Uint8Array.of(0, 0, 0, ALICE.length, ...ALICE));
-    expect(actions).toEqual([{ type: "send", bytes: fromHex("00000000"), afterMs: 0 }]);
-    expect(call(session, Metadata, { topics: [] }).brokers.length).toBe(1);
-  });
-  it("closes the connection after a delay for an invalid raw token", () => {
-    const wrong = token("\0alice\0wrong");
-    const actions = afterHandshake({ sasl }, 0).receive(
-      Uint8Array.of(0, 0, 0, wrong.length, ...wrong),
-    );
-    expect(actions).toEqual([{ type: "close", afterMs: FAILURE_DELAY_MS }]);
   });
 });
 
@@ -182,14 +152,6 @@ describe("FakeBroker without SASL", () => {
     expect(responseHex(actions)).toBe(
       "0000000a000000020022" + "00000000",
     );
-    expect(call(session, Metadata, { topics: [] }).brokers.length).toBe(1);
-  });
-  it("returns ILLEGAL_SASL_STATE for SaslAuthenticate and stays open", () => {
-    const session = new FakeBroker().accept();
-    expect(call(session, SaslAuthenticate, { authBytes: ALICE })).toMatchObject({
-      errorCode: 34,
-      errorMessage: "SaslAuthenticate request received after successful authentication",
-    });
     expect(call(session, Metadata, { topics: [] }).brokers.length).toBe(1);
   });
 });

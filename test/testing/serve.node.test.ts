@@ -4,9 +4,9 @@ import { once } from "node:events";
 import * as net from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type BrokerClient, connectBroker } from "kafka-wire";
+import { Metadata, MetadataServer } from "kafka-wire/messages";
+import { FakeBroker, type Fault, memoryDial, serve } from "kafka-wire/testing";
 import { socketDialer } from "../../codec/client/mod.ts";
-import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
-import { FakeBroker, type Fault, memoryDial, serve } from "../../codec/testing/mod.ts";
 
 const dialer = socketDialer();
 

@@ -1,15 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
-import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { Produce } from "../../codec/protocol/messages/produce.ts";
-import { SaslAuthenticate } from "../../codec/protocol/messages/sasl-authenticate.ts";
-import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
-import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import { FakeBroker, type Fault } from "../../codec/testing/mod.ts";
+import { encodeRequestFrame } from "kafka-wire";
+import {
+  ApiVersions,
+  Metadata,
+  Produce,
+  SaslAuthenticate,
+  SaslHandshake,
+} from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
+import { FakeBroker, type Fault } from "kafka-wire/testing";
 import type { FakeAction } from "../../codec/testing/faults/faults.ts";
-import { Random } from "../support/random.ts";
 import { toHex } from "../support/hex.ts";
+import { Random } from "../support/random.ts";
 import { call } from "./requests.ts";
 
 const sasl = { users: { alice: "alice-secret" } };

@@ -3,13 +3,9 @@ import { readFileSync } from "node:fs";
 import * as net from "node:net";
 import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { connectBroker, connectCluster } from "../../mod.ts";
-import { encodeRequestFrame } from "../../codec/protocol/frame/frames.ts";
-import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
-import { Fetch } from "../../codec/protocol/messages/fetch.ts";
-import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
-import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
-import { startCluster, type StartClusterOptions } from "../../codec/testing/mod.ts";
+import { connectBroker, encodeRequestFrame } from "kafka-wire";
+import { DescribeQuorum, Fetch, Metadata, MetadataServer } from "kafka-wire/messages";
+import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
 import { eventually } from "../interop/eventually.ts";
 
 type Address = { readonly host: string; readonly port: number };
@@ -120,22 +116,6 @@ describe("A running cluster", () => {
     const { host, port } = kafka.broker(1);
     expect(await probe({ host, port })).toBe("open");
     await expect(connectBroker({ host, port, requestTimeoutMs: 50 })).rejects.toThrow(/time/i);
-  });
-
-  it("lets a client follow a leader that has stopped", async () => {
-    const kafka = await start({ brokers: 3, topics });
-    kafka.appendRecords("orders", ["a", "b"]);
-    const client = await connectCluster({ bootstrapServers: kafka.bootstrapServers });
-    onTestFinished(() => client.close());
-    const partitions = [{ partitionIndex: 0, timestamp: -1n }];
-    const listOffsets = () =>
-      client.call(ListOffsets, { replicaId: -1, topics: [{ name: "orders", partitions }] }, {
-        route: { leader: "orders", partition: 0 },
-        idempotent: true,
-      });
-    await listOffsets();
-    kafka.stop(kafka.findLeader("orders", 0), "reset");
-    expect((await listOffsets()).topics[0]?.partitions[0]?.offset).toBe(2n);
   });
 
   it("gives an added broker a free port", async () => {

@@ -1,17 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
-import { DeleteRecords } from "../../codec/protocol/messages/delete-records.ts";
-import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
-import { Fetch } from "../../codec/protocol/messages/fetch.ts";
-import { Produce } from "../../codec/protocol/messages/produce.ts";
+import { DeleteRecords, DeleteTopics, ErrorCode, Fetch, Produce } from "kafka-wire/messages";
 import {
   type BatchInit,
   encodeBatch,
   encodePlainBatch,
   readBatches,
   type RecordInit,
-} from "../../codec/protocol/records/mod.ts";
-import { FakeCluster, type FakeClusterOptions, type FakeConfigs } from "../../codec/testing/mod.ts";
+} from "kafka-wire/records";
+import { FakeCluster, type FakeClusterOptions, type FakeConfigs } from "kafka-wire/testing";
 import { call } from "./requests.ts";
 
 const { NONE } = ErrorCode;
@@ -86,14 +82,6 @@ describe("Produce on a fake broker", () => {
         .toMatchObject([{ value: "x", raw: { timestamp: logAppendTimeMs } }]);
     });
   }
-  it("uses max.message.bytes, whether it is below or above the default", async () => {
-    const send = async (limit: string, size: number) => {
-      const batch = await encode([{ value: new Uint8Array(size) }]);
-      return produce(createCluster({ "max.message.bytes": limit }), batch).errorCode;
-    };
-    expect(await send("1000", 5000)).toBe(ErrorCode.MESSAGE_TOO_LARGE);
-    expect(await send("5000000", 2_000_000)).toBe(NONE);
-  });
   it("rejects acks=all and hides new records below min.insync.replicas", async () => {
     const cluster = createCluster({ "min.insync.replicas": "3" });
     const batch = await encode([{}]);

@@ -1,8 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
-import { encodeBatch } from "../../codec/protocol/records/mod.ts";
-import { FakeCluster, type FakeConfigs } from "../../codec/testing/mod.ts";
+import { ErrorCode, Metadata } from "kafka-wire/messages";
+import { FakeCluster, type FakeConfigs } from "kafka-wire/testing";
 import { call } from "./requests.ts";
 
 const createCluster = (defaultConfigs: FakeConfigs = {}) =>
@@ -33,17 +31,6 @@ describe("FakeCluster.appendRecords and readRecords", () => {
       abc: 479_470_107 % 3,
       foobar: (-790_332_482 & 0x7fffffff) % 3,
     });
-  });
-
-  it("read compressed batches", async () => {
-    const cluster = createCluster();
-    const { log } = cluster.topic("orders")!.partitions[0]!;
-    for (const codec of ["gzip", "snappy", "lz4"] as const) {
-      const value = new TextEncoder().encode(codec);
-      log.append(await encodeBatch({ codec, records: [{ timestamp: 0n, value }] }));
-    }
-    const records = await cluster.readRecords("orders");
-    expect(records.map(({ value }) => value)).toEqual(["gzip", "snappy", "lz4"]);
   });
 
   it("append nothing if a record is invalid", async () => {

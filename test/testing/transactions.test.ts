@@ -1,20 +1,22 @@
 // The expected error codes, epochs and offsets are those of a Kafka 4.4 broker.
 
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
-import { decodeResponseFrame, encodeRequestFrame } from "../../codec/protocol/frame/frames.ts";
-import { AddOffsetsToTxn } from "../../codec/protocol/messages/add-offsets-to-txn.ts";
-import { AddPartitionsToTxn } from "../../codec/protocol/messages/add-partitions-to-txn.ts";
-import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
-import { DescribeProducers } from "../../codec/protocol/messages/describe-producers.ts";
-import { EndTxn } from "../../codec/protocol/messages/end-txn.ts";
-import { Fetch } from "../../codec/protocol/messages/fetch.ts";
-import { InitProducerId } from "../../codec/protocol/messages/init-producer-id.ts";
-import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
-import { Produce } from "../../codec/protocol/messages/produce.ts";
-import { TxnOffsetCommit } from "../../codec/protocol/messages/txn-offset-commit.ts";
-import { type BatchInit, encodePlainBatch, readBatches } from "../../codec/protocol/records/mod.ts";
-import { FakeBroker, FakeCluster, type FakeClusterOptions } from "../../codec/testing/mod.ts";
+import { decodeResponseFrame, encodeRequestFrame } from "kafka-wire";
+import {
+  AddOffsetsToTxn,
+  AddPartitionsToTxn,
+  ApiVersions,
+  DescribeProducers,
+  EndTxn,
+  ErrorCode,
+  Fetch,
+  InitProducerId,
+  ListOffsets,
+  Produce,
+  TxnOffsetCommit,
+} from "kafka-wire/messages";
+import { type BatchInit, encodePlainBatch, readBatches } from "kafka-wire/records";
+import { FakeBroker, FakeCluster, type FakeClusterOptions } from "kafka-wire/testing";
 import { call, send } from "./requests.ts";
 
 const {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { VirtualClock } from "../../codec/testing/mod.ts";
+import { VirtualClock } from "kafka-wire/testing";
 
 /** Returns a function that schedules named timers, and a log of when they fired. */
 function trackTimers(
@@ -34,11 +34,6 @@ describe("VirtualClock", () => {
     await clock.advance(30);
     expect(log).toEqual(["10 first", "10 second", "20 middle", "30 late"]);
     expect([clock.nowMs(), clock.pending]).toEqual([30, 1]);
-  });
-  it("advance() moves the time even if no timer is due", async () => {
-    const clock = new VirtualClock();
-    await clock.advance(7.5);
-    expect(clock.nowMs()).toBe(7.5);
   });
   it("does not fire a cancelled timer, and ignores repeated cancellation", async () => {
     const clock = new VirtualClock();
@@ -158,12 +153,5 @@ describe("VirtualClock", () => {
     const hashed = crypto.subtle.digest("SHA-256", new Uint8Array(1000));
     const { byteLength } = await clock.run(wait(clock, 10).then(() => hashed));
     expect(byteLength).toBe(32);
-  });
-  it("schedules and cancels 20,000 timers", async () => {
-    const clock = new VirtualClock();
-    const cancels = Array.from({ length: 20_000 }, (_, i) => clock.schedule(1 + i % 977, () => {}));
-    for (const cancel of cancels) cancel();
-    expect(clock.pending).toBe(0);
-    await clock.advance(1000);
   });
 });

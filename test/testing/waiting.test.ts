@@ -1,13 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker } from "kafka-wire";
-import { Fetch, FetchServer } from "../../codec/protocol/messages/fetch.ts";
 import {
+  Fetch,
+  FetchServer,
   Metadata,
   type MetadataResponseInit,
   MetadataServer,
-} from "../../codec/protocol/messages/metadata.ts";
-import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import { FakeBroker, FakeCluster, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
+} from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
+import { FakeBroker, FakeCluster, memoryDial, VirtualClock } from "kafka-wire/testing";
 import { send } from "./requests.ts";
 
 const BATCH = encodePlainBatch({ records: [{ timestamp: 1n }] });

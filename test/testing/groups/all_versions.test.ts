@@ -1,15 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
-import { ConsumerGroupDescribe } from "../../../codec/protocol/messages/consumer-group-describe.ts";
-import { DeleteGroups } from "../../../codec/protocol/messages/delete-groups.ts";
-import { DescribeGroups } from "../../../codec/protocol/messages/describe-groups.ts";
-import { Heartbeat } from "../../../codec/protocol/messages/heartbeat.ts";
-import { LeaveGroup } from "../../../codec/protocol/messages/leave-group.ts";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { OffsetDelete } from "../../../codec/protocol/messages/offset-delete.ts";
-import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
-import { SyncGroup } from "../../../codec/protocol/messages/sync-group.ts";
-import { FakeBroker } from "../../../codec/testing/mod.ts";
+import {
+  ConsumerGroupDescribe,
+  DeleteGroups,
+  DescribeGroups,
+  ErrorCode,
+  Heartbeat,
+  LeaveGroup,
+  ListGroups,
+  OffsetDelete,
+  OffsetFetch,
+  SyncGroup,
+} from "kafka-wire/messages";
+import { FakeBroker } from "kafka-wire/testing";
 import { GROUP_APIS, GroupHarness, groupId, topicId } from "./harness.ts";
 
 const STABLE = { groups: [{ groupId, groupState: "Stable" }] };

@@ -1,7 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
-import { DescribeGroups } from "../../../codec/protocol/messages/describe-groups.ts";
-import { LeaveGroup } from "../../../codec/protocol/messages/leave-group.ts";
+import { DescribeGroups, ErrorCode, LeaveGroup } from "kafka-wire/messages";
 import { LONGEST_STRING } from "../requests.ts";
 import {
   createProtocols,

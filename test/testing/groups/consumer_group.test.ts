@@ -1,7 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
-import { ConsumerGroupDescribe } from "../../../codec/protocol/messages/consumer-group-describe.ts";
-import { CreatePartitions } from "../../../codec/protocol/messages/create-partitions.ts";
+import { ConsumerGroupDescribe, CreatePartitions, ErrorCode } from "kafka-wire/messages";
 import { LONGEST_STRING } from "../requests.ts";
 import { GroupHarness, groupId, REBALANCE_TIMEOUT_MS, topicId } from "./harness.ts";
 

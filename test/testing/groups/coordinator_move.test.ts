@@ -1,8 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
-import { CoordinatorType } from "../../../codec/protocol/enums.ts";
-import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinator.ts";
-import { FakeCluster } from "../../../codec/testing/mod.ts";
+import { CoordinatorType, ErrorCode, FindCoordinator } from "kafka-wire/messages";
+import { FakeCluster } from "kafka-wire/testing";
 import { call } from "../requests.ts";
 import { GroupHarness, groupId, ORDERS, SESSION_TIMEOUT_MS } from "./harness.ts";
 

@@ -1,30 +1,25 @@
 // Plays the members of a group against a fake broker, at times that the test chooses.
 
-import { encodeSubscription } from "../../../codec/protocol/consumer/consumer_protocol.ts";
-import { decodeResponseFrame, encodeRequestFrame } from "../../../codec/protocol/frame/frames.ts";
-import { ConsumerGroupDescribe } from "../../../codec/protocol/messages/consumer-group-describe.ts";
+import { type Api, decodeResponseFrame, encodeRequestFrame } from "kafka-wire";
 import {
+  ConsumerGroupDescribe,
   ConsumerGroupHeartbeat,
   type ConsumerGroupHeartbeatRequestInit,
-} from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";
-import { DeleteGroups } from "../../../codec/protocol/messages/delete-groups.ts";
-import { DescribeGroups } from "../../../codec/protocol/messages/describe-groups.ts";
-import { Heartbeat } from "../../../codec/protocol/messages/heartbeat.ts";
-import {
+  DeleteGroups,
+  DescribeGroups,
+  Heartbeat,
   JoinGroup,
   type JoinGroupRequestInit,
-} from "../../../codec/protocol/messages/join-group.ts";
-import { LeaveGroup } from "../../../codec/protocol/messages/leave-group.ts";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import {
+  LeaveGroup,
+  ListGroups,
   OffsetCommit,
   type OffsetCommitRequestInit,
-} from "../../../codec/protocol/messages/offset-commit.ts";
-import { OffsetDelete } from "../../../codec/protocol/messages/offset-delete.ts";
-import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
-import { SyncGroup } from "../../../codec/protocol/messages/sync-group.ts";
-import type { Api } from "../../../codec/protocol/wire/api.ts";
-import { FakeBroker } from "../../../codec/testing/mod.ts";
+  OffsetDelete,
+  OffsetFetch,
+  SyncGroup,
+} from "kafka-wire/messages";
+import { FakeBroker } from "kafka-wire/testing";
+import { encodeSubscription } from "../../../codec/protocol/consumer/consumer_protocol.ts";
 
 export const GROUP_APIS: readonly Api<never, unknown>[] = [
   ConsumerGroupDescribe,

@@ -1,9 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
-import { OffsetCommit } from "../../../codec/protocol/messages/offset-commit.ts";
-import { OffsetDelete } from "../../../codec/protocol/messages/offset-delete.ts";
+import { ErrorCode, OffsetCommit, OffsetDelete } from "kafka-wire/messages";
+import { FakeBroker } from "kafka-wire/testing";
 import { ClassicGroup } from "../../../codec/testing/groups/classic_group.ts";
-import { FakeBroker } from "../../../codec/testing/mod.ts";
 import { GroupHarness, topicId } from "./harness.ts";
 
 describe("The group coordinator", () => {

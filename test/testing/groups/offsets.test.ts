@@ -1,10 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
-import { DeleteGroups } from "../../../codec/protocol/messages/delete-groups.ts";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { OffsetDelete } from "../../../codec/protocol/messages/offset-delete.ts";
-import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
-import { FakeCluster } from "../../../codec/testing/mod.ts";
+import {
+  DeleteGroups,
+  ErrorCode,
+  ListGroups,
+  OffsetDelete,
+  OffsetFetch,
+} from "kafka-wire/messages";
+import { FakeCluster } from "kafka-wire/testing";
 import { GroupHarness, groupId, ORDERS } from "./harness.ts";
 
 const staged = { topic: "orders", partition: 0, offset: 9n, leaderEpoch: -1, metadata: "" };

@@ -1,8 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
-import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
-import { OffsetCommit } from "../../../codec/protocol/messages/offset-commit.ts";
-import { FakeBroker, type FakeConfigs } from "../../../codec/testing/mod.ts";
+import { ConfigResourceType, ErrorCode, OffsetCommit } from "kafka-wire/messages";
+import { FakeBroker, type FakeConfigs } from "kafka-wire/testing";
 import { GroupHarness, groupId, ORDERS, topicId } from "./harness.ts";
 
 function createGroup(defaultConfigs: FakeConfigs): GroupHarness {

@@ -1,11 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { ErrorCode, SyncGroup } from "kafka-wire/messages";
+import { FakeCluster, VirtualClock } from "kafka-wire/testing";
 import {
   decodeAssignment,
   encodeAssignment,
 } from "../../../codec/protocol/consumer/consumer_protocol.ts";
-import { SyncGroup } from "../../../codec/protocol/messages/sync-group.ts";
-import { FakeCluster, VirtualClock } from "../../../codec/testing/mod.ts";
 import { GroupHarness, groupId, ORDERS, topicId } from "./harness.ts";
 
 /** Starts to wait. `getOutcome` returns "stable", the error message, or "waiting". */
