@@ -1,7 +1,7 @@
 // The conformance suite compares these permissions with Kafka's, in every version.
 
 import { describe, expect, it } from "vitest";
-import { decodeResponseFrame, findApi } from "kafka-wire";
+import { decodeResponseFrame } from "kafka-wire";
 import {
   AclOperation,
   AclPatternType,
@@ -23,6 +23,7 @@ import {
 } from "kafka-wire/messages";
 import { encodePlainBatch } from "kafka-wire/records";
 import { FakeBroker, FakeCluster, type FakeConfigs, type FakeSession } from "kafka-wire/testing";
+import { findApi } from "../../codec/protocol/frame/mod.ts";
 import { allMessageVersions, type Plan } from "../support/plan.ts";
 import { call, send } from "./requests.ts";
 

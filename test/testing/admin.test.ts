@@ -16,7 +16,7 @@ import {
   canaryRules,
   clusterFromMetadata,
   planReassignment,
-  } from "kafka-wire/pods";
+} from "kafka-wire/pods";
 import { FakeBroker, FakeCluster, memoryDial } from "kafka-wire/testing";
 import type { Reassignment } from "../../codec/proposals/pods/reassignment.ts";
 import { call } from "./requests.ts";

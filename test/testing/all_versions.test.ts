@@ -2,10 +2,12 @@
 // on each other, have their own matrix in groups/all_versions.test.ts.
 
 import { describe, expect, it } from "vitest";
-import { type Api, findApi, ZERO_UUID } from "kafka-wire";
+import type { Api } from "kafka-wire";
 import * as messages from "kafka-wire/messages";
 import { encodePlainBatch } from "kafka-wire/records";
 import { FakeBroker } from "kafka-wire/testing";
+import { findApi } from "../../codec/protocol/frame/mod.ts";
+import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { GROUP_APIS } from "./groups/harness.ts";
 import { call } from "./requests.ts";
 

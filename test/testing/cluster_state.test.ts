@@ -11,8 +11,6 @@ function createThreeBrokers(topics: readonly FakeTopicInit[] = []): [FakeCluster
   return [cluster, brokers];
 }
 
-const CLUSTER_REQUEST = { includeClusterAuthorizedOperations: false };
-
 describe("Brokers in a cluster without a controller", () => {
   it("assign replicas round-robin", () => {
     const [cluster, [broker]] = createThreeBrokers([{

@@ -1,9 +1,10 @@
 // Replays recorded requests against fake brokers and compares the responses byte for byte.
 
 import { describe, expect, it } from "vitest";
-import { decodeResponseFrame, ZERO_UUID } from "kafka-wire";
+import { decodeResponseFrame } from "kafka-wire";
 import { ApiVersions } from "kafka-wire/messages";
 import { FakeBroker, FakeCluster, type FakeSession } from "kafka-wire/testing";
+import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { fromHex, toHex } from "../support/hex.ts";
 import { type Exchange, findTopics, isAdvertised, readExchanges } from "./recordings.ts";
 

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { ZERO_UUID } from "kafka-wire";
 import {
   AbortTransactionRecordCodec,
   BeginTransactionRecordCodec,
@@ -28,6 +27,7 @@ import {
   type FakeControllerOptions,
   VirtualClock,
 } from "kafka-wire/testing";
+import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { BROKER_RECORD, ID } from "../protocol/messages/sample_messages.ts";
 import { POD } from "../protocol/messages/sample_vectors.ts";
 import { fromHex, toHex } from "../support/hex.ts";

@@ -1,7 +1,6 @@
 // Sends requests that can be decoded but contain extreme values, in every version of every API.
 
 import { describe, expect, it } from "vitest";
-import { findApi } from "kafka-wire";
 import {
   CreateTopics,
   DescribeConfigs,
@@ -12,6 +11,7 @@ import {
 } from "kafka-wire/messages";
 import { encodePlainBatch, readBatches } from "kafka-wire/records";
 import { FakeBroker, FakeCluster } from "kafka-wire/testing";
+import { findApi } from "../../codec/protocol/frame/mod.ts";
 import { crc32c } from "../../codec/protocol/records/crc32.ts";
 import { allMessageVersions, type Plan, type PlannedField } from "../support/plan.ts";
 import { hashSeed, Random } from "../support/random.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type Api, ZERO_UUID } from "kafka-wire";
+import type { Api } from "kafka-wire";
 import {
   ErrorCode,
   Fetch,
@@ -11,6 +11,7 @@ import {
 } from "kafka-wire/messages";
 import { encodePlainBatch } from "kafka-wire/records";
 import { FakeCluster } from "kafka-wire/testing";
+import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { GROUP_APIS, GroupHarness } from "./groups/harness.ts";
 import { call } from "./requests.ts";
 
