@@ -189,7 +189,7 @@ export function findConsumerConflicts(
   settings: ConsumerSettings,
   options: ConsumerOptions,
 ): OptionIssue[] {
-  const { topics, partitions = [], groupId, groupProtocol, heartbeatIntervalMs } = settings;
+  const { topics, groupId, groupProtocol, heartbeatIntervalMs } = settings;
   const issues: OptionIssue[] = [];
   const forbid = (why: string, ...names: (keyof ConsumerOptions)[]) => {
     for (const name of names) {
@@ -197,7 +197,7 @@ export function findConsumerConflicts(
     }
   };
   if (topics.length > 0) forbid("it cannot be combined with topics", "partitions");
-  else if (partitions.length === 0) {
+  else if (!options.partitions?.length) {
     issues.push(settingError("REQUIRED", "topics", "list at least one topic or pattern"));
   }
   if (groupId === undefined) {

@@ -124,3 +124,8 @@ for (
     });
   });
 }
+
+it("connectConsumer does not ask for topics if partitions is set but invalid", async () => {
+  const options = { bootstrapServers: "b1:9091", partitions: [{ topic: "orders", partition: -1 }] };
+  await expect(connectConsumer(options)).rejects.toThrow(/^Invalid partitions\[0\][^\n]*$/);
+});
