@@ -16,6 +16,25 @@ const ALLOWED: Record<string, readonly string[]> = {
   "mod.ts": ["platform", "protocol", "client"],
 };
 
+/** The folders of `codec/client`. Each may import only those before it. */
+const CLIENT_FOLDERS = [
+  "machine",
+  "redirect",
+  "connection",
+  "cluster",
+  "errors",
+  "sasl",
+  "dialers",
+  "driver",
+  "cluster_client",
+  "dynamic_config",
+  "context",
+  "consumer",
+  "producer",
+  "properties",
+  "mod.ts",
+];
+
 const ownEntries: Record<string, string> = JSON.parse(readFileSync("deno.json", "utf8")).imports;
 const files = ["mod.ts", ...listSources("codec"), ...listSources("schemas")];
 const libraryFiles = files.filter((file) => !/^(schemas|codec\/tools)\//.test(file));
@@ -31,6 +50,19 @@ describe("imports", () => {
         .map((target) => `${file} -> ${target}`);
     });
     expect(libraryFiles.length).toBeGreaterThan(200);
+    expect(violations).toEqual([]);
+  });
+
+  it("between the client's folders point downwards only", () => {
+    const isClient = (file: string) => getLayer(file) === "client";
+    const getRank = (file: string) => CLIENT_FOLDERS.indexOf(file.split("/")[2]!);
+    const clientFiles = libraryFiles.filter(isClient);
+    const violations = clientFiles.flatMap((file) =>
+      imports.get(file)!
+        .filter((target) => isClient(target) && getRank(target) > getRank(file))
+        .map((target) => `${file} -> ${target}`)
+    );
+    expect(clientFiles.filter((file) => getRank(file) < 0)).toEqual([]);
     expect(violations).toEqual([]);
   });
 

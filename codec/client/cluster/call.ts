@@ -1,7 +1,6 @@
 import { FindCoordinator } from "../../protocol/messages/find-coordinator.ts";
 import type { RequestFailureReason } from "../connection/effects.ts";
-import type { CallCommand, ClusterInput, Route } from "./inputs.ts";
-import type { CoordinatorRoute } from "./metadata_cache.ts";
+import type { CallCommand, ClusterInput, CoordinatorRoute, Route } from "./inputs.ts";
 import type { NodeConnection } from "./node_connection.ts";
 
 /** A FindCoordinator request that the cluster makes for the calls that are routed to a coordinator. */

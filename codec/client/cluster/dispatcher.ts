@@ -20,8 +20,8 @@ import {
   isRetriableResponse,
   isTopicIdError,
 } from "./error_codes.ts";
-import type { CallCommand } from "./inputs.ts";
-import type { CoordinatorRoute, MetadataCache } from "./metadata_cache.ts";
+import type { CallCommand, CoordinatorRoute } from "./inputs.ts";
+import type { MetadataCache } from "./metadata_cache.ts";
 import type { NodeConnection } from "./node_connection.ts";
 import type { NodeHealth } from "./node_health.ts";
 import type { NodeSelector } from "./node_selector.ts";

@@ -21,6 +21,8 @@ export type Route =
   /** The least loaded broker of a pod (KIP-1095). */
   | { readonly pod: string };
 
+export type CoordinatorRoute = Extract<Route, { readonly coordinator: string }>;
+
 /** Starts a call, which ends with exactly one `callCompleted` or `callFailed` event. */
 export interface CallCommand {
   /** The type of this command. */

@@ -4,14 +4,12 @@ import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { describeHost } from "../redirect/host.ts";
 import type { EffectQueue } from "./effect_queue.ts";
 import type { ClusterEngine } from "./engine.ts";
-import type { Route } from "./inputs.ts";
+import type { CoordinatorRoute, Route } from "./inputs.ts";
 import type { MetadataUpdate, TopicMetadata } from "./metadata_messages.ts";
 import { Node } from "./node.ts";
 import type { PartitionResult } from "./partition_results.ts";
 import type { ClusterSettings } from "./options.ts";
 import type { ClusterNode, ClusterPartition, ClusterView } from "./view.ts";
-
-export type CoordinatorRoute = Extract<Route, { readonly coordinator: string }>;
 
 /** The IDs of the nodes whose connections a metadata update affects. */
 export interface NodeChanges {

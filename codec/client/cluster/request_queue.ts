@@ -1,6 +1,6 @@
 import type { Call, RequestCall } from "./call.ts";
-import type { Route } from "./inputs.ts";
-import { type CoordinatorRoute, toCoordinatorKey } from "./metadata_cache.ts";
+import type { CoordinatorRoute, Route } from "./inputs.ts";
+import { toCoordinatorKey } from "./metadata_cache.ts";
 import type { NodeConnection } from "./node_connection.ts";
 
 /** The routes that several nodes can serve. */

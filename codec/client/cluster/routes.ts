@@ -1,8 +1,8 @@
 // Maps a route to nodes using the cached metadata, and describes why a route is unavailable.
 
 import type { ConnectionKind, ConnectionPool } from "./connection_pool.ts";
-import type { Route } from "./inputs.ts";
-import type { CoordinatorRoute, MetadataCache } from "./metadata_cache.ts";
+import type { CoordinatorRoute, Route } from "./inputs.ts";
+import type { MetadataCache } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
 import type { NodeHealth } from "./node_health.ts";
 import type { GroupRoute } from "./request_queue.ts";

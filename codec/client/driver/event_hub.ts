@@ -14,7 +14,7 @@ interface SequencedEvent {
  * mean that the subscriber lost events.
  */
 export class EventHub<Event extends SequencedEvent> {
-  readonly #subscribers = new Set<Subscription<Event>>();
+  readonly #subscribers = new Set<Subscriber<Event>>();
   #nextSeq = 0;
   #hasEnded = false;
 
@@ -34,14 +34,14 @@ export class EventHub<Event extends SequencedEvent> {
 
   /** Returns an iterator over the events that are emitted from now on. */
   subscribe(): AsyncIterableIterator<Event> {
-    const subscriber = new Subscription<Event>(() => this.#subscribers.delete(subscriber));
+    const subscriber = new Subscriber<Event>(() => this.#subscribers.delete(subscriber));
     if (this.#hasEnded) subscriber.end();
     else this.#subscribers.add(subscriber);
     return subscriber;
   }
 }
 
-class Subscription<Event extends SequencedEvent>
+class Subscriber<Event extends SequencedEvent>
   implements AsyncIterableIterator<Event, undefined> {
   readonly #unsubscribe: () => void;
   readonly #buffer: Event[] = [];
