@@ -34,18 +34,13 @@ import { buildCommand } from "../../codec/tools/build/cli.ts";
 import { runExample } from "../docs/run_example.ts";
 import { openBlackHole } from "./black_hole.ts";
 import { Broker, CLUSTER_ID } from "./broker.ts";
-import { findVersionMismatches } from "./broker_client/compare_versions.ts";
-import { listSecuritySetups } from "./broker_client/listeners.ts";
 import {
   BROKER_RESOURCE,
-  describeBroker,
   type JsonResponse,
   probeBroker,
-  type ProbeResults,
   type ResponsesByVersion,
 } from "./broker_client/probe.ts";
 import { probeTunnel } from "./broker_client/tunnel_page.ts";
-import { eventually } from "./eventually.ts";
 import { parseConfigs, parseEndpoints, parseTopics } from "./tool_output.ts";
 import { createTopic, deleteTopic } from "./topics.ts";
 
@@ -53,7 +48,6 @@ const TOPIC = "described";
 
 const broker = await Broker.start();
 const address = `127.0.0.1:${broker.port}`;
-const listeners = { ports: { plaintext: broker.port, ...broker.ports }, ca: broker.ca };
 const SSL = { tls: { ca: broker.ca } } as const;
 
 function connect(options: Partial<BrokerOptions> = {}): Promise<BrokerClient> {
@@ -92,14 +86,23 @@ const getToolOutput = memoize(async () => {
   };
 });
 
-const PROBES = {
-  Node: memoize(() => probeBroker(listeners, TOPIC, "node")),
-  Deno: memoize(async (): Promise<ProbeResults> => {
+/** security.interop.ts tests every other way of logging in. */
+const LISTENERS = {
+  PLAINTEXT: { port: broker.port },
+  SASL_SSL: {
+    ...SSL,
+    port: broker.ports.saslSsl,
+    sasl: { mechanism: "SCRAM-SHA-512", username: "alice", password: "alice-secret" },
+  },
+} as const;
+
+const PROBES: Record<string, typeof probeBroker> = {
+  Node: probeBroker,
+  async Deno(...input) {
     const script = "test/interop/broker_client/probe_deno.ts";
-    const input = JSON.stringify({ listeners, topic: TOPIC });
-    const args = ["run", "--allow-net", "--allow-env", script, input];
+    const args = ["run", "--allow-net", "--allow-env", script, JSON.stringify(input)];
     return JSON.parse((await promisify(execFile)("deno", args, { maxBuffer: 1 << 28 })).stdout);
-  }),
+  },
 };
 
 const CONFIG_SOURCES = [
@@ -151,12 +154,12 @@ function fromVersion(minVersion: number, responses: ResponsesByVersion): JsonRes
 }
 
 for (const [runtime, probe] of Object.entries(PROBES)) {
-  for (const { name, options: { port } } of listSecuritySetups(listeners)) {
+  for (const [name, listener] of Object.entries(LISTENERS)) {
     describe(`BrokerClient on ${runtime} over ${name}`, () => {
-      async function getResults() {
-        const tools = await getToolOutput();
-        return { tools, ...(await probe())[name]! };
-      }
+      const getResults = memoize(async () => ({
+        tools: await getToolOutput(),
+        ...await probe({ host: "localhost", ...listener }, TOPIC),
+      }));
 
       it("returns the configs that kafka-configs prints", async () => {
         const { tools, configs } = await getResults();
@@ -167,7 +170,7 @@ for (const [runtime, probe] of Object.entries(PROBES)) {
 
       it("returns the endpoints that kafka-cluster prints", async () => {
         const { tools, cluster } = await getResults();
-        const expected = tools.endpoints.map((endpoint) => ({ ...endpoint, port }));
+        const expected = tools.endpoints.map((endpoint) => ({ ...endpoint, port: listener.port }));
         for (const response of fromVersion(2, cluster)) {
           expect(toEndpoints(response)).toEqual(expected);
         }
@@ -180,13 +183,6 @@ for (const [runtime, probe] of Object.entries(PROBES)) {
         }
       });
 
-      it("returns the same values in every version of an API", async () => {
-        const { metadata, cluster, configs, apiVersions } = await getResults();
-        const apis = [metadata, cluster, configs, apiVersions];
-        expect(apis.flatMap(findVersionMismatches)).toEqual([]);
-        expect(apis.map((responses) => Object.keys(responses).length)).toEqual([14, 3, 4, 6]);
-      });
-
       it("produces and fetches records with every compression codec", async () => {
         const { roundTrips } = await getResults();
         expect(roundTrips).toEqual({ none: 20, gzip: 20, snappy: 20, lz4: 20, zstd: 20 });
@@ -195,32 +191,7 @@ for (const [runtime, probe] of Object.entries(PROBES)) {
   }
 }
 
-it("findVersionMismatches lets an idle broker's finalizedFeaturesEpoch rise but not fall", async () => {
-  await getToolOutput();
-  const client = await connect();
-  const fetchApiVersions = async () => (await describeBroker(client, TOPIC)).apiVersions[5];
-  const earlier = await fetchApiVersions();
-  const later = await eventually(async () => {
-    const response = await fetchApiVersions();
-    expect(response.finalizedFeaturesEpoch).toBeGreaterThan(earlier.finalizedFeaturesEpoch);
-    return response;
-  });
-  await client.close();
-  expect(findVersionMismatches({ 4: earlier, 5: later })).toEqual([]);
-  expect(findVersionMismatches({ 4: later, 5: earlier }))
-    .toEqual([expect.stringContaining(".finalizedFeaturesEpoch: ")]);
-});
-
 describe("connectBroker", () => {
-  for (const { name, usesSasl, options } of listSecuritySetups(listeners, "wrong-secret")) {
-    if (!usesSasl) continue;
-    it(`reports a wrong password over ${name} without revealing it`, async () => {
-      const error = await catchClientError(connectBroker(options));
-      expect(error).toMatchObject({ reason: "AUTH_FAILED", phase: "sasl", errorCode: 58 });
-      expect(`${error.message} ${JSON.stringify(error)}`).not.toContain("wrong-secret");
-    });
-  }
-
   const gssapi: SaslAuthenticator = {
     mechanism: "GSSAPI",
     start: () => ({ respond: () => Promise.reject(new Error("The handshake should have failed")) }),

@@ -1,23 +1,14 @@
-// Errors must not expose message contents. secrets.slow.test.ts checks every message.
+// secrets.slow.test.ts uses the leak detector on the errors of every message.
 
 import { describe, expect, it } from "vitest";
 import { detach } from "../../../codec/protocol/wire/mod.ts";
 import { allMessageVersions, type Plan } from "../../support/plan.ts";
 import type { Message } from "../../support/same.ts";
 import { createFullMessage } from "../../support/values.ts";
-import {
-  createSecretFrames,
-  failingDecodes,
-  failingEncodes,
-  failingFormats,
-  failingFrames,
-  failingParses,
-  findLeaks,
-} from "./failing_calls.ts";
+import { findLeaks } from "./failing_calls.ts";
 import { createLeakyErrors, leaks, SECRET } from "./secrets.ts";
 
 const latest = allMessageVersions().filter(({ codec, version }) => version === codec.maxVersion);
-const sample = latest.filter(({ name }) => /^(SaslAuthenticate|AlterConfigs)Re/.test(name));
 
 describe("the leak detector", () => {
   it("finds the secret in messages, causes, stacks and properties of errors", () => {
@@ -40,22 +31,6 @@ describe("the leak detector", () => {
     expect(texts.filter(leaks)).toEqual([]);
     expect(findLeaks([["call", () => SECRET]])).toEqual([]);
   });
-});
-
-describe("codec errors", () => {
-  const calls = {
-    "decode": sample.flatMap((target) => [...failingDecodes(target)]),
-    "encode": sample.flatMap((target) => [...failingEncodes(target)]),
-    "formatJson": sample.flatMap((target) => [...failingFormats(target)]),
-    "parseJson": sample.flatMap((target) => [...failingParses(target)]),
-    "the frame decoders": createSecretFrames("SaslAuthenticate").flatMap(failingFrames),
-  };
-  for (const [name, list] of Object.entries(calls)) {
-    it(`from ${name} do not expose a secret in a sample of messages`, () => {
-      expect(list.length).toBeGreaterThan(20);
-      expect(findLeaks(list)).toEqual([]);
-    });
-  }
 });
 
 describe("message codecs", () => {

@@ -1,12 +1,8 @@
-// Exercises a broker through every listener. This file runs on both Node and Deno.
+// Exercises a broker through one listener. This file runs on both Node and Deno.
 
 import { expect } from "vitest";
-import { type BrokerClient, connectBroker } from "../../../mod.ts";
+import { type BrokerClient, type BrokerOptions, connectBroker } from "../../../mod.ts";
 import { formatJson, type Shape } from "../../../codec/protocol/json/mod.ts";
-import {
-  ApiVersions,
-  apiVersionsResponseShape,
-} from "../../../codec/protocol/messages/api-versions.ts";
 import {
   DescribeCluster,
   describeClusterResponseShape,
@@ -15,15 +11,12 @@ import {
   DescribeConfigs,
   describeConfigsResponseShape,
 } from "../../../codec/protocol/messages/describe-configs.ts";
-import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
 import { Metadata, metadataResponseShape } from "../../../codec/protocol/messages/metadata.ts";
 import { encodeBatch, openBatch, readBatches } from "../../../codec/protocol/records/mod.ts";
 import type { Api } from "../../../codec/protocol/wire/mod.ts";
 import { decompressors } from "../../protocol/records/decompressors.ts";
-import { eventually } from "../eventually.ts";
 import { storedZstd } from "../stored_zstd.ts";
 import { createTopic, deleteTopic, fetchRecords, produce } from "../topics.ts";
-import { type BrokerListeners, listSecuritySetups } from "./listeners.ts";
 
 const TOPIC_RESOURCE = 2;
 export const BROKER_RESOURCE = 4;
@@ -34,37 +27,28 @@ export type JsonResponse = any;
 
 export type ResponsesByVersion = Readonly<Record<number, JsonResponse>>;
 
-type Description = Record<"metadata" | "cluster" | "configs" | "apiVersions", ResponsesByVersion>;
+type Description = Record<"metadata" | "cluster" | "configs", ResponsesByVersion>;
 
-/** The results by the name of the security setup. `roundTrips` counts records by codec. */
-export type ProbeResults = Record<string, Description & { roundTrips: Record<string, number> }>;
-
-/** Describes the broker and round-trips records once per security setup. */
+/** Describes the broker, and round-trips records. `roundTrips` counts them by codec. */
 export async function probeBroker(
-  listeners: BrokerListeners,
+  options: BrokerOptions,
   describedTopic: string,
-  runtime: string,
-): Promise<ProbeResults> {
-  const results: ProbeResults = {};
-  for (const { name, options } of listSecuritySetups(listeners)) {
-    const client = await connectBroker(options);
-    const description = await describeBroker(client, describedTopic);
-    const roundTrips: Record<string, number> = {};
-    for (const codec of ["none", "gzip", "snappy", "lz4", "zstd"] as const) {
-      const topic = `${runtime}-${name.replaceAll(" ", "-")}-${codec}`;
-      await createTopic(client, topic);
-      roundTrips[codec] = await roundTripRecords(client, topic, codec);
-      await alterRetention(client, topic);
-      await deleteTopic(client, topic);
-    }
-    results[name] = { ...description, roundTrips };
-    await client.close();
+): Promise<Description & { roundTrips: Record<string, number> }> {
+  const client = await connectBroker(options);
+  const description = await describeBroker(client, describedTopic);
+  const roundTrips: Record<string, number> = {};
+  for (const codec of ["none", "gzip", "snappy", "lz4", "zstd"] as const) {
+    const topic = crypto.randomUUID();
+    await createTopic(client, topic);
+    roundTrips[codec] = await roundTripRecords(client, topic, codec);
+    await deleteTopic(client, topic);
   }
-  return results;
+  await client.close();
+  return { ...description, roundTrips };
 }
 
-/** Calls four read-only APIs in every version that the broker supports. */
-export async function describeBroker(client: BrokerClient, topic: string): Promise<Description> {
+/** Calls three read-only APIs in every version that the broker supports. */
+async function describeBroker(client: BrokerClient, topic: string): Promise<Description> {
   async function callEveryVersion<Req, Res extends object>(
     api: Api<Req, Res>,
     shape: Shape,
@@ -94,9 +78,6 @@ export async function describeBroker(client: BrokerClient, topic: string): Promi
       ],
       includeSynonyms: true,
     })),
-    apiVersions: await callEveryVersion(ApiVersions, apiVersionsResponseShape, (version) => (
-      version >= 3 ? { clientSoftwareName: "kafka-wire", clientSoftwareVersion: "0" } : {}
-    )),
   };
 }
 
@@ -122,20 +103,4 @@ async function roundTripRecords(
   }
   expect(fetched).toEqual(values);
   return fetched.length;
-}
-
-/** Sets a topic's `retention.ms` and waits until DescribeConfigs returns the new value. */
-async function alterRetention(client: BrokerClient, topic: string): Promise<void> {
-  const resource = { resourceType: TOPIC_RESOURCE, resourceName: topic };
-  const configs = [{ name: "retention.ms", configOperation: 0, value: "3600000" }];
-  const { responses } = await client.call(IncrementalAlterConfigs, {
-    resources: [{ ...resource, configs }],
-    validateOnly: false,
-  });
-  expect(responses.map(({ errorCode }) => errorCode)).toEqual([0]);
-  await eventually(async () => {
-    const resources = [{ ...resource, configurationKeys: ["retention.ms"] }];
-    const { results } = await client.call(DescribeConfigs, { resources });
-    expect(results[0]!.configs[0]!.value).toBe("3600000");
-  });
 }

@@ -2,5 +2,5 @@
 
 import { probeBroker } from "./probe.ts";
 
-const { listeners, topic } = JSON.parse(Deno.args[0]!);
-console.log(JSON.stringify(await probeBroker(listeners, topic, "deno")));
+const [options, topic] = JSON.parse(Deno.args[0]!);
+console.log(JSON.stringify(await probeBroker(options, topic)));
