@@ -131,10 +131,10 @@ const STATES:
   ];
 
 /** The themes differ only in their colours, so the other rules run once. */
-const THEMES = [["light", {}], ["dark", { runOnly: ["cat.color"] }]] as [
-  "light" | "dark",
-  axe.RunOptions,
-][];
+const THEMES: readonly ["light" | "dark", axe.RunOptions][] = [
+  ["light", {}],
+  ["dark", { runOnly: ["color-contrast", "link-in-text-block"] }],
+];
 
 browserTest("axe reports no violations in any state of either theme", async () => {
   const inspector = await openInspector({ reducedMotion: "reduce" });

@@ -40,7 +40,7 @@ const CHROMIUM_FLAGS = [
   "--enable-precise-memory-info",
 ];
 
-/** Shared by the tests of a file. It exits with their process. */
+/** Shared by the tests of a process. It exits with that process. */
 let browser: Promise<Browser> | undefined;
 
 /** The pages that the current test has opened. */
@@ -73,7 +73,8 @@ export async function openInspector(
   options: BrowserContextOptions & { url?: string } = {},
 ): Promise<InspectorPage> {
   const { url = pathToFileURL(resolve(PAGE_FILE)).href, ...contextOptions } = options;
-  const executablePath = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
+  // The full browser would open a window for each context, which doubles the time of most tests.
+  const executablePath = process.env["CHROMIUM"] ?? "/usr/bin/chromium-headless-shell";
   browser ??= chromium.launch({ executablePath, args: CHROMIUM_FLAGS });
   const viewport = { width: 1360, height: 850 };
   const context = await (await browser).newContext({ viewport, ...contextOptions });

@@ -22,7 +22,7 @@ browserTest("Stopping a large capture keeps the events read so far", async () =>
 browserTest("A new filter replaces one that is still reading the file", async () => {
   const inspector = await openPatientInspector();
   const { page } = inspector;
-  await page.setInputFiles("#file", getLargeCapture(40_000_000)); // Filtering it takes seconds.
+  await page.setInputFiles("#file", getLargeCapture(20_000_000)); // Filtering it takes seconds.
   await inspector.waitUntilRead();
   await page.fill("#filter", 'message.results.configs.name=="log.dirs"');
   await page.press("#filter", "Enter");
