@@ -17,7 +17,7 @@ import { pushDuplex, type PushEvents } from "../client/dialers/push_duplex.ts";
 import { formatAddress } from "../client/machine/address.ts";
 import type { BrokerOptions } from "../client/cluster_client/broker_client.ts";
 import { Driver } from "../client/driver/driver.ts";
-import { createFailureError, type Failure } from "../client/errors/advice.ts";
+import { createFailureError, type Failure } from "../client/errors/causes.ts";
 import {
   CLIENT_OPTIONS,
   type ClientSettings,
@@ -146,7 +146,7 @@ export class BrokerLink {
 
   /** Releases the socket at once. It can be called at any time. */
   close(): void {
-    this.#endSetup({ reason: "CLOSED", why: "the connection was closed" });
+    this.#endSetup({ reason: "CLOSED", problem: "the connection was closed" });
     this.#driver.handle({ type: "close" });
   }
 
@@ -172,9 +172,9 @@ export class BrokerLink {
   #handleEvent(event: ConnectionEvent): void {
     if (event.type === "available" && this.#setup) this.#driver.handle({ type: "connect" });
     if (event.type !== "disconnected") return;
-    const { reason, phase, detail: { message: why, ...details } } = event;
-    const failure = this.#lastFailure = { reason, phase, why, ...details };
-    const isRepeated = reason === "DNS_FAILED" && !this.#markTried(why);
+    const { reason, phase, detail: { message: problem, ...details } } = event;
+    const failure = this.#lastFailure = { reason, phase, problem, ...details };
+    const isRepeated = reason === "DNS_FAILED" && !this.#markTried(problem);
     // A renewal belongs to its socket, so no other address can help it.
     const isFinal = phase === "ready" || FAILURE_POLICIES[reason].nextAddress === "never";
     if (isRepeated || isFinal) this.#endSetup(failure);

@@ -4,7 +4,8 @@
 // accepted it. So messages keep their order, and a slow side slows the other. A write that fails is
 // ignored: the loop that reads from that side ends the connection, after the messages that are left.
 
-import { ClientError } from "../client/errors/client_error.ts";
+import { ADVICE } from "../client/errors/advice.ts";
+import { ClientError, type ErrorDetails } from "../client/errors/client_error.ts";
 import { tlsAlertFailure } from "../client/connection/failure.ts";
 import type { Duplex } from "../client/dialers/dialer.ts";
 import { ApiKey, ErrorCode } from "../protocol/catalog/constants.ts";
@@ -131,17 +132,17 @@ export class Relay {
       const name = findApi(apiKey)?.name ?? `API ${apiKey}`;
       throw this.#createError(
         `the client sent ${name} v${apiVersion}, whose response the proxy cannot check for ` +
-          "addresses. A client must use the versions that ApiVersions returns",
+          "addresses",
+        { advice: "A client must use the versions that ApiVersions returns." },
       );
     }
     const received = readRequest(api, frame);
     if (apiKey === ApiKey.SaslHandshake && this.#broker.hasLogin) {
       const errorCode = ErrorCode.ILLEGAL_SASL_STATE; // As on a listener without SASL.
       await this.#respond(createResponse(received, { errorCode, mechanisms: [] }));
-      throw this.#createError(
-        "the client tried to log in, but the proxy has logged in already. Remove the SASL " +
-          "settings from one of them",
-      );
+      throw this.#createError("the client tried to log in, but the proxy has logged in already", {
+        advice: "Remove the SASL settings from one of them.",
+      });
     }
 
     const { interception } = this.#options;
@@ -220,7 +221,9 @@ export class Relay {
     const onError = (error: unknown) => {
       // In TLS 1.3, a broker rejects a client's certificate only after the handshake.
       const rejection = tlsAlertFailure(Object(error).code);
-      if (rejection) throw this.#createError(rejection.message, rejection.reason);
+      if (!rejection) return;
+      const { message, reason } = rejection;
+      throw this.#createError(message, { reason, advice: ADVICE.checkCertificate });
     };
     for (let next; (next = await side.read().catch(onError)) && !next.done;) {
       frames.push(next.value);
@@ -230,23 +233,24 @@ export class Relay {
 
   #explain(error: unknown, sender: "client" | "broker"): never {
     if (!(error instanceof DecodeError)) throw error;
-    let advice = "";
-    const isTooLarge = error.message.includes("expected frame of at most");
-    if (isTooLarge) advice = ". If that size is right, increase receiveMaxFrameBytes";
-    if (error.reason === "not-kafka" && sender === "broker") advice = ". Check the tls option";
-    if (error.reason === "not-kafka" && sender === "client") {
-      advice = ". A client must connect to the proxy without TLS";
+    let advice: string | undefined;
+    // Only the limit of a frame reports the size that it has found.
+    if (error.reason === "limit" && Number(error.found) > 0) advice = ADVICE.frameSize;
+    if (error.reason === "not-kafka") {
+      advice = sender === "broker"
+        ? ADVICE.checkListener
+        : "A client must connect to the proxy without TLS.";
     }
     // A wrong length makes a decoder read four bytes of text as a number, and they may be a secret's.
     const problem = error.reason === "limit"
       ? error.message
       : error.message.replace(/\d{7,}/g, "…");
-    throw this.#createError(`the ${sender} sent an invalid message. ${problem}${advice}`);
+    throw this.#createError(`the ${sender} sent an invalid message. ${problem}`, { advice });
   }
 
-  #createError(why: string, reason: ClientError["reason"] = "PROTOCOL_ERROR"): ClientError {
-    const message = `Closed a connection to ${this.#options.brokerName}: ${why}`;
-    return new ClientError(message.replace(/\.?$/, "."), { reason });
+  #createError(why: string, details?: Partial<ErrorDetails>): ClientError {
+    const problem = `closed a connection to ${this.#options.brokerName}: ${why}`;
+    return new ClientError(problem, { reason: "PROTOCOL_ERROR", ...details });
   }
 }
 

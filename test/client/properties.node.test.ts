@@ -175,7 +175,8 @@ describe("readClientProperties", () => {
     it(`rejects ${setting} with "${text}" and shows no credential`, async () => {
       const error = await Promise.resolve().then(() => read(...lines)).catch((error) => error);
       expect(error).toBeInstanceOf(OptionsError);
-      expect(error.issues).toMatchObject([{ setting, message: expect.stringContaining(text) }]);
+      expect(error.issues).toMatchObject([{ setting }]);
+      expect(error.message).toContain(text);
       expect(inspect(error)).not.toMatch(/secret|BEGIN/);
     });
   }

@@ -21,14 +21,14 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["connectCluster", "kafka-wire", 69_000],
   ["connectProducer", "kafka-wire", 100_000],
   ["connectConsumer", "kafka-wire", 115_000],
-  ["connectProducer, connectConsumer", "kafka-wire", 131_000],
+  ["connectProducer, connectConsumer", "kafka-wire", 132_000],
   ["readClientProperties", "kafka-wire/client", 78_000],
   ["IsolationLevel", "kafka-wire/messages", 120],
   ["toKafkaUuid, randomUuid", "kafka-wire/messages", 950],
   ["partitionForKey, groupByLeader", "kafka-wire/client", 1_300],
   ["throwOnError", "kafka-wire", 4_400],
-  ["webSocketDialer, workersDialer", "kafka-wire/client", 2_200],
-  ["followConfig", "kafka-wire/dynamic-config", 13_400],
+  ["webSocketDialer, workersDialer", "kafka-wire/client", 2_400],
+  ["followConfig", "kafka-wire/dynamic-config", 13_600],
   ["canaryPartitioner", "kafka-wire/pods", 2_450],
 ];
 

@@ -315,7 +315,12 @@ describe("the proxy closes only the affected connection, and reports why,", () =
       /broker sent an invalid.*MetadataResponse/,
     ],
     ["another correlation ID", "broker", response(2), /matches no request/],
-    ["a TLS alert", "broker", Uint8Array.of(21, 3, 3, 0, 2, 2, 80), /Check the tls option/],
+    [
+      "a TLS alert",
+      "broker",
+      Uint8Array.of(21, 3, 3, 0, 2, 2, 80),
+      /a TLS record.* matches the tls and sasl options/,
+    ],
   ];
   for (const [what, sender, bytes, why] of CASES) {
     it(`if the ${sender} sends ${what}`, async () => {

@@ -256,7 +256,7 @@ export class Dispatcher {
         return this.fail(
           call,
           "FRAME_TOO_LARGE",
-          "the request is larger than receiveMaxFrameBytes",
+          "the request exceeds the maximum frame size",
         );
       }
     } catch (error) {
@@ -600,14 +600,17 @@ export class Dispatcher {
     const { usesControllers } = this.#settings;
     const status = describeRoute(route, this.#cache, this.#pool, this.#health, usesControllers);
     const node = nodeId === undefined ? "a broker" : this.#cache.describeNode(nodeId);
-    if (this.#queue.isInFlight(call)) return `${node} has not responded`;
+    const failure = nodeId === undefined ? undefined : this.#health.findFailure(nodeId)?.detail;
+    if (this.#queue.isInFlight(call)) {
+      const explanation = failure ? `. Last connection failure: ${failure.message}` : "";
+      return `${node} has not responded${explanation}`;
+    }
     const errorCode = this.#findErrorCode(call);
     if (errorCode !== undefined) {
       return `the last error was ${formatErrorCode(errorCode)}; ${status}`;
     }
     if (nodeId === undefined || lastFailure === undefined) return status;
-    return this.#health.findFailure(nodeId)?.detail.message ??
-      `the request to ${node} failed with ${lastFailure}; ${status}`;
+    return failure?.message ?? `the request to ${node} failed with ${lastFailure}; ${status}`;
   }
 }
 

@@ -165,8 +165,8 @@ export class MetadataUpdater {
 
   #rejectBootstrap(connection: NodeConnection): void {
     const detail = this.#settings.usesControllers
-      ? "the node is not a controller; list brokers in bootstrapServers"
-      : "the node does not support Metadata; list controllers in bootstrapControllers";
+      ? "the node is not a controller; list brokers as bootstrap servers"
+      : "the node does not support Metadata; list controllers as bootstrap controllers";
     connection.handle({ type: "fail", id: -1, detail, mismatch: true });
   }
 

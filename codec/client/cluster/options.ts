@@ -127,6 +127,6 @@ export function findBootstrapConflicts(
   if ((bootstrapServers === undefined) !== (bootstrapControllers === undefined)) return [];
   const message = bootstrapServers === undefined
     ? "set either bootstrapServers or bootstrapControllers"
-    : "bootstrapServers and bootstrapControllers cannot be combined; set only one";
+    : "bootstrap servers and bootstrap controllers cannot be combined; set only one";
   return [settingError("REQUIRED", "bootstrapServers", message)];
 }

@@ -93,10 +93,10 @@ export function describeRoute(
       `${name} at ${node.host}:${node.port} is ${describeState(pool, nodeId, kind)}`;
   };
   if (typeof route === "object" && usesControllers && !("node" in route)) {
-    return "routes to leaders, coordinators and pods require bootstrapServers";
+    return "routes to leaders, coordinators and pods require brokers to bootstrap from, not controllers";
   }
   if (route === "controllerQuorum") {
-    if (!usesControllers) return 'the route "controllerQuorum" requires bootstrapControllers';
+    if (!usesControllers) return 'the route "controllerQuorum" requires bootstrap controllers';
     route = "any";
   }
   if (typeof route === "object" && "node" in route && route.node < 0) {

@@ -1,6 +1,6 @@
 import type { ClusterConnectionEvent, ClusterEvent } from "../cluster/effects.ts";
 import { isRetriable } from "../connection/failure.ts";
-import type { Failure } from "../errors/advice.ts";
+import type { Failure } from "../errors/causes.ts";
 
 type Disconnected = Extract<ClusterConnectionEvent, { readonly type: "disconnected" }>;
 
@@ -31,7 +31,7 @@ export class BootstrapFailures {
     const isRetried = this.#retryConnect &&
       [...this.#failures.values()].some(({ reason }) => isRetriable(reason));
     if (!this.#areAllDown || isRetried) return undefined;
-    return { reason: "ALL_NODES_DOWN", why: "no bootstrap server is usable" };
+    return { reason: "ALL_NODES_DOWN", problem: "no bootstrap server is usable" };
   }
 
   /**
@@ -45,13 +45,15 @@ export class BootstrapFailures {
     if (!last) return failure;
     const { reason, phase, detail: { message, ...details } } = last;
     const isCause = failure.reason === "ALL_NODES_DOWN" || failure.reason === reason;
-    if (isCause && this.#client === "broker") return { reason, phase, why: message, ...details };
+    if (isCause && this.#client === "broker") {
+      return { reason, phase, problem: message, ...details };
+    }
     const lines = all.slice(-MAX_SERVERS_IN_MESSAGE)
-      .map(({ detail }) => detail.message.replace(/\.$/, ""));
+      .map(({ detail }) => detail.message);
     if (all.length > lines.length) lines.push(`and ${all.length - lines.length} more`);
-    const summary = isCause ? "no bootstrap server is usable" : failure.why;
-    const why = `${summary}. Connection failures: ${lines.join("; ")}`;
+    const summary = isCause ? "no bootstrap server is usable" : failure.problem;
+    const problem = `${summary}. Connection failures: ${lines.join("; ")}`;
     const reasons = fatal && isCause ? { reason } : { lastFailure: reason };
-    return { ...failure, why, phase, ...reasons, ...details };
+    return { ...failure, problem, phase, ...reasons, ...details };
   }
 }

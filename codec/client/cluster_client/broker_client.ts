@@ -2,7 +2,7 @@ import { Cluster } from "../cluster/cluster.ts";
 import { CLUSTER_OPTIONS } from "../cluster/options.ts";
 import type { VersionTable } from "../connection/effects.ts";
 import { type ConnectionOptions, NODE_OPTIONS, type NodeOptions } from "../connection/options.ts";
-import type { Failure } from "../errors/advice.ts";
+import type { Failure } from "../errors/causes.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { type OptionTable, pickOptions } from "../machine/options.ts";
 import { BootstrapFailures } from "./bootstrap_failures.ts";

@@ -6,7 +6,7 @@ import type { CallFailedEvent, ClusterConnectionEvent, ClusterEvent } from "../c
 import type { ClusterInput, Route } from "../cluster/inputs.ts";
 import { Driver } from "../driver/driver.ts";
 import { EventHub } from "../driver/event_hub.ts";
-import { createFailureError, type Failure, withLastFailure } from "../errors/advice.ts";
+import { createFailureError, type Failure } from "../errors/causes.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { AbortListeners } from "./abort_listeners.ts";
 import type { BootstrapFailures } from "./bootstrap_failures.ts";
@@ -99,11 +99,11 @@ const MAX_PENDING_BYTES = 64 << 20;
 /** Smaller requests are limited only by their number, so that large ones cannot block heartbeats. */
 const MIN_LIMITED_BYTES = 4096;
 
-const CLOSED: Failure = { reason: "CLOSED", why: "the client is closed" };
+const CLOSED: Failure = { reason: "CLOSED", problem: "the client is closed" };
 
-const OTHER_REQUEST: Failure = {
+export const OTHER_REQUEST: Failure = {
   reason: "OTHER_REQUEST",
-  why: "the client was connected while the Worker handled another request",
+  problem: "the client was connected while the Worker handled another request",
 };
 
 /**
@@ -240,7 +240,7 @@ export class BaseClient {
       this.#pendingBytes + size > MAX_PENDING_BYTES;
     if (!isTooLarge && this.#operations.size < MAX_PENDING_CALLS) return undefined;
     const limit = isTooLarge ? "64 MiB" : `${MAX_PENDING_CALLS} calls`;
-    return { reason: "QUEUE_FULL", why: `the pending calls are limited to ${limit}` };
+    return { reason: "QUEUE_FULL", problem: `the pending calls are limited to ${limit}` };
   }
 
   #take(id: number): Operation | undefined {
@@ -295,20 +295,10 @@ export class BaseClient {
         detail,
       );
     }
-    const { code, advertised, dialled, message } = connectionFailure ?? {};
-    const why = withLastFailure(detail, message);
-    const failure = {
-      reason,
-      sent,
-      why,
-      lastFailure,
-      nodeId,
-      errorCode,
-      code,
-      advertised,
-      dialled,
-    };
-    return this.#createError(command, this.#addRefreshFailure(failure));
+    const { code, advertised, dialled } = connectionFailure ?? {};
+    const details = { sent, lastFailure, nodeId, errorCode, code, advertised, dialled };
+    const failure = this.#addRefreshFailure({ reason, problem: detail, ...details });
+    return this.#createError(command, failure);
   }
 
   /** Explains a timeout that has no cause of its own with the failure to fetch metadata, if any. */
@@ -319,8 +309,8 @@ export class BaseClient {
     // While the client connects, its errors list the connection failures anyway.
     if (refreshFailure.lastFailure && this.#connecting) return failure;
     const { message, ...details } = refreshFailure;
-    const why = `${failure.why}; the last attempt to fetch metadata ${message}`;
-    return { ...failure, ...details, why };
+    const problem = `${failure.problem}; the last attempt to fetch metadata ${message}`;
+    return { ...failure, ...details, problem };
   }
 
   #createError(command: Command, failure: Failure): Error {
@@ -328,13 +318,17 @@ export class BaseClient {
       return createFailureError("connect", this.#connecting.failures.addTo(failure));
     }
     if (command.type === "refreshMetadata") return createFailureError("refresh metadata", failure);
-    const action = command.type === "call" ? `call ${command.api.name}` : "wait for a node";
-    return createFailureError(action, this.describe(failure, command.route));
+    const described = this.describe(failure, command.route);
+    if (command.type !== "call") return createFailureError("wait for a node", described);
+    const outcome = failure.sent === "maybe"
+      ? "The broker may have received the request."
+      : "The request was not sent.";
+    return createFailureError(`call ${command.api.name}`, { ...described, outcome });
   }
 }
 
 /** An abort is a `ClientError` and not the signal's reason, so that `sent` is always available. */
 function toAbort({ reason: cause }: AbortSignal): Failure {
-  const why = `the signal was aborted${cause instanceof Error ? ` (${cause.message})` : ""}`;
-  return { reason: "ABORTED", why, cause };
+  const problem = `the signal was aborted${cause instanceof Error ? ` (${cause.message})` : ""}`;
+  return { reason: "ABORTED", problem, cause };
 }

@@ -258,10 +258,12 @@ export class AddressSelector {
     const excluded = excludedCount > 0
       ? ` (address.family=${addressFamily} excluded ${excludedCount} of the addresses)`
       : "";
+    // A broker, a dialer or a SASL mechanism may have written a sentence, and this is a clause.
+    const clause = message.endsWith(".") ? message.slice(0, -1) : message;
     return {
       ...(code !== undefined && { code: escapeControls(code) }),
       ...(errorCode !== undefined && { errorCode }),
-      message: escapeControls(`${where}: ${message}${excluded}`),
+      message: escapeControls(`${where}: ${clause}${excluded}`),
       advertised,
       ...(dialled && { dialled }),
     };

@@ -139,7 +139,7 @@ export function tlsFailure(
   const rejection = tlsAlertFailure(code);
   if (rejection) return rejection;
   if (NOT_TLS_CODES.includes(code)) {
-    const message = "the listener does not use TLS; check the tls option";
+    const message = "the listener does not use TLS";
     return { reason: "TLS_HANDSHAKE", code: "PEER_NOT_TLS", message };
   }
   return { reason: "TLS_HANDSHAKE", code, message: `the TLS handshake failed: ${code}` };
@@ -154,7 +154,7 @@ const TRANSIENT_ALERTS = ["close_notify", "user_cancelled", "internal_error", "b
 export function tlsAlertFailure(code: string | undefined): Failure | undefined {
   const alert = TLS_ALERT_CODE.exec(code ?? "")?.[1]?.toLowerCase();
   if (alert === undefined || TRANSIENT_ALERTS.includes(alert)) return undefined;
-  let hint = "it may require a client certificate that it trusts (tls.cert and tls.key)";
+  let hint = "it may require a client certificate that it trusts";
   if (alert === "protocol_version") hint = "it supports none of the client's TLS versions";
   if (alert === "unrecognized_name") hint = "it does not know the TLS server name";
   const message = `the broker rejected the connection with the TLS alert ${alert}; ${hint}`;

@@ -358,7 +358,7 @@ function measureFlexibleHeader(frame: Uint8Array): number {
 }
 
 function frameSizeFailure(
-  { reason, offset, message }: DecodeError,
+  { reason, offset, found }: DecodeError,
   maxSize: number,
   usesTls: boolean,
 ): Failure {
@@ -368,20 +368,16 @@ function frameSizeFailure(
   if (reason === "truncated") {
     return protocolFailure("TOO_SMALL", "received a frame that is too small to be a response");
   }
-  const protocol = reason === "not-kafka" && offset === 0 && /TLS|HTTP|SSH/.exec(message)?.[0];
+  const protocol = reason === "not-kafka" && offset === 0 && /TLS|HTTP|SSH/.exec(found)?.[0];
   if (protocol) {
-    let advice = "check the host and port";
+    let hint = "check the host and port";
     if (protocol === "TLS") {
-      advice = usesTls ? "the dialer has not started TLS" : "set the tls option";
+      hint = `the ${usesTls ? "dialer has not started" : "client does not use"} TLS`;
     }
     return protocolFailure(
       `PEER_SPEAKS_${protocol}`,
-      `the server responded with ${protocol}; ${advice}`,
+      `the server responded with ${protocol}; ${hint}`,
     );
   }
-  const limit = maxSize === MAX_FIRST_FRAME_BYTES ? "" : " (receiveMaxFrameBytes)";
-  return protocolFailure(
-    "TOO_LARGE",
-    `received a frame larger than the limit of ${maxSize} bytes${limit}`,
-  );
+  return protocolFailure("TOO_LARGE", `received a frame larger than the limit of ${maxSize} bytes`);
 }

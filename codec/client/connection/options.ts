@@ -202,7 +202,7 @@ export function findConnectionConflicts(
 ): OptionIssue[] {
   const issues: OptionIssue[] = [];
   if (connectTimeoutMs !== null && connectTimeoutMaxMs < connectTimeoutMs) {
-    const expected = `at least connectTimeoutMs (${connectTimeoutMs})`;
+    const expected = `at least the connect timeout (${connectTimeoutMs})`;
     issues.push(invalidOption("connectTimeoutMaxMs", expected, connectTimeoutMaxMs));
   }
   if (options.sasl && options.tls === undefined) {

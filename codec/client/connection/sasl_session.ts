@@ -116,7 +116,7 @@ export class SaslSession {
     const { mechanism } = this.options!;
     const enabled = `enabled mechanisms: ${mechanisms.join(", ") || "none"}`;
     const text = errorCode === ErrorCode.ILLEGAL_SASL_STATE && this.renewal === "none"
-      ? "the listener does not use SASL; remove the sasl option or use another port"
+      ? "the listener does not use SASL"
       : `the broker rejected SASL mechanism ${mechanism}; ${enabled}`;
     return this.toFailure(errorCode, text);
   }
@@ -170,7 +170,9 @@ export class SaslSession {
     // although it accepts a new login. So only the next connection can tell whether this is fatal.
     const reason = this.renewal === "running" ? "INVALIDATED" : fatalReason;
     if (errorCode === undefined) return { reason, code: "MECHANISM", message: text };
-    return { reason, errorCode, message: `${text} (error ${errorCode})` };
+    // Amazon MSK reports its limit on new connections as a failed login.
+    const code = /too many connect/i.test(text) ? "TOO_MANY_LOGINS" : undefined;
+    return { reason, code, errorCode, message: `${text} (error ${errorCode})` };
   }
 
   /** Handles the driver's reply to an `evaluateChallenge` action. */

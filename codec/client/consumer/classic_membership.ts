@@ -6,12 +6,12 @@ import { LeaveGroup } from "../../protocol/messages/leave-group.ts";
 import { SyncGroup } from "../../protocol/messages/sync-group.ts";
 import { quote } from "../../protocol/wire/escape.ts";
 import { formatPartition } from "../cluster/partitions.ts";
+import { ADVICE } from "../errors/advice.ts";
 import { ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
-import { createResponseError } from "../errors/causes.ts";
 import type { ConfigFollower } from "../dynamic_config/follow_config.ts";
-import { throwOnError } from "../errors/response_errors.ts";
+import { createResponseError, throwOnError } from "../errors/response_errors.ts";
 import {
   assignPartitions,
   decodeMembers,
@@ -64,9 +64,11 @@ export class ClassicMembership extends Membership {
     if (settings.groupInstanceId === undefined) return;
     const { versions } = await client.ready("any");
     if ((versions[ApiKey.JoinGroup]?.max ?? 0) >= FIRST_STATIC_VERSION) return;
-    const message = "Cannot use groupInstanceId: the broker does not support it (KIP-345). " +
-      "Remove it, or use Kafka 2.3 or later.";
-    throw new ClientError(message, { reason: "UNSUPPORTED_VERSION" });
+    throw new ClientError("the broker does not support that (KIP-345)", {
+      reason: "UNSUPPORTED_VERSION",
+      action: "join as a static member",
+      advice: ADVICE.removeInstanceId,
+    });
   }
 
   protected override get sessionTimeoutMs(): number {
@@ -269,8 +271,8 @@ export class ClassicMembership extends Membership {
     if (term !== this.term) return;
     const assigned = listAssigned(throwOnError(synced).assignment);
     if (!assigned) {
-      const message = `The assignment from its leader, ${quote(joined.leader)}, is malformed.`;
-      throw new ClientError(message, { reason: "NOT_ASSIGNED" });
+      const problem = `the assignment from its leader, ${quote(joined.leader)}, is malformed`;
+      throw new ClientError(problem, { reason: "NOT_ASSIGNED" });
     }
     const isOutdated = this.#hasOldAssignment;
     // kafkajs assigns the leader's topics to every member.
@@ -322,10 +324,11 @@ export class ClassicMembership extends Membership {
   async #lead(joined: JoinGroupResponse): Promise<ReturnType<typeof assignPartitions>> {
     const { context, subscription } = this.parts;
     const reportInvalid = (memberId: string, cause: Error) => {
-      const message =
-        `Member ${quote(memberId)} of group ${JSON.stringify(this.groupId)} gets no ` +
-        `partitions, because its subscription is malformed. ${cause.message}`;
-      const error = new ClientError(message, { reason: "PROTOCOL_ERROR", cause });
+      const error = new ClientError(`its subscription is malformed. ${cause.message}`, {
+        reason: "PROTOCOL_ERROR",
+        action: `assign partitions to member ${quote(memberId)} of group ${quote(this.groupId)}`,
+        cause,
+      });
       context.emit({ type: "memberIgnored", error });
     };
     const isLeader = joined.leader === joined.memberId;

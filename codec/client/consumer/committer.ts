@@ -4,7 +4,7 @@ import { OffsetFetch } from "../../protocol/messages/offset-fetch.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
-import { addContext, createResponseError, toClientError } from "../errors/causes.ts";
+import { addContext, toClientError } from "../errors/causes.ts";
 import { nestByTopic, toCommitTopics } from "../context/topics.ts";
 import type {
   MemberIdentity,
@@ -13,7 +13,11 @@ import type {
 } from "../context/transaction_input.ts";
 import { settingError } from "../machine/options.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
-import { findFailures } from "../errors/response_errors.ts";
+import {
+  createPartitionError,
+  createResponseError,
+  findFailures,
+} from "../errors/response_errors.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
 import type { Turn } from "./delivery.ts";
@@ -223,7 +227,7 @@ export class Committer {
     const context = this.#context;
     const deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
     return new Promise((resolve, reject) => {
-      if (context.isClosed) throw new ClientError("The consumer is closed.", { reason: "CLOSED" });
+      if (context.isClosed) throw new ClientError("the consumer is closed", { reason: "CLOSED" });
       this.#pending.add({ select, deadlineMs, resolve, reject });
       context.notify();
     });
@@ -310,9 +314,8 @@ export class Committer {
     const request = { ...member, topics: toCommitTopics(highest.values()) };
     const response = await this.#context.call(OffsetCommit, request, route, timeoutMs);
     const errors = new Map<string, ClientError>();
-    for (const { code, topic = "", partition = 0 } of findFailures(response)) {
-      const key = formatPartition({ topic, partition });
-      errors.set(key, Object.assign(createResponseError(code, `for ${key}`), { topic, partition }));
+    for (const failure of findFailures(response)) {
+      errors.set(formatPartition(failure as TopicPartition), createPartitionError(failure));
     }
     for (const { offset, partition, pass } of sent) {
       if (errors.has(partition.key)) continue;
@@ -432,10 +435,8 @@ function createAutoCommitError(): OptionsError {
 
 function createStaleError(
   { topic, partition, offset }: Omit<PartitionOffset, "leaderEpoch">,
-  why: string,
+  problem: string,
 ): ClientError {
-  const message = `Cannot commit offset ${offset} of ${
-    formatPartition({ topic, partition })
-  }: ${why}.`;
-  return new ClientError(message, { reason: "NOT_ASSIGNED", topic, partition, offset });
+  const action = `commit offset ${offset} of ${formatPartition({ topic, partition })}`;
+  return new ClientError(problem, { reason: "NOT_ASSIGNED", action, topic, partition, offset });
 }

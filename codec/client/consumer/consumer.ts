@@ -18,6 +18,7 @@ import {
   validateOptions,
 } from "../../protocol/options/validate.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
+import { ADVICE } from "../errors/advice.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
 import { Context } from "../context/context.ts";
@@ -194,7 +195,7 @@ class ConsumerImpl {
       throw new OptionsError([settingError("REQUIRED", "groupId", "set it to commit offsets")]);
     }
     if (this.#context.isClosed) {
-      throw new ClientError("Cannot commit: the consumer is closed.", { reason: "CLOSED" });
+      throw new ClientError("the consumer is closed", { reason: "CLOSED", action: "commit" });
     }
     this.#context.checkRequest("commit");
     if (finished === undefined) return await this.#group.committer.commitFinished();
@@ -220,9 +221,13 @@ class ConsumerImpl {
     validateOptions({ position }, { position: required(aPosition) });
     const assigned = this.#assignment.find(target);
     if (!assigned) {
-      const message = `Cannot seek in ${formatPartition(target)}: it is not assigned to this ` +
-        "consumer. In a group, seek in onPartitionsAssigned.";
-      throw new ClientError(message, { reason: "NOT_ASSIGNED", topic, partition });
+      throw new ClientError("it is not assigned to this consumer", {
+        reason: "NOT_ASSIGNED",
+        action: `seek in ${formatPartition(target)}`,
+        advice: "In a group, seek in onPartitionsAssigned.",
+        topic,
+        partition,
+      });
     }
     assigned.seek(position);
     this.#assignment.onChange();
@@ -266,8 +271,7 @@ class ConsumerImpl {
     const error = addContext(
       `commit the finished records of ${key} before closing`,
       committer.lastError ?? reason,
-      { topic, partition: index },
-      "They will be delivered again.",
+      { topic, partition: index, outcome: "They will be delivered again." },
     );
     this.#failure ??= { error };
   }
@@ -279,7 +283,7 @@ class ConsumerImpl {
     const isFirst = this.#closing === undefined;
     this.#closing ??= this.#shutDown(graceEndMs, deadlineMs);
     const closed = context.waitFor(this.#closing, deadlineMs).catch(() => {}).then(() => {
-      const reason = new ClientError("The consumer is closed.", { reason: "CLOSED" });
+      const reason = new ClientError("the consumer is closed", { reason: "CLOSED" });
       for (const partition of this.#assignment) this.#assignment.remove(partition, reason);
       return context.close();
     });
@@ -331,20 +335,19 @@ class ConsumerImpl {
       const what = isInListener
         ? "a rebalance listener has not returned"
         : record
-        ? `the application has not finished ${record}`
-        : "the application has not requested a record";
-      const why = `${what} within maxPollIntervalMs (${maxPollIntervalMs} ms)`;
+        ? `${record} has not been processed`
+        : "no record has been requested";
+      const why = `${what} within ${maxPollIntervalMs} ms`;
+      const advice = ADVICE.pollTimeout;
       // The listener may not have stored the results of the finished records yet.
       if (!isInListener) await context.waitFor(committer.flush(), clock.nowMs() + LEAVE_TIMEOUT_MS);
-      membership.lose(why);
+      membership.lose(why, undefined, advice);
       // Joining again would only repeat the same work, and hold up the group each time.
       const work = record ?? `${this.#delivery.lastActiveMs}`;
       timeouts.set(work, (timeouts.get(work) ?? 0) + 1);
       if (timeouts.get(work) === MAX_POLL_TIMEOUTS) {
-        const message =
-          `Cannot continue: ${why}, ${MAX_POLL_TIMEOUTS} times. Increase that limit, ` +
-          "or do less work at a time.";
-        throw new ClientError(message, { reason: "NOT_ASSIGNED" });
+        const problem = `${why}, ${MAX_POLL_TIMEOUTS} times`;
+        throw new ClientError(problem, { reason: "NOT_ASSIGNED", action: "continue", advice });
       }
       await membership.leave(clock.nowMs() + LEAVE_TIMEOUT_MS);
       await context.waitUntil(() => getRemainingMs() > 0 && !this.#closing);

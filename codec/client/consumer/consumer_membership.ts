@@ -2,9 +2,9 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { MemberEpoch } from "../../protocol/enums.ts";
 import { ConsumerGroupHeartbeat } from "../../protocol/messages/consumer-group-heartbeat.ts";
 import { randomUuid } from "../../protocol/uuids.ts";
+import { ADVICE } from "../errors/advice.ts";
 import { ClientError } from "../errors/client_error.ts";
-import { createResponseError } from "../errors/causes.ts";
-import { throwOnError } from "../errors/response_errors.ts";
+import { createResponseError, throwOnError } from "../errors/response_errors.ts";
 import { flattenPartitions } from "./group_leader.ts";
 import { isIdentityError, Membership, type MembershipParts } from "./membership.ts";
 
@@ -39,10 +39,11 @@ export class ConsumerMembership extends Membership {
   static async checkSupport({ client }: MembershipParts["context"]): Promise<void> {
     const { versions } = await client.ready("any");
     if (versions[ApiKey.ConsumerGroupHeartbeat]) return;
-    const message =
-      'Cannot use groupProtocol "consumer": the broker does not support it (KIP-848). ' +
-      'Use "classic", or Kafka 4.0 or later.';
-    throw new ClientError(message, { reason: "UNSUPPORTED_VERSION" });
+    throw new ClientError("the broker does not support it (KIP-848)", {
+      reason: "UNSUPPORTED_VERSION",
+      action: 'use the group protocol "consumer"',
+      advice: ADVICE.useClassicProtocol,
+    });
   }
 
   protected override get sessionTimeoutMs(): number {

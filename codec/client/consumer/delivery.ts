@@ -1,4 +1,5 @@
 import { DecodeError } from "../../protocol/wire/mod.ts";
+import { ADVICE } from "../errors/advice.ts";
 import { ClientError } from "../errors/client_error.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
@@ -275,14 +276,7 @@ export class Delivery {
     const { buffer } = partition;
     let { error } = partition;
     if (!error) {
-      const { cause } = buffer!.error!;
-      const message = (cause as Error).message.replace(/\blimits\.\w+/, "increase fetchMaxBytes");
-      const unreadable = isCorruption(cause)
-        ? new ClientError(`${message} To skip records, call seek().`, {
-          reason: "CORRUPT_BATCH",
-          cause,
-        })
-        : new ClientError(message, { reason: "UNSUPPORTED_BATCH", cause });
+      const unreadable = toBatchError(buffer!.error!.cause as Error, this.#maxDecodedBytes);
       error = describeReadError(partition, unreadable, buffer!.position);
     }
     partition.clearError();
@@ -291,9 +285,20 @@ export class Delivery {
   }
 }
 
-/** Returns whether a batch is damaged, as opposed to one that this consumer is not set up to read. */
-function isCorruption(error: unknown): error is DecodeError {
-  return error instanceof DecodeError && !/^(missing-decompressor|limit)/.test(error.reason);
+/** Distinguishes a damaged batch from one that this consumer is not set up to read. */
+function toBatchError(cause: Error, maxBytes: number): ClientError {
+  const details = { reason: "UNSUPPORTED_BATCH", cause } as const;
+  if (!(cause instanceof DecodeError) || cause.reason === "missing-decompressor") {
+    return new ClientError(cause.message, details);
+  }
+  if (cause.reason !== "limit" && cause.reason !== "limit-memory") {
+    const advice = ADVICE.skipRecords;
+    return new ClientError(cause.message, { reason: "CORRUPT_BATCH", advice, cause });
+  }
+  // Only a limit that can be configured is `expected`.
+  if (cause.expected === "") return new ClientError(cause.message, details);
+  const problem = `decoding its next batch takes more than ${maxBytes} bytes`;
+  return new ClientError(problem, { ...details, advice: ADVICE.batchSize });
 }
 
 /** The time during which one loop processes the records of one partition. */

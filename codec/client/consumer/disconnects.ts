@@ -1,5 +1,4 @@
-import type { ClientErrorReason } from "../errors/client_error.ts";
-import { addContext } from "../errors/causes.ts";
+import { ClientError, type ClientErrorReason } from "../errors/client_error.ts";
 import type { ConsumerContext } from "./context.ts";
 
 const CAUSES: readonly (ClientErrorReason | undefined)[] = [
@@ -25,8 +24,7 @@ export function limitDisconnects(context: ConsumerContext): void {
     // next response, because a Fetch for other partitions can succeed in between.
     if (error?.code === "TOO_LARGE") {
       if (nowMs < (tooLargeMs.get(key) ?? -Infinity) + context.settings.defaultApiTimeoutMs) {
-        const advice = "Increase receiveMaxFrameBytes.";
-        throw addContext("continue", error, { reason: "FRAME_TOO_LARGE" }, advice);
+        throw new ClientError(error.problem, { ...error, reason: "FRAME_TOO_LARGE" });
       }
       tooLargeMs.set(key, nowMs);
     }
@@ -37,7 +35,8 @@ export function limitDisconnects(context: ConsumerContext): void {
     const { sinceMs = nowMs, count = 0, generation: previous } = series.get(key) ?? {};
     series.set(key, { sinceMs, generation, count: generation === previous ? count : count + 1 });
     if (count < MIN_ATTEMPTS || nowMs < sinceMs + context.settings.defaultApiTimeoutMs) return;
-    const remark = "Every attempt within defaultApiTimeoutMs has ended in this way.";
-    throw addContext("continue", error, { reason: "CONNECTION_LOST" }, remark);
+    const problem =
+      `${error.problem}. Every attempt for ${context.settings.defaultApiTimeoutMs} ms has ended in this way`;
+    throw new ClientError(problem, { ...error, reason: "CONNECTION_LOST" });
   };
 }

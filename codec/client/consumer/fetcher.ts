@@ -3,9 +3,10 @@ import { OffsetSpec } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
-import { createResponseError, toClientError } from "../errors/causes.ts";
+import { toClientError } from "../errors/causes.ts";
 import { coalesce } from "../context/coalesce.ts";
 import { DeadlineTimer } from "../driver/clock.ts";
+import { createResponseError } from "../errors/response_errors.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
 import type { Delivery } from "./delivery.ts";
@@ -260,9 +261,10 @@ export class Fetcher {
         // A broker fills its response in the order of the request.
         this.#assignment.moveToEnd(partition);
       } else if (result.preferredReadReplica >= 0) {
-        const message = `Its leader refers to broker ${result.preferredReadReplica}, but this ` +
-          "consumer reads only from leaders. Check the broker's replica.selector.class.";
-        return new ClientError(message, { reason: "PROTOCOL_ERROR" });
+        const problem = `its leader refers to broker ${result.preferredReadReplica}, but this ` +
+          "consumer reads only from leaders";
+        const advice = "Check the broker's replica.selector.class.";
+        return new ClientError(problem, { reason: "PROTOCOL_ERROR", advice });
       }
       // After compaction, a broker can have nothing new for an offset that is before the end. The
       // same request would follow at once, and return at once.

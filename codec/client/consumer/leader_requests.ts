@@ -9,7 +9,7 @@ import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
-import { addContext, createResponseError, toClientError } from "../errors/causes.ts";
+import { addContext, toClientError } from "../errors/causes.ts";
 import { nestByTopic } from "../context/topics.ts";
 import {
   describePartition,
@@ -17,6 +17,7 @@ import {
   groupByLeader,
   type TopicPartition,
 } from "../cluster/partitions.ts";
+import { createResponseError } from "../errors/response_errors.ts";
 import type { ConsumerContext } from "./context.ts";
 import type { AssignedPartition, EpochOffset } from "./partition.ts";
 
@@ -166,8 +167,8 @@ export function getResult<Result>(
   if (result) {
     return result.errorCode === ErrorCode.NONE ? result : createResponseError(result.errorCode);
   }
-  const message = "The broker's response does not mention the partition.";
-  return new ClientError(message, { reason: "PROTOCOL_ERROR" });
+  const problem = "the broker's response does not mention the partition";
+  return new ClientError(problem, { reason: "PROTOCOL_ERROR" });
 }
 
 /** Returns a copy of an error that names the partition. */

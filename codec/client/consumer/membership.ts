@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
-import { addContext, toClientError } from "../errors/causes.ts";
+import { addContext, describeCause, toClientError } from "../errors/causes.ts";
 import type { CommitAuthority, MemberIdentity } from "../context/transaction_input.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
@@ -20,18 +20,6 @@ export interface MembershipParts {
 
 /** A heartbeat gets at least this long, even if the session is about to expire. */
 const MIN_HEARTBEAT_TIMEOUT_MS = 1_000;
-
-const ADVICE: { readonly [errorCode: number]: string } = /* @__PURE__ */ (() => {
-  const useUniqueIds = "Another running consumer has the same groupInstanceId.";
-  return {
-    [ErrorCode.INCONSISTENT_GROUP_PROTOCOL]:
-      "All members need a common assignor in partitionAssignmentStrategy.",
-    [ErrorCode.INVALID_SESSION_TIMEOUT]: "Set sessionTimeoutMs between the broker's " +
-      "group.min.session.timeout.ms and group.max.session.timeout.ms.",
-    [ErrorCode.FENCED_INSTANCE_ID]: useUniqueIds,
-    [ErrorCode.UNRELEASED_INSTANCE_ID]: useUniqueIds,
-  };
-})();
 
 /**
  * What both group protocols share: heartbeats, the session, and the identity for commits.
@@ -116,13 +104,13 @@ export abstract class Membership implements CommitAuthority {
   }
 
   /** Drops the partitions without a commit. */
-  lose(why: string, cause?: ClientError): void {
-    const message =
-      `The consumer has lost its partitions in group ${JSON.stringify(this.groupId)}: ` +
-      `${why}.${cause ? ` ${cause.message}` : ""}`;
-    const details = { reason: "NOT_ASSIGNED", errorCode: cause?.errorCode, cause } as const;
+  lose(why: string, cause?: ClientError, advice: string | undefined = cause?.advice): void {
+    const problem =
+      `the consumer has lost its partitions in group ${JSON.stringify(this.groupId)}, ` +
+      `because ${why}${cause ? `: ${describeCause(cause)}` : ""}`;
+    const details = { reason: "NOT_ASSIGNED", advice, errorCode: cause?.errorCode, cause } as const;
     this.handleLoss();
-    this.parts.rebalancer.lose(new ClientError(message, details));
+    this.parts.rebalancer.lose(new ClientError(problem, details));
   }
 
   /** Returns the route for a request to the coordinator. */
@@ -139,8 +127,8 @@ export abstract class Membership implements CommitAuthority {
       try {
         return void await this.parts.context.retry((timeoutMs) => {
           if ((used = this.#identity)) return commit(used, timeoutMs);
-          const message = "The consumer is no longer a member of its group.";
-          throw new ClientError(message, { reason: "NOT_ASSIGNED" });
+          const problem = "the consumer is no longer a member of its group";
+          throw new ClientError(problem, { reason: "NOT_ASSIGNED" });
         }, deadlineMs);
       } catch (error) {
         if (!isIdentityError(error) || !await this.#hasNewIdentity(used, deadlineMs)) throw error;
@@ -180,11 +168,7 @@ export abstract class Membership implements CommitAuthority {
       `consume in group ${JSON.stringify(this.groupId)}`,
       toClientError(thrown),
     );
-    if (!this.isRetriable(error)) {
-      const advice = ADVICE[error.errorCode!];
-      if (advice) error.message += ` ${advice}`;
-      throw error;
-    }
+    if (!this.isRetriable(error)) throw error;
     context.emit({ type: "retrying", error });
     await context.sleep(context.getBackoffMs(failures));
   }

@@ -205,8 +205,8 @@ export function findConsumerConflicts(
     if ("groupId" in options) {
       issues.push(invalidOption("groupId", "a name, or left out to read without a group", groupId));
     }
-    if (options.enableAutoCommit) forbid("it requires groupId", "enableAutoCommit");
-    forbid("it requires groupId", "groupInstanceId");
+    if (options.enableAutoCommit) forbid("it requires a group ID", "enableAutoCommit");
+    forbid("it requires a group ID", "groupInstanceId");
   } else {
     const why = "it cannot be combined with groupId, because a group continues at its committed " +
       "offsets. Use autoOffsetReset, or call seek() in onPartitionsAssigned";
@@ -221,7 +221,7 @@ export function findConsumerConflicts(
     forbid("list at least one assignor", "partitionAssignmentStrategy");
   }
   if (heartbeatIntervalMs >= settings.sessionTimeoutMs) {
-    const expected = "less than sessionTimeoutMs";
+    const expected = "less than the session timeout";
     issues.push(invalidOption("heartbeatIntervalMs", expected, heartbeatIntervalMs));
   }
   return issues;

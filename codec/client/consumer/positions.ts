@@ -1,6 +1,7 @@
 // Decides where a partition continues: at first, after a lookup, and when its position has vanished.
 
 import { OffsetSpec } from "../../protocol/enums.ts";
+import { ADVICE } from "../errors/advice.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { Assignment } from "./assignment.ts";
@@ -80,7 +81,7 @@ export class Positions {
     const { autoOffsetReset } = this.#context.settings;
     if (autoOffsetReset === "latest") this.#startAtFirstEnd(partition);
     else if (autoOffsetReset === "earliest") partition.continueWith({ type: "start" });
-    else this.#fail(partition, 'It has no committed offset, and autoOffsetReset is "none".');
+    else this.#fail(partition, "it has no committed offset", ADVICE.seekOrReset);
   }
 
   /**
@@ -119,9 +120,9 @@ export class Positions {
     if (input && found.offset !== input.end) return partition.continueWith(input.start);
     if (found.offset < 0n) return this.startWithoutOffset(partition);
     if (input && (committed === undefined ? wasSought : committed === input.end)) {
-      const message = "The outcome of its transaction is unknown, and the group may have had " +
-        `offset ${input.end} already before the consumer moved back.`;
-      return this.#fail(partition, message, input.start.offset);
+      const problem = "the outcome of its transaction is unknown, and the group may have had " +
+        `offset ${input.end} already before the consumer moved back`;
+      return this.#fail(partition, problem, ADVICE.seek, input.start.offset);
     }
     partition.continueWith(found);
     partition.recordCommit(found.offset, partition.pass);
@@ -140,7 +141,8 @@ export class Positions {
     const found = { offset: result.offset, leaderEpoch: result.leaderEpoch };
     if (type === "time" && !end) return partition.continueWith({ ...lookup, end: found });
     if (lookup.wasSought && invalidOffset! > found.offset) {
-      return this.#fail(partition, "That offset is beyond the end of the log.", invalidOffset);
+      const problem = "that offset is beyond the end of the log";
+      return this.#fail(partition, problem, ADVICE.seek, invalidOffset);
     }
     // Without topic IDs, only this shows that the delivered records belong to another log.
     if (found.offset < (invalidOffset ?? -1n)) partition.restart(found);
@@ -153,8 +155,9 @@ export class Positions {
   }
 
   handleNewTopic(partition: AssignedPartition): void {
-    const message = "The topic was deleted and created again.";
-    const error = new ClientError(message, { reason: "NO_OFFSET" });
+    const error = new ClientError("the topic was deleted and created again", {
+      reason: "NO_OFFSET",
+    });
     const reason = describeReadError(partition, error, partition.position);
     if (partition.stopOffset === undefined) {
       const { buffer, lookup, hasUsedOffset, wasSought } = partition;
@@ -172,8 +175,8 @@ export class Positions {
     const { position: invalidOffset, isSought } = partition;
     if (autoOffsetReset === "none") {
       if (isNewTopic) partition.restart({ type: "committed" });
-      const why = isNewTopic ? "The topic was created again" : "That offset is not in the log";
-      return this.#fail(partition, `${why}, and autoOffsetReset is "none".`, invalidOffset);
+      const problem = isNewTopic ? "the topic was created again" : "that offset is not in the log";
+      return this.#fail(partition, problem, ADVICE.seekOrReset, invalidOffset);
     }
     const type = autoOffsetReset === "latest" && !isSought && !isNewTopic ? "end" : "start";
     const lookup = { type, invalidOffset, wasSought: isSought && !isNewTopic } as const;
@@ -187,10 +190,9 @@ export class Positions {
     const offset = end.offset < 0n ? fetchOffset : partition.findDivergence(end);
     if (offset < position) {
       if (this.#context.settings.autoOffsetReset === "none") {
-        const message = `A new leader has lost the records from offset ${offset} on, and ` +
-          'autoOffsetReset is "none".';
+        const problem = `a new leader has lost the records from offset ${offset} on`;
         partition.refetch(position);
-        return this.#fail(partition, message, position);
+        return this.#fail(partition, problem, ADVICE.seekOrReset, position);
       }
       this.#emit("truncated", partition, position, offset);
       partition.rewind(offset);
@@ -203,8 +205,8 @@ export class Positions {
     partition.validatedEpoch = partition.leaderEpoch;
   }
 
-  #fail(partition: AssignedPartition, message: string, offset?: bigint): void {
-    const error = new ClientError(`${message} Call seek() to continue.`, { reason: "NO_OFFSET" });
+  #fail(partition: AssignedPartition, problem: string, advice: string, offset?: bigint): void {
+    const error = new ClientError(problem, { reason: "NO_OFFSET", advice });
     partition.error = describeReadError(partition, error, offset);
   }
 

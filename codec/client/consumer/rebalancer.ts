@@ -87,8 +87,8 @@ export class Rebalancer {
     this.#isClosing = true;
     this.#context.notify();
     if (await this.#context.waitUntil(() => this.isSettled, deadlineMs)) return;
-    const message = "The consumer has closed before a listener or a commit had finished.";
-    this.lose(new ClientError(message, { reason: "CLOSED" }));
+    const problem = "the consumer has closed before a listener or a commit had finished";
+    this.lose(new ClientError(problem, { reason: "CLOSED" }));
   }
 
   #start(): void {
@@ -133,7 +133,7 @@ export class Rebalancer {
     if (!isLost()) await this.#call("onPartitionsRevoked", partitions);
     if (!isLost()) await this.#hooks.commit();
     if (isLost()) return;
-    const reason = new ClientError("The partition was revoked.", { reason: "NOT_ASSIGNED" });
+    const reason = new ClientError("the partition was revoked", { reason: "NOT_ASSIGNED" });
     for (const partition of revoked) this.#assignment.remove(partition, reason);
     this.#context.emit({ type: "revoked", partitions });
     this.#assignment.onChange();
@@ -147,7 +147,9 @@ export class Rebalancer {
     } catch (cause) {
       this.#context.onFailure(cause);
       this.#isClosing = true;
-      this.lose(new ClientError(`${listener} has failed.`, { reason: "NOT_ASSIGNED", cause }));
+      this.lose(
+        new ClientError(`the ${listener} listener has failed`, { reason: "NOT_ASSIGNED", cause }),
+      );
     }
     this.#listenerSinceMs = Infinity;
     this.#context.notify();

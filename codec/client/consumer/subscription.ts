@@ -1,8 +1,10 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ADVICE } from "../errors/advice.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
-import { addContext, createResponseError } from "../errors/causes.ts";
+import { addContext, addLastFailure } from "../errors/causes.ts";
 import { describePartition, type TopicPartition } from "../cluster/partitions.ts";
+import { createResponseError } from "../errors/response_errors.ts";
 import type { ConsumerContext } from "./context.ts";
 
 /** As in the Java consumer, patterns do not match these. */
@@ -68,10 +70,16 @@ export class Subscription {
       const deadlineMs = startMs + settings.defaultApiTimeoutMs;
       if (!await context.waitUntil(() => this.#names.every(hasResult), deadlineMs)) {
         const topic = this.#names.find((name) => !hasResult(name));
-        const { lastFailure, remark = "" } = context.findConnectionFailure(startMs) ?? {};
-        const message = `Cannot read topic ${JSON.stringify(topic)}: no broker has returned its ` +
-          `metadata within defaultApiTimeoutMs (${settings.defaultApiTimeoutMs} ms). ${remark}`;
-        throw new ClientError(message.trimEnd(), { reason: "CALL_TIMEOUT", topic, lastFailure });
+        const error = new ClientError(
+          `no broker has returned its metadata within ${settings.defaultApiTimeoutMs} ms`,
+          {
+            reason: "CALL_TIMEOUT",
+            action: `read topic ${JSON.stringify(topic)}`,
+            advice: ADVICE.apiTimeout,
+            topic,
+          },
+        );
+        throw addLastFailure(error, context.findConnectionFailure(startMs));
       }
       const isFinal = () => {
         const error = this.#findError();

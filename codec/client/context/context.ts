@@ -1,6 +1,7 @@
 import { trackRequest } from "../../platform/workers.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { findAdvice } from "../errors/advice.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { ORDERLY_DISCONNECTS } from "../cluster/cluster.ts";
 import type { Route } from "../cluster/inputs.ts";
@@ -13,12 +14,11 @@ import type { Unnumbered } from "../machine/engine.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import { MAX_TIMEOUT_MS, timerDelayMs } from "../machine/machine.ts";
 import { Random } from "../machine/random.ts";
-import { type AsyncDisposal, makeDisposable } from "../cluster_client/client.ts";
+import { type AsyncDisposal, makeDisposable, OTHER_REQUEST } from "../cluster_client/client.ts";
 import type { Clock } from "../driver/clock.ts";
 import { type ClusterClientImpl, connectClusterClient } from "../cluster_client/cluster_client.ts";
-import { ADVICE } from "../errors/advice.ts";
 import { EventHub } from "../driver/event_hub.ts";
-import { toClientError } from "../errors/causes.ts";
+import { createFailureError, toClientError } from "../errors/causes.ts";
 import type { CommonEvent } from "./events.ts";
 import type { CommonSettings } from "./options.ts";
 
@@ -83,8 +83,8 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
     } catch (error) {
       await context.close();
       if (!signal?.aborted) throw error;
-      const details = { reason: "ABORTED", cause: signal.reason } as const;
-      throw new ClientError("Cannot connect (ABORTED): the signal was aborted.", details);
+      const problem = "the signal was aborted";
+      throw createFailureError("connect", { reason: "ABORTED", problem, cause: signal.reason });
     }
     return makeDisposable(client);
   }
@@ -109,10 +109,7 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
 
   /** In a Cloudflare Worker, only the request that has connected can use the timers and sockets. */
   checkRequest(action: string): void {
-    if (!this.#isOtherRequest()) return;
-    const message = `Cannot ${action}: the client was connected while the Worker handled another ` +
-      "request. Connect and close a client in each request, or keep one in a Durable Object.";
-    throw new ClientError(message, { reason: "OTHER_REQUEST" });
+    if (this.#isOtherRequest()) throw createFailureError(action, OTHER_REQUEST);
   }
 
   emit(event: Unnumbered<Event | CommonEvent>): void {
@@ -148,7 +145,7 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
         if (!holds && !this.#isClosed && this.clock.nowMs() < deadlineMs) return false;
         cancelTimer();
         this.#waiters.delete(check);
-        if (this.#isClosed) reject(new ClientError("The client is closed.", { reason: "CLOSED" }));
+        if (this.#isClosed) reject(new ClientError("the client is closed", { reason: "CLOSED" }));
         else resolve(holds);
         return true;
       };
@@ -249,13 +246,11 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
   findConnectionFailure(
     sinceMs: number,
     nodeId?: number,
-  ): { lastFailure: FailureReason; remark: string } | undefined {
+  ): FailureDetail & { reason: FailureReason } | undefined {
     const node = this.#view.nodes.find((node) => node.nodeId === nodeId);
-    const failure = this.#failures.filter(({ atMs, advertised: { host, port } }) =>
+    return this.#failures.filter(({ atMs, advertised: { host, port } }) =>
       atMs >= sinceMs && (nodeId === undefined || host === node?.host && port === node.port)
     ).at(-1);
-    return failure &&
-      { lastFailure: failure.reason, remark: `Last connection failure: ${failure.message}.` };
   }
 
   /** Starts to follow the dynamic configuration (KIP-649), and calls `onChange` after each event. */
@@ -310,9 +305,9 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
       this.#events.emit(event);
       if (event.type === "clusterReplaced" && !this.#isClosed) {
         // Offsets and producer IDs mean nothing in another cluster.
-        const message =
-          `The cluster has been replaced: ${event.detail}. ${ADVICE.CLUSTER_MISMATCH}`;
-        this.onFailure(new ClientError(message, { reason: "CLUSTER_MISMATCH" }));
+        const problem = `the cluster has been replaced: ${event.detail}`;
+        const reason = "CLUSTER_MISMATCH";
+        this.onFailure(new ClientError(problem, { reason, advice: findAdvice({ reason }) }));
       }
     }
   }

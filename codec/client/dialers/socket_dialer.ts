@@ -123,8 +123,8 @@ function loadClientCertificate(
   { cert, key, passphrase }: TlsOptions,
 ): { cert?: string; key?: string } {
   if (cert === undefined && key === undefined && passphrase === undefined) return {};
-  if (key === undefined) throw tlsError("key", "it is required with tls.cert and tls.passphrase");
-  if (cert === undefined) throw tlsError("cert", "it is required with tls.key");
+  if (key === undefined) throw tlsError("key", "it is required with a certificate or a passphrase");
+  if (cert === undefined) throw tlsError("cert", "it is required with a private key");
   const isEncrypted = /-----BEGIN ENCRYPTED|,ENCRYPTED/.test(toText(key));
   if (isEncrypted && passphrase === undefined) {
     throw tlsError("passphrase", "it is required because the key is encrypted (ssl.key.password)");
@@ -148,7 +148,7 @@ function loadClientCertificate(
     throw tlsError("cert", "the certificate is damaged");
   }
   if (!certificate.checkPrivateKey(privateKey)) {
-    throw tlsError("key", "it does not belong to the first certificate in tls.cert");
+    throw tlsError("key", "it does not belong to the first certificate of the chain");
   }
   return { cert: toText(cert), key: privateKey.export({ type: "pkcs8", format: "pem" }) };
 }

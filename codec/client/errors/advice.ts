@@ -1,88 +1,113 @@
-// The wording of the errors that the clients reject with.
+// What a user can do about a failure.
+//
+// The problem of an error has to be true for a program and for a shell user alike, so it names no
+// option or method. Advice does. If the CLI can print it, it is declared here, so that the CLI can
+// look up its own wording.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ClientError, type ClientErrorReason } from "./client_error.ts";
+import type { ClientErrorReason, ErrorDetails } from "./client_error.ts";
 
-/** A failure that has not been attributed to an operation yet. */
-export type Failure = ConstructorParameters<typeof ClientError>[1] & {
-  /** A description of the cause, to follow "Cannot connect: ". */
-  readonly why: string;
-};
+/** The advice that names an option or a method. */
+export const ADVICE = {
+  checkRedirector: "Check the redirector option.",
+  checkHost: "Check the host name, or add a redirect rule.",
+  checkAddress: "Check the address and the network, or add a redirect rule.",
+  checkListener: "Check that the port is a Kafka listener that matches the tls and sasl options.",
+  checkAuthorities: "Check the host name and the trusted certificate authorities (tls.ca).",
+  checkCertificate: "Check the client's certificate (tls.cert and tls.key).",
+  checkRoute: "Check the route against client.view().",
+  checkPartition: "Check the record's partition, or omit it.",
+  connectTimeout: "Check the address and the network, or increase connectTimeoutMs.",
+  setupTimeout: "Check the tls and sasl options, or increase socketConnectionSetupTimeoutMs.",
+  requestTimeout: "Check the broker, or increase requestTimeoutMs.",
+  callTimeout: "Check the broker, or increase the timeout.",
+  apiTimeout: "Check the brokers, or increase defaultApiTimeoutMs.",
+  deliveryTimeout: "Check the broker, or increase deliveryTimeoutMs.",
+  pollTimeout: "Increase maxPollIntervalMs, or do less work at a time.",
+  sessionTimeout:
+    "Set sessionTimeoutMs between the broker's group.min.session.timeout.ms and group.max.session.timeout.ms.",
+  markIdempotent: "If it is safe to repeat, pass idempotent: true to have it retried.",
+  requestSize: "Send less data per request, or increase receiveMaxFrameBytes.",
+  frameSize: "If that size is right, increase receiveMaxFrameBytes.",
+  batchSize: "Increase fetchMaxBytes.",
+  recordSize: "Increase maxRequestSize.",
+  bufferSize: "Increase bufferMemory.",
+  awaitReady: "Await producer.ready() before each send, or increase bufferMemory.",
+  allowIdempotence: "Check the ACLs of this client's principal, or set enableIdempotence to false.",
+  changeCompression: "Choose another compressionType.",
+  skipRecords: "To skip records, call seek().",
+  seek: "Call seek() to continue.",
+  seekOrReset: 'Call seek() to continue, or set autoOffsetReset to another value than "none".',
+  shareAssignor: "All members need a common assignor in partitionAssignmentStrategy.",
+  changeInstanceId: "Another running consumer has the same groupInstanceId.",
+  removeInstanceId: "Remove groupInstanceId, or use Kafka 2.3 or later.",
+  useClassicProtocol: 'Set groupProtocol to "classic", or use Kafka 4.0 or later.',
+} as const;
 
-const NOT_SENT = "The request was not sent.";
-
-const CHECK_ADDRESS = "Check the address and the network, or add a redirect rule.";
-const CHECK_LISTENER =
-  "Check that the port is a Kafka listener that matches the tls and sasl options.";
-const CHECK_REDIRECTOR = "Check the redirector option.";
-
-/** What the user can do about a failure. */
-export const ADVICE: { readonly [Reason in ClientErrorReason]?: string } = {
-  REDIRECT_REJECTED: CHECK_REDIRECTOR,
-  REDIRECT_INVALID: CHECK_REDIRECTOR,
+const BY_REASON: { readonly [Reason in ClientErrorReason]?: string } = /* @__PURE__ */ (() => ({
+  REDIRECT_REJECTED: ADVICE.checkRedirector,
+  REDIRECT_INVALID: ADVICE.checkRedirector,
   REDIRECT_FAILED: "Check what the redirector function depends on.",
-  DNS_FAILED: "Check the host name, or add a redirect rule.",
+  DNS_FAILED: ADVICE.checkHost,
   CONNECT_REFUSED: "Check that the broker is running and listens on this address.",
-  UNREACHABLE: CHECK_ADDRESS,
-  CONNECT_TIMEOUT: "Check the address and the network, or increase connectTimeoutMs.",
-  SETUP_TIMEOUT: "Check the tls and sasl options, or increase socketConnectionSetupTimeoutMs.",
-  TLS_HANDSHAKE: CHECK_LISTENER,
-  TLS_IDENTITY: "Check the host name and the trusted certificate authorities (tls.ca).",
+  UNREACHABLE: ADVICE.checkAddress,
+  CONNECT_TIMEOUT: ADVICE.connectTimeout,
+  SETUP_TIMEOUT: ADVICE.setupTimeout,
+  TLS_HANDSHAKE: ADVICE.checkListener,
+  TLS_IDENTITY: ADVICE.checkAuthorities,
   SASL_UNSUPPORTED: "Use a mechanism that the listener enables.",
   TOKEN_UNAVAILABLE: "Check the service that issues the tokens.",
   AUTH_FAILED: "Check the credentials.",
-  NEGOTIATION_FAILED: CHECK_LISTENER,
-  PROTOCOL_ERROR: CHECK_LISTENER,
+  NEGOTIATION_FAILED: ADVICE.checkListener,
+  PROTOCOL_ERROR: ADVICE.checkListener,
   CLUSTER_MISMATCH:
     "Check that the address leads to the intended broker. If the cluster was replaced on purpose, connect again.",
-  REQUEST_TIMEOUT: "Check the broker, or increase requestTimeoutMs.",
-  CALL_TIMEOUT: "Check the broker, or increase the timeout.",
-  OUTCOME_UNKNOWN: "If it is safe to repeat, pass idempotent: true to have it retried.",
-  NODE_GONE: "Check the route against client.view().",
+  REQUEST_TIMEOUT: ADVICE.requestTimeout,
+  CALL_TIMEOUT: ADVICE.callTimeout,
+  DELIVERY_TIMEOUT: ADVICE.deliveryTimeout,
+  OUTCOME_UNKNOWN: ADVICE.markIdempotent,
+  NODE_GONE: ADVICE.checkRoute,
   ALL_NODES_DOWN: "Check the bootstrap addresses.",
   QUEUE_FULL: "Wait for earlier calls to finish.",
   OTHER_REQUEST: "Connect and close a client in each request, or keep one in a Durable Object.",
-  FRAME_TOO_LARGE: "Send less data per request, or increase receiveMaxFrameBytes.",
-};
+  FRAME_TOO_LARGE: ADVICE.requestSize,
+}))();
 
 const CHECK_ACLS = "Check the ACLs of this client's principal.";
 
-/** What the user can do about a Kafka error code. A longer timeout helps against none of them. */
-export const ERROR_ADVICE: { readonly [code: number]: string } = /* @__PURE__ */ (() => ({
+/** A longer timeout helps against none of these. */
+const BY_ERROR_CODE: { readonly [code: number]: string } = /* @__PURE__ */ (() => ({
   [ErrorCode.UNKNOWN_TOPIC_OR_PARTITION]: "Check that the topic and the partition exist.",
   [ErrorCode.INVALID_TOPIC_EXCEPTION]: "Check the name of the topic.",
   [ErrorCode.TOPIC_AUTHORIZATION_FAILED]: CHECK_ACLS,
   [ErrorCode.GROUP_AUTHORIZATION_FAILED]: CHECK_ACLS,
   [ErrorCode.CLUSTER_AUTHORIZATION_FAILED]: CHECK_ACLS,
   [ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED]: CHECK_ACLS,
-  [ErrorCode.ILLEGAL_SASL_STATE]: CHECK_LISTENER,
+  [ErrorCode.ILLEGAL_SASL_STATE]: ADVICE.checkListener,
+  [ErrorCode.INCONSISTENT_GROUP_PROTOCOL]: ADVICE.shareAssignor,
+  [ErrorCode.INVALID_SESSION_TIMEOUT]: ADVICE.sessionTimeout,
+  [ErrorCode.FENCED_INSTANCE_ID]: ADVICE.changeInstanceId,
+  [ErrorCode.UNRELEASED_INSTANCE_ID]: ADVICE.changeInstanceId,
 }))();
 
-/**
- * Returns a {@linkcode ClientError} whose message includes a remedy.
- *
- * @param action What has failed, after "Cannot": `connect`, or `call Metadata`.
- */
-export function createFailureError(action: string, { why, ...details }: Failure): ClientError {
-  const { reason, sent } = details;
-  const sentences = [`Cannot ${action} (${reason}): ${why.replace(/\.$/, "")}.`];
-  if (action.startsWith("call ")) {
-    sentences.push(sent === "maybe" ? "The broker may have received the request." : NOT_SENT);
-  }
-  const advice = findAdvice(details, why, action !== "connect");
-  if (advice) sentences.push(advice);
-  return new ClientError(sentences.join(" "), details);
+/** These reasons are only the consequence of another failure, whose advice is more useful. */
+const CONSEQUENCES: readonly ClientErrorReason[] = [
+  "CALL_TIMEOUT",
+  "DELIVERY_TIMEOUT",
+  "RETRIES_EXHAUSTED",
+  "ALL_NODES_DOWN",
+];
+
+/** Returns the advice for a Kafka error code. */
+export function findErrorAdvice(errorCode: number | undefined): string | undefined {
+  return errorCode === undefined ? undefined : BY_ERROR_CODE[errorCode];
 }
 
-function findAdvice(
-  failure: Omit<Failure, "why">,
-  why: string,
-  hasConnected: boolean,
-): string | undefined {
-  const { reason, lastFailure, errorCode, code = "", route, nodeId } = failure;
-  if (errorCode !== undefined && ERROR_ADVICE[errorCode]) return ERROR_ADVICE[errorCode];
-  // These reasons are only the consequence of another failure, whose advice is more useful.
-  const isConsequence = ["CALL_TIMEOUT", "RETRIES_EXHAUSTED", "ALL_NODES_DOWN"].includes(reason);
+/** Returns the advice for a failed connection or call. */
+export function findAdvice(failure: ErrorDetails): string | undefined {
+  const { reason, action, lastFailure, errorCode, code = "", route, nodeId } = failure;
+  if (errorCode !== undefined && BY_ERROR_CODE[errorCode]) return BY_ERROR_CODE[errorCode];
+  const isConsequence = CONSEQUENCES.includes(reason);
   if (isConsequence && errorCode !== undefined && !lastFailure) {
     return "Check the state of the cluster.";
   }
@@ -91,32 +116,30 @@ function findAdvice(
   if (/^(Type|Reference|Range|Syntax)Error$/.test(code)) {
     return "The dialer threw this error. Check its code.";
   }
-  // Amazon MSK reports its limit on new connections as a failed login.
-  if (root === "AUTH_FAILED" && /too many connect/i.test(why)) {
-    return "The broker limits how often clients log in. Reuse clients, and try again later.";
-  }
-  if (root === "AUTH_FAILED" && hasConnected) {
-    return "This client has logged in before. Check whether its credentials have expired or were revoked, and the broker's log.";
+  if (root === "AUTH_FAILED") {
+    if (code === "TOO_MANY_LOGINS") {
+      return "The broker limits how often clients log in. Reuse clients, and try again later.";
+    }
+    if (action !== "connect") {
+      return "This client has logged in before. Check whether its credentials have expired or were revoked, and the broker's log.";
+    }
+    if (code.startsWith("ERR_SSL_")) return ADVICE.checkCertificate;
   }
   if (root === "SETUP_TIMEOUT") {
-    if (code === "DNS") return ADVICE.DNS_FAILED;
-    if (code === "REDIRECTOR") return ADVICE.REDIRECT_FAILED;
-    if (code === "MECHANISM") return ADVICE.TOKEN_UNAVAILABLE;
+    if (code === "DNS") return BY_REASON.DNS_FAILED;
+    if (code === "REDIRECTOR") return BY_REASON.REDIRECT_FAILED;
+    if (code === "MECHANISM") return BY_REASON.TOKEN_UNAVAILABLE;
   }
+  // The limit for the first response is fixed, and only another protocol exceeds it.
+  if (code === "TOO_LARGE" && action !== "connect") return ADVICE.frameSize;
   // A listener that requires SASL disconnects when the first request arrives without a login.
   if (reason === "ALL_NODES_DOWN" && (root === "PEER_CLOSED" || root === "PEER_RESET")) {
-    return CHECK_LISTENER;
+    return ADVICE.checkListener;
   }
   if (
     root === "CALL_TIMEOUT" && nodeId === undefined && typeof route === "object" && "pod" in route
   ) {
     return "Check the name of the pod, and that its brokers are running.";
   }
-  return ADVICE[root] ?? ADVICE[reason];
-}
-
-/** Adds the message of the most recent connection failure to `why`, unless it is there already. */
-export function withLastFailure(why: string, message: string | undefined): string {
-  if (!message || why.includes(message)) return why;
-  return `${why.replace(/\.$/, "")}. Last connection failure: ${message}`;
+  return BY_REASON[root] ?? BY_REASON[reason];
 }

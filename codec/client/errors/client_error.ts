@@ -63,6 +63,9 @@ export type ClientErrorReason =
  * Thrown when a client cannot connect or authenticate, when a call gets no response, or when a
  * producer or a consumer fails.
  *
+ * Its message consists of `action`, `problem`, `outcome` and `advice`. Their wording can change, so
+ * branch on `reason` and `errorCode`.
+ *
  * It contains names, addresses and codes but no credentials or message contents, and control
  * characters in its message are escaped, so it is safe to log. `client.call` does not throw the
  * error codes inside a response, but `throwOnError` does. That error also quotes the broker's
@@ -78,6 +81,8 @@ export type ClientErrorReason =
  * assert.ok(error instanceof ClientError);
  * assert.equal(error.reason, "CONNECT_REFUSED");
  * assert.equal(error.sent, "no");
+ * assert.equal(error.action, "connect");
+ * assert.equal(error.advice, "Check that the broker is running and listens on this address.");
  * ```
  */
 export class ClientError extends Error {
@@ -85,6 +90,14 @@ export class ClientError extends Error {
   override readonly name: string = "ClientError";
   /** The kind of failure, for programs to branch on. */
   declare readonly reason: ClientErrorReason;
+  /** What failed, such as `call Metadata`. It is absent if that is evident, as in some events. */
+  declare readonly action?: string | undefined;
+  /** Why it failed, such as `node 1 has not responded`. */
+  declare readonly problem: string;
+  /** A sentence on what has become of the request or the records. */
+  declare readonly outcome?: string | undefined;
+  /** One or two sentences on what the reader can do, if anything is known to help. */
+  declare readonly advice?: string | undefined;
   /** Whether a broker may have received the request. After `"no"` it is always safe to resend. */
   readonly sent: "no" | "maybe" = "no";
   /** If connecting failed, what the connection was doing, such as `"tcp"` or `"sasl"`. */
@@ -112,19 +125,38 @@ export class ClientError extends Error {
   /** For `throwOnError`, every error in the response. */
   declare readonly errors?: readonly ResponseError[] | undefined;
 
-  /** Creates the error. `details` sets its properties, and `sent` defaults to `"no"`. */
+  /** Creates the error. `details` sets its other properties, and `sent` defaults to `"no"`. */
   constructor(
-    message: string,
+    problem: string,
     details:
       & Pick<ClientError, "reason">
-      & Partial<Omit<ClientError, "name" | "message" | "stack">>,
+      & Partial<Omit<ClientError, "name" | "message" | "stack" | "problem">>,
   ) {
-    const { cause, ...properties } = details;
-    super(escapeControls(message), cause === undefined ? {} : { cause });
+    const { cause, action, ...others } = details;
+    // Only these two contain text from a broker or from the application.
+    const text = { action: action && escapeControls(action), problem: escapeControls(problem) };
+    const properties = { ...others, ...text };
+    super(formatMessage(properties), cause === undefined ? {} : { cause });
     for (const [name, value] of Object.entries(properties)) {
       if (value !== undefined) Object.assign(this, { [name]: value });
     }
   }
+}
+
+/** The second argument of the {@linkcode ClientError} constructor. */
+export type ErrorDetails = ConstructorParameters<typeof ClientError>[1];
+
+/** Returns "Cannot `action` (`reason`): `problem`. `outcome` `advice`", without the absent parts. */
+export function formatMessage(
+  error: Pick<ClientError, "reason" | "action" | "problem" | "outcome" | "advice">,
+): string {
+  const { reason, action, problem, outcome, advice } = error;
+  // The problem names the error code. And a producer or a consumer retries after a call has not.
+  const label = reason === "ERROR_RESPONSE" || reason === "RETRIES_EXHAUSTED" ? "" : ` (${reason})`;
+  const start = action
+    ? `Cannot ${action}${label}: ${problem}`
+    : problem.charAt(0).toUpperCase() + problem.slice(1);
+  return [start.endsWith(".") ? start : `${start}.`, outcome, advice].filter(Boolean).join(" ");
 }
 
 /** The reasons of a failed call that do not rule out success later. */

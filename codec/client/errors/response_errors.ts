@@ -1,8 +1,10 @@
-// Turns the error codes in a response into exceptions, for callers that prefer them.
+// Turns the error codes in a response into a `ClientError`.
 
 import { findErrors, type ResponseError } from "../../protocol/response/find_errors.ts";
 import { quote } from "../../protocol/wire/escape.ts";
-import { ClientError } from "./client_error.ts";
+import { formatErrorCode } from "../cluster/error_codes.ts";
+import { findErrorAdvice } from "./advice.ts";
+import { ClientError, type ErrorDetails } from "./client_error.ts";
 
 const MAX_LISTED_ERRORS = 3;
 const MAX_QUOTED_LENGTH = 500;
@@ -31,8 +33,12 @@ const MAX_QUOTED_LENGTH = 500;
  */
 export function throwOnError<Response extends object>(response: Response): Response {
   const errors = findFailures(response);
-  if (errors.length > 0) throw createError(errors);
-  return response;
+  if (errors.length === 0) return response;
+  const sorted = [...errors].sort((a, b) => Number(a.retriable) - Number(b.retriable));
+  const listed = sorted.slice(0, MAX_LISTED_ERRORS).map(describeError);
+  if (errors.length > listed.length) listed.push(`and ${errors.length - listed.length} more`);
+  const details = { reason: "ERROR_RESPONSE", sent: "maybe", errorCode: sorted[0]!.code } as const;
+  throw new ClientError(`the broker returned ${listed.join("; ")}`, { ...details, errors });
 }
 
 /** Returns the errors of a response that mean that a part of the request failed. */
@@ -40,16 +46,26 @@ export function findFailures(response: object): ResponseError[] {
   return findErrors(response).filter(({ path }) => path.at(-1) !== "topicConfigErrorCode");
 }
 
-function createError(errors: readonly ResponseError[]): ClientError {
-  const sorted = [...errors].sort((a, b) => Number(a.retriable) - Number(b.retriable));
-  const listed = sorted.slice(0, MAX_LISTED_ERRORS).map(describeError);
-  if (errors.length > listed.length) listed.push(`and ${errors.length - listed.length} more`);
-  return new ClientError(`The broker returned ${listed.join("; ")}.`, {
-    reason: "ERROR_RESPONSE",
-    sent: "maybe",
-    errorCode: sorted[0]!.code,
-    errors,
-  });
+/** Returns the error for an error code, with the broker's explanation if there is one. */
+export function createResponseError(
+  errorCode: number,
+  explanation?: string | null,
+  sent: "no" | "maybe" = "maybe",
+): ClientError {
+  const description = formatErrorCode(errorCode) + formatExplanation(explanation);
+  return createError(description, { errorCode, sent });
+}
+
+/** Returns the error for one partition's entry in a response. */
+export function createPartitionError(error: ResponseError): ClientError {
+  const { code: errorCode, topic, partition } = error;
+  return createError(describeError(error), { errorCode, topic, partition });
+}
+
+function createError(description: string, properties: Partial<ErrorDetails>): ClientError {
+  const details = { reason: "ERROR_RESPONSE", sent: "maybe", ...properties } as const;
+  const advice = findErrorAdvice(details.errorCode);
+  return new ClientError(`the broker returned ${description}`, { ...details, advice });
 }
 
 function describeError(error: ResponseError): string {
@@ -64,6 +80,6 @@ function describeError(error: ResponseError): string {
 }
 
 /** Returns a broker's error message in parentheses, to follow the name of the error. */
-export function formatExplanation(message: string | null | undefined): string {
+function formatExplanation(message: string | null | undefined): string {
   return message ? ` (${quote(message, MAX_QUOTED_LENGTH)})` : "";
 }

@@ -4,9 +4,11 @@ import { estimateBatchSize } from "../../protocol/records/batch_builder.ts";
 import { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { describePartition } from "../cluster/partitions.ts";
+import { ADVICE } from "../errors/advice.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
-import { addContext, createResponseError, toClientError } from "../errors/causes.ts";
+import { addContext, addLastFailure, toClientError } from "../errors/causes.ts";
+import { createResponseError } from "../errors/response_errors.ts";
 import { RECEIPT_BYTES } from "./batch.ts";
 import { BatchSizeLimit } from "./batch_size.ts";
 import type { ProducerContext } from "./context.ts";
@@ -178,17 +180,15 @@ export class Accumulator implements QueueOwner {
   #checkSize(record: OutgoingRecord): number {
     const { maxRequestSize, bufferMemory } = this.#context.settings;
     const size = estimateBatchSize(record);
-    if (size > Math.min(maxRequestSize, bufferMemory)) {
-      const limit = size > maxRequestSize
-        ? `maxRequestSize (${maxRequestSize})`
-        : `bufferMemory (${bufferMemory})`;
-      const problem = `the record takes ${size} bytes, which is more than ${limit}`;
-      throw createRecordError(record, problem, "RECORD_TOO_LARGE");
+    const limit = Math.min(maxRequestSize, bufferMemory);
+    if (size > limit) {
+      const problem = `the record takes ${size} bytes, but the limit is ${limit}`;
+      const advice = limit === maxRequestSize ? ADVICE.recordSize : ADVICE.bufferSize;
+      throw createRecordError(record, problem, { reason: "RECORD_TOO_LARGE", advice });
     }
     if (!this.isFull) return size;
-    const problem = `unacknowledged records fill bufferMemory (${bufferMemory} bytes). ` +
-      "Await producer.ready() before each send";
-    throw createRecordError(record, problem, "QUEUE_FULL");
+    const problem = `unacknowledged records fill the buffer of ${bufferMemory} bytes`;
+    throw createRecordError(record, problem, { reason: "QUEUE_FULL", advice: ADVICE.awaitReady });
   }
 
   #enqueue(topic: Topic, record: OutgoingRecord, receipt: Receipt, nowMs: number): void {
@@ -337,18 +337,13 @@ export class Accumulator implements QueueOwner {
     const failure = expiryMs === Infinity
       ? undefined
       : this.#context.findConnectionFailure(sinceMs);
-    const { lastFailure = cause.lastFailure, remark } = failure ?? {};
+    const error = addLastFailure(cause, failure);
     for (
       const { record, receipt, memory } of topic.waiting.splice(0, count < 0 ? Infinity : count)
     ) {
       this.usedMemory -= memory;
-      const details = {
-        topic: topic.name,
-        partition: record.partition,
-        sent: "no",
-        lastFailure,
-      } as const;
-      receipt.reject(addContext(`send to ${describePartition(record)}`, cause, details, remark));
+      const details = { topic: topic.name, partition: record.partition, sent: "no" } as const;
+      receipt.reject(addContext(`send to ${describePartition(record)}`, error, details));
     }
     this.#context.notify();
   }
@@ -368,5 +363,5 @@ function needsMetadata(topic: Topic): boolean {
 }
 
 function createMetadataTimeout(): ClientError {
-  return new ClientError("Its metadata has not arrived in time.", { reason: "CALL_TIMEOUT" });
+  return new ClientError("its metadata has not arrived in time", { reason: "CALL_TIMEOUT" });
 }

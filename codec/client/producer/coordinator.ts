@@ -16,12 +16,11 @@ import { TxnOffsetCommit } from "../../protocol/messages/txn-offset-commit.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
-import { createResponseError } from "../errors/causes.ts";
 import { nestByTopic, toCommitTopics } from "../context/topics.ts";
 import type { MemberIdentity, PartitionOffset } from "../context/transaction_input.ts";
 import { SOFTWARE } from "../connection/version_negotiator.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
-import { findFailures, throwOnError } from "../errors/response_errors.ts";
+import { createPartitionError, findFailures, throwOnError } from "../errors/response_errors.ts";
 import type { ProducerContext } from "./context.ts";
 import { NO_PRODUCER_ID, type ProducerId, readProducerId } from "./producer_id.ts";
 
@@ -120,10 +119,7 @@ export class TransactionCoordinator {
     // If one partition fails, the others have OPERATION_NOT_ATTEMPTED.
     const failures = findFailures(response);
     const cause = failures.find(({ code }) => code !== ErrorCode.OPERATION_NOT_ATTEMPTED);
-    if (failures.length === 0) return;
-    const { code, topic, partition } = cause ?? failures[0]!;
-    const error = createResponseError(code, `for ${topic}-${partition}`);
-    throw Object.assign(error, { topic, partition });
+    if (failures.length > 0) throw createPartitionError(cause ?? failures[0]!);
   }
 
   /** Adds a group's offsets to the transaction. It makes one attempt. */
@@ -134,10 +130,10 @@ export class TransactionCoordinator {
   ): Promise<void> {
     const { groupId } = member;
     if (!this.#canFenceMembers) {
-      const message =
-        "The input option requires Kafka 2.5 or later. An older broker would accept " +
-        "the offsets of a consumer that has lost its partitions (KIP-447).";
-      throw new ClientError(message, { reason: "UNSUPPORTED_VERSION" });
+      const problem =
+        "the input option requires Kafka 2.5 or later. An older broker would accept " +
+        "the offsets of a consumer that has lost its partitions (KIP-447)";
+      throw new ClientError(problem, { reason: "UNSUPPORTED_VERSION" });
     }
     if (this.#version === 1) {
       await this.#call(AddOffsetsToTxn, { ...this.#fields, groupId }, timeoutMs);

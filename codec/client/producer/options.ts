@@ -118,7 +118,9 @@ export function findProducerConflicts(settings: ProducerSettings): OptionIssue[]
   const { acks, retries, enableIdempotence, transactionalId, lingerMs = 0 } = settings;
   const issues: OptionIssue[] = [];
   if (enableIdempotence || transactionalId !== undefined) {
-    const why = `because ${enableIdempotence ? "enableIdempotence" : "transactionalId"} is set`;
+    const why = `because ${
+      enableIdempotence ? "idempotence is enabled" : "a transactional ID is set"
+    }`;
     if (acks === 0 || acks === 1) issues.push(invalidOption("acks", `"all" ${why}`, acks));
     else if (retries === 0) issues.push(invalidOption("retries", `at least 1 ${why}`, retries));
     else if (!enableIdempotence) {
@@ -126,7 +128,7 @@ export function findProducerConflicts(settings: ProducerSettings): OptionIssue[]
     }
   }
   if (lingerMs >= settings.deliveryTimeoutMs) {
-    issues.push(invalidOption("lingerMs", "less than deliveryTimeoutMs", lingerMs));
+    issues.push(invalidOption("lingerMs", "less than the delivery timeout", lingerMs));
   }
   return issues;
 }

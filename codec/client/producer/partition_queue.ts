@@ -242,15 +242,12 @@ export class PartitionQueue {
     const batch = this.#batches[0]!;
     const { mayBeWritten, state, producer, receipts } = batch;
     const sent = mayBeWritten || state === "inFlight" ? "maybe" : "no";
-    const why = isSequenceError(cause) && this.#owner.epochs.mode === "idempotent"
-      ? "An earlier record has failed, or the broker has lost the producer's state. "
-      : "";
-    const error = addContext(
-      `send to ${describePartition(this)}`,
-      cause,
-      { topic, partition, sent },
-      why + (sent === "no" ? "The record was not written." : "It may have been written."),
-    );
+    const outcome = sent === "no" ? "The record was not written." : "It may have been written.";
+    const advice = isSequenceError(cause) && this.#owner.epochs.mode === "idempotent"
+      ? "An earlier record has failed, or the broker has lost the producer's state."
+      : cause.advice;
+    const details = { topic, partition, sent, outcome, advice } as const;
+    const error = addContext(`send to ${describePartition(this)}`, cause, details);
     batch.seal();
     for (; batch.expiredCount < receipts.length; batch.expiredCount++) {
       if (batch.first.deadlineMs > expiryMs) return;

@@ -10,11 +10,13 @@
 // The producer alone owns order and retries. It sends each request to a node, with the retries of
 // the cluster client turned off.
 
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { InitProducerId } from "../../protocol/messages/init-producer-id.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { aFunction, anyValue, required, validateOptions } from "../../protocol/options/validate.ts";
 import { ZSTD_RUNTIMES } from "../../protocol/records/compression/native.ts";
 import { findCompressor } from "../../protocol/records/encode_batch.ts";
+import { ADVICE } from "../errors/advice.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { Context } from "../context/context.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
@@ -87,8 +89,9 @@ function selectCompression(settings: ProducerSettings): Compression | undefined 
   if (codec === "none") return undefined;
   const compress = findCompressor(codec, compressors);
   if (compress) return { codec, compress };
-  const message = `this runtime has no ${codec}. Use ${ZSTD_RUNTIMES}, or set compressors.${codec}`;
-  throw new OptionsError([settingError("UNSUPPORTED", "compressionType", message)]);
+  const message = `this runtime has no ${codec}. Use ${ZSTD_RUNTIMES}`;
+  const issue = settingError("UNSUPPORTED", "compressionType", message);
+  throw new OptionsError([{ ...issue, alternative: `set compressors.${codec}` }]);
 }
 
 class ProducerImpl {
@@ -141,10 +144,13 @@ class ProducerImpl {
       }
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
-      const action = transactionalId === undefined
-        ? "get the producer ID that enableIdempotence needs"
-        : `initialize the transactional ID ${JSON.stringify(transactionalId)}`;
-      throw addContext(action, error, { sent: "no" });
+      if (transactionalId !== undefined) {
+        const action = `initialize the transactional ID ${JSON.stringify(transactionalId)}`;
+        throw addContext(action, error, { sent: "no" });
+      }
+      const isDenied = error.errorCode === ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
+      const advice = isDenied ? ADVICE.allowIdempotence : error.advice;
+      throw addContext("get the producer ID that idempotence needs", error, { sent: "no", advice });
     }
     context.spawn(() => this.#releaseUnusedTopics());
   }
@@ -153,9 +159,11 @@ class ProducerImpl {
     try {
       this.#checkUsable("send");
       if (this.#transactions) {
-        const message = "Cannot send: a producer with a transactionalId sends only in a " +
-          "transaction. Use producer.transaction((transaction) => transaction.send(record)).";
-        throw new ClientError(message, { reason: "INVALID_RECORD" });
+        throw new ClientError("a producer with a transactionalId sends only in a transaction", {
+          reason: "INVALID_RECORD",
+          action: "send",
+          advice: "Use producer.transaction((transaction) => transaction.send(record)).",
+        });
       }
       return this.#accumulator.append(record);
     } catch (error) {
@@ -211,7 +219,7 @@ class ProducerImpl {
     validateCloseOptions(options);
     const context = this.#context;
     const { timeoutMs = context.settings.deliveryTimeoutMs } = options;
-    const closed = new ClientError("The producer is closed.", { reason: "CLOSED" });
+    const closed = new ClientError("the producer is closed", { reason: "CLOSED" });
     this.#failure ??= closed;
     const draining = this.#transactions?.drain() ?? this.flush();
     const deadlineMs = context.clock.nowMs() + timeoutMs;
@@ -235,7 +243,7 @@ class ProducerImpl {
   #fail(error: unknown): void {
     this.#failure = error instanceof ClientError
       ? error
-      : new ClientError(`The producer has failed: ${error}`, { reason: "CLOSED", cause: error });
+      : new ClientError(`the producer has failed: ${error}`, { reason: "CLOSED", cause: error });
     this.#transactions?.cancel(this.#failure);
     this.#accumulator.failAll(this.#failure);
   }

@@ -13,8 +13,8 @@ const MAX_EPOCH = 32_767;
 /** Returns the ID in a response. A broker would not detect the duplicates of a negative one. */
 export function readProducerId({ producerId, producerEpoch }: ProducerId): ProducerId {
   if (producerId >= 0n && producerEpoch >= 0) return { producerId, producerEpoch };
-  const message = `The broker returned the producer ID ${producerId} with epoch ${producerEpoch}.`;
-  throw new ClientError(message, { reason: "PROTOCOL_ERROR", sent: "maybe" });
+  const problem = `the broker returned the producer ID ${producerId} with epoch ${producerEpoch}`;
+  throw new ClientError(problem, { reason: "PROTOCOL_ERROR", sent: "maybe" });
 }
 
 /** The producer ID and epoch for new batches. */

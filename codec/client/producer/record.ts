@@ -5,7 +5,7 @@ import type { SerializedRecord } from "../../protocol/records/batch_builder.ts";
 import { quote } from "../../protocol/wire/escape.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
 import { describePartition } from "../cluster/partitions.ts";
-import { ClientError } from "../errors/client_error.ts";
+import { ClientError, type ErrorDetails } from "../errors/client_error.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
 import type { StringEncoder } from "./string_encoder.ts";
 import type { ProducerRecord, RecordMetadata } from "./types.ts";
@@ -35,15 +35,14 @@ const MAX_TOPIC_LENGTH = 249;
 export function serializeRecord(record: ProducerRecord, strings: StringEncoder): OutgoingRecord {
   const { topic, key = null, value, headers, partition, timestamp = Date.now() } = Object(record);
   if (!aTopicName.test(topic) || topic.length > MAX_TOPIC_LENGTH) {
-    const message =
-      "Cannot send a record: it must be an object whose topic is the name of a topic.";
-    throw new ClientError(message, { reason: "INVALID_RECORD" });
+    const problem = "it must be an object whose topic is the name of a topic";
+    throw new ClientError(problem, { reason: "INVALID_RECORD", action: "send a record" });
   }
   for (const name in record) {
     if (FIELDS.includes(name)) continue;
     const problem = `${quote(name)} is not one of ${FIELDS.join(", ")}`;
-    const advice = name === "messages" ? ". Call send() once for each record" : "";
-    throw createRecordError(record, problem + advice);
+    const advice = name === "messages" ? "Call send() once for each record." : undefined;
+    throw createRecordError(record, problem, { advice });
   }
   if (partition !== undefined && !(Number.isInteger(partition) && partition >= 0)) {
     throw createRecordError({ topic }, "partition must be a non-negative integer");
@@ -83,12 +82,17 @@ export function copyRecord(record: OutgoingRecord): OutgoingRecord {
 export function createRecordError(
   destination: Pick<ProducerRecord, "topic" | "partition">,
   problem: string,
-  reason: ClientError["reason"] = "INVALID_RECORD",
-  cause?: unknown,
+  details?: Partial<ErrorDetails>,
 ): ClientError {
   const { topic, partition } = destination;
-  const message = `Cannot send to ${describePartition(destination)}: ${problem}.`;
-  return new ClientError(message, { reason, topic, partition, cause });
+  const action = `send to ${describePartition(destination)}`;
+  return new ClientError(problem, {
+    reason: "INVALID_RECORD",
+    action,
+    topic,
+    partition,
+    ...details,
+  });
 }
 
 function listHeaders(record: ProducerRecord, headers: unknown): [string, unknown][] {
@@ -119,11 +123,10 @@ function toBytes(
   if (data === null || isBytes(data)) return data;
   const isHeader = headerKey !== undefined;
   const name = isHeader ? `header ${quote(headerKey)}` : field;
-  let problem = `${name} must be a string, a Uint8Array or null, but its type is ${typeof data}`;
+  const problem = `${name} must be a string, a Uint8Array or null, but its type is ${typeof data}`;
+  let advice: string | undefined;
   if (isHeader && Array.isArray(data)) {
-    problem += ". For several values, repeat its key in an array of { key, value }";
-  } else if (typeof data === "object") {
-    problem += ". Serialize it, for example with JSON.stringify()";
-  }
-  throw createRecordError(record, problem);
+    advice = "For several values, repeat its key in an array of { key, value }.";
+  } else if (typeof data === "object") advice = "Serialize it, for example with JSON.stringify().";
+  throw createRecordError(record, problem, { advice });
 }

@@ -2,12 +2,14 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { Produce, type ProduceResponse } from "../../protocol/messages/produce.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { formatPartition } from "../cluster/partitions.ts";
+import { ADVICE } from "../errors/advice.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
-import { createResponseError, toClientError } from "../errors/causes.ts";
+import { addLastFailure, describeCause, toClientError } from "../errors/causes.ts";
 import { nestByTopic } from "../context/topics.ts";
 import { coalesce } from "../context/coalesce.ts";
 import type { VersionTable } from "../connection/effects.ts";
 import { DeadlineTimer } from "../driver/clock.ts";
+import { createResponseError } from "../errors/response_errors.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { Acknowledgement, Compression, ProducerBatch } from "./batch.ts";
 import type { ProducerContext } from "./context.ts";
@@ -163,18 +165,18 @@ export class Sender {
       const topicError = view.errorCodeOf(queue.topic);
       const cause = topicError !== undefined ? createResponseError(topicError) : queue.lastError;
       const failure = this.#context.findConnectionFailure(batch.createdMs, queue.leaderId);
-      const why = failure?.remark ?? cause?.message ??
-        (queue.leaderId < 0
-          ? "The partition has no leader."
-          : `Its leader, node ${queue.leaderId}, is unreachable or too slow.`);
-      const message = `It was not acknowledged within deliveryTimeoutMs ` +
-        `(${settings.deliveryTimeoutMs} ms). ${why}`;
-      const errorCode = cause?.errorCode;
-      const lastFailure = failure?.lastFailure ?? cause?.lastFailure;
-      queue.failOldest(
-        new ClientError(message, { reason: "DELIVERY_TIMEOUT", errorCode, lastFailure, cause }),
-        nowMs,
-      );
+      const { errorCode, lastFailure, advice = ADVICE.deliveryTimeout } = cause ?? {};
+      let problem =
+        `it was not acknowledged within the delivery timeout of ${settings.deliveryTimeoutMs} ms`;
+      if (!failure) problem += `: ${cause ? describeCause(cause) : describeLeader(queue)}`;
+      const details = {
+        reason: "DELIVERY_TIMEOUT",
+        advice,
+        errorCode,
+        lastFailure,
+        cause,
+      } as const;
+      queue.failOldest(addLastFailure(new ClientError(problem, details), failure), nowMs);
     }
   }
 
@@ -241,9 +243,9 @@ export class Sender {
   #checkCompression(nodeId: number, versions: VersionTable): boolean {
     const maxVersion = versions[Produce.key]?.max ?? 0;
     if (this.#compression?.codec !== "zstd" || maxVersion >= FIRST_ZSTD_VERSION) return true;
-    const message = `zstd needs Kafka 2.1 or later, and node ${nodeId} is older. ` +
-      "Choose another compressionType.";
-    this.#failQueues(nodeId, new ClientError(message, { reason: "UNSUPPORTED_VERSION" }));
+    const problem = `node ${nodeId} is older than Kafka 2.1, which zstd needs`;
+    const details = { reason: "UNSUPPORTED_VERSION", advice: ADVICE.changeCompression } as const;
+    this.#failQueues(nodeId, new ClientError(problem, details));
     return false;
   }
 
@@ -282,15 +284,15 @@ export class Sender {
   /** Compresses the batches, and returns those for which that succeeded. */
   async #compress(entries: readonly Entry[], compression: Compression): Promise<Entry[]> {
     const context = this.#context;
-    const subject = `The ${compression.codec} compressor`;
+    const subject = `the ${compression.codec} compressor`;
     const results = new Map<ProducerBatch, ClientError | "compressed">();
     const compressing = Promise.all(entries.map(async ({ batch }) => {
       try {
         await batch.compress(compression);
         results.set(batch, "compressed");
       } catch (cause) {
-        const message = `${subject} threw the cause of this error.`;
-        results.set(batch, new ClientError(message, { reason: "INVALID_RECORD", cause }));
+        const problem = `${subject} threw the cause of this error`;
+        results.set(batch, new ClientError(problem, { reason: "INVALID_RECORD", cause }));
       }
     }));
     // One call that never finishes must not block the broker's partitions for ever.
@@ -298,7 +300,7 @@ export class Sender {
     return entries.filter(({ queue, batch }) => {
       // The batch may have failed meanwhile, and must not follow the abort of its transaction.
       const result = (batch.state === "done" ? undefined : results.get(batch)) ??
-        new ClientError(`${subject} has not finished within requestTimeoutMs.`, {
+        new ClientError(`${subject} has not finished within the request timeout`, {
           reason: "CALL_TIMEOUT",
         });
       if (result === "compressed") return true;
@@ -350,6 +352,11 @@ export class Sender {
   }
 }
 
+function describeLeader({ leaderId }: PartitionQueue): string {
+  if (leaderId < 0) return "the partition has no leader";
+  return `its leader, node ${leaderId}, is unreachable or too slow`;
+}
+
 function indexResults(response: ProduceResponse): (entry: Entry) => Acknowledgement | ClientError {
   const results = new Map<string, PartitionResponse>();
   for (const { name: topic, partitionResponses } of response.responses) {
@@ -360,8 +367,8 @@ function indexResults(response: ProduceResponse): (entry: Entry) => Acknowledgem
   return (entry) => {
     const result = results.get(formatPartition(entry));
     if (!result) {
-      const message = "The broker's response does not mention the partition.";
-      return new ClientError(message, { reason: "PROTOCOL_ERROR", sent: "maybe" });
+      const problem = "the broker's response does not mention the partition";
+      return new ClientError(problem, { reason: "PROTOCOL_ERROR", sent: "maybe" });
     }
     const { errorCode, errorMessage, recordErrors } = result;
     if (errorCode === ErrorCode.NONE) return result;

@@ -1,4 +1,5 @@
 import { isBytes } from "../../protocol/wire/mod.ts";
+import { ADVICE } from "../errors/advice.ts";
 import type { Random } from "../machine/random.ts";
 import { partitionForKey } from "./partitioner.ts";
 import { SMALL_BATCH_SIZE } from "./batch_size.ts";
@@ -57,13 +58,8 @@ export class TopicPartitioner {
     let choice: number | readonly number[];
     try {
       choice = partitioner({ topic, key, value }, count) ?? NaN;
-    } catch (error) {
-      throw createRecordError(
-        record,
-        "the partitioner threw the cause of this error",
-        undefined,
-        error,
-      );
+    } catch (cause) {
+      throw createRecordError(record, "the partitioner threw the cause of this error", { cause });
     }
     // Copying them would fail half-way, and damage the batch of other records.
     if ((key && !isBytes(key)) || (value && !isBytes(value))) {
@@ -98,6 +94,8 @@ function getQueue(
   const queue = Number.isInteger(partition) && queues[partition as number];
   if (queue) return queue;
   const found = typeof partition === "number" ? partition : `a value of type ${typeof partition}`;
-  const origin = record.partition === undefined ? `the partitioner returned ${found}, but ` : "";
-  throw createRecordError(record, `${origin}the partitions are 0 to ${queues.length - 1}`);
+  const range = `the partitions are 0 to ${queues.length - 1}`;
+  throw record.partition === undefined
+    ? createRecordError(record, `the partitioner returned ${found}, but ${range}`)
+    : createRecordError(record, range, { advice: ADVICE.checkPartition });
 }

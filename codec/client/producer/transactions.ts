@@ -2,7 +2,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { describePartition, formatPartition } from "../cluster/partitions.ts";
 import { ClientError, hasErrorCode } from "../errors/client_error.ts";
-import { addContext, toClientError } from "../errors/causes.ts";
+import { addContext, describeCause, toClientError } from "../errors/causes.ts";
 import type { TransactionInput, TransactionOutcome } from "../context/transaction_input.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { ProducerContext } from "./context.ts";
@@ -84,19 +84,19 @@ export class TransactionManager {
   ): Promise<Result> {
     const { context } = this.#parts;
     let outcome: TransactionOutcome = "aborted";
+    const action = "start a transaction";
     try {
       if (outer?.callbackState === "waiting") {
-        const message = "Cannot start a transaction: the callback of the previous one has timed " +
-          "out. If it waits for this one, note that transactions cannot be nested.";
-        throw new ClientError(message, { reason: "TRANSACTION_ABORTED" });
+        const problem = "the callback of the previous one has timed out";
+        const advice = "If it waits for this one, note that transactions cannot be nested.";
+        throw new ClientError(problem, { reason: "TRANSACTION_ABORTED", action, advice });
       }
       if (this.#failedStep) this.#setCleanup(this.#failedStep());
       const isReady = !this.#failure && await this.#waitFor(this.#cleanup);
-      if (this.#failure) throw addContext("start a transaction", this.#failure, { sent: "no" });
+      if (this.#failure) throw addContext(action, this.#failure, { sent: "no" });
       if (!isReady) {
-        const message =
-          "Cannot start a transaction: the previous one has not ended within maxBlockMs.";
-        throw new ClientError(message, { reason: "CALL_TIMEOUT" });
+        const problem = "the previous one has not ended within maxBlockMs";
+        throw new ClientError(problem, { reason: "CALL_TIMEOUT", action });
       }
       for (const input of inputs) input.checkCurrent();
       const transaction = this.#current = new OpenTransaction(this.#parts);
@@ -136,7 +136,10 @@ export class TransactionManager {
       () => this.#renewEpoch(coordinator.mayHaveLateRequests),
       () => this.#abort(transaction),
     ));
-    const unknown = "The transaction may or may not be committed.";
+    const unknown = {
+      sent: "maybe",
+      outcome: "The transaction may or may not be committed.",
+    } as const;
     let hasEnded: boolean;
     try {
       hasEnded = await this.#waitFor(commit);
@@ -144,12 +147,11 @@ export class TransactionManager {
       const isRejected = !context.isClosed && (thrown as ClientError).sent === "no";
       const cause = await this.#waitFor(this.#cleanup)
         .then(() => thrown, (error) => isFatal(error) ? error : thrown);
-      if (isRejected) throw addContext("commit", cause, { sent: "no" });
-      throw addContext("commit", cause, { sent: "maybe" }, unknown);
+      throw addContext("commit", cause, isRejected ? { sent: "no" } : unknown);
     }
     if (hasEnded) return;
-    const message = `The coordinator has not confirmed the commit within maxBlockMs. ${unknown}`;
-    throw new ClientError(message, { reason: "OUTCOME_UNKNOWN", sent: "maybe" });
+    const problem = "the coordinator has not confirmed it within maxBlockMs";
+    throw new ClientError(problem, { reason: "OUTCOME_UNKNOWN", action: "commit", ...unknown });
   }
 
   async #abort(transaction: OpenTransaction): Promise<void> {
@@ -201,8 +203,7 @@ export class TransactionManager {
     return addContext(
       `use the transactional ID ${JSON.stringify(settings.transactionalId)} any longer`,
       cause,
-      { reason, sent: "no" },
-      `${why} Close this producer.`,
+      { reason, sent: "no", advice: `${why} Close this producer.` },
     );
   }
 
@@ -291,7 +292,8 @@ class OpenTransaction implements SendPolicy {
       if (this.#failure) throw this.#failure;
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
-      throw addContext("commit the transaction, so it is aborted", error, { sent: "no" });
+      const outcome = "The transaction is aborted.";
+      throw addContext("commit", error, { sent: "no", outcome });
     }
     this.#state = "ended";
     return result;
@@ -301,8 +303,8 @@ class OpenTransaction implements SendPolicy {
   async discard(): Promise<ClientError> {
     const { context, accumulator, sender } = this.#parts;
     this.#state = "ended";
-    const message = "Its callback or its commit has failed.";
-    this.#failure ??= new ClientError(message, { reason: "TRANSACTION_ABORTED" });
+    const problem = "its callback or its commit has failed";
+    this.#failure ??= new ClientError(problem, { reason: "TRANSACTION_ABORTED" });
     const isIdle = () => sender.isIdle && !this.#isAddingPartitions;
     await this.#waitUntil(isIdle)
       .then(() => context.waitUntil(isIdle, context.clock.nowMs() + MIN_DRAIN_MS))
@@ -332,9 +334,11 @@ class OpenTransaction implements SendPolicy {
       if (this.#state === "open") {
         return await this.#parts.accumulator.append(record);
       }
-      const message =
-        "Cannot send: the transaction has ended. Make its callback wait for all work.";
-      throw new ClientError(message, { reason: "TRANSACTION_ABORTED" });
+      throw new ClientError("the transaction has ended", {
+        reason: "TRANSACTION_ABORTED",
+        action: "send",
+        advice: "Make its callback wait for all work.",
+      });
     })();
     // Once the commit has begun, a record cannot abort it, so its failure must not be hidden.
     if (this.#state === "ended" && !this.#failure) return sending;
@@ -348,10 +352,10 @@ class OpenTransaction implements SendPolicy {
   /** Ends the other sends too, because the callback may be waiting for them. */
   #fail(error: unknown): void {
     if (this.#failure) return;
-    const message = "Reading a record threw the cause of this error.";
+    const problem = "reading a record threw the cause of this error";
     this.#failure = error instanceof ClientError
       ? error
-      : new ClientError(message, { reason: "INVALID_RECORD", cause: error });
+      : new ClientError(problem, { reason: "INVALID_RECORD", cause: error });
     const { context, sender, accumulator } = this.#parts;
     context.notify();
     context.spawn(async () => {
@@ -394,22 +398,23 @@ class OpenTransaction implements SendPolicy {
   }
 
   #createAbortError(): ClientError {
-    const message = `The transaction is aborted. ${this.#failure!.message}`;
-    return new ClientError(message, { reason: "TRANSACTION_ABORTED", cause: this.#failure });
+    const cause = this.#failure!;
+    const problem = `the transaction is aborted: ${describeCause(cause)}`;
+    return new ClientError(problem, { reason: "TRANSACTION_ABORTED", advice: cause.advice, cause });
   }
 
   #createTimeoutError(): ClientError {
     const { context: { settings }, accumulator } = this.#parts;
     const pending = accumulator.findPending();
     const { topic, partition, lastError: cause } = pending ?? {};
-    const message = [
-      `The transaction has not finished within transactionTimeoutMs (${settings.transactionTimeoutMs} ms).`,
-      pending
-        ? `Records for ${describePartition(pending)} are not acknowledged.`
-        : "Its callback is still running. Note that transactions cannot be nested.",
-      cause?.message,
-    ].filter(Boolean).join(" ");
-    const details = { reason: "TRANSACTION_ABORTED", topic, partition, cause } as const;
-    return this.#failure ??= new ClientError(message, details);
+    const problem = `the transaction has not finished within transactionTimeoutMs ` +
+      `(${settings.transactionTimeoutMs} ms). ` +
+      (pending
+        ? `Records for ${describePartition(pending)} are not acknowledged`
+        : "Its callback is still running") +
+      (cause ? `: ${describeCause(cause)}` : "");
+    const advice = pending ? cause?.advice : "Note that transactions cannot be nested.";
+    const details = { reason: "TRANSACTION_ABORTED", advice, topic, partition, cause } as const;
+    return this.#failure ??= new ClientError(problem, details);
   }
 }

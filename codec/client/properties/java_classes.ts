@@ -40,8 +40,10 @@ export function findUnsupportedClasses(properties: Properties): Problem[] {
     const text = getProperty(properties, name) || builtIn;
     if (text.toLowerCase() === builtIn.toLowerCase()) continue;
     const message = "only the Java producer's default partitioning is built in, and it would " +
-      "choose other partitions. Remove the property, or set the partitioner option";
-    problems.push({ option: "partitioner", issue: settingError("UNSUPPORTED", name, message) });
+      "choose other partitions. Remove the property";
+    const alternative = "set the partitioner option";
+    const issue = { ...settingError("UNSUPPORTED", name, message), alternative };
+    problems.push({ option: "partitioner", issue });
   }
   if (getProperty(properties, "interceptor.classes")) {
     const message = "Java interceptors cannot run here, and they may change records. Remove the " +

@@ -90,8 +90,8 @@ function parseSasl(reader: SecurityProperties): SaslOptions | undefined {
       : `${JSON.stringify(mechanism)} cannot be configured with properties`;
     return reader.reject(
       "sasl.mechanism",
-      `${problem}. Use PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512, or pass a token provider or a ` +
-        "mechanism of your own to readClientProperties(path, { sasl })",
+      `${problem}. Use PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512`,
+      "pass a token provider or a mechanism of your own to readClientProperties(path, { sasl })",
     );
   }
   // librdkafka has these two properties instead of JAAS.
@@ -258,8 +258,11 @@ class SecurityProperties {
   }
 
   /** Adds an issue, unless the property has one already. */
-  reject(name: string, message: string): undefined {
-    const issue = settingError("UNSUPPORTED", escapeControls(name), escapeControls(message));
+  reject(name: string, message: string, alternative?: string): undefined {
+    const issue = {
+      ...settingError("UNSUPPORTED", escapeControls(name), escapeControls(message)),
+      ...(alternative && { alternative }),
+    };
     if (!this.#issues.some(({ setting }) => setting === issue.setting)) this.#issues.push(issue);
     return undefined;
   }

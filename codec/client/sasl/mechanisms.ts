@@ -42,8 +42,8 @@ async function getToken(options: OAuthBearerOptions, signal: AbortSignal): Promi
   // The value may be a valid token with a line break, so it must not be shown.
   const found = typeof token !== "string" ? `a value of type ${typeof token}` : "another string";
   throw new ClientError(
-    `sasl.token() must return a non-empty ASCII string without spaces, line breaks or "Bearer", ` +
-      `but returned ${found}`,
+    `the function sasl.token() must return a non-empty ASCII string without spaces, line breaks ` +
+      `or "Bearer", but returned ${found}`,
     { reason: "AUTH_FAILED" },
   );
 }

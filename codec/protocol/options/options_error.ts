@@ -12,6 +12,8 @@ export interface OptionIssue {
   readonly column?: number;
   /** A description of the problem. It never contains a secret. */
   readonly message: string;
+  /** A remedy that needs code, such as `set the partitioner option`. It follows "…, or". */
+  readonly alternative?: string;
 }
 
 /**
@@ -40,9 +42,12 @@ export class OptionsError extends RangeError {
   }
 }
 
-function formatIssue({ code, setting, rule, column, message }: OptionIssue): string {
+function formatIssue(issue: OptionIssue): string {
+  const { code, setting, rule, column, message, alternative } = issue;
   if (code === "UNKNOWN") return message;
   const inRule = rule === undefined ? "" : ` rule ${rule}`;
   const atColumn = column === undefined ? "" : `, column ${column}`;
-  return `Invalid ${setting}${inRule}${atColumn}: ${message}`;
+  return `Invalid ${setting}${inRule}${atColumn}: ${message}${
+    alternative ? `, or ${alternative}` : ""
+  }`;
 }

@@ -89,12 +89,7 @@ export async function decompressBatch(
   }
   if (!isBytes(bytes)) throw new TypeError(`The ${codec} decompressor must return a Uint8Array`);
   if (bytes.length > maxBytes) {
-    throw batchError(batch, {
-      reason: "limit",
-      path,
-      offset: 0,
-      problem: describeOutputLimit(maxBytes),
-    });
+    throw batchError(batch, { path, offset: 0, ...describeOutputLimit(maxBytes) });
   }
   return bytes;
 }

@@ -180,7 +180,7 @@ describe("The allNodesDown event", () => {
       "b:-2/main CLUSTER_MISMATCH",
     ]);
     expect(h.effects("disconnected")[0]!.detail.message).toContain(
-      "list controllers in bootstrapControllers",
+      "list controllers as bootstrap controllers",
     );
   });
 });

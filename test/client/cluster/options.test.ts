@@ -83,7 +83,7 @@ describe("Cluster options", () => {
 
   it("connectTimeoutMaxMs must be at least connectTimeoutMs, if there is one", () => {
     expect(() => new Cluster({ ...BASE, connectTimeoutMs: 2, connectTimeoutMaxMs: 1 }))
-      .toThrow("Invalid connectTimeoutMaxMs: expected at least connectTimeoutMs (2), found 1");
+      .toThrow("Invalid connectTimeoutMaxMs: expected at least the connect timeout (2), found 1");
     expect(check({ connectTimeoutMs: null, connectTimeoutMaxMs: 10 })).toEqual([]);
   });
 

@@ -45,7 +45,7 @@ describe("Cluster routes", () => {
     expect(h.finish(h.call("controllerQuorum"), 0))
       .toMatchObject({
         reason: "NODE_GONE",
-        detail: expect.stringContaining("bootstrapControllers"),
+        detail: expect.stringContaining("requires bootstrap controllers"),
       });
   });
 
@@ -171,7 +171,7 @@ describe("Cluster with bootstrapControllers (KIP-919)", () => {
       expect(h.finish(h.call(route), 0))
         .toMatchObject({
           reason: "NODE_GONE",
-          detail: expect.stringContaining("bootstrapServers"),
+          detail: expect.stringContaining("require brokers to bootstrap from"),
         });
     }
     expect(h.run(1_000).requests("DescribeCluster")).toHaveLength(1);
@@ -185,7 +185,7 @@ describe("Cluster with bootstrapControllers (KIP-919)", () => {
       h.handle({ type: "tick" }).runUntilNext("allNodesDown", 100);
       expect(h.effects("disconnected")).toMatchObject([{
         reason: "CLUSTER_MISMATCH",
-        detail: { message: expect.stringContaining("list brokers in bootstrapServers") },
+        detail: { message: expect.stringContaining("list brokers as bootstrap servers") },
       }]);
     });
   }

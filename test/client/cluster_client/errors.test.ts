@@ -1,13 +1,27 @@
 import { describe, expect, it } from "vitest";
 import { ClientError } from "../../../codec/client/errors/client_error.ts";
-import { createFailureError } from "../../../codec/client/errors/advice.ts";
+import { createFailureError } from "../../../codec/client/errors/causes.ts";
 import { connected, connecting, Echo, flush, getRejection, track } from "./kit.ts";
 
 describe("ClientError", () => {
   it("has only the properties that are known", () => {
-    const error = new ClientError("Closed.", { reason: "CLOSED", nodeId: undefined });
-    expect({ ...error }).toEqual({ name: "ClientError", reason: "CLOSED", sent: "no" });
+    const error = new ClientError("closed", { reason: "CLOSED", nodeId: undefined });
+    expect({ ...error }).toEqual({
+      name: "ClientError",
+      reason: "CLOSED",
+      problem: "closed",
+      sent: "no",
+    });
     expect(["nodeId" in error, "cause" in error]).toEqual([false, false]);
+  });
+
+  it("formats its parts as one message, and escapes the control characters in them", () => {
+    const parts = { action: "read a\nb", outcome: "It is unread.", advice: "Wait." };
+    const error = new ClientError("c\u001b is gone", { reason: "NODE_GONE", ...parts });
+    expect(error.message).toBe(
+      `Cannot ${error.action} (NODE_GONE): ${error.problem}. It is unread. Wait.`,
+    );
+    expect(error.message).toMatch(/^Cannot read a[ -~]+b .*: c[ -~]+ is gone[ -~]+$/);
   });
 
   it("states the operation, the reason, the address and a remedy for a failed connect", async () => {
@@ -48,18 +62,17 @@ describe("ClientError", () => {
 
   for (
     const [failure, advice] of [
-      [{ reason: "CALL_TIMEOUT", lastFailure: "AUTH_FAILED" }, " Check the credentials."],
-      [{ reason: "ABORTED", lastFailure: "AUTH_FAILED" }, ""],
-      [{ reason: "CALL_TIMEOUT", errorCode: 5 }, " Check the state of the cluster."],
-      [{ reason: "ERROR_RESPONSE", errorCode: 29 }, " Check the ACLs"],
-      [{ reason: "ALL_NODES_DOWN", lastFailure: "PEER_CLOSED" }, " Check that the port is a Kafka"],
-      [{ reason: "CALL_TIMEOUT", route: { pod: "p" } }, " Check the name of the pod"],
+      [{ reason: "CALL_TIMEOUT", lastFailure: "AUTH_FAILED" }, "Check the credentials."],
+      [{ reason: "ABORTED", lastFailure: "AUTH_FAILED" }, undefined],
+      [{ reason: "CALL_TIMEOUT", errorCode: 5 }, "Check the state of the cluster."],
+      [{ reason: "ERROR_RESPONSE", errorCode: 29 }, "Check the ACLs"],
+      [{ reason: "ALL_NODES_DOWN", lastFailure: "PEER_CLOSED" }, "Check that the port is a Kafka"],
+      [{ reason: "CALL_TIMEOUT", route: { pod: "p" } }, "Check the name of the pod"],
     ] as const
   ) {
     it(`suggests the remedy for the cause of ${JSON.stringify(failure)}`, () => {
-      const { message } = createFailureError("connect", { ...failure, why: "failed." });
-      expect(message).toContain(`Cannot connect (${failure.reason}): failed.${advice}`);
-      expect(message.endsWith("failed.")).toBe(advice === "");
+      const error = createFailureError("connect", { ...failure, problem: "failed" });
+      expect(error.advice?.slice(0, advice?.length)).toBe(advice);
     });
   }
 });

@@ -294,11 +294,11 @@ export async function getRejection(promise: Promise<unknown>): Promise<unknown> 
   throw new Error("Expected a rejection.");
 }
 
-/** Returns the properties of a `ClientError`, without its name and message. */
+/** Returns the properties of a `ClientError`, without its name and the parts of its message. */
 export function getDetails(error: unknown): Record<string, unknown> {
   if (!(error instanceof ClientError)) throw new Error(`Expected a ClientError, got ${error}.`);
-  const { name: _, ...details } = error;
-  return details;
+  const wording = ["name", "action", "problem", "outcome", "advice"];
+  return Object.fromEntries(Object.entries(error).filter(([key]) => !wording.includes(key)));
 }
 
 /** Returns the properties of the `ClientError` that a promise rejects with. */

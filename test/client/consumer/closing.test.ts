@@ -122,7 +122,7 @@ describeGroups("maxPollIntervalMs", (group) => {
       for await (const _ of reader.consumer) break;
       await t.sleep(3_000);
     }
-    const error = { message: expect.stringContaining("has not requested a record") };
+    const error = { message: expect.stringContaining("no record has been requested") };
     expect(reader.events("lost")).toMatchObject(range(0, 4).map(() => ({ error })));
     await reader.consumer.close();
   });

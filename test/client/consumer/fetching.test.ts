@@ -89,7 +89,10 @@ describe("a consumer without a group", () => {
 
   const failures: [ConsumerOptions, RegExp][] = [
     [{ partitions: [P0], from: 9n }, /partition 0 at offset 9.*beyond the end/],
-    [{ partitions: [P0], autoOffsetReset: "none" }, /partition 0.*autoOffsetReset is "none"/],
+    [
+      { partitions: [P0], autoOffsetReset: "none" },
+      /partition 0.*no committed offset.*autoOffsetReset/,
+    ],
   ];
   for (const [options, message] of failures) {
     scenario(`throws ${message} from each loop until it seeks`, async (t) => {
@@ -677,7 +680,7 @@ describe("compressed batches", () => {
     const producer = await t.connectProducer({ compressionType: "lz4" });
     await producer.send({ ...P0, value: "stands for the large record" });
     const decompressors = { lz4: () => bytes };
-    await expect(t.readAll({ decompressors })).rejects.toThrow(/increase fetchMaxBytes/);
+    await expect(t.readAll({ decompressors })).rejects.toThrow(/Increase fetchMaxBytes/);
     expect(await t.readAll({ decompressors, fetchMaxBytes: 70 << 20 })).toEqual([0]);
   });
 

@@ -197,7 +197,9 @@ describeGroups("a member", (group) => {
       signal.throwIfAborted();
     });
     await t.sleep(5_000);
-    expect(a.records[2]!.signal.reason.message).toMatch(/maxPollIntervalMs \(4000 ms\)/);
+    expect(a.records[2]!.signal.reason.message).toMatch(
+      /within 4000 ms\. Increase maxPollIntervalMs/,
+    );
     const b = await t.start(options);
     await t.until(() => b.owned.length === 2, 2_000);
     await untilShared(t, a, b, 30_000);
@@ -507,7 +509,9 @@ describe("a classic group", () => {
     await t.until(() => a.owned.length === 2);
     await t.start({ ...EAGER, sessionTimeoutMs: 7_000 });
     await t.until(() => a.events("assigned").length === 2 && a.owned.length === 2);
-    expect(Object(a.events("memberIgnored")[0]).error.message).toMatch(/gets no partitions/);
+    expect(Object(a.events("memberIgnored")[0]).error.message).toMatch(
+      /Cannot assign partitions to member .* is malformed/,
+    );
   });
 
   scenario("fails the loop if the leader's assignment is malformed", async (t) => {

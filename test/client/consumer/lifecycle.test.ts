@@ -43,11 +43,14 @@ describe("connectConsumer", () => {
     [{ groupId: undefined }, /groupId.*left out/],
     [{ from: 5 }, /from.*bigint/],
     [{ partitions: [P0] }, /partitions.*combined with topics/],
-    [{ enableAutoCommit: true }, /enableAutoCommit.*requires groupId/],
-    [{ groupInstanceId: "a" }, /groupInstanceId.*requires groupId/],
+    [{ enableAutoCommit: true }, /enableAutoCommit.*requires a group ID/],
+    [{ groupInstanceId: "a" }, /groupInstanceId.*requires a group ID/],
     [{ ...EAGER, from: "start" }, /from.*autoOffsetReset/],
     [{ ...EAGER, until: "end" }, /until.*groupId/],
-    [{ ...EAGER, sessionTimeoutMs: 3_000, heartbeatIntervalMs: 3_000 }, /less than session/],
+    [
+      { ...EAGER, sessionTimeoutMs: 3_000, heartbeatIntervalMs: 3_000 },
+      /less than the session timeout/,
+    ],
     [{ ...EAGER, partitionAssignmentStrategy: [] }, /at least one assignor/],
     [{ ...EAGER, groupRemoteAssignor: "range" }, /requires groupProtocol/],
     [{ ...KIP_848, sessionTimeoutMs: 10_000 }, /sessionTimeoutMs.*the broker decides/],
@@ -425,7 +428,9 @@ for (const [i, release] of RELEASES.entries()) {
     }
 
     scenario("rejects the options that the brokers cannot honour", async (t) => {
-      await expect(t.connect(KIP_848)).rejects.toThrow(/groupProtocol "consumer".*Kafka 4\.0/);
+      await expect(t.connect(KIP_848)).rejects.toThrow(
+        /protocol "consumer".*groupProtocol.*Kafka 4\.0/,
+      );
       const connecting = t.start({ ...EAGER, groupInstanceId: "a" });
       if (i === 0) return await expect(connecting).rejects.toThrow(/groupInstanceId.*Kafka 2\.3/);
       const reader = await connecting;

@@ -147,7 +147,9 @@ describe("a loop", () => {
       if (offset === 1n || reader.records.length < 3) await t.sleep(6_000);
       signal.throwIfAborted();
     });
-    await expect(reading).rejects.toThrow(/offset 1 of orders-0 within maxPollIntervalMs/);
+    await expect(reading).rejects.toThrow(
+      /offset 1 of orders-0 .* 3 times. Increase maxPollIntervalMs/,
+    );
     expect([reader.offsets(), t.committed()]).toEqual([[0, 0, 0, 1, 1, 1], 1]);
   });
 
@@ -231,7 +233,7 @@ describe("pause, resume and seek", () => {
   scenario("reject invalid arguments", async (t) => {
     const consumer = await t.connectConsumer();
     expect(() => consumer.seek({ ...P0, partition: 5 }, 0n)).toThrow(
-      /orders-5: it is not assigned/,
+      /orders-5 .*: it is not assigned/,
     );
     expect(() => consumer.seek(P0, 5 as never)).toThrow(/an offset as a bigint/);
     expect(() => consumer.pause("orders" as never)).toThrow(/topic/);

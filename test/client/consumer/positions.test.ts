@@ -100,7 +100,7 @@ describe("connecting while an end cannot be found", () => {
 
   scenario('rejects with "latest" if that is denied', async (t) => {
     t.fail("ListOffsets", ErrorCode.TOPIC_AUTHORIZATION_FAILED);
-    await expect(t.connect(LATEST)).rejects.toThrow(/partition 0\. .*AUTHORIZATION_FAILED/);
+    await expect(t.connect(LATEST)).rejects.toThrow(/partition 0: .*AUTHORIZATION_FAILED/);
   }, ONE_PARTITION);
 });
 

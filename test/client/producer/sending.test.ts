@@ -256,20 +256,36 @@ describe("a producer's records", () => {
       ["no topic", { topic: undefined }, /whose topic is/],
       ["an illegal topic", { topic: "a b" }, /topic "a b".*INVALID_TOPIC/],
       ["a topic that is not Unicode", { topic: "\uD800" }, /whose topic is/],
-      ["no value", { value: undefined }, /"orders", partition 0: value .* undefined/],
+      [
+        "no value",
+        { value: undefined },
+        /"orders", partition 0 \(INVALID_RECORD\): value .* undefined/,
+      ],
       ["an object as its value", { value: { secret: 1 } }, /JSON.stringify/],
-      ["a transferred value", { value: detached }, /"orders", partition 0: value/],
+      [
+        "a transferred value",
+        { value: detached },
+        /"orders", partition 0 \(INVALID_RECORD\): value/,
+      ],
       ["a number as its key", { key: 1 }, /key must be/],
       ["a Map of headers", { headers: new Map() }, /headers must be/],
       ["a header without a key", { headers: [{ value: "secret" }] }, /header's key/],
       ["a Date", { timestamp: new Date() }, /timestamp must be/],
       ["a negative partition", { partition: -1 }, /partition must be/],
-      ["a missing partition", { partition: 1 }, /partition 1: the partitions are 0 to 0/],
+      [
+        "a missing partition",
+        { partition: 1 },
+        /partition 1 \(INVALID_RECORD\): the partitions are 0 to 0/,
+      ],
       ["an unknown field", { header: ["secret"] }, /"header" is not one of/],
       ["a list of messages", { messages: ["secret"] }, /Call send\(\) once for each record/],
       ["a list as a header", { headers: { id: ["secret"] } }, /header "id" .* repeat its key/],
       ["an undefined header", { headers: { id: undefined } }, /header "id" must be/],
-      ["a huge value", { value: "secret".repeat(200_000) }, /partition 0: .* maxRequestSize/],
+      [
+        "a huge value",
+        { value: "secret".repeat(200_000) },
+        /partition 0 \(RECORD_TOO_LARGE\): .* maxRequestSize/,
+      ],
     ] as const
   ) {
     it(`are rejected alone if they have ${problem}`, () =>
@@ -360,7 +376,9 @@ describe("a producer's partitioning", () => {
     it(`rejects a record if the partitioner's result is ${typeof result} ${result}`, () =>
       withProducer({ partitioner }, async (t) => {
         const error = await catchError(t.producer.send(ORDER));
-        expect(error.message).toMatch(/^Cannot send to topic "orders": the partitioner/);
+        expect(error.message).toMatch(
+          /^Cannot send to topic "orders" \(INVALID_RECORD\): the partitioner/,
+        );
         expect(await t.send("a", { partition: 0 })).toEqual([0]);
       }));
   }
@@ -677,11 +695,11 @@ describe("connectProducer", () => {
   for (
     const [options, message] of [
       [{ acks: 2 }, /acks/],
-      [{ acks: 1, enableIdempotence: true }, /acks.*enableIdempotence/],
-      [{ retries: 0, transactionalId: "t" }, /retries.*transactionalId/],
-      [{ enableIdempotence: false, transactionalId: "t" }, /enableIdempotence.*transactionalId/],
+      [{ acks: 1, enableIdempotence: true }, /acks.*idempotence is enabled/],
+      [{ retries: 0, transactionalId: "t" }, /retries.*transactional ID/],
+      [{ enableIdempotence: false, transactionalId: "t" }, /enableIdempotence.*transactional ID/],
       [{ transactionalId: "" }, /transactionalId/],
-      [{ lingerMs: 120_000 }, /lingerMs.*deliveryTimeoutMs/],
+      [{ lingerMs: 120_000 }, /lingerMs.*delivery timeout/],
       [{ linger: 1 }, /linger/],
       [{ compressionType: "brotli" }, /compressionType/],
       [{ partitioner: "murmur2" }, /partitioner/],

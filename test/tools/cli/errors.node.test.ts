@@ -1,30 +1,32 @@
-import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { ADVICE } from "../../../codec/client/errors/advice.ts";
-import { describeError, PHRASES } from "../../../codec/tools/cli/client/errors.ts";
+import { describeError } from "../../../codec/tools/cli/client/errors.ts";
+import { ClientError } from "../../../mod.ts";
 
 describe("The CLI's wording of the library's errors", () => {
-  for (const [reason, advice] of Object.entries(ADVICE)) {
-    it(`names no option or method in the advice for ${reason}`, () => {
-      expect(describeError(new Error(`Cannot connect. ${advice}`)))
-        .not.toMatch(
-          /\b[a-z]+[A-Z]|\boptions?\b|\(\)|\btls\.|idempotent|a redirect|the timeout| $/,
-        );
-    });
-  }
-
-  it("replaces only phrases that the library has", () => {
-    const source = readdirSync("codec/client", { recursive: true, encoding: "utf8" })
-      .filter((file) => file.endsWith(".ts"))
-      .map((file) => readFileSync(`codec/client/${file}`, "utf8")).join("\n")
-      .replace(/^\s*(?:\/\/|\/?\*).*/gm, "") // Comments.
-      .replace(/["`] \+\s+["`]/g, "") // Strings that continue on the next line.
-      .replaceAll("${codec}", "zstd");
-    expect(Object.keys(PHRASES).filter((phrase) => !source.includes(phrase))).toEqual([]);
+  it("names no option or method in any advice", () => {
+    for (const advice of Object.values(ADVICE)) {
+      expect(describeError(new ClientError("it failed", { reason: "CALL_TIMEOUT", advice })))
+        .not.toMatch(/[a-z][A-Z]|\boptions?\b|\(\)|\btls\.|idempotent|a redirect|the timeout| $/);
+    }
   });
 
-  it("leaves a quoted name unchanged", () => {
-    expect(describeError(new Error('Cannot read "groupId" or "tls.key". Set groupId.')))
-      .toBe('Cannot read "groupId" or "tls.key". Set --group.');
+  it("changes only the advice, also if the problem contains the same words", () => {
+    const error = new ClientError(`the broker returned "${ADVICE.seek}"`, {
+      reason: "NO_OFFSET",
+      action: "read groupId",
+      outcome: "Nothing was read.",
+      advice: ADVICE.seek,
+    });
+    expect(describeError(error)).toBe(
+      'Cannot read groupId (NO_OFFSET): the broker returned "Call seek() to continue.". ' +
+        "Nothing was read. Use --partition and --offset to continue.",
+    );
+  });
+
+  it("explains a closed client with the interruption of the command", () => {
+    const error = new ClientError("the producer is closed", { reason: "CLOSED", action: "send" });
+    expect(describeError(error))
+      .toBe("Cannot send (CLOSED): the command was stopped before that succeeded.");
   });
 });

@@ -105,7 +105,7 @@ describe("kafka-wire produce", () => {
     const { produce, readValues } = await setUp();
     const args = "--topic orders --command-property max.request.size=200";
     expect((await produce(args, `a\n${"x".repeat(200)}\nb`)).err)
-      .toMatch(/^Line 2: .* more than max\.request\.size \(200\)/);
+      .toMatch(/^Line 2: .* limit is 200\. Increase max\.request\.size/);
     expect(await readValues()).toEqual(["a"]);
     const endless = async function* () {
       for (;;) yield new Uint8Array(100);
@@ -334,13 +334,13 @@ describe("the arguments of produce and consume", () => {
       ["produce --topic a --command-property transactional.id=t", "Remove transactional.id."],
       [
         "produce --topic a --command-property acks=1 --command-property enable.idempotence=true",
-        "because enable.idempotence is set",
+        "because idempotence is enabled",
       ],
       ["consume", "Missing --topic."],
       ["consume --topic a --command-property acks=1", "Unknown property acks."],
       ["consume --topic a --group g --until-end", "--until-end cannot be used with --group"],
       ["consume --topic a --canary-interval 5", "--canary-interval requires --group"],
-      ["consume --topic a --command-property group.instance.id=i", "id: it requires --group"],
+      ["consume --topic a --command-property group.instance.id=i", "id: it requires a group ID"],
     ] as const
   ) {
     it(`are rejected in terms of flags and properties: ${line}`, async () => {

@@ -200,7 +200,7 @@ describe("kafka-wire proxy", () => {
     server.socket.end(Uint8Array.of(21, 3, 3, 0, 2, 2, 80));
     await connecting;
     await stop();
-    expect(printed.err).toContain("Check security.protocol in --command-config");
+    expect(printed.err).toContain("matches security.protocol in --command-config");
     for (const text of [printed.out, await read("diagnose")]) expect(text).toMatch(/^ERROR .*TLS/m);
   });
 

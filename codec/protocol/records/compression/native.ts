@@ -7,7 +7,7 @@ import { type AsyncCodec, findZlib, type SyncCodec } from "../../../platform/zli
 import { DecodeError } from "../../wire/errors.ts";
 import type { Codec, Compress, Decompress } from "../batch.ts";
 import { decompressGzip, estimateGzipSize } from "./gzip.ts";
-import { describeOutputLimit, OutputBuffer } from "./output.ts";
+import { OutputBuffer } from "./output.ts";
 import { decompressZstd } from "./zstd.ts";
 
 /** gzip takes a millisecond or two for this much, and a trip to the thread pool about 0.1 ms. */
@@ -97,7 +97,7 @@ function decompressInto(
     out.adopt(toOwnedBytes(bytes), offset);
   } catch (error) {
     if ((error as { code?: unknown }).code !== "ERR_BUFFER_TOO_LARGE") throw error;
-    throw out.limitExceeded(offset, describeOutputLimit(out.maxBytes));
+    throw out.tooLarge(offset);
   }
 }
 

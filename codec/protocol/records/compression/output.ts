@@ -32,8 +32,13 @@ export function clampOutputLimit(maxBytes: number = DEFAULT_MAX_BYTES): number {
   return Math.max(Math.min(maxBytes, HARD_MAX_BYTES), 0) || 0;
 }
 
-export function describeOutputLimit(maxBytes: number): string {
-  return `the decompressed data is larger than ${maxBytes} bytes (limits.decompressedBytes)`;
+/** Returns the details of the error for more data than `limits.decompressedBytes` allows. */
+export function describeOutputLimit(
+  maxBytes: number,
+): { reason: "limit"; expected: string; found: string; problem: string } {
+  const option = "limits.decompressedBytes";
+  const problem = `the decompressed data is larger than ${maxBytes} bytes (${option})`;
+  return { reason: "limit", expected: `at most ${option}`, found: "more", problem };
 }
 
 /**
@@ -105,8 +110,7 @@ export class OutputBuffer {
 
   /** Throws if `size` more bytes would exceed the limit. It allocates nothing. */
   checkDeclaredSize(size: number, offset: number): void {
-    if (size <= this.maxBytes - this.length) return;
-    throw this.limitExceeded(offset, describeOutputLimit(this.maxBytes));
+    if (!(size <= this.maxBytes - this.length)) throw this.tooLarge(offset);
   }
 
   /** Returns the output in a buffer of exactly its size. */
@@ -115,6 +119,11 @@ export class OutputBuffer {
     return length === bytes.length && bytes.buffer !== scratch?.buffer
       ? bytes
       : copyOut(bytes, length);
+  }
+
+  tooLarge(offset: number): DecodeError {
+    const location = { subject: this.#subject, path: [], offset };
+    return new DecodeError({ ...location, ...describeOutputLimit(this.maxBytes) });
   }
 
   limitExceeded(offset: number, problem: string): DecodeError {

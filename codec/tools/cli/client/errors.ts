@@ -1,45 +1,56 @@
-// Rewords the library's errors for a shell user, who has flags and properties instead of options.
+// Words the library's errors for a shell user, who has flags and properties instead of options.
 
-import { ClientError, type ClientErrorReason } from "../../../client/errors/client_error.ts";
 import { CLUSTER_OPTIONS } from "../../../client/cluster/options.ts";
 import { CONSUMER_OPTIONS } from "../../../client/consumer/options.ts";
+import { ADVICE } from "../../../client/errors/advice.ts";
+import { ClientError, formatMessage } from "../../../client/errors/client_error.ts";
 import type { Option } from "../../../client/machine/options.ts";
 import { PRODUCER_OPTIONS } from "../../../client/producer/options.ts";
-import { ADVICE } from "../../../client/errors/advice.ts";
-import { OptionsError } from "../../../protocol/options/options_error.ts";
+import { type OptionIssue, OptionsError } from "../../../protocol/options/options_error.ts";
 import { DecodeError, EncodeError } from "../../../protocol/wire/mod.ts";
 import { CliError, describeBug, ExitStatus } from "../errors.ts";
 
-/** Replaces the library's advice for a reason, where only a program could follow that. */
-const SHELL_ADVICE: typeof ADVICE = {
-  REDIRECT_REJECTED: "Check --redirect.",
-  DNS_FAILED: "Check the host name, or add a --redirect rule.",
-  UNREACHABLE: "Check the address and the network, or add a --redirect rule.",
-  REQUEST_TIMEOUT: "Check the broker, or increase --timeout.",
-  CALL_TIMEOUT: "Check the broker, or increase --timeout.",
-  NODE_GONE: "Check --node.",
-  OUTCOME_UNKNOWN: "",
-};
-
-const SECURITY_PROTOCOL = "security.protocol in --command-config";
-const STOPPED = "The command was stopped before that succeeded.";
-
-/** Phrases that no property of an error identifies. A test checks that the library has each. */
-export const PHRASES: { readonly [phrase: string]: string } = {
-  "the tls and sasl options": SECURITY_PROTOCOL,
-  "the tls option": SECURITY_PROTOCOL,
-  "the sasl option": SECURITY_PROTOCOL,
-  "call seek()": "use --partition and --offset",
-  "Call seek()": "Use --partition and --offset",
-  "The client is closed.": STOPPED,
-  "The producer is closed.": STOPPED,
-  "The consumer is closed.": STOPPED,
-  "the application has not requested a record": "standard output has not accepted a record",
-  "the application has not finished": "standard output has not accepted",
-  ", or pass a token provider or a mechanism of your own to readClientProperties(path, { sasl })":
-    "",
-  ", or set the partitioner option": "",
-  ", or set compressors.zstd": "",
+/** The library's advice in the terms of a shell. An entry is empty if only a program can follow it. */
+const SHELL_ADVICE: Record<typeof ADVICE[keyof typeof ADVICE], string> = {
+  [ADVICE.checkRedirector]: "Check --redirect.",
+  [ADVICE.checkHost]: "Check the host name, or add a --redirect rule.",
+  [ADVICE.checkAddress]: "Check the address and the network, or add a --redirect rule.",
+  [ADVICE.checkListener]:
+    "Check that the port is a Kafka listener that matches security.protocol in --command-config.",
+  [ADVICE.checkAuthorities]:
+    "Check the host name and the trusted certificate authorities (ssl.truststore.location).",
+  [ADVICE.checkCertificate]: "Check the client's certificate (ssl.keystore.location).",
+  [ADVICE.checkRoute]: "Check --node.",
+  [ADVICE.checkPartition]: "Use --ignore-partition to choose one by key.",
+  [ADVICE.connectTimeout]: "Check the address and the network, or increase --connect-timeout.",
+  [ADVICE.setupTimeout]:
+    "Check security.protocol in --command-config, or increase --connect-timeout.",
+  [ADVICE.requestTimeout]: "Check the broker, or increase --timeout.",
+  [ADVICE.callTimeout]: "Check the broker, or increase --timeout.",
+  [ADVICE.apiTimeout]: "Check the brokers, or increase --timeout.",
+  [ADVICE.deliveryTimeout]: "Check the broker, or increase --timeout.",
+  [ADVICE.pollTimeout]:
+    "Standard output is blocked. Read it faster, or increase max.poll.interval.ms.",
+  [ADVICE.sessionTimeout]:
+    "Set session.timeout.ms between the broker's group.min.session.timeout.ms and group.max.session.timeout.ms.",
+  [ADVICE.markIdempotent]: "",
+  [ADVICE.requestSize]: "Send less data per request, or increase receive.max.frame.bytes.",
+  [ADVICE.frameSize]:
+    "If that size is right, increase receive.max.frame.bytes in --command-config.",
+  [ADVICE.batchSize]: "Increase fetch.max.bytes.",
+  [ADVICE.recordSize]: "Increase max.request.size.",
+  [ADVICE.bufferSize]: "Increase buffer.memory.",
+  [ADVICE.awaitReady]: "Increase buffer.memory.",
+  [ADVICE.allowIdempotence]:
+    "Check the ACLs of this client's principal, or set enable.idempotence to false.",
+  [ADVICE.changeCompression]: "Choose another compression.type.",
+  [ADVICE.skipRecords]: "To skip records, use --partition and --offset.",
+  [ADVICE.seek]: "Use --partition and --offset to continue.",
+  [ADVICE.seekOrReset]: "Use --partition and --offset to continue, or change auto.offset.reset.",
+  [ADVICE.shareAssignor]: "All members need a common assignor in partition.assignment.strategy.",
+  [ADVICE.changeInstanceId]: "Another running consumer has the same group.instance.id.",
+  [ADVICE.removeInstanceId]: "Remove group.instance.id, or use Kafka 2.3 or later.",
+  [ADVICE.useClassicProtocol]: "Set group.protocol to classic, or use Kafka 4.0 or later.",
 };
 
 /** The flag for each option that has one, and otherwise its Kafka property. */
@@ -49,8 +60,6 @@ const OPTION_NAMES = new Map([
   ["bootstrapServers", "--bootstrap-server"],
   ["bootstrapControllers", "--bootstrap-controller"],
   ["connectTimeoutMs", "--connect-timeout"],
-  ["socketConnectionSetupTimeoutMs", "--connect-timeout"],
-  ["receiveMaxFrameBytes", "receive.max.frame.bytes in --command-config"],
   ["deliveryTimeoutMs", "--timeout"],
   ["groupId", "--group"],
   ["partitionAssignmentStrategy", "partition.assignment.strategy"],
@@ -60,19 +69,16 @@ const OPTION_NAMES = new Map([
   ["tls.passphrase", "ssl.key.password"],
 ]);
 
-/** A TLS option or a word in camel case, unless it is quoted like the name of a topic. */
-const OPTION_NAME = /(?<!")\b(?:tls\.\w+|[a-z]+[A-Z]\w*)\b(?!")/g;
-
-/** Returns the message of an error, with flags and properties in place of option names. */
-export function describeError({ message }: Error): string {
-  for (const [reason, advice] of Object.entries(SHELL_ADVICE)) {
-    message = message.replace(` ${ADVICE[reason as ClientErrorReason]}`, advice && ` ${advice}`);
-  }
-  for (const [phrase, text] of Object.entries(PHRASES)) message = message.replaceAll(phrase, text);
-  if (message.includes(": the partitions are 0 to ")) {
-    message += " Use --ignore-partition to choose one by key.";
-  }
-  return message.replace(OPTION_NAME, (name) => OPTION_NAMES.get(name) ?? name);
+/** Returns the message of an error for a shell user. */
+export function describeError(error: Error): string {
+  if (!(error instanceof ClientError)) return error.message;
+  // A command closes its client early only when it is stopped.
+  const isStopped = error.reason === "CLOSED" && error.cause === undefined;
+  return formatMessage({
+    ...error,
+    problem: isStopped ? "the command was stopped before that succeeded" : error.problem,
+    advice: SHELL_ADVICE[error.advice as keyof typeof SHELL_ADVICE] ?? error.advice,
+  });
 }
 
 /** Throws an error of the library as one that the CLI prints. */
@@ -80,8 +86,11 @@ export function rethrowAsCliError(error: unknown): never {
   if (error instanceof EncodeError) throw new CliError(error.message, ExitStatus.USAGE);
   if (error instanceof DecodeError) throw new CliError(error.message);
   if (error instanceof ClientError) throw new CliError(describeError(error));
-  if (error instanceof OptionsError) error.message = describeError(error);
-  throw error;
+  throw error instanceof OptionsError ? new OptionsError(error.issues.map(toShellIssue)) : error;
+}
+
+function toShellIssue({ alternative: _, setting, ...issue }: OptionIssue): OptionIssue {
+  return { ...issue, setting: OPTION_NAMES.get(setting) ?? setting };
 }
 
 /** Returns the line to print for a forwarded connection that has failed. */
