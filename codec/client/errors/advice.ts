@@ -7,7 +7,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { ClientErrorReason, ErrorDetails } from "./client_error.ts";
 
-/** The advice that names an option or a method. */
+/** The advice that names an option or a method, and that the CLI can print. */
 export const ADVICE = {
   checkRedirector: "Check the redirector option.",
   checkHost: "Check the host name, or add a redirect rule.",
@@ -32,7 +32,6 @@ export const ADVICE = {
   batchSize: "Increase fetchMaxBytes.",
   recordSize: "Increase maxRequestSize.",
   bufferSize: "Increase bufferMemory.",
-  awaitReady: "Await producer.ready() before each send, or increase bufferMemory.",
   allowIdempotence: "Check the ACLs of this client's principal, or set enableIdempotence to false.",
   changeCompression: "Choose another compressionType.",
   skipRecords: "To skip records, call seek().",

@@ -188,7 +188,8 @@ export class Accumulator implements QueueOwner {
     }
     if (!this.isFull) return size;
     const problem = `unacknowledged records fill the buffer of ${bufferMemory} bytes`;
-    throw createRecordError(record, problem, { reason: "QUEUE_FULL", advice: ADVICE.awaitReady });
+    const advice = "Await producer.ready() before each send, or increase bufferMemory.";
+    throw createRecordError(record, problem, { reason: "QUEUE_FULL", advice });
   }
 
   #enqueue(topic: Topic, record: OutgoingRecord, receipt: Receipt, nowMs: number): void {

@@ -6,7 +6,7 @@ import { ADVICE } from "../../../client/errors/advice.ts";
 import { ClientError, formatMessage } from "../../../client/errors/client_error.ts";
 import type { Option } from "../../../client/machine/options.ts";
 import { PRODUCER_OPTIONS } from "../../../client/producer/options.ts";
-import { type OptionIssue, OptionsError } from "../../../protocol/options/options_error.ts";
+import { OptionsError } from "../../../protocol/options/options_error.ts";
 import { DecodeError, EncodeError } from "../../../protocol/wire/mod.ts";
 import { CliError, describeBug, ExitStatus } from "../errors.ts";
 
@@ -40,7 +40,6 @@ const SHELL_ADVICE: Record<typeof ADVICE[keyof typeof ADVICE], string> = {
   [ADVICE.batchSize]: "Increase fetch.max.bytes.",
   [ADVICE.recordSize]: "Increase max.request.size.",
   [ADVICE.bufferSize]: "Increase buffer.memory.",
-  [ADVICE.awaitReady]: "Increase buffer.memory.",
   [ADVICE.allowIdempotence]:
     "Check the ACLs of this client's principal, or set enable.idempotence to false.",
   [ADVICE.changeCompression]: "Choose another compression.type.",
@@ -59,8 +58,6 @@ const OPTION_NAMES = new Map([
     .map(([option, { property }]) => [option, property] as const),
   ["bootstrapServers", "--bootstrap-server"],
   ["bootstrapControllers", "--bootstrap-controller"],
-  ["connectTimeoutMs", "--connect-timeout"],
-  ["deliveryTimeoutMs", "--timeout"],
   ["groupId", "--group"],
   ["partitionAssignmentStrategy", "partition.assignment.strategy"],
   ["tls.ca", "ssl.truststore.location"],
@@ -86,11 +83,10 @@ export function rethrowAsCliError(error: unknown): never {
   if (error instanceof EncodeError) throw new CliError(error.message, ExitStatus.USAGE);
   if (error instanceof DecodeError) throw new CliError(error.message);
   if (error instanceof ClientError) throw new CliError(describeError(error));
-  throw error instanceof OptionsError ? new OptionsError(error.issues.map(toShellIssue)) : error;
-}
-
-function toShellIssue({ alternative: _, setting, ...issue }: OptionIssue): OptionIssue {
-  return { ...issue, setting: OPTION_NAMES.get(setting) ?? setting };
+  if (!(error instanceof OptionsError)) throw error;
+  throw new OptionsError(error.issues.map(({ alternative: _, setting, ...issue }) => (
+    { ...issue, setting: OPTION_NAMES.get(setting) ?? setting }
+  )));
 }
 
 /** Returns the line to print for a forwarded connection that has failed. */
