@@ -159,6 +159,13 @@ describe("checkMessages()", () => {
     expect(errorFor(...sources)).toBe("valid");
   });
 
+  it("rejects names that would collide in generated code", () => {
+    const structs = ', "commonStructs": [ { "name": "Foo", "versions": "0" } ]';
+    expect(errorFor(message("FooRequest", "request", 1, structs), response)).toBe(
+      "clients/FooRequest.json:1: Invalid FooRequest: FooRequest and FooRequest.Foo would both generate type FooRequest",
+    );
+  });
+
   it("rejects an overlay for an unknown message", () => {
     const text = '{ "message": "BarRequest", "fields": [] }';
     const overlays = parseOverlays([{ file: "schemas/overlays/kip-1/BarRequest.json", text }]);

@@ -184,6 +184,15 @@ describe("an overlay of secrets", () => {
 describe("an overlay of optional fields", () => {
   const optional = (entry: string) => overlay(`{ "optional": [${entry}] }`);
 
+  it("sets the value that encoders use, and leaves the schema's default alone", () => {
+    const spec = read(
+      optional('{ "path": "M.Names" }, { "path": "M.IsHidden", "default": "true" }'),
+    );
+    expect(spec.fields.map(({ whenOmitted }) => whenOmitted))
+      .toEqual([{ kind: "empty" }, { kind: "value", value: true }, null]);
+    expect(spec.fields[1]!.default).toEqual({ kind: "value", value: false });
+  });
+
   it("is rejected if the value does not fit the field", () => {
     expect(errorFor(() => optional('{ "path": "M.Names", "default": "null" }')))
       .toContain("requires nullableVersions");

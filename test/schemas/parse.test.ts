@@ -5,6 +5,32 @@ import { dataText, messageText, parse, parseError, parseField } from "./helpers.
 const NONE = { lowest: 0, highest: -1 };
 
 describe("parseMessage()", () => {
+  it("parses every key of a field", () => {
+    const field = `{ "name": "F", "type": " string ", "versions": "0+", "nullableVersions": "1+",
+      "taggedVersions": "1+", "tag": 0, "default": "x", "ignorable": true, "entityType": "groupId",
+      "about": "Its \\"group\\"." }`;
+    expect(parse(dataText(field)).fields).toEqual([{
+      name: "F",
+      type: { kind: "string" },
+      versions: { lowest: 0, highest: 32767 },
+      nullableVersions: { lowest: 1, highest: 32767 },
+      taggedVersions: { lowest: 1, highest: 32767 },
+      tag: 0,
+      flexibleVersions: { lowest: 1, highest: 32767 },
+      default: { kind: "value", value: "x" },
+      hasDefault: true,
+      ignorable: true,
+      mapKey: false,
+      entityType: "groupId",
+      zeroCopy: false,
+      about: 'Its "group".',
+      overlay: "",
+      secret: false,
+      repeating: false,
+      whenOmitted: null,
+    }]);
+  });
+
   it("converts between scalar types as Kafka does", () => {
     const text = `{ "name": "M", "type": "data", "apiKey": "5", "validVersions": 0,
       "flexibleVersions": "0+", "latestVersionUnstable": "false", "fields": [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { dataText, messageText, parseError } from "./helpers.ts";
+import { dataText, messageText, parse, parseError } from "./helpers.ts";
 
 /** Returns a message with versions 0-3, its common structs from line 2 on, and then its fields. */
 function withCommon(structs: string[], fields: string[] = []): string {
@@ -15,6 +15,15 @@ const inline = (name: string, type: string, fields = "", versions = "0+") =>
   field(name, type, `, "fields": [${fields}]`, versions);
 
 describe("collectStructs()", () => {
+  it("takes an inline struct's versions from its field, and a common struct's from its declaration", () => {
+    const { structs } = parse(withCommon([struct("B", "", "1+")], [
+      inline("F", "A", "", "2-7"),
+      field("G", "B", "", "2"),
+    ]));
+    expect(structs.get("A")!.versions).toEqual({ lowest: 2, highest: 7 });
+    expect(structs.get("B")!.versions).toEqual({ lowest: 1, highest: 32767 });
+  });
+
   it("accepts an unused common struct with any versions", () => {
     expect(parseError(withCommon([struct("A", field("X", "B"), "7+"), struct("B")]))).toBe("valid");
     expect(parseError(withCommon(['{ "name": "A", "versions": "0+" }']))).toBe("valid");

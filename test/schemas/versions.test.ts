@@ -13,6 +13,16 @@ import {
 } from "../../schemas/generate/versions.ts";
 
 describe("parseVersions()", () => {
+  it("parses single versions, closed and open ranges, and none", () => {
+    expect(parseVersions("7")).toEqual({ lowest: 7, highest: 7 });
+    expect(parseVersions("0-4")).toEqual({ lowest: 0, highest: 4 });
+    expect(parseVersions("3-3")).toEqual({ lowest: 3, highest: 3 });
+    expect(parseVersions("3+")).toEqual({ lowest: 3, highest: OPEN });
+    expect(parseVersions("3-32767")).toEqual(parseVersions("3+"));
+    expect(parseVersions("32767")).toEqual({ lowest: OPEN, highest: OPEN });
+    expect(parseVersions("none")).toBe(NONE);
+  });
+
   it("trims white space as Java does", () => {
     expect(parseVersions(" \t\n0-4\u0001 ")).toEqual({ lowest: 0, highest: 4 });
     expect(parseVersions("\u00a00-4")).toBe("malformed");

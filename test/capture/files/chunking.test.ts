@@ -69,6 +69,26 @@ describe("PacketReader returns the same items", () => {
 });
 
 describe("ChunkQueue", () => {
+  it("preserves byte order for any mix of push, take and skip", () => {
+    const random = new Random(7);
+    const all = random.bytes(60_000);
+    const queue = new ChunkQueue();
+    let [pushed, read] = [0, 0];
+    while (read < all.length) {
+      const n = random.below(random.chance(30) ? 5_000 : 20);
+      queue.push(all.subarray(pushed, pushed + n));
+      pushed = Math.min(pushed + n, all.length);
+      const wanted = random.below(random.chance(20) ? 9_000 : 40);
+      expect(queue.has(wanted)).toBe(wanted <= pushed - read);
+      if (random.chance(20)) read += queue.skip(random.below(50));
+      else if (queue.has(wanted)) {
+        expect(queue.take(wanted)).toEqual(all.subarray(read, read + wanted));
+        read += wanted;
+      }
+      expect([queue.offset, queue.length]).toEqual([read, pushed - read]);
+    }
+  });
+
   it("buffers single-byte chunks with little overhead", () => {
     const queue = new ChunkQueue();
     for (let i = 0; i < 5_000; i++) queue.push(Uint8Array.of(i & 255));

@@ -61,6 +61,35 @@ function reported(items: readonly Item[]): string[] {
 }
 
 describe("SegmentReader with IP fragments", () => {
+  it("reassembles fragments in any order", () => {
+    const [a, b, c] = v4();
+    const orders = [[a, b, c], [a, c, b], [b, a, c], [b, c, a], [c, a, b], [c, b, a]];
+    for (const order of orders) expect(reported(read(order.map((part) => part!)))).toEqual([WHOLE]);
+    const [d, e, f] = v6();
+    for (const order of [[d, e, f], [f, e, d], [e, f, d]]) {
+      expect(reported(read(order.map((part) => part!)))).toEqual([
+        `[::1]:1 > [::2]:2 9 16 ${toHex(payload)}`,
+      ]);
+    }
+  });
+
+  it("uses the time and packet number of the last fragment, and no file offset", () => {
+    expect(read(v4())).toEqual([
+      {
+        kind: "segment",
+        flow: expect.objectContaining({ key: "10.0.0.1:1 > 10.0.0.2:2" }),
+        seq: 9,
+        ack: 0,
+        flags: 16,
+        payload,
+        hole: 0,
+        t: timeAt(200),
+        packet: 3,
+      },
+    ]);
+    expect("fileOffset" in read(v4())[0]!).toBe(false);
+  });
+
   it("separates datagrams by address, identification and protocol", () => {
     const others = [
       ipv4Fragments("10.0.0.9", B, segment, 40),

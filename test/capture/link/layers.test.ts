@@ -73,6 +73,35 @@ function through(link: (ip: Uint8Array) => Uint8Array, linkType: number, is = V4
 }
 
 describe("SegmentReader with link layers", () => {
+  it("returns segments with their time, packet number and file offset", () => {
+    const segment = tcp(1, 2, {
+      seq: 2 ** 32 - 1,
+      ack: 2 ** 32 - 2,
+      flags: 24,
+      payload: counting(3),
+    });
+    const t = timeAt(5);
+    const packets = [{ t, data: ethernet(ipv4("1.2.3.4", "5.6.7.8", segment)), origLen: 59 }];
+    expect(segmentItems(packets)).toEqual([
+      {
+        kind: "segment",
+        flow: {
+          source: { address: "1.2.3.4", port: 1 },
+          destination: { address: "5.6.7.8", port: 2 },
+          key: "1.2.3.4:1 > 5.6.7.8:2",
+        },
+        seq: 2 ** 32 - 1,
+        ack: 2 ** 32 - 2,
+        flags: 24,
+        payload: counting(3),
+        hole: 0,
+        t,
+        packet: 1,
+        fileOffset: 24 + 16 + 14 + 20 + 20,
+      },
+    ]);
+  });
+
   it("omits the acknowledgment without the ACK flag, and the time without a timestamp", () => {
     const data = ip("::1", "::2", tcp(1, 2, { ack: 77, flags: 8 }));
     const file = pcapngFile(interfaceBlock({ linkType: LINK.raw }), {
@@ -234,6 +263,21 @@ describe("SegmentReader with exported PDUs", () => {
   const payload = counting(8, 100);
   const of = (data: Uint8Array, origLen = data.length) =>
     segmentItems([{ t: timeAt(1), data, origLen }], { linkType: LINK.pdu });
+
+  it("reads the tags and the payload", () => {
+    const data = exportedPdu(payload, { source, destination, frame: 12 });
+    expect(of(data, data.length + 5)).toEqual([
+      {
+        kind: "pdu",
+        flow: { source, destination, key: "10.0.0.1:40000 > 10.0.0.2:9092" },
+        payload,
+        hole: 5,
+        t: timeAt(1),
+        packet: 1,
+        fileOffset: 40 + data.length - payload.length,
+      },
+    ]);
+  });
 
   it("reads IPv6 endpoints and ports above 32,767", () => {
     const ends = {

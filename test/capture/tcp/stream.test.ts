@@ -172,6 +172,22 @@ describe("TcpTracker with retransmissions", () => {
     ]);
   });
 
+  it("keeps the original bytes and reports one conflict", () => {
+    const bad = { seq: 1, data: "abXd", fileOffset: 700 };
+    const tracked = new Tracked();
+    tracked.push(...handshake(), part(0, 4));
+    expect(tracked.push(bad, bad)).toEqual(["#0 retransmission-conflict"]);
+    expect(tracked.chunks.at(-1)).toEqual({
+      kind: "problem",
+      code: "retransmission-conflict",
+      text: "Packet 5 retransmits different data in byte 2 of its stream; the original data is " +
+        "kept, and later conflicts are not reported",
+      fileOffset: 702,
+      count: 1,
+      connection: tracked.chunks[0]!.connection,
+    });
+  });
+
   it("reports the range of a conflict that spans several segments", () => {
     const tracked = new Tracked();
     tracked.push(...handshake(), part(0, 3), part(3, 6), { seq: 1, data: "aXcdYf" });
@@ -249,6 +265,28 @@ describe("TcpTracker with retransmissions", () => {
 });
 
 describe("TcpTracker with segments truncated by the snap length", () => {
+  it("emits the holes of buffered segments", () => {
+    const cut = { ...part(2, 4), hole: 6 };
+    expect(trackAfterHandshake(cut, part(0, 1), part(9, 12), part(1, 2))).toEqual([
+      "#0.0 a",
+      "#0.0 b",
+      "#0.0 cd",
+      "#0.0 hole 6 snaplen",
+      "#0.0 kl*",
+    ]);
+    expect(trackAfterHandshake(part(0, 3), part(7, 8), { ...part(2, 4), hole: 5 })).toEqual([
+      "#0.0 abc",
+      "#0.0 d*",
+      "#0.0 hole 3 snaplen",
+      "#0.0 h",
+      "#0.0 hole 1 snaplen",
+    ]);
+    expect(trackAfterHandshake(part(0, 5), { ...part(2, 4), hole: 5 })).toEqual([
+      "#0.0 abcde",
+      "#0.0 hole 4 snaplen",
+    ]);
+  });
+
   it("does not fill a hole from a later retransmission", () => {
     const cut = { ...part(0, 2), hole: 4 };
     expect(trackAfterHandshake(cut, part(0, 6), part(6, 7))).toEqual([
@@ -318,6 +356,20 @@ describe("TcpTracker chunks", () => {
       chunk.kind === "bytes" ? [[chunk.bytes.buffer === file.buffer, chunk.bytes.byteOffset]] : []
     );
     expect(buffers).toEqual([[true, 5], [true, 15], [false, 0]]);
+  });
+
+  it("omit the time and file offset if the segment has none", () => {
+    const tracked = new Tracked();
+    tracked.push({ seq: 1, data: "a", ms: null }, { seq: 3, data: "c", ms: null });
+    tracked.end();
+    const { connection } = tracked.chunks[0]!;
+    expect(tracked.chunks).toEqual([
+      { kind: "open", connection, packet: 1 },
+      { kind: "bytes", connection, side: 0, bytes: toBytes("a"), packet: 1 },
+      { kind: "hole", connection, side: 0, bytes: 1, cause: "lost-segment" },
+      { kind: "bytes", connection, side: 0, bytes: toBytes("c"), packet: 2 },
+      { kind: "close", connection, how: "end" },
+    ]);
   });
 });
 

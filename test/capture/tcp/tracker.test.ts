@@ -90,6 +90,17 @@ describe("TcpTracker determines which side opened a connection", () => {
 });
 
 describe("TcpTracker with reused endpoints", () => {
+  it("starts a new connection on a different SYN but not on a retransmitted one", () => {
+    const again = handshake(9_000, 8_000);
+    expect(track([...handshake(), ...handshake(), { seq: 1, data: "a" }, ...again, ...again]))
+      .toEqual(["#0 open", "#0.0 a", "#0 close reused", "#1 open", "#1 close end"]);
+    expect(track([...ENDED, ...handshake(), ...again])).toEqual([
+      ...CLOSED_CHUNKS,
+      "#1 open",
+      "#1 close end",
+    ]);
+  });
+
   it("flushes buffered data before it starts the new connection", () => {
     const segments = [...handshake(), { seq: 3, data: "c" }, { seq: 900, flags: "S" }];
     expect(track(segments)).toEqual([

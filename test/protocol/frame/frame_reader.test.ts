@@ -554,6 +554,11 @@ describe("FrameReader", () => {
     expect(drain(reader).map(toHex)).toEqual([toHex(METADATA)]);
   });
 
+  it("rejects a number in place of the options", () => {
+    expect(() => new FrameReader(1024 as never))
+      .toThrow("Invalid options: expected an object, found 1024");
+  });
+
   it("throws a TypeError instead of returning a corrupt frame if a chunk is detached later", () => {
     const message =
       "Cannot read frames: the buffer of a pushed chunk was detached or shrunk. Push a copy instead.";

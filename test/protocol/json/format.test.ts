@@ -85,6 +85,9 @@ describe("formatJson() with tagged fields", () => {
     expect(formatJson(allTagsShape, { t4: { x: 0, unknownTaggedFields: [] } }, 0)).toBe('{"a":0}');
   });
   it("rejects a tagged field of the wrong type", () => {
+    for (const wrong of [{ t2: "" }, { t9: "" }, { t10: ["A".repeat(22)] }]) {
+      expect(errorMessage(() => formatJson(allTagsShape, wrong, 1))).toContain(": expected ");
+    }
     expect(errorMessage(() => formatJson(allTagsShape, { t1: "-1" }, 0))).toBe(
       "Cannot encode AllTags.t1: expected int32, found string",
     );

@@ -280,6 +280,7 @@ describe("parseJson() field types", () => {
     ["uuid", "id", '"EBESExQVFhcYGRobHB0e"', `${uuid} another string`],
     ["uuid", "id", "null", `${uuid} null`],
     ["bytes", "b", '"AQ"', `${bytes} another string`],
+    ["bytes", "b", '"Zm9\u0141"', `${bytes} another string`],
     ["bytes", "b", '"-_8="', `${bytes} another string`],
     ["bytes", "b", '"AQ==AQID"', `${bytes} another string`],
     ["bytes", "b", '"AQID "', `${bytes} another string`],

@@ -10,6 +10,8 @@ function format(type: "float64" | "string", x: unknown): string {
 
 describe("formatJson() with a float64", () => {
   const java: [x: number, text: string][] = [ // Boundary cases of Double.toString.
+    [-0, "-0.0"],
+    [1e7, "1.0E7"],
     [0.001, "0.001"],
     [0.0009999999999999998, "9.999999999999998E-4"],
     [9999999.999999998, "9999999.999999998"],

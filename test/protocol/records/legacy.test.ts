@@ -199,6 +199,13 @@ describe("openBatch() with a compressed message set", () => {
     expect((await opened(0n, createSet([0n, 1n, 2n])) as LogRecord[]).map(({ offset }) => offset))
       .toEqual([0n, 1n, 2n]);
   });
+  it("applies the wrapper's log append time to every record", async () => {
+    const records = await openBatch(
+      readSingleBatch(wrapper(2n, createSet([0n, 1n, 2n]), "09")),
+      inside,
+    );
+    expect(records.map(({ timestamp }) => timestamp)).toEqual([T, T, T]);
+  });
   it("reads messages of magic 0 in a wrapper of magic 1", async () => {
     expect(await opened(40n, patch(V0, 0, "0000000000000000"))).toEqual([
       record(40n, -1n, "k", "v1"),

@@ -10,6 +10,7 @@ import {
   type OpenBatchOptions,
 } from "kafka-wire/records";
 import { withoutBuiltins } from "../../support/builtins.ts";
+import { fromHex } from "../../support/hex.ts";
 import { decompressors } from "./decompressors.ts";
 import {
   patch,
@@ -77,6 +78,18 @@ describe("openBatch()", () => {
       name: "OptionsError",
       issues: [{ setting: "decompressors.gzip" }],
     });
+  });
+  it("detects xerial and raw snappy framing", async () => {
+    const framings: string[] = [];
+    for (const start of ["82534e4150505900", "82534e41505059", "82534e4150505901", "", "00"]) {
+      const batch = { ...compressed("snappy", twoRecords), block: fromHex(start) };
+      const snappy = (_: Uint8Array, { framing }: DecompressRequest) => {
+        framings.push(framing);
+        return twoRecords.subarray(61);
+      };
+      await openBatch(batch, { decompressors: { snappy } });
+    }
+    expect(framings).toEqual(["xerial", "raw", "raw", "raw", "raw"]);
   });
   it("reports error offsets relative to the decompressed data", async () => {
     expect(

@@ -278,6 +278,25 @@ describe("encoding large records, which skip the pooled buffer", () => {
   });
 });
 
+describe("the pooled writer", () => {
+  it("is reused after encodeInto() rejects its target", () => {
+    const buffers = new Set<unknown>();
+    const write = (w: Writer) => void buffers.add(w.bytes.buffer);
+    const into = (offset: number) =>
+      errorMessage(() =>
+        encodeInto(
+          { ...KitchenCodec, name: "Empty", write },
+          {} as never,
+          0,
+          new Uint8Array(0),
+          offset,
+        )
+      );
+    expect([0, 1, 0].map(into).map((text) => text === "no error")).toEqual([true, false, true]);
+    expect(buffers.size).toBe(1);
+  });
+});
+
 describe("writeInt32s()", () => {
   it("fills the buffer exactly, and throws BufferFull if it is one byte short", () => {
     for (const n of [0, 1, 3, 63, 64, 126, 127]) {
@@ -367,6 +386,14 @@ describe("encodeInto()", () => {
         .toBe(`Cannot encode Kitchen: expected offset from 0 to ${size}, found ${found}`);
       expect(bytes).toEqual(target(size));
     }
+  });
+  it("rejects an offset that leaves too little space without modifying the target", () => {
+    const bytes = target(body.length + 8);
+    expect(errorMessage(() => encodeInto(KitchenCodec, message, 1, bytes, 9))).toBe(
+      `Cannot encode Kitchen: the message needs ${body.length} bytes, ` +
+        `but the target has only ${body.length - 1} left`,
+    );
+    expect(bytes).toEqual(target(body.length + 8));
   });
   it("does not modify the target if any field is invalid", () => {
     for (
