@@ -2,17 +2,17 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
-import { parsePropertiesFile } from "../../codec/client/properties/file.ts";
-import { parseJaasConfig } from "../../codec/client/properties/jaas.ts";
-import { FakeCluster, memoryDial } from "../../codec/testing/mod.ts";
 import {
   connectBroker,
   connectCluster,
   connectConsumer,
   connectProducer,
   OptionsError,
-} from "../../mod.ts";
-import { parseClusterProperties, readClientProperties } from "../../codec/client/mod.ts";
+} from "kafka-wire";
+import { parseClusterProperties, readClientProperties } from "kafka-wire/client";
+import { FakeCluster, memoryDial } from "kafka-wire/testing";
+import { parsePropertiesFile } from "../../codec/client/properties/file.ts";
+import { parseJaasConfig } from "../../codec/client/properties/jaas.ts";
 import { readPem } from "./dialers/loopback.ts";
 
 const directory = "build/properties";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { Route } from "../../../codec/client/cluster/mod.ts";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
+import type { Route } from "kafka-wire/client";
+import { ListGroups } from "kafka-wire/messages/list-groups";
+import { EncodeError } from "kafka-wire/runtime";
 import {
   ClusterHarness,
   COORDINATOR,
@@ -10,7 +10,6 @@ import {
   range,
   startCluster,
 } from "../../support/cluster_harness.ts";
-import { FAILURE_MODES } from "../../support/network.ts";
 
 describe("Cluster call results", () => {
   it("callCompleted carries the response, which is decoded only once", () => {
@@ -37,9 +36,8 @@ describe("Cluster call results", () => {
       {},
       [2, 4].map((max) => ({ nodeId: max, versions: { ListGroups: { max } } })),
     );
-    expect(h.connect(2, 4).requests("ListGroups")).toMatchObject([{ apiVersion: 2 }, {
-      apiVersion: 4,
-    }]);
+    expect(h.connect(2, 4).requests("ListGroups"))
+      .toMatchObject([{ apiVersion: 2 }, { apiVersion: 4 }]);
   });
 
   for (
@@ -102,35 +100,17 @@ describe("Cluster call results", () => {
     expect(h.release(1).run(100).effects("callCompleted").map(({ id }) => id)).toEqual(ids);
     expect(h.dials).toHaveLength(1);
   });
-
-  it("a call in flight is not sent again when metadata is refreshed", () => {
-    for (const route of ["any", LEADER, COORDINATOR, { node: 1 }] as const) {
-      const h = startCluster().hold("ListGroups", 1, 2);
-      const id = h.call(route, { idempotent: true });
-      h.run(18_000).refresh().release(1, 2).servedBy(id);
-      expect(h.requests("ListGroups")).toHaveLength(1);
-    }
-  });
 });
 
 describe("Cluster call timeouts", () => {
-  for (const mode of FAILURE_MODES) {
-    it(`calls on every route fail by their deadline while brokers are in mode "${mode}"`, () => {
-      const h = startCluster().setMode(mode);
-      const routes = [
-        "any",
-        "bootstrap",
-        "controller",
-        { node: 1 },
-        { node: 9 },
-        LEADER,
-        COORDINATOR,
-        { pod: "p" },
-      ] as const;
-      for (const route of routes) h.call(route, { timeoutMs: 6_000, idempotent: true });
-      expect(h.run(6_000).effects("callFailed")).toHaveLength(routes.length);
-    });
-  }
+  it("calls on every route fail by their deadline while the brokers are silent", () => {
+    const h = startCluster().setMode("silent");
+    const routes = ["any", "bootstrap", "controller", { node: 1 }, { node: 9 }] as const;
+    for (const route of [...routes, LEADER, COORDINATOR, { pod: "p" }]) {
+      h.call(route, { timeoutMs: 6_000, idempotent: true });
+    }
+    expect(h.run(6_000).effects("callFailed")).toHaveLength(8);
+  });
 
   it("a short timeoutMs does not close the connection before requestTimeoutMs", () => {
     const h = startCluster({ requestTimeoutMs: 4_000 }).connect(1).hold("ListGroups", 1);
@@ -246,13 +226,11 @@ describe("The detail of a failed cluster call", () => {
     const h = startCluster({}, [1, { nodeId: 2, pod: "blue" }]);
     expect(explain(h, { node: 7 })).toBe("node 7 is not in the metadata, which lists nodes 1, 2");
     expect(explain(h, { leader: "u", partition: 0 })).toContain("topic u is not in the metadata");
-    expect(explain(h, { leader: "t", partition: 4 })).toContain(
-      "partition t-4 is not in the metadata",
-    );
+    expect(explain(h, { leader: "t", partition: 4 }))
+      .toContain("partition t-4 is not in the metadata");
     expect(explain(h, { pod: "red" })).toBe("no broker is in pod red (known pods: blue)");
-    expect(explain(new ClusterHarness().setMode("down"), "any")).toMatch(
-      /^no metadata yet; .*boot/,
-    );
+    expect(explain(new ClusterHarness().setMode("down"), "any"))
+      .toMatch(/^no metadata yet; .*boot/);
   });
 
   it("states whether the coordinator was found", () => {

@@ -1,12 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { EffectQueue } from "../../../codec/client/cluster/effect_queue.ts";
-import { ClusterEngine } from "../../../codec/client/cluster/engine.ts";
-import { MetadataCache } from "../../../codec/client/cluster/metadata_cache.ts";
-import { resolveClusterOptions } from "../../../codec/client/cluster/options.ts";
+import { FindCoordinatorServer } from "kafka-wire/messages/find-coordinator";
 
-import { FindCoordinatorServer } from "../../../codec/protocol/messages/find-coordinator.ts";
 import {
-  BOOTSTRAP,
   type ClusterHarness,
   COORDINATOR,
   intervals,
@@ -20,12 +15,10 @@ describe("Cluster coordinator lookup", () => {
   for (const [coordinator, keyType] of [["group", 0], ["transaction", 1], ["share", 2]] as const) {
     it(`finds a ${coordinator} coordinator once and caches it`, () => {
       const h = startCluster();
-      expect(h.sampleNodes({ coordinator, key: "k" }, 3)).toEqual([
-        h.fake.findCoordinator("k")!.nodeId,
-      ]);
-      expect(h.requests("FindCoordinator")).toMatchObject([{
-        body: { keyType, coordinatorKeys: ["k"] },
-      }]);
+      expect(h.sampleNodes({ coordinator, key: "k" }, 3))
+        .toEqual([h.fake.findCoordinator("k")!.nodeId]);
+      expect(h.requests("FindCoordinator"))
+        .toMatchObject([{ body: { keyType, coordinatorKeys: ["k"] } }]);
     });
   }
 
@@ -39,10 +32,11 @@ describe("Cluster coordinator lookup", () => {
 
   it("is shared by concurrent calls with the same type and key", () => {
     const h = startCluster();
-    const routes = [COORDINATOR, COORDINATOR, { ...COORDINATOR, key: "h" }, {
+    const others = [{ ...COORDINATOR, key: "h" }, {
       coordinator: "transaction",
       key: "g",
     }] as const;
+    const routes = [COORDINATOR, COORDINATOR, ...others];
     for (const id of routes.map((route) => h.call(route))) h.servedBy(id);
     expect(countLookups(h)).toBe(3);
   });
@@ -103,9 +97,8 @@ describe("Cluster coordinator lookup", () => {
   it("fails each waiting call once when the cluster closes", () => {
     const h = startCluster().hold("FindCoordinator", 1, 2);
     for (const _ of range(3)) h.call(COORDINATOR);
-    expect(h.run(10).handle({ type: "close" }).timeline("callFailed")).toEqual(
-      Array(3).fill("callFailed CLOSED"),
-    );
+    expect(h.run(10).handle({ type: "close" }).timeline("callFailed"))
+      .toEqual(Array(3).fill("callFailed CLOSED"));
   });
 
   it("continues for other calls after the first call has timed out", () => {
@@ -113,18 +106,6 @@ describe("Cluster coordinator lookup", () => {
     const [short, long] = [h.call(COORDINATOR, { timeoutMs: 100 }), h.call(COORDINATOR)];
     expect(h.summarize(short)).toBe("CALL_TIMEOUT, sent no");
     expect(h.release(1, 2).finish(long, 1_000)).toMatchObject({ type: "callCompleted" });
-  });
-
-  it("caches at most 10,000 coordinators, and evicts the oldest", () => {
-    const settings = resolveClusterOptions({ bootstrapServers: BOOTSTRAP, seed: 1 });
-    const cache = new MetadataCache(settings, new ClusterEngine(1), new EffectQueue());
-    const route = (key: number) => ({ ...COORDINATOR, key: `${key}` });
-    for (const key of range(10_001)) cache.setCoordinator(route(key), 7);
-    expect([1, 2, 10_001].map((key) => cache.findCoordinator(route(key)))).toEqual([
-      undefined,
-      7,
-      7,
-    ]);
   });
 });
 

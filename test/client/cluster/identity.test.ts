@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { ClusterOptions } from "../../../codec/client/cluster/mod.ts";
-import { FakeCluster } from "../../../codec/testing/mod.ts";
+import type { ClusterOptions } from "kafka-wire/client";
+import { FakeCluster } from "kafka-wire/testing";
 import {
   BOOTSTRAP,
   CLUSTER_ID,
@@ -31,9 +31,8 @@ describe("Cluster with metadata from another cluster", () => {
 
   it("ignores it, closes the connection and refreshes from another node", () => {
     const h = refreshFromNode2(start()).run(50);
-    expect([h.view.clusterId, h.view.generation, h.disconnects]).toEqual([CLUSTER_ID, 1, [
-      "n:2/main CLUSTER_MISMATCH",
-    ]]);
+    expect([h.view.clusterId, h.view.generation, h.disconnects])
+      .toEqual([CLUSTER_ID, 1, ["n:2/main CLUSTER_MISMATCH"]]);
     expect(h.effects("disconnected")[0]!.detail.message).toContain(
       `node 2 belongs to cluster ${OTHER_ID}`,
     );
@@ -98,16 +97,13 @@ describe("Cluster identity check in ApiVersions (KIP-1242)", () => {
     expect(h.requests("ApiVersions")).toMatchObject([UNSET, expected, expected]);
   });
 
-  for (
-    const options of [{ metadataRecoveryStrategy: "none" }, {
-      metadataClusterCheckEnable: false,
-    }] as const
-  ) {
+  const OFF = [{ metadataRecoveryStrategy: "none" }, {
+    metadataClusterCheckEnable: false,
+  }] as const;
+  for (const options of OFF) {
     it(`is disabled by ${JSON.stringify(options)}`, () => {
-      expect(startCluster(options).connect(2).requests("ApiVersions")).toMatchObject([
-        UNSET,
-        UNSET,
-      ]);
+      expect(startCluster(options).connect(2).requests("ApiVersions"))
+        .toMatchObject([UNSET, UNSET]);
     });
   }
 

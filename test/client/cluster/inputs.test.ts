@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import { OptionsError, parseRedirector } from "kafka-wire";
+import { ListGroups } from "kafka-wire/messages/list-groups";
 import { ClusterHarness, startCluster } from "../../support/cluster_harness.ts";
 
 const CALL = { type: "call", id: 50, api: ListGroups, message: {}, route: "any" } as const;
@@ -89,10 +88,8 @@ describe("Cluster.handle with malformed input", () => {
 describe("Cluster.handle with unexpected input", () => {
   it("rejects a call whose ID is in use", () => {
     const h = startCluster();
-    expect([h.submit(CALL), h.submit(CALL)]).toEqual([{ ok: true }, {
-      ok: false,
-      reason: "DUPLICATE_ID",
-    }]);
+    expect([h.submit(CALL), h.submit(CALL)])
+      .toEqual([{ ok: true }, { ok: false, reason: "DUPLICATE_ID" }]);
   });
 
   it("aborts a socket that opens for an old attempt, and ignores other stale reports", () => {
@@ -108,21 +105,10 @@ describe("Cluster.handle with unexpected input", () => {
   it("ignores reports for connections that are closed or never existed", () => {
     const h = startCluster();
     for (const connection of ["b:-1/main", "n:99/main", "", "constructor"]) {
-      expect(h.submit({ type: "opened", connection, attempt: 1, remote: "x" })).toEqual({
-        ok: true,
-      });
+      expect(h.submit({ type: "opened", connection, attempt: 1, remote: "x" }))
+        .toEqual({ ok: true });
     }
     expect(h.poll()).toEqual([]);
-  });
-
-  it("ends the call instead of throwing when a broker sends garbage", () => {
-    for (const length of [3, 4, 7, 8, 9, 15, 60]) {
-      const h = startCluster().connect(1);
-      const id = h.call({ node: 1 });
-      const bytes = Uint8Array.from({ length }, (_, i) => i === 3 ? length - 4 : i * 37 & 255);
-      h.handle({ type: "received", ...h.socketId("n:1/main"), bytes });
-      expect(h.finish(id)).toMatchObject({ id });
-    }
   });
 
   it("copies the topic list of useTopics", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { Route } from "../../../codec/client/cluster/mod.ts";
-import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
+import { parseRedirector } from "kafka-wire";
+import type { Route } from "kafka-wire/client";
+import { ListGroups } from "kafka-wire/messages/list-groups";
 import {
   ClusterHarness,
   COORDINATOR,
@@ -98,9 +98,8 @@ describe("Cluster timers", () => {
       const h = startCluster().connect(1).hold("ListGroups", 1);
       const id = h.call({ node: 1 }, { timeoutMs: 4_000 });
       h.deliver().network.clock.step(20_000);
-      expect(h.handle({ type: "postponeTimeouts", delayMs: 50 }).run(40).results.has(id)).toBe(
-        false,
-      );
+      expect(h.handle({ type: "postponeTimeouts", delayMs: 50 }).run(40).results.has(id))
+        .toBe(false);
       if (responds) h.release(1);
       expect(h.summarize(id, 10)).toBe(expected);
     });
@@ -112,10 +111,8 @@ describe("Cluster timers", () => {
   });
 
   it("a connection without waiting calls causes no wake-ups", () => {
-    const h = startCluster({ reconnectBackoffMs: 20_000 }).connect(2).setMode("down", 1).hold(
-      "Metadata",
-      2,
-    );
+    const h = startCluster({ reconnectBackoffMs: 20_000 }).connect(2).setMode("down", 1);
+    h.hold("Metadata", 2);
     h.finish(h.call(LEADER, { timeoutMs: 100 }));
     expect(h.machine.deadlineMs).toBeGreaterThan(h.now + 15_000);
   });
@@ -150,13 +147,8 @@ describe("Cluster shutdown", () => {
     const id = h.call({ node: 1 }, { id: 0 });
     expect(h.handle({ type: "drain" }).submit(CALL)).toEqual({ ok: false, reason: "DRAINING" });
     expect(h.run(1_000).release(1).servedBy(id)).toBe(1);
-    expect(h.timeline("drained", "close", "abort", "closed").slice(-5)).toEqual([
-      "drained",
-      "n:1/main close",
-      "n:1/main drained",
-      "n:1/main closed",
-      "closed",
-    ]);
+    expect(h.timeline("drained", "close", "abort", "closed").slice(-5))
+      .toEqual(["drained", "n:1/main close", "n:1/main drained", "n:1/main closed", "closed"]);
   });
 
   for (const timeoutMs of [700, undefined]) {
@@ -183,9 +175,7 @@ describe("Cluster shutdown", () => {
 
   it("close or drain as the first input opens no connection", () => {
     expect(new ClusterHarness().handle({ type: "close" }).timeline()).toEqual(["closed"]);
-    expect(new ClusterHarness().handle({ type: "drain" }).timeline()).toEqual([
-      "drained",
-      "closed",
-    ]);
+    expect(new ClusterHarness().handle({ type: "drain" }).timeline())
+      .toEqual(["drained", "closed"]);
   });
 });

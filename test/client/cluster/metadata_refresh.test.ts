@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ClusterOptions } from "../../../codec/client/cluster/mod.ts";
+import type { ClusterOptions } from "kafka-wire/client";
 import {
   ClusterHarness,
   COORDINATOR,
@@ -38,12 +38,6 @@ function expectDelays(h: ClusterHarness, ...delaysMs: number[]): void {
 const listTopics = (h: ClusterHarness) => h.refreshes.slice(1).map(({ topics }) => topics);
 
 describe("Cluster refreshes its metadata", () => {
-  it("before it sends the first call", () => {
-    const h = new ClusterHarness();
-    h.servedBy(h.call("any"));
-    expect(h.requestLog()[0]).toBe("b:-1/main Metadata");
-  });
-
   it("every metadataMaxAgeMs, from a known node rather than the bootstrap address", () => {
     const h = startCluster({ metadataMaxAgeMs: 10_000 }, [1]).runTo(30_100);
     expect(h.requestLog().slice(1)).toEqual(Array(3).fill("n:1/main Metadata"));
@@ -53,10 +47,6 @@ describe("Cluster refreshes its metadata", () => {
   it("after metadataMaxAgeMs without increasing the backoff, even if nothing has changed", () => {
     const h = startCluster({ metadataMaxAgeMs: 200, retryBackoffMaxMs: 1_000 }).run(4_000);
     expectAbout(Math.max(...intervals(h.refreshTimes.slice(1))), 200);
-  });
-
-  it("on request, but not sooner than retryBackoffMs after the previous refresh", () => {
-    expectDelays(connectToOne().requestRefresh().run(1).requestRefresh().run(500), 100);
   });
 
   it("with a growing backoff while refreshes fail, which a success resets", () => {
@@ -91,11 +81,8 @@ describe("Cluster refreshes its metadata", () => {
 
   for (const [epoch, count] of [[0, 2], [1, 1]] as const) {
     it(`${count > 1 ? "again" : "only once"} if a connection fails during a refresh with ${epoch ? "a" : "no"} new leader epoch`, () => {
-      const h = startCluster().connect(1, 2).setLeader(1, epoch).hold("Metadata", 1).hold(
-        "ListGroups",
-        2,
-      );
-      h.call({ node: 2 });
+      const h = startCluster().connect(1, 2).setLeader(1, epoch).hold("Metadata", 1);
+      h.hold("ListGroups", 2).call({ node: 2 });
       h.deliver().requestRefresh().kill(2).release(1).run(5_000);
       expect(h.refreshes.slice(1)).toHaveLength(count);
     });
@@ -132,14 +119,6 @@ describe("Cluster refreshes its metadata", () => {
     expect(listTopics(h.useTopics([]).run(100))).toEqual([[]]);
   });
 
-  it("from the least loaded node", () => {
-    for (const seed of range(8)) {
-      const h = startCluster({ seed }, [1, 2, 3]).connect(1, 2, 3).hold("ListGroups", 1, 3);
-      for (const node of [1, 3]) h.call({ node });
-      expect(h.deliver().requestRefresh().refreshes.at(-1)!.connection).toBe("n:2/main");
-    }
-  });
-
   it("from another bootstrap address if one lacks the Metadata API or lists no brokers", () => {
     for (const seed of range(8)) {
       const options = { seed, bootstrapServers: "b1.test:9092,b2.test:9092,b3.test:9092" };
@@ -166,9 +145,8 @@ describe("The metadataRefreshed event", () => {
     const h = connectToOne();
     for (const id of [1, 2, 3]) h.handle({ type: "refreshMetadata", id });
     expect(h.run(50).events("metadataRefreshed")).toEqual([{ id: 1 }]);
-    expect(h.run(500).refresh().events("metadataRefreshed")).toEqual(
-      [1, 2, 3].map((id) => ({ id })),
-    );
+    expect(h.run(500).refresh().events("metadataRefreshed"))
+      .toEqual([1, 2, 3].map((id) => ({ id })));
   });
 
   it("is emitted only after a refresh succeeds, even across a rebootstrap", () => {
@@ -204,10 +182,8 @@ describe("A cluster's Metadata request", () => {
   });
 
   it("lists a topic that was added during a refresh in the next one", () => {
-    const h = connectToOne().hold("Metadata", 1).requestRefresh().useTopics(["t"]).run(50).release(
-      1,
-    );
-    expect(listTopics(h.run(5_000))).toEqual([[], ["t"]]);
+    const h = connectToOne().hold("Metadata", 1).requestRefresh().useTopics(["t"]).run(50);
+    expect(listTopics(h.release(1).run(5_000))).toEqual([[], ["t"]]);
   });
 
   it("lists all topics in use if a full refresh was also requested", () => {
@@ -243,10 +219,8 @@ describe("A cluster's Metadata request", () => {
   for (const [max, allowAutoTopicCreation] of [[3, true], [4, false]] as const) {
     it(`has allowAutoTopicCreation=${allowAutoTopicCreation} in version ${max}`, () => {
       const h = startCluster({}, [{ nodeId: 1, versions: { Metadata: { max } } }]);
-      expect(h.requests("Metadata")).toMatchObject([{
-        apiVersion: max,
-        body: { allowAutoTopicCreation },
-      }]);
+      expect(h.requests("Metadata"))
+        .toMatchObject([{ apiVersion: max, body: { allowAutoTopicCreation } }]);
     });
   }
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
-import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { Produce, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
-import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
+import { parseRedirector } from "kafka-wire";
+import { Fetch } from "kafka-wire/messages/fetch";
+import { ListGroups } from "kafka-wire/messages/list-groups";
+import { Produce, ProduceServer } from "kafka-wire/messages/produce";
+import { encodePlainBatch } from "kafka-wire/records";
 import {
   type ClusterHarness,
   COORDINATOR,
@@ -148,10 +148,8 @@ describe("Calls with the same node route and no retries", () => {
       submit(h, id);
       h.requestRefresh().run(30);
     }
-    expect([listReceived(h.run(2_000)), h.effects("throttled").length > 0]).toEqual([
-      range(20),
-      true,
-    ]);
+    expect([listReceived(h.run(2_000)), h.effects("throttled").length > 0])
+      .toEqual([range(20), true]);
   });
 
   it("wait for those in flight on a retired connection", () => {
@@ -169,10 +167,8 @@ describe("Calls with the same node route and no retries", () => {
     const api = { ...Produce, minVersion: 13 };
     h.call({ node: 1 }, { ...produce(), api, retries: 0 });
     h.call({ node: 1 }, { retries: 0 });
-    expect(h.run(1_000).requestLog().slice(-2)).toEqual([
-      "n:1/main Produce",
-      "n:1/main ListGroups",
-    ]);
+    expect(h.run(1_000).requestLog().slice(-2))
+      .toEqual(["n:1/main Produce", "n:1/main ListGroups"]);
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { groupByLeader, partitionForKey } from "../../../codec/client/mod.ts";
+import { groupByLeader, partitionForKey } from "kafka-wire/client";
 import { assignRange } from "../../../codec/client/consumer/assignors.ts";
 import { readKafkaVectors } from "../../proposals/pods/kafka_vectors.ts";
 import { fromHex } from "../../support/hex.ts";

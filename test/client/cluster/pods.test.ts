@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ClusterOptions } from "../../../codec/client/cluster/mod.ts";
+import type { ClusterOptions } from "kafka-wire/client";
 import { ClusterHarness, range, startCluster } from "../../support/cluster_harness.ts";
 
 type Pods = { readonly [nodeId: number]: string | undefined };
@@ -26,33 +26,25 @@ describe("Pods in a cluster view (KIP-1095)", () => {
   it("nodes and partitions are grouped by pod", () => {
     const { view } = start();
     expect(view.nodesByPod()).toEqual(new Map([["blue", [1, 3]], ["green", [2]], [null, [4]]]));
-    expect(view.partitionsByPod("t")).toEqual(
-      new Map([["blue", [0, 2]], ["green", [1]], [null, [3]]]),
-    );
-    expect([0, 1, 3, 4].map((index) => view.leaderInPod("t", index))).toEqual([
-      "blue",
-      "green",
-      null,
-      undefined,
-    ]);
+    expect(view.partitionsByPod("t"))
+      .toEqual(new Map([["blue", [0, 2]], ["green", [1]], [null, [3]]]));
+    expect([0, 1, 3, 4].map((index) => view.leaderInPod("t", index)))
+      .toEqual(["blue", "green", null, undefined]);
     expect([view.leaderInPod("u", 0), view.partitionsByPod("u")]).toEqual([undefined, new Map()]);
   });
 
   it("a partition without a leader is in no pod", () => {
     const { view } = start().setLeader(-1).refresh();
-    expect([view.leaderInPod("t", 0), view.partitionsByPod("t").get(null)]).toEqual([undefined, [
-      0,
-      3,
-    ]]);
+    expect([view.leaderInPod("t", 0), view.partitionsByPod("t").get(null)])
+      .toEqual([undefined, [0, 3]]);
   });
 
   it('a listed pod has the confidence "seen", and other nodes have "none"', () => {
     const h = start();
     const none = { pod: null, confidence: "none" };
     expect([2, 4, 9].map(h.view.podOf)).toEqual([{ pod: "green", confidence: "seen" }, none, none]);
-    expect(h.events("podChanged")).toEqual(
-      [1, 2, 3].map((nodeId) => ({ nodeId, pod: PODS[nodeId], confidence: "seen" })),
-    );
+    expect(h.events("podChanged"))
+      .toEqual([1, 2, 3].map((nodeId) => ({ nodeId, pod: PODS[nodeId], confidence: "seen" })));
   });
 
   it("no pods are known from Metadata versions before 11", () => {
@@ -90,11 +82,8 @@ describe("Pods in a cluster view (KIP-1095)", () => {
     const expiries = h.log.filter(({ effect }) =>
       effect.type === "podChanged" && effect.pod === null
     );
-    expect(expiries.map(({ atMs }) => Math.floor(atMs / 100) * 100)).toEqual([
-      20_000,
-      20_000,
-      20_200,
-    ]);
+    expect(expiries.map(({ atMs }) => Math.floor(atMs / 100) * 100))
+      .toEqual([20_000, 20_000, 20_200]);
   });
 });
 
@@ -108,9 +97,8 @@ describe("A cluster call to a pod", () => {
   it("fails over within the pod, but never leaves it", () => {
     const h = start().connect(2).setMode("blackHole", 1);
     expect(h.servedBy(h.call({ pod: "blue" }))).toBe(3);
-    expect(h.kill(3).summarize(h.call({ pod: "blue" }, { timeoutMs: 6_000 }))).toContain(
-      "CALL_TIMEOUT, sent no",
-    );
+    expect(h.kill(3).summarize(h.call({ pod: "blue" }, { timeoutMs: 6_000 })))
+      .toContain("CALL_TIMEOUT, sent no");
   });
 
   it("waits until the metadata lists a member", () => {

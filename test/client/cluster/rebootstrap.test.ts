@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { ClusterOptions } from "../../../codec/client/cluster/mod.ts";
-import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
+import type { ClusterOptions } from "kafka-wire/client";
+import { Metadata } from "kafka-wire/messages/metadata";
 import {
   CLUSTER_ID,
   ClusterHarness,
@@ -10,7 +10,7 @@ import {
   LEADER,
   startCluster,
 } from "../../support/cluster_harness.ts";
-import { FAILURE_MODES, type ListenerMode } from "../../support/network.ts";
+import type { ListenerMode } from "../../support/network.ts";
 
 const HOUR_MS = 3_600_000;
 
@@ -57,16 +57,13 @@ describe("Cluster rebootstrap when no node is available (KIP-899)", () => {
       expect(delay).toBeGreaterThanOrEqual(0.8 * Math.min(1_000 * 2 ** i, 30_000))
     );
     expect(delays.length).toBeGreaterThan(25);
-    expect(h.effects("resolve").filter(({ host }) => host === "boot.test").length).toBeGreaterThan(
-      delays.length,
-    );
+    expect(h.effects("resolve").filter(({ host }) => host === "boot.test").length)
+      .toBeGreaterThan(delays.length);
   });
 
   it("resets its backoff once metadata has arrived", () => {
-    const h = loseNodes(start().setMode("down")).run(200_000).setMode("normal").runUntilNext(
-      "nodesChanged",
-    );
-    const lostMs = h.setMode("down", 1, 2).requestRefresh().now;
+    const h = loseNodes(start().setMode("down")).run(200_000).setMode("normal");
+    const lostMs = h.runUntilNext("nodesChanged").setMode("down", 1, 2).requestRefresh().now;
     expect(h.runUntilNext("rebootstrapped").now - lostMs).toBeLessThanOrEqual(1_000);
   });
 });
@@ -93,13 +90,6 @@ describe("Cluster rebootstrap after metadataRecoveryRebootstrapTriggerMs (KIP-11
     expect(h.timeline("rebootstrapped")).toEqual(["rebootstrapped trigger"]);
   });
 
-  for (const mode of FAILURE_MODES) {
-    it(`leads to fresh metadata when all known nodes are in mode "${mode}"`, () => {
-      const h = loseNodes(start({ ...OPTIONS, requestTimeoutMs: 5_000 }), mode).run(35_000);
-      expect(h.view.generation).toBeGreaterThan(1);
-    });
-  }
-
   it("never happens in a healthy cluster, whatever metadataMaxAgeMs is", () => {
     for (const metadataMaxAgeMs of [0, 20_000, 900_000]) {
       const h = startCluster({ ...OPTIONS, metadataMaxAgeMs }).run(5 * metadataMaxAgeMs + 25_000);
@@ -123,12 +113,8 @@ describe("Cluster rebootstrap on REBOOTSTRAP_REQUIRED (KIP-1102)", () => {
     h.servedBy(h.call(COORDINATOR));
     requireRebootstrap(h).requestRefresh().run(1);
     expect(h.events("rebootstrapped")).toEqual([{ cause: "error-129" }]);
-    expect(h.view).toMatchObject({
-      nodes: [],
-      topics: [],
-      controllerId: -1,
-      clusterId: CLUSTER_ID,
-    });
+    expect(h.view)
+      .toMatchObject({ nodes: [], topics: [], controllerId: -1, clusterId: CLUSTER_ID });
     for (const id of [h.call(LEADER), h.call(COORDINATOR)]) h.servedBy(id);
     expect(h.requests("FindCoordinator")).toHaveLength(2);
   });

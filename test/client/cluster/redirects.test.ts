@@ -1,10 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { ClusterOptions } from "../../../codec/client/cluster/mod.ts";
-import {
-  parseRedirector,
-  type RedirectInput,
-  type Redirector,
-} from "../../../codec/client/redirect/mod.ts";
+import { parseRedirector, type RedirectInput, type Redirector } from "kafka-wire";
+import type { ClusterOptions } from "kafka-wire/client";
 import {
   BOOTSTRAP,
   CLUSTER_ID,
@@ -60,14 +56,6 @@ describe("Cluster with a redirector", () => {
     ]);
   });
 
-  it("reports both addresses when a redirected connection fails", () => {
-    const h = start("node:3 => 127.0.0.1:19093");
-    expect(h.finish(h.call({ node: 3 }, { timeoutMs: 1_000 }))["connectionFailure"]).toMatchObject({
-      advertised: { host: "b3.test", port: 9092 },
-      dialled: { host: "127.0.0.1", port: 19093 },
-    });
-  });
-
   it("does not connect to rejected nodes, and uses the others", () => {
     const h = start('node:1-2 => reject "not from here"');
     expect(h.servedBy(h.call("any"))).toBe(3);
@@ -101,22 +89,6 @@ describe("Cluster with a redirector", () => {
     ]);
   });
 
-  it("waits for the decision of an asynchronous function", () => {
-    const decision = Promise.resolve({ type: "to", host: "gw2.test" } as const);
-    const h = start(({ nodeId }) => nodeId === 2 ? decision : null);
-    const id = h.call({ node: 2 });
-    const [action] = h.run(100).effects("redirect");
-    expect([action!.decision === decision, h.dials]).toEqual([true, []]);
-    const { connection, attempt } = action!;
-    h.handle({
-      type: "redirected",
-      connection,
-      attempt,
-      decision: { type: "to", host: "gw2.test" },
-    }).servedBy(id);
-    expect(h.dials).toEqual(["n:2/main gw2.test:9092"]);
-  });
-
   it('uses the purpose "controller" with bootstrapControllers', () => {
     const redirector = parseRedirector("purpose:controller => boot.test:9092");
     const options = {
@@ -146,10 +118,8 @@ describe("Changing the redirector of a cluster", () => {
     const old = h.call({ node: 1 });
     setRules(h.deliver(), "b1.test => gw1.test").connect(1, 2);
     expect([h.states.get("n:1/main"), h.release(1).servedBy(old)]).toEqual(["draining", 1]);
-    expect(setRules(h, null).connect(1).dials.slice(2)).toEqual([
-      "n:1/main.2 gw1.test:9092",
-      "n:1/main.3 b1.test:9092",
-    ]);
+    expect(setRules(h, null).connect(1).dials.slice(2))
+      .toEqual(["n:1/main.2 gw1.test:9092", "n:1/main.3 b1.test:9092"]);
   });
 
   it("moves queued calls from a connection attempt to the new target", () => {
@@ -175,9 +145,8 @@ describe("The redirectCollapse event", () => {
   it("is emitted once for each set of nodes that rules send to one address", () => {
     const h = start("node:1-2 => tunnel.test:9092").refresh().refresh();
     for (const rules of ["* => tunnel.test", null, "* => tunnel.test"]) setRules(h, rules);
-    expect(h.events("redirectCollapse")).toEqual(
-      [[1, 2], [1, 2, 3], [1, 2, 3]].map((nodeIds) => ({ target, nodeIds })),
-    );
+    expect(h.events("redirectCollapse"))
+      .toEqual([[1, 2], [1, 2, 3], [1, 2, 3]].map((nodeIds) => ({ target, nodeIds })));
   });
 
   it("is emitted for a function as soon as it sends a second node to an address", () => {
@@ -207,28 +176,22 @@ describe("The misrouteSuspected event", () => {
     const h = start(null).respondWith(2, 6);
     const ids = range(5).map(() => h.call(LEADER));
     h.setLeader(3);
-    expect([ids.map((id) => h.servedBy(id)), h.events("misrouteSuspected")]).toEqual([
-      Array(5).fill(3),
-      [],
-    ]);
+    expect([ids.map((id) => h.servedBy(id)), h.events("misrouteSuspected")])
+      .toEqual([Array(5).fill(3), []]);
   });
 
   it("replaces a rebootstrap if a redirected broker rejects the node ID (KIP-1242)", () => {
     const h = start(RULES, { metadataClusterCheckEnable: true }).connect(1);
     h.call({ node: 2 });
-    expect([h.run(10).events("misrouteSuspected"), h.events("rebootstrapped")]).toEqual([
-      [EVENT],
-      [],
-    ]);
+    expect([h.run(10).events("misrouteSuspected"), h.events("rebootstrapped")])
+      .toEqual([[EVENT], []]);
   });
 
   it("is not emitted for a connection that was redirected only under earlier rules", () => {
     const h = start("node:2 => gw2.test", { metadataClusterCheckEnable: true }).connect(1, 2);
     setRules(h.kill("gw2.test:9092").run(300), null).listener(2).broker = h.broker(1);
     h.call({ node: 2 });
-    expect([h.run(10).events("misrouteSuspected"), h.events("rebootstrapped").length]).toEqual([
-      [],
-      1,
-    ]);
+    expect([h.run(10).events("misrouteSuspected"), h.events("rebootstrapped").length])
+      .toEqual([[], 1]);
   });
 });

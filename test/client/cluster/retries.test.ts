@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
-import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { Produce, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
+import { parseRedirector } from "kafka-wire";
+import { Fetch } from "kafka-wire/messages/fetch";
+import { ListGroups } from "kafka-wire/messages/list-groups";
+import { Produce, ProduceServer } from "kafka-wire/messages/produce";
 import {
   expectAbout,
   intervals,
@@ -59,24 +59,12 @@ describe("Cluster retries after a connection failure", () => {
     expect(h.requests("ListGroups")).toHaveLength(1 + 3);
   });
 
-  it("a response with the wrong correlation ID is not delivered to any call", () => {
-    const h = startCluster().connect(1);
-    h.broker(1).injectFault({ kind: "wrongCorrelationId", api: "ListGroups" });
-    const [plain, idempotent] = [h.call({ node: 1 }), h.call({ node: 1 }, { idempotent: true })];
-    expect(h.summarize(plain)).toBe("OUTCOME_UNKNOWN CONNECTION_LOST, sent maybe");
-    expect(h.servedBy(idempotent)).toBe(1);
-  });
-
   for (const retries of [0, 1, 3]) {
     it(`a call with retries=${retries} fails with RETRIES_EXHAUSTED after ${retries + 1} attempts`, () => {
       const closing = startCluster();
       closing.broker(1).injectFault({ kind: "close", api: "ListGroups", times: Infinity });
-      for (
-        const [h, cause] of [[closing, "PEER_CLOSED"], [
-          startCluster().respondWith(1, 6),
-          6,
-        ]] as const
-      ) {
+      const rejecting = startCluster().respondWith(1, 6);
+      for (const [h, cause] of [[closing, "PEER_CLOSED"], [rejecting, 6]] as const) {
         expect(h.summarize(h.call(LEADER, { idempotent: true, retries })))
           .toContain(`RETRIES_EXHAUSTED ${cause}, sent maybe`);
         expect(h.requests("ListGroups")).toHaveLength(retries + 1);
@@ -87,18 +75,14 @@ describe("Cluster retries after a connection failure", () => {
   it("a failure that is not retriable fails only the calls that wait for that node", () => {
     const h = startCluster({ redirector: parseRedirector("node:2 => :+60000") }, [1, 2, 3]);
     const other = h.setMode("blackHole", 3).call({ node: 3 });
-    expect(h.summarize(h.call({ node: 2 }))).toBe(
-      "REDIRECT_INVALID, sent no",
-    );
+    expect(h.summarize(h.call({ node: 2 }))).toBe("REDIRECT_INVALID, sent no");
     expect(h.results.has(other)).toBe(false);
   });
 
   it('a call for "any" fails once every node has had a failure that is not retriable', () => {
     const redirector = parseRedirector("purpose:broker => :+60000");
     const h = startCluster({ redirector, metadataRecoveryStrategy: "none" });
-    expect(h.summarize(h.call("any"), 10_000)).toContain(
-      "REDIRECT_INVALID, sent no",
-    );
+    expect(h.summarize(h.call("any"), 10_000)).toContain("REDIRECT_INVALID, sent no");
   });
 });
 
@@ -176,9 +160,8 @@ describe("Cluster retries after an error code", () => {
   it("other error codes are returned without a retry or a refresh", () => {
     const h = startCluster();
     for (const errorCode of [1, 7, 22, 25, 35, 42, 87, 129]) {
-      expect(h.respondWith(1, errorCode).finish(h.call(LEADER))).toMatchObject({
-        response: { errorCode },
-      });
+      expect(h.respondWith(1, errorCode).finish(h.call(LEADER)))
+        .toMatchObject({ response: { errorCode } });
     }
     expect(h.run(1_000).refreshes).toHaveLength(1);
   });

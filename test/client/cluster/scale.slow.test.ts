@@ -1,7 +1,7 @@
 // Checks that the work of a cluster does not grow quadratically with calls, topics or partitions.
 
 import { describe, expect, it } from "vitest";
-import type { Route } from "../../../codec/client/cluster/mod.ts";
+import type { Route } from "kafka-wire/client";
 import {
   ClusterHarness,
   COORDINATOR,
@@ -44,30 +44,27 @@ describe("Cluster with many calls", () => {
     });
   }
 
-  it("looks up each coordinator once, even if there are more than the cache holds", () => {
+  it("looks up each of more coordinators than the cache holds once, and forgets the oldest", () => {
     const h = startCluster({ maxInFlightRequestsPerConnection: 1_000 }, [1]);
     h.servedBy(h.call(COORDINATOR));
     for (const i of range(10_050)) h.submitCall({ ...COORDINATOR, key: `g${i}` });
     h.poll();
     h.run(1_000);
-    expect([h.effects("callCompleted").length, h.requests("FindCoordinator").length]).toEqual([
-      10_051,
-      10_051,
-    ]);
+    const countLookups = () => h.requests("FindCoordinator").length;
+    expect([h.effects("callCompleted").length, countLookups()]).toEqual([10_051, 10_051]);
+    for (const [key, count] of [["g10050", 10_051], ["g", 10_052]] as const) {
+      h.servedBy(h.call({ ...COORDINATOR, key }));
+      expect(countLookups()).toBe(count);
+    }
   });
 
   it("refreshes at most once per backoff during a thousand leadership errors", () => {
-    const h = startCluster({ maxInFlightRequestsPerConnection: 1_000 }).connect(1, 2).respondWith(
-      1,
-      6,
-    );
+    const h = startCluster({ maxInFlightRequestsPerConnection: 1_000 }).connect(1, 2);
+    h.respondWith(1, 6);
     for (const _ of range(1_000)) h.call(LEADER, { timeoutMs: 950 });
     const delays = intervals(h.run(1_000).refreshTimes);
-    expect([delays.length > 3, Math.min(...delays) >= 100, h.results.size]).toEqual([
-      true,
-      true,
-      1_002,
-    ]);
+    expect([delays.length > 3, Math.min(...delays) >= 100, h.results.size])
+      .toEqual([true, true, 1_002]);
   });
 
   it("requests many new topics together", () => {
@@ -82,9 +79,8 @@ describe("Cluster with many calls", () => {
   it("stays fast while effects are not polled", () => {
     const h = startCluster().connect(1);
     const stale = { type: "opened", connection: "n:1/main", attempt: 9, remote: "" } as const;
-    expect(measureMs(() => range(15_000).forEach(() => h.submit(stale)))).toBeLessThan(
-      TIME_LIMIT_MS,
-    );
+    expect(measureMs(() => range(15_000).forEach(() => h.submit(stale))))
+      .toBeLessThan(TIME_LIMIT_MS);
     expect(h.poll()).toHaveLength(15_000);
   });
 });

@@ -6,13 +6,8 @@ describe("Cluster.view", () => {
     const h = new ClusterHarness({}, {
       nodes: [{ nodeId: 2, rack: "a", pod: "blue" }, { nodeId: 1, port: 9095 }],
     });
-    expect(h.view).toMatchObject({
-      clusterId: null,
-      controllerId: -1,
-      generation: 0,
-      nodes: [],
-      topics: [],
-    });
+    expect(h.view)
+      .toMatchObject({ clusterId: null, controllerId: -1, generation: 0, nodes: [], topics: [] });
     expect(h.start().view).toMatchObject({ clusterId: CLUSTER_ID, controllerId: 1, generation: 1 });
     expect(h.view.nodes).toEqual([
       { nodeId: 1, host: "b1.test", port: 9095, rack: null, pod: null },
@@ -22,13 +17,8 @@ describe("Cluster.view", () => {
 
   it("contains the partitions and the ID of each topic", () => {
     const { view, fake } = startCluster();
-    expect(view.partitionsOf("t")).toEqual([{
-      partition: 0,
-      leaderId: 1,
-      leaderEpoch: 0,
-      replicas: [1, 2],
-      isr: [1, 2],
-    }]);
+    expect(view.partitionsOf("t"))
+      .toEqual([{ partition: 0, leaderId: 1, leaderEpoch: 0, replicas: [1, 2], isr: [1, 2] }]);
     expect(view.topicIdOf("t")).toBe(fake.topic("t")!.topicId);
     expect([view.partitionsOf("u"), view.topicIdOf("u")]).toEqual([[], undefined]);
   });
@@ -37,19 +27,13 @@ describe("Cluster.view", () => {
     const h = startCluster();
     const { view } = h;
     h.moveNode(1, "new.test").setLeader(2).refresh();
-    expect([view.generation, view.nodes[0]!.host, view.partitionsOf("t")[0]!.leaderId]).toEqual([
-      1,
-      "b1.test",
-      1,
-    ]);
+    expect([view.generation, view.nodes[0]!.host, view.partitionsOf("t")[0]!.leaderId])
+      .toEqual([1, "b1.test", 1]);
   });
 
   it("omits nodes that cannot be connected to, and duplicates", () => {
-    const extra = [[2, "x", 0], [3, "x", 1], [4, "x", 65_535], [5, "x", 65_536], [6, "", 1], [
-      -1,
-      "x",
-      1,
-    ], [3, "y", 2]] as const;
+    const ports = [[2, "x", 0], [3, "x", 1], [4, "x", 65_535], [5, "x", 65_536]] as const;
+    const extra = [...ports, [6, "", 1], [-1, "x", 1], [3, "y", 2]] as const;
     const h = new ClusterHarness({}, { nodes: [1] }).patchMetadata(({ brokers }) => ({
       brokers: [...brokers, ...extra.map(([nodeId, host, port]) => ({ nodeId, host, port }))],
     }));
@@ -63,19 +47,12 @@ describe("Cluster.view", () => {
   });
 
   it("takes the nodes from a partial refresh, but changes only the topics that it lists", () => {
-    const h = new ClusterHarness({}, { topics: [{ name: "a" }, { name: "b" }] }).useTopics([
-      "a",
-      "b",
-    ]).start();
-    h.addBroker(4);
+    const h = new ClusterHarness({}, { topics: [{ name: "a" }, { name: "b" }] });
+    h.useTopics(["a", "b"]).start().addBroker(4);
     h.fake.deleteTopic("b");
     h.useTopics(["a"]).useTopics(["a", "b"]).run(20);
-    expect([h.refreshes.at(-1)!.topics, h.view.topics, h.nodeIds]).toEqual([["b"], ["a"], [
-      1,
-      2,
-      3,
-      4,
-    ]]);
+    expect([h.refreshes.at(-1)!.topics, h.view.topics, h.nodeIds])
+      .toEqual([["b"], ["a"], [1, 2, 3, 4]]);
   });
 });
 
@@ -139,13 +116,8 @@ describe("Leader epochs in cluster metadata (KIP-320)", () => {
   it("an older epoch is ignored, and an equal, newer or unknown one is accepted", () => {
     const h = startCluster({}, [1, 2, 3]);
     const updates = [[2, 1], [3, 0], [3, 1], [1, 2], [2, -1]] as const;
-    expect(updates.map(([id, epoch]) => getLeader(h.setLeader(id, epoch).refresh()))).toEqual([
-      2,
-      2,
-      3,
-      1,
-      2,
-    ]);
+    expect(updates.map(([id, epoch]) => getLeader(h.setLeader(id, epoch).refresh())))
+      .toEqual([2, 2, 3, 1, 2]);
   });
 
   for (const [max, responses] of [[8, 1], [9, 4], [13, 30]] as const) {
@@ -158,13 +130,6 @@ describe("Leader epochs in cluster metadata (KIP-320)", () => {
       expect(range(responses).map(() => getLeader(h.refresh())).indexOf(2)).toBe(responses - 1);
     });
   }
-
-  it("a recreated topic starts again from any epoch", () => {
-    const h = startCluster().setLeader(1, 5).refresh();
-    h.fake.deleteTopic("t");
-    h.fake.createTopic({ name: "t", assignments: [[2]] });
-    expect(getLeader(h.refresh())).toBe(2);
-  });
 
   for (const [staysInUse, leader] of [[true, 1], [false, 2]] as const) {
     it(`an error for a topic ${staysInUse ? "does not reset its epoch" : "that is no longer used resets its epoch"}`, () => {

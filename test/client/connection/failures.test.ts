@@ -1,15 +1,17 @@
 import { describe, expect, it } from "vitest";
 import { parseRedirector } from "kafka-wire";
 import { type FailureReason, isRetriable } from "kafka-wire/client";
-import type { ConnectionPhase } from "../../../codec/client/connection/effects.ts";
 import {
   dial,
+  type Effect,
   Harness,
   inFlight,
   type Options,
   SCRAM,
   withoutSeq,
 } from "../../support/connection_harness.ts";
+
+type ConnectionPhase = Effect<"disconnected">["phase"];
 
 const ADDRESSES = ["10.0.0.1", "10.0.0.2"];
 const PHASE_OPTIONS: Partial<Record<ConnectionPhase, Options>> = {

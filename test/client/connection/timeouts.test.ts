@@ -35,11 +35,17 @@ describe("Connection connect and setup timeouts", () => {
     [6_000, "SETUP_TIMEOUT", 4_000],
   ];
   for (const [dnsMs, reason, leftMs] of CASES) {
-    it(`end in ${reason} if DNS takes ${dnsMs} ms and the socket does not open`, () => {
+    const opening = () => {
       const conn = resolving(NO_JITTER);
       conn.now += dnsMs;
       conn.report("resolved", { addresses: ["10.0.0.1"] });
-      expect(waitForFailure(conn)).toEqual([reason, leftMs]);
+      return conn;
+    };
+    it(`end in ${reason} if DNS takes ${dnsMs} ms and the socket does not open, also after a pause`, () => {
+      expect(waitForFailure(opening())).toEqual([reason, leftMs]);
+      const paused = opening();
+      paused.step({ type: "postponeTimeouts", delayMs: 50 }, 60_000);
+      expect(waitForFailure(paused)).toEqual([reason, 50]);
     });
   }
   it("leave only the setup timeout if connectTimeoutMs is null", () => {
@@ -134,6 +140,13 @@ describe("Connection request timeout", () => {
       { id: 1, reason: "CONNECTION_LOST", cause: "REQUEST_TIMEOUT", timedOut: false },
       { id: 2, reason: "REQUEST_TIMEOUT", timedOut: true },
     ]);
+  });
+  it("that is postponed holds back new requests until the overdue one has its response", () => {
+    const conn = inFlight(1);
+    expect(conn.step({ type: "postponeTimeouts", delayMs: 50 }, 90_000)).toEqual([]);
+    expect(conn.send(2)).toEqual({ ok: false, reason: "UNCONFIRMED" });
+    expect(effectTypes(conn.respond(1))).toBe("response");
+    expect(conn.send(2).ok).toBe(true);
   });
   it("starts again when the request with the longer timeout has its response", () => {
     const conn = inFlight(0);

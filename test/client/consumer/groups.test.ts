@@ -1,10 +1,10 @@
 import { describe, expect } from "vitest";
-import { decodeAssignment } from "kafka-wire/client";
-import { encodeSubscription } from "../../../codec/protocol/consumer/consumer_protocol.ts";
 import { type Assignor, type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { decodeAssignment } from "kafka-wire/client";
 import { JoinGroupServer } from "kafka-wire/messages/join-group";
 import { SyncGroupServer } from "kafka-wire/messages/sync-group";
 import { assignPartitions, toProtocol } from "../../../codec/client/consumer/group_leader.ts";
+import { encodeSubscription } from "../../../codec/protocol/consumer/consumer_protocol.ts";
 import {
   COOPERATIVE,
   describeGroups,

@@ -1,15 +1,15 @@
 // What a member tells its coordinator, and what it does with the responses.
 
 import { describe, expect } from "vitest";
-import { randomUuid } from "kafka-wire/messages";
-import { decodeSubscription } from "kafka-wire/client";
-import { encodeSubscription } from "../../../codec/protocol/consumer/consumer_protocol.ts";
 import { type Assignor, type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { decodeSubscription } from "kafka-wire/client";
+import { randomUuid } from "kafka-wire/messages";
 import { ConsumerGroupHeartbeatServer } from "kafka-wire/messages/consumer-group-heartbeat";
 import { JoinGroupServer } from "kafka-wire/messages/join-group";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
 import { ClientConfigStore, enableClientConfigs } from "kafka-wire/testing";
+import { encodeSubscription } from "../../../codec/protocol/consumer/consumer_protocol.ts";
 import {
   COOPERATIVE,
   describeGroups,

@@ -388,14 +388,7 @@ describeGroups("a handler that throws", (group) => {
 describe("a group without an offset for one of its partitions", () => {
   const latest = { groupId: "g", autoOffsetReset: "latest", autoCommitIntervalMs: 60_000 } as const;
 
-  scenario("commits the end before the first interval has passed", async (t) => {
-    t.append(3);
-    t.setCommitted(0, 1);
-    await t.start(latest);
-    await t.until(() => t.committed() === 3);
-  });
-
-  scenario("waits for the interval if that commit fails", async (t) => {
+  scenario("commits the end at once, and waits for the interval if that fails", async (t) => {
     t.append(3);
     t.setCommitted(0, 1);
     t.fail("OffsetCommit", ErrorCode.INVALID_COMMIT_OFFSET_SIZE);

@@ -79,6 +79,20 @@ describe("pushDuplex readable", () => {
     expect((await duplex.readable.getReader().read()).value).toBe(sent);
   });
 
+  it("pauses the socket while the buffer is full", async () => {
+    const { calls, duplex, events } = new TestSocket();
+    const half = new Uint8Array(BUFFER_BYTES / 2);
+    expect(events.receive(half)).toBe(true);
+    expect(events.receive(half)).toBe(false);
+    const reader = duplex.readable.getReader();
+    await reader.read();
+    await reader.read();
+    expect(calls).toEqual([]);
+    reader.read();
+    expect(calls).toEqual(["resume"]);
+    expect(events.receive(half)).toBe(true);
+  });
+
   it("fails with the first error and drops later data", async () => {
     const { duplex, events } = new TestSocket();
     events.receive(bytes("lost"));
@@ -101,6 +115,22 @@ describe("pushDuplex readable", () => {
 });
 
 describe("pushDuplex writable", () => {
+  it("signals backpressure when the buffer is full", () => {
+    const { duplex } = new TestSocket();
+    const writer = duplex.writable.getWriter();
+    writer.write(new Uint8Array(BUFFER_BYTES - 1));
+    expect(writer.desiredSize).toBe(1);
+    writer.write(new Uint8Array(10));
+    expect(writer.desiredSize).toBe(-9);
+  });
+
+  it("destroys the socket on abort and on close", async () => {
+    const { calls, duplex } = new TestSocket();
+    await duplex.writable.abort();
+    duplex.close?.();
+    expect(calls).toEqual(["destroy", "destroy"]);
+  });
+
   it("fails when the socket rejects a write", async () => {
     const socket = new TestSocket();
     const writer = socket.duplex.writable.getWriter();

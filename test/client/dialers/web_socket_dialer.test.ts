@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker, type DialTarget } from "kafka-wire";
 import { webSocketDialer } from "kafka-wire/client";
-import type { WebSocketLike } from "../../../codec/client/dialers/web_socket_dialer.ts";
 import { failed, getFailure, getMessage, readText, sleep } from "./probe.ts";
 
 type Listener = ((event: never) => unknown) | null;
@@ -9,7 +8,7 @@ type Listener = ((event: never) => unknown) | null;
 let sockets: TestSocket[] = [];
 
 /** A WebSocket whose events the test triggers. */
-class TestSocket implements WebSocketLike {
+class TestSocket {
   binaryType = "blob";
   readyState = 0;
   bufferedAmount = 0;

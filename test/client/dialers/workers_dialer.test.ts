@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker, type DialTarget } from "kafka-wire";
-import type { WorkersSocket } from "../../../codec/client/dialers/workers_dialer.ts";
 import { workersDialer } from "kafka-wire/client";
 import { memoryDuplex } from "../../../codec/testing/network/memory.ts";
 import { failed, getFailure, getMessage, roundTrip } from "./probe.ts";
@@ -25,7 +24,7 @@ class Platform {
   }
 }
 
-class TestSocket implements WorkersSocket {
+class TestSocket {
   readonly readable: ReadableStream<Uint8Array>;
   readonly writable: WritableStream<Uint8Array>;
   readonly opened: Promise<unknown>;
@@ -90,6 +89,20 @@ describe("workersDialer.open", () => {
     platform.socket.fail("proxy request reject, cannot connect to the specified address");
     expect(await opening).toEqual(failed("CONNECT_FAILED"));
     expect(platform.socket.closes).toBe(1);
+  });
+
+  it("leaves no listener on its signal", async () => {
+    const listeners = new Set<unknown>();
+    const signal = Object.assign(new AbortController().signal, {
+      addEventListener: (_: string, listener: unknown) => listeners.add(listener),
+      removeEventListener: (_: string, listener: unknown) => listeners.delete(listener),
+    });
+    const platform = new Platform();
+    const opening = workersDialer(platform.connect).open(target, signal);
+    expect(listeners.size).toBe(1);
+    platform.socket.open();
+    await opening;
+    expect(listeners.size).toBe(0);
   });
 
   it("passes on an error that connect() throws", async () => {

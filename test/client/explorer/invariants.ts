@@ -1,6 +1,5 @@
 // The properties that are checked on every transition. docs/reference/invariants.md lists them.
 
-import { ApiKey } from "kafka-wire/messages";
 import {
   type CommandResult,
   type Connection,
@@ -11,6 +10,7 @@ import {
   type FailureReason,
   isRetriable,
 } from "kafka-wire/client";
+import { ApiKey } from "kafka-wire/messages";
 import type { ConnectionSettings } from "../../../codec/client/connection/options.ts";
 import { exponentialBackoff } from "../../../codec/client/machine/backoff.ts";
 import { listTimers } from "../../support/machine_state.ts";

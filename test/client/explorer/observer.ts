@@ -1,6 +1,5 @@
 // Tracks a connection from its inputs and effects alone, as an independent check on the machine.
 
-import { ApiKey } from "kafka-wire/messages";
 import type {
   CommandResult,
   ConnectionEffect,
@@ -9,6 +8,7 @@ import type {
   ConnectionState,
   SendCommand,
 } from "kafka-wire/client";
+import { ApiKey } from "kafka-wire/messages";
 import type { InputOf } from "../../../codec/client/connection/inputs.ts";
 import type { ConnectionSettings } from "../../../codec/client/connection/options.ts";
 import { type Frame, readFrame } from "./broker.ts";

@@ -1,10 +1,10 @@
 // Compares the building blocks with what Kafka's classes computed. See README.md.
 
 import { describe, expect, it } from "vitest";
-import { toUuidBytes } from "../../../codec/protocol/uuids.ts";
-import { toKafkaUuid, toStandardUuid } from "kafka-wire/messages";
 import type { GroupMember } from "kafka-wire/client";
+import { toKafkaUuid, toStandardUuid } from "kafka-wire/messages";
 import { assignRange, assignRoundRobin } from "../../../codec/client/consumer/assignors.ts";
+import { toUuidBytes } from "../../../codec/protocol/uuids.ts";
 import * as enums from "../../../codec/protocol/enums.ts";
 import { fromHex } from "../../support/hex.ts";
 import { readRepoFile } from "../../support/read_file.ts";

@@ -8,7 +8,6 @@ import {
   ErrorCode,
   type Transaction,
 } from "kafka-wire";
-import type { TransactionOptions } from "../../../codec/client/producer/types.ts";
 import { ApiKey } from "kafka-wire/messages";
 import { AddPartitionsToTxnServer } from "kafka-wire/messages/add-partitions-to-txn";
 import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
@@ -39,7 +38,7 @@ function write(transaction: Transaction, value: string, partition = 0): Promise<
 function transact(
   t: Setup,
   work: string | ((transaction: Transaction) => unknown),
-  options?: TransactionOptions,
+  options?: { input: ConsumerBatch | ConsumerBatch[] },
 ): Promise<string> {
   const callback = typeof work === "string" ? (it: Transaction) => write(it, work) : work;
   return t.producer.transaction(callback, options).then(() => "committed", summarize);

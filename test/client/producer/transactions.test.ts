@@ -6,7 +6,6 @@ import {
   type Producer,
   type Transaction,
 } from "kafka-wire";
-import type { TransactionOptions } from "../../../codec/client/producer/types.ts";
 import { TxnOffsetCommitServer } from "kafka-wire/messages/txn-offset-commit";
 import { RELEASES } from "../../fixtures/old_brokers.ts";
 import {
@@ -32,7 +31,7 @@ function write(transaction: Transaction, values: string, partition = 0): void {
 function transact(
   producer: Producer,
   work: string | ((transaction: Transaction) => unknown),
-  options?: TransactionOptions,
+  options?: { input: ConsumerBatch | ConsumerBatch[] },
 ): Promise<string> {
   const callback = typeof work === "string" ? (it: Transaction) => write(it, work) : work;
   return producer.transaction(callback, options).then(() => "committed", summarize);

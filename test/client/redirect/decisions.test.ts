@@ -46,6 +46,12 @@ describe("The decision of a redirector function", () => {
     });
   }
 
+  it("is reported as keep if there is none, and may reject without a message", () => {
+    expect(connect(null).last("redirectDecided").decision).toEqual({ type: "keep" });
+    const { reason, detail } = connect({ type: "reject" }).last("disconnected");
+    expect([reason, /undefined/.test(detail.message)]).toEqual(["REDIRECT_REJECTED", false]);
+  });
+
   const throwing = {
     get type() {
       throw new Error("no");

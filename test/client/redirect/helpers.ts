@@ -1,5 +1,4 @@
 import { OptionsError, parseRedirector, type RedirectInput } from "kafka-wire";
-import type { OptionIssue } from "../../../codec/protocol/options/options_error.ts";
 
 export type Overrides = Partial<Omit<RedirectInput, "hostKind" | "canonicalHost">>;
 
@@ -24,7 +23,7 @@ export function createInput(overrides: Overrides = {}): RedirectInput {
 }
 
 /** Returns the errors and warnings of rules, whether or not they are valid. */
-export function findIssues(rules: unknown): readonly OptionIssue[] {
+export function findIssues(rules: unknown): OptionsError["issues"] {
   try {
     return parseRedirector(rules as string).warnings;
   } catch (error) {

@@ -1,7 +1,7 @@
 // SCRAM exchanges from independent implementations.
 
-import type { PasswordOptions } from "../../../codec/client/connection/sasl_options.ts";
 import type { SaslExchange } from "../../../codec/client/connection/sasl_authenticator.ts";
+import type { PasswordOptions } from "../../../codec/client/connection/sasl_options.ts";
 
 export interface Exchange extends PasswordOptions {
   readonly source: string;

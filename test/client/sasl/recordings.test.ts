@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, decodeCapture } from "kafka-wire/capture";
-import type { SaslExchange } from "../../../codec/client/connection/sasl_authenticator.ts";
 import { registry } from "kafka-wire/messages";
+import type { SaslExchange } from "../../../codec/client/connection/sasl_authenticator.ts";
 import { startScram } from "../../../codec/client/sasl/scram.ts";
 import { readRepoFile } from "../../support/read_file.ts";
 import { encode, respond } from "./exchanges.ts";

@@ -1,7 +1,7 @@
 // The incidents that can affect the brokers, the network and the client during a simulation run.
 
-import type { ClusterInput } from "../../../../codec/client/cluster/mod.ts";
-import type { Fault } from "../../../../codec/testing/mod.ts";
+import type { ClusterInput } from "kafka-wire/client";
+import type { Fault } from "kafka-wire/testing";
 
 import { FAILURE_MODES, type Socket } from "../../../support/network.ts";
 import type { Random } from "../../../support/random.ts";

@@ -1,19 +1,19 @@
+import { ErrorCode, FrameReader, peekRequestFrame } from "kafka-wire";
 import type {
   CallCommand,
   Cluster,
   ClusterEffect,
   ClusterInput,
   ClusterView,
-} from "../../../../codec/client/cluster/mod.ts";
+  CommandResult,
+} from "kafka-wire/client";
+import { ApiKey } from "kafka-wire/messages";
+import { ZERO_UUID } from "kafka-wire/runtime";
 import type {
   CallCompletedEvent,
   CallFailedEvent,
 } from "../../../../codec/client/cluster/effects.ts";
 import type { ClusterSettings } from "../../../../codec/client/cluster/options.ts";
-import type { CommandResult } from "../../../../codec/client/machine/machine.ts";
-import { ApiKey, ErrorCode } from "../../../../codec/protocol/catalog/constants.ts";
-import { FrameReader, peekRequestFrame } from "../../../../codec/protocol/frame/mod.ts";
-import { ZERO_UUID } from "../../../../codec/protocol/wire/mod.ts";
 import { type SocketReport, toKey } from "../../../support/action_runner.ts";
 import { readFrameToken, readResult, readToken, requiresRetry } from "./messages.ts";
 import type { Check } from "./report.ts";

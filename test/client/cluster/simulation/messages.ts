@@ -1,21 +1,15 @@
 // The requests of the simulation. Each contains a unique token, so that the invariant checks can
 // recognise a call on the wire and at the broker.
 
-import type { CallCommand, Route } from "../../../../codec/client/cluster/mod.ts";
-import { decodeRequestFrame } from "../../../../codec/protocol/frame/mod.ts";
-import {
-  CreateTopics,
-  CreateTopicsServer,
-} from "../../../../codec/protocol/messages/create-topics.ts";
-import {
-  DescribeConfigs,
-  DescribeConfigsServer,
-} from "../../../../codec/protocol/messages/describe-configs.ts";
-import { Heartbeat, HeartbeatServer } from "../../../../codec/protocol/messages/heartbeat.ts";
-import { Produce, ProduceServer } from "../../../../codec/protocol/messages/produce.ts";
-import { encodePlainBatch } from "../../../../codec/protocol/records/mod.ts";
-import type { ServerApi } from "../../../../codec/protocol/wire/mod.ts";
-import type { FakeCluster } from "../../../../codec/testing/mod.ts";
+import { decodeRequestFrame } from "kafka-wire";
+import type { CallCommand, Route } from "kafka-wire/client";
+import { CreateTopics, CreateTopicsServer } from "kafka-wire/messages/create-topics";
+import { DescribeConfigs, DescribeConfigsServer } from "kafka-wire/messages/describe-configs";
+import { Heartbeat, HeartbeatServer } from "kafka-wire/messages/heartbeat";
+import { Produce, ProduceServer } from "kafka-wire/messages/produce";
+import { encodePlainBatch } from "kafka-wire/records";
+import type { ServerApi } from "kafka-wire/runtime";
+import type { FakeCluster } from "kafka-wire/testing";
 
 // deno-lint-ignore no-explicit-any
 type AnyMessage = any;

@@ -7,12 +7,12 @@ import {
   Cluster,
   type ClusterInput,
   type Route,
-} from "../../../../codec/client/cluster/mod.ts";
+  timerDelayMs,
+} from "kafka-wire/client";
 import {
   type ClusterSettings,
   resolveClusterOptions,
 } from "../../../../codec/client/cluster/options.ts";
-import { timerDelayMs } from "../../../../codec/client/machine/machine.ts";
 import { ActionRunner, type SocketId, type SocketReport } from "../../../support/action_runner.ts";
 import type { Network } from "../../../support/network.ts";
 import { Random } from "../../../support/random.ts";

@@ -1,17 +1,17 @@
-import { ErrorCode } from "../../../../codec/protocol/catalog/constants.ts";
-import { CreateTopicsServer } from "../../../../codec/protocol/messages/create-topics.ts";
-import { DescribeConfigsServer } from "../../../../codec/protocol/messages/describe-configs.ts";
-import { HeartbeatServer } from "../../../../codec/protocol/messages/heartbeat.ts";
-import { MetadataServer } from "../../../../codec/protocol/messages/metadata.ts";
-import { ProduceServer } from "../../../../codec/protocol/messages/produce.ts";
-import type { ServerApi } from "../../../../codec/protocol/wire/mod.ts";
+import { ErrorCode } from "kafka-wire";
+import { CreateTopicsServer } from "kafka-wire/messages/create-topics";
+import { DescribeConfigsServer } from "kafka-wire/messages/describe-configs";
+import { HeartbeatServer } from "kafka-wire/messages/heartbeat";
+import { MetadataServer } from "kafka-wire/messages/metadata";
+import { ProduceServer } from "kafka-wire/messages/produce";
+import type { ServerApi } from "kafka-wire/runtime";
 import {
   type FakeBroker,
   FakeCluster,
   FakeController,
   type Fault,
   type RequestContext,
-} from "../../../../codec/testing/mod.ts";
+} from "kafka-wire/testing";
 import { Network } from "../../../support/network.ts";
 import { provesNoEffect, readResult, readToken } from "./messages.ts";
 import { CREDENTIALS, type Scenario } from "./scenario.ts";
