@@ -8,7 +8,7 @@ import {
   readFetchedRecords,
   readSegment,
 } from "kafka-wire/records";
-import { FakeBrokerError, startCluster } from "kafka-wire/testing";
+import { startCluster } from "kafka-wire/testing";
 import { withoutBuiltins } from "../support/builtins.ts";
 import { Random } from "../support/random.ts";
 
@@ -50,7 +50,7 @@ describe("the record functions", () => {
 describe("startCluster()", () => {
   it("names the alternatives on a runtime without sockets", async () => {
     const error = await withoutBuiltins(() => startCluster()).catch((error) => error);
-    expect(error).toBeInstanceOf(FakeBrokerError);
+    expect(error.name).toBe("ListenError");
     expect(error.message).toMatch(/no node:net.*memoryDial/);
   });
 });

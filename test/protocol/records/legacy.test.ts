@@ -200,11 +200,10 @@ describe("openBatch() with a compressed message set", () => {
       .toEqual([0n, 1n, 2n]);
   });
   it("applies the wrapper's log append time to every record", async () => {
-    const records = await openBatch(
-      readSingleBatch(wrapper(2n, createSet([0n, 1n, 2n]), "09")),
-      inside,
-    );
-    expect(records.map(({ timestamp }) => timestamp)).toEqual([T, T, T]);
+    const appendedAt7 = patch(wrapper(1n, createSet([0n, 1n]), "09"), 18, "0000000000000007");
+    const expected = { timestamp: 7n, createTimestamp: T };
+    expect(await openBatch(readSingleBatch(withChecksum(appendedAt7)), inside))
+      .toMatchObject([expected, expected]);
   });
   it("reads messages of magic 0 in a wrapper of magic 1", async () => {
     expect(await opened(40n, patch(V0, 0, "0000000000000000"))).toEqual([
