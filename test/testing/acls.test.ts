@@ -108,6 +108,7 @@ const REQUIRED: Record<
   DescribeCluster: {},
   DescribeConfigs: { TOPIC: "DESCRIBE_CONFIGS" },
   DescribeGroups: { GROUP: "DESCRIBE" },
+  DescribeLogDirs: { CLUSTER: "DESCRIBE" },
   DescribeProducers: { TOPIC: "READ" },
   DescribeTopicPartitions: { TOPIC: "DESCRIBE" },
   DescribeTransactions: { TRANSACTIONAL_ID: "DESCRIBE" },

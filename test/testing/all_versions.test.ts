@@ -136,6 +136,10 @@ const EXCHANGES: Record<string, (version: number) => [request: object, response:
       { results: [{ ...ok, ...resource, errorMessage: "", configs }] },
     ];
   },
+  DescribeLogDirs: () => [
+    { topics: [{ topic: "orders", partitions: [0] }] },
+    { results: [forPartition({ partitionSize: BigInt(batch.length) })] },
+  ],
   DescribeProducers:
     () => [{ topics: [{ name: "orders", partitionIndexes: [0] }] }, forPartition(ok)],
   DescribeTopicPartitions: () => [

@@ -15,6 +15,7 @@ import { deleteTopicsHandler } from "./delete_topics.ts";
 import { describeClusterHandler } from "./describe_cluster.ts";
 import { describeConfigsHandler } from "./describe_configs.ts";
 import { describeGroupsHandler } from "./describe_groups.ts";
+import { describeLogDirsHandler } from "./describe_log_dirs.ts";
 import { describeTopicPartitionsHandler } from "./describe_topic_partitions.ts";
 import {
   describeProducersHandler,
@@ -77,6 +78,7 @@ export const BROKER_HANDLERS: readonly ApiHandler[] = [
   describeClusterHandler,
   describeConfigsHandler,
   describeGroupsHandler,
+  describeLogDirsHandler,
   describeProducersHandler,
   describeTopicPartitionsHandler,
   describeTransactionsHandler,

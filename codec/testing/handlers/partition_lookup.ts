@@ -1,7 +1,13 @@
 // Lookups that the handlers of the APIs for a partition's log use.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import type { FakeNode, FakePartition, FakeTopic } from "../metadata/cluster_state.ts";
+import { groupBy } from "../../protocol/group_by.ts";
+import type {
+  ClusterState,
+  FakeNode,
+  FakePartition,
+  FakeTopic,
+} from "../metadata/cluster_state.ts";
 import { isUnderMinIsr } from "../metadata/isr.ts";
 import type { RequestContext } from "./handler.ts";
 
@@ -70,4 +76,17 @@ export function getLeaderEndpoints(
   return [...leaderIds]
     .flatMap((id) => cluster.nodes.get(id) ?? [])
     .map(({ nodeId, host, port, rack }) => ({ nodeId, host, port, rack }));
+}
+
+/** Returns the requested partitions that exist, each once. Without a request, returns them all. */
+export function selectPartitions(
+  cluster: ClusterState,
+  topics: readonly { name: string; partitionIndexes: readonly number[] }[] | null | undefined,
+): readonly Pick<FakeTopic, "name" | "partitions">[] {
+  if (!topics) return cluster.topics;
+  return [...groupBy(topics, ({ name }) => name)].map(([name, entries]) => {
+    const indexes = new Set(entries.flatMap(({ partitionIndexes }) => partitionIndexes));
+    const partitions = [...indexes].flatMap((i) => cluster.topic(name)?.partitions[i] ?? []);
+    return { name, partitions };
+  });
 }

@@ -3,7 +3,6 @@
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { AclOperation } from "../../protocol/enums.ts";
-import { groupBy } from "../../protocol/group_by.ts";
 import {
   type AlterPartitionReassignmentsRequestReassignablePartition,
   AlterPartitionReassignmentsServer,
@@ -12,6 +11,7 @@ import { ListPartitionReassignmentsServer } from "../../protocol/messages/list-p
 import type { ClusterState, FakePartition, FakeTopic } from "../metadata/cluster_state.ts";
 import { toAccessError } from "../security/access.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
+import { selectPartitions } from "./partition_lookup.ts";
 import { expandIsr } from "../metadata/isr.ts";
 import {
   advanceReassignment,
@@ -54,7 +54,7 @@ export const listPartitionReassignmentsHandler: ApiHandler = defineHandler(
   (request, { access, cluster }) => {
     const denial = toAccessError(access.checkCluster(AclOperation.DESCRIBE));
     if (denial) return { throttleTimeMs: 0, ...denial, topics: [] };
-    const topics = (request.topics ? selectPartitions(cluster, request.topics) : cluster.topics)
+    const topics = selectPartitions(cluster, request.topics)
       .map(({ name, partitions }) => ({
         name,
         partitions: partitions.filter(isReassigning).map((
@@ -67,18 +67,6 @@ export const listPartitionReassignmentsHandler: ApiHandler = defineHandler(
     return { throttleTimeMs: 0, ...SUCCESS, topics };
   },
 );
-
-/** Returns the requested partitions that exist, each once. */
-function selectPartitions(
-  cluster: ClusterState,
-  topics: readonly { name: string; partitionIndexes: readonly number[] }[],
-): Pick<FakeTopic, "name" | "partitions">[] {
-  return [...groupBy(topics, ({ name }) => name)].map(([name, entries]) => {
-    const indexes = new Set(entries.flatMap(({ partitionIndexes }) => partitionIndexes));
-    const partitions = [...indexes].flatMap((i) => cluster.topic(name)?.partitions[i] ?? []);
-    return { name, partitions };
-  });
-}
 
 function reassign(
   cluster: ClusterState,

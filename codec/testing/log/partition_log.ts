@@ -73,6 +73,15 @@ export class PartitionLog {
   }
 
   /**
+   * The size that the log would have on disk, in bytes.
+   *
+   * @internal
+   */
+  get batchBytes(): number {
+    return this.#sizeBytes - this.#batches.length * BATCH_OVERHEAD_BYTES;
+  }
+
+  /**
    * Stops the high watermark at its current offset, or lets it follow the end of the log again.
    *
    * @internal

@@ -33,6 +33,7 @@ import { DescribeClientQuotas } from "../../../codec/protocol/messages/describe-
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
 import { DescribeGroups } from "../../../codec/protocol/messages/describe-groups.ts";
+import { DescribeLogDirs } from "../../../codec/protocol/messages/describe-log-dirs.ts";
 import { DescribeProducers } from "../../../codec/protocol/messages/describe-producers.ts";
 import { DescribeTopicPartitions } from "../../../codec/protocol/messages/describe-topic-partitions.ts";
 import { DescribeTransactions } from "../../../codec/protocol/messages/describe-transactions.ts";
@@ -289,6 +290,7 @@ async function callEveryApi(
     await call(AlterPartitionReassignments, {
       topics: [{ name, partitions: [{ partitionIndex: 0, replicas: [1] }] }],
     });
+    await call(DescribeLogDirs, { topics: [] });
     await call(ListPartitionReassignments, {});
     await call(ElectLeaders, { topicPartitions: [{ topic: name, partitions: [0] }] });
 

@@ -1,4 +1,4 @@
-// Scenarios for quotas, SCRAM credentials, and describing transactions and topics.
+// Scenarios for quotas, SCRAM credentials, log directories, and describing transactions and topics.
 
 import { pbkdf2Sync } from "node:crypto";
 import { expect } from "vitest";
@@ -6,6 +6,7 @@ import { startScram } from "../../../codec/client/sasl/scram.ts";
 import { AlterClientQuotas } from "../../../codec/protocol/messages/alter-client-quotas.ts";
 import { AlterUserScramCredentials } from "../../../codec/protocol/messages/alter-user-scram-credentials.ts";
 import { DescribeClientQuotas } from "../../../codec/protocol/messages/describe-client-quotas.ts";
+import { DescribeLogDirs } from "../../../codec/protocol/messages/describe-log-dirs.ts";
 import { DescribeProducers } from "../../../codec/protocol/messages/describe-producers.ts";
 import {
   DescribeTopicPartitions,
@@ -18,7 +19,7 @@ import { SaslAuthenticate } from "../../../codec/protocol/messages/sasl-authenti
 import { SaslHandshake } from "../../../codec/protocol/messages/sasl-handshake.ts";
 import { eventually } from "../eventually.ts";
 import { Producer } from "./helpers/producer.ts";
-import { Topic } from "./helpers/topic.ts";
+import { createBatch, Topic } from "./helpers/topic.ts";
 import { listVersions, type Scenarios, Side } from "./side.ts";
 
 type Entity = Record<string, string | null>;
@@ -212,6 +213,18 @@ export const adminScenarios: Scenarios = {
       ["UNACCEPTABLE_CREDENTIAL", "UNSUPPORTED_SASL_MECHANISM"],
       admin.call(AlterUserScramCredentials, { deletions: [], upsertions }),
     );
+  },
+
+  async "describes log directories in every version"(side) {
+    const topic = await Topic.create(side, 2);
+    await topic.produce(createBatch(3));
+    const topics = [{ topic: topic.name, partitions: [0, 1, 2] }, {
+      topic: "unknown",
+      partitions: [0],
+    }];
+    for (const version of listVersions(DescribeLogDirs)) {
+      await side.call(DescribeLogDirs, { topics }, version);
+    }
   },
 
   async "lists and describes transactions and producers in every version"(side) {

@@ -32,6 +32,7 @@ const UNORDERED: Readonly<Record<string, string>> = {
   "DescribeAcls.resources": "resourceName",
   "DescribeConfigs.results.configs": "name",
   "DescribeGroups.groups.members": "memberId",
+  "DescribeLogDirs.results.topics.partitions": "partitionIndex",
   "DescribeUserScramCredentials.results": "user",
   "DescribeUserScramCredentials.results.credentialInfos": "mechanism",
   "JoinGroup.members": "memberId",
@@ -43,8 +44,8 @@ const UNORDERED: Readonly<Record<string, string>> = {
   "Produce.responses.partitionResponses": "index",
 };
 
-/** The fields that depend on the time. */
-const VARYING_FIELDS = /\.transactionStartTimeMs$/;
+/** The fields that depend on the machine or on the time. */
+const VARYING_FIELDS = /\.(logDir|totalBytes|usableBytes|transactionStartTimeMs)$/;
 const MEMBER_UUID = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 /** The ID of a classic member that has joined a KIP-848 group. */
 const BASE64_UUID = /^[\w-]{22}$/;
