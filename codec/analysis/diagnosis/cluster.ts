@@ -77,7 +77,7 @@ export interface LeaderChange extends Moment {
   readonly to: number;
 }
 
-export class Cluster {
+export class ObservedCluster {
   readonly listeners: Table<string, Listener>;
   readonly leaderChanges: LeaderChange[] = [];
   /** The partitions whose leader was not the preferred replica `from` when they first appeared. */

@@ -8,7 +8,7 @@ import { OffsetTracker } from "../offsets/offset_tracker.ts";
 import { MemoryBudget } from "../summary/counting.ts";
 import { formatWallClock } from "../text/time.ts";
 import { mergeCauses } from "./causes.ts";
-import { Cluster } from "./cluster.ts";
+import { ObservedCluster } from "./cluster.ts";
 import { listCoverage } from "./coverage.ts";
 import { Evidence } from "./evidence.ts";
 import { FailedAttempts } from "./failed_attempts.ts";
@@ -95,7 +95,7 @@ export class Diagnosis {
       budget,
       traffic,
       attempts: new FailedAttempts(budget, traffic),
-      cluster: new Cluster(budget),
+      cluster: new ObservedCluster(budget),
       groups: new Groups(budget),
       offsets: new OffsetTracker(),
       toSeconds: this.#toSeconds.bind(this),

@@ -4,7 +4,7 @@ import type { FrameEvent } from "../event_fields.ts";
 import type { OffsetTracker } from "../offsets/offset_tracker.ts";
 import type { OffsetChange } from "../offsets/types.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
-import type { Cluster, Listener } from "./cluster.ts";
+import type { Listener, ObservedCluster } from "./cluster.ts";
 import type { FailedAttempts } from "./failed_attempts.ts";
 import type { Moment } from "./evidence.ts";
 import type { Groups } from "./groups.ts";
@@ -16,7 +16,7 @@ import type { Finding } from "./types.ts";
 export interface Observations {
   readonly budget: MemoryBudget;
   readonly traffic: Traffic;
-  readonly cluster: Cluster;
+  readonly cluster: ObservedCluster;
   readonly attempts: FailedAttempts;
   readonly groups: Groups;
   readonly offsets: OffsetTracker;

@@ -22,7 +22,7 @@ import {
   RESPONSE_HEADER_END,
   SIZE_BYTES,
 } from "./header.ts";
-import { type InFlightRequest, InFlightRequests } from "./in_flight.ts";
+import { type InFlightRequest, PendingRequests } from "./in_flight.ts";
 import { inferResponseApi, VersionSet } from "./inference.ts";
 import { findKnownApi } from "./known_apis.ts";
 import { ListenerCheck } from "./listener_check.ts";
@@ -58,7 +58,7 @@ export class Conversation {
   readonly #splitters: Readonly<Record<Direction, FrameSplitter>>;
   readonly #throttle: ErrorThrottle;
   readonly #listener: ListenerCheck;
-  readonly #inFlight = new InFlightRequests();
+  readonly #inFlight = new PendingRequests();
   readonly #sasl = new SaslTokenExchange();
   readonly #earlyResponses: EarlyResponse[] = [];
   readonly #requestedVersions = new VersionSet();

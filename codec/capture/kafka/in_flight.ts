@@ -22,7 +22,7 @@ export interface InFlightRequest {
 /** Beyond this many, the oldest requests are dropped: their responses were probably not captured. */
 const MAX_IN_FLIGHT = 10_000;
 
-export class InFlightRequests {
+export class PendingRequests {
   /** Some clients reuse correlation IDs, so each ID has a queue. */
   readonly #byCorrelationId = new Map<number, InFlightRequest[]>();
   #size = 0;

@@ -45,7 +45,7 @@ export interface OAuthBearerOptions {
    * is still pending at `socketConnectionSetupTimeoutMs`, the connection fails with `SETUP_TIMEOUT`
    * and `signal` aborts.
    */
-  readonly token: (signal: AbortSignal) => string | Promise<string>;
+  readonly token: (signal: AbortSignal) => string | PromiseLike<string>;
   /** SASL extensions to send with the token (KIP-342), such as Confluent's `logicalCluster`. */
   readonly extensions?: { readonly [name: string]: string };
 }

@@ -7,6 +7,7 @@ import { SyncGroup } from "../../protocol/messages/sync-group.ts";
 import { quote } from "../../protocol/wire/escape.ts";
 import { formatPartition } from "../cluster/partitions.ts";
 import { ADVICE } from "../errors/advice.ts";
+import { followDynamicConfig } from "../context/dynamic_config.ts";
 import { ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
@@ -53,10 +54,10 @@ export class ClassicMembership extends Membership {
     const { partitionAssignmentStrategy, sessionTimeoutMs, heartbeatIntervalMs } =
       parts.context.settings;
     this.#protocols = partitionAssignmentStrategy.map(toProtocol);
-    this.#config = parts.context.followConfig(
-      { role: "consumer", config: { sessionTimeoutMs, heartbeatIntervalMs } },
-      () => this.handleMetadata(),
-    );
+    this.#config = followDynamicConfig(parts.context, {
+      role: "consumer",
+      config: { sessionTimeoutMs, heartbeatIntervalMs },
+    }, () => this.handleMetadata());
   }
 
   /** @throws {ClientError} If the member is static, and the brokers do not support that. */
@@ -97,7 +98,7 @@ export class ClassicMembership extends Membership {
 
   override start(): void {
     super.start();
-    this.parts.context.spawn(() => this.#joinWhenNeeded());
+    this.parts.context.tasks.spawn(() => this.#joinWhenNeeded());
   }
 
   /** A late request to leave must not remove the member after it has joined again. */
@@ -113,7 +114,7 @@ export class ClassicMembership extends Membership {
       [...this.#assignedCounts].some(([topic, count]) => this.#countPartitions(topic) !== count);
     if (!isOutdated || this.#isJoining) return;
     this.#needsJoin = true;
-    context.notify();
+    context.tasks.notify();
   }
 
   /** A pending JoinGroup blocks the coordinator's connection, so other requests use the main one. */
@@ -161,7 +162,9 @@ export class ClassicMembership extends Membership {
     const { context } = this.parts;
     // An ID that is on its way would hold up the group's next rebalance until it expires.
     const deadlineMs = context.clock.nowMs() + Math.min(timeoutMs, MEMBER_ID_WAIT_MS);
-    if (this.#memberId === "") await context.waitFor(this.#lastJoin, deadlineMs).catch(() => {});
+    if (this.#memberId === "") {
+      await context.tasks.waitFor(this.#lastJoin, deadlineMs).catch(() => {});
+    }
     if (this.#memberId === "") return;
     const request = { groupId: this.groupId, memberId: this.#memberId };
     const route = await this.findRoute(timeoutMs);
@@ -171,10 +174,10 @@ export class ClassicMembership extends Membership {
   async #joinWhenNeeded(): Promise<never> {
     const { context, rebalancer, assignment } = this.parts;
     const isEager = this.#protocols.some(({ isCooperative }) => !isCooperative);
-    await context.waitFor(this.#config.gate);
+    await context.tasks.waitFor(this.#config.gate);
     for (let failures = 0;;) {
       const canJoin = () => this.#needsJoin && this.isActive && rebalancer.isSettled;
-      do await context.waitUntil(canJoin); while (!canJoin());
+      do await context.tasks.waitUntil(canJoin); while (!canJoin());
       if (isEager && assignment.size > 0) {
         rebalancer.setTarget([]);
         continue;
@@ -190,7 +193,7 @@ export class ClassicMembership extends Membership {
         // A new ID could expire during a backoff.
         if (hasErrorCode(error, ErrorCode.MEMBER_ID_REQUIRED) && !hadId && this.#memberId) continue;
         if (this.#handleJoinError(error)) {
-          await context.sleep(failures++ && context.getBackoffMs(failures));
+          await context.tasks.sleep(failures++ && context.getBackoffMs(failures));
         } else await this.backOff(error, failures++);
       }
     }
@@ -336,8 +339,9 @@ export class ClassicMembership extends Membership {
     const topics = [...new Set(members.flatMap(({ topics }) => topics))].filter(aTopicName.test);
     subscription.watch(topics);
     // A refresh can wait behind a long Fetch. If it changes a known count, another rebalance follows.
-    if (topics.some((topic) => this.#countPartitions(topic) === 0)) await context.refreshMetadata();
-    else if (isLeader) context.refreshMetadata().catch(() => {});
+    if (topics.some((topic) => this.#countPartitions(topic) === 0)) {
+      await context.cluster.refreshMetadata();
+    } else if (isLeader) context.cluster.refreshMetadata().catch(() => {});
     this.#assignedCounts = new Map(topics.map((topic) => [topic, this.#countPartitions(topic)]));
     // A static leader that has restarted keeps the assignment of the group (KIP-814).
     if (!isLeader || joined.skipAssignment) return [];
@@ -347,6 +351,6 @@ export class ClassicMembership extends Membership {
   }
 
   #countPartitions(topic: string): number {
-    return this.parts.context.view.partitionsOf(topic).length;
+    return this.parts.context.cluster.view.partitionsOf(topic).length;
   }
 }

@@ -76,10 +76,10 @@ export class Committer {
 
   /** Starts the background tasks. */
   start(): void {
-    this.#context.spawn(() => this.#fetchWhenNeeded());
-    this.#context.spawn(() => this.#commitWhenNeeded());
+    this.#context.tasks.spawn(() => this.#fetchWhenNeeded());
+    this.#context.tasks.spawn(() => this.#commitWhenNeeded());
     if (this.#context.settings.enableAutoCommit) {
-      this.#context.spawn(() => this.#commitPeriodically());
+      this.#context.tasks.spawn(() => this.#commitPeriodically());
     }
   }
 
@@ -113,7 +113,7 @@ export class Committer {
   }
 
   exists({ topic, partition }: TopicPartition): boolean {
-    return partition < this.#context.view.partitionsOf(topic).length;
+    return partition < this.#context.cluster.view.partitionsOf(topic).length;
   }
 
   /** Marks a record as finished, and commits it. */
@@ -133,7 +133,7 @@ export class Committer {
   async flush(): Promise<void> {
     const pending = [...this.#pending];
     if (this.#context.settings.enableAutoCommit) await this.#commitAutomatically();
-    await this.#context.waitUntil(() => !pending.some((commit) => this.#pending.has(commit)));
+    await this.#context.tasks.waitUntil(() => !pending.some((commit) => this.#pending.has(commit)));
   }
 
   async #commitAutomatically(): Promise<void> {
@@ -143,9 +143,9 @@ export class Committer {
         this.#listFinished([...this.#assignment].filter(({ status }) => status !== "starting"))
       );
     } catch (error) {
-      if (!(error instanceof ClientError) || context.isClosed) throw error;
+      if (!(error instanceof ClientError) || context.tasks.isClosed) throw error;
       context.emit({ type: "commitFailed", error });
-      if (error.errorCode === ErrorCode.GROUP_AUTHORIZATION_FAILED) context.onFailure(error);
+      if (error.errorCode === ErrorCode.GROUP_AUTHORIZATION_FAILED) context.tasks.onFailure(error);
       if (error.errorCode !== ErrorCode.TOPIC_AUTHORIZATION_FAILED) return;
       // The application can pause this partition, and continue with the others.
       const denied = this.#assignment.find(error as TopicPartition);
@@ -168,7 +168,7 @@ export class Committer {
         if (!this.#context.settings.enableAutoCommit) return;
         // A loop that continues after failed transactions would commit all input, and write nothing.
         if (FetchedRecord.findOwner(first)) partition.rewind(start.offset);
-        this.#context.onFailure(createAutoCommitError());
+        this.#context.tasks.onFailure(createAutoCommitError());
       },
       confirmTopics: (offsets) => this.#confirmTopics(offsets),
       checkCurrent: () => {
@@ -227,17 +227,19 @@ export class Committer {
     const context = this.#context;
     const deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
     return new Promise((resolve, reject) => {
-      if (context.isClosed) throw new ClientError("the consumer is closed", { reason: "CLOSED" });
+      if (context.tasks.isClosed) {
+        throw new ClientError("the consumer is closed", { reason: "CLOSED" });
+      }
       this.#pending.add({ select, deadlineMs, resolve, reject });
-      context.notify();
+      context.tasks.notify();
     });
   }
 
   async #commitWhenNeeded(): Promise<void> {
     const context = this.#context;
-    while (!context.isClosed || this.#pending.size > 0) {
+    while (!context.tasks.isClosed || this.#pending.size > 0) {
       // After `close`, the attempt fails at once, which rejects the commits.
-      await context.waitUntil(() => this.#pending.size > 0).catch(() => {});
+      await context.tasks.waitUntil(() => this.#pending.size > 0).catch(() => {});
       let attempted = this.#selectOffsets();
       const [oldest] = attempted.keys();
       if (!oldest) continue;
@@ -274,7 +276,8 @@ export class Committer {
     const doubtful = offsets.flatMap((it) => this.#assignment.find(it) ?? [])
       .filter(({ topicId, confirmedMs }) => topicId && nowMs > confirmedMs + MAX_UNCONFIRMED_MS);
     if (doubtful.length === 0) return;
-    await context.waitFor(context.refreshMetadata(), nowMs + MAX_UNCONFIRMED_MS).catch(() => {});
+    await context.tasks.waitFor(context.cluster.refreshMetadata(), nowMs + MAX_UNCONFIRMED_MS)
+      .catch(() => {});
     for (const partition of doubtful) partition.confirmedMs = context.clock.nowMs();
   }
 
@@ -343,7 +346,7 @@ export class Committer {
     const action = `commit offsets for group ${JSON.stringify(this.#groupId)}`;
     if (!error) commit.resolve();
     else commit.reject(error.offset === undefined ? addContext(action, error) : error);
-    this.#context.notify();
+    this.#context.tasks.notify();
   }
 
   async #commitPeriodically(): Promise<never> {
@@ -355,7 +358,7 @@ export class Committer {
       position !== undefined;
     for (let hasFailed = false;;) {
       const dueMs = context.clock.nowMs() + Math.max(autoCommitIntervalMs, 1);
-      await context.waitUntil(
+      await context.tasks.waitUntil(
         this.#assignment.watch((it) => !hasFailed && hasFirstPosition(it)),
         dueMs,
       );
@@ -370,7 +373,7 @@ export class Committer {
       lookup?.type === "committed" && !error;
     const listWaiting = () => [...this.#assignment].filter(isWaiting);
     for (;;) {
-      await context.waitUntil(this.#assignment.watch(isWaiting));
+      await context.tasks.waitUntil(this.#assignment.watch(isWaiting));
       try {
         await context.retry((timeoutMs) => this.#fetch(listWaiting(), timeoutMs));
       } catch (error) {

@@ -141,13 +141,13 @@ class ConsumerImpl {
       if (this.#closing) this.#checkCommitted(partition, reason);
     };
     delivery.onBufferSpace = () => fetcher.handleBufferSpace();
-    context.onFailure = (error) => {
+    context.tasks.onFailure = (error) => {
       this.#failure ??= { error };
       void this.#close(DEFAULT_CLOSE_TIMEOUT_MS);
     };
-    context.onMetadata = () => {
+    context.cluster.onMetadata = () => {
       const error = subscription.update();
-      if (error) return context.onFailure(error);
+      if (error) return context.tasks.onFailure(error);
       fetcher.updateLeaders(assignment);
       if (this.#group) this.#group.membership.handleMetadata();
       // A topic that vanishes from the metadata may return, so its positions are kept.
@@ -164,9 +164,9 @@ class ConsumerImpl {
       this.#group = { membership, committer };
       membership.start();
       committer.start();
-      context.spawn(() => this.#enforceMaxPollInterval(membership, committer));
+      context.tasks.spawn(() => this.#enforceMaxPollInterval(membership, committer));
     }
-    context.onMetadata();
+    context.cluster.onMetadata();
   }
 
   [Symbol.asyncIterator](): Loop<FetchedRecord> {
@@ -194,7 +194,7 @@ class ConsumerImpl {
     if (!this.#group) {
       throw new OptionsError([settingError("REQUIRED", "groupId", "set it to commit offsets")]);
     }
-    if (this.#context.isClosed) {
+    if (this.#context.tasks.isClosed) {
       throw new ClientError("the consumer is closed", { reason: "CLOSED", action: "commit" });
     }
     this.#context.checkRequest("commit");
@@ -248,7 +248,7 @@ class ConsumerImpl {
 
   close(options: CloseOptions = {}): Promise<void> {
     const delivery = this.#delivery;
-    const isReported = delivery.hasReportedEnd && this.#context.isClosed;
+    const isReported = delivery.hasReportedEnd && this.#context.tasks.isClosed;
     const hasLoop = delivery.isWaiting || !delivery.isIdle || delivery.hasReportedEnd;
     try {
       validateCloseOptions(options);
@@ -282,7 +282,7 @@ class ConsumerImpl {
     const graceEndMs = deadlineMs - Math.min(timeoutMs / 2, LEAVE_TIMEOUT_MS);
     const isFirst = this.#closing === undefined;
     this.#closing ??= this.#shutDown(graceEndMs, deadlineMs);
-    const closed = context.waitFor(this.#closing, deadlineMs).catch(() => {}).then(() => {
+    const closed = context.tasks.waitFor(this.#closing, deadlineMs).catch(() => {}).then(() => {
       const reason = new ClientError("the consumer is closed", { reason: "CLOSED" });
       for (const partition of this.#assignment) this.#assignment.remove(partition, reason);
       return context.close();
@@ -295,7 +295,7 @@ class ConsumerImpl {
 
   async #shutDown(graceEndMs: number, deadlineMs: number): Promise<void> {
     this.#fetcher.stop();
-    await this.#context.waitUntil(() => this.#delivery.isIdle, graceEndMs);
+    await this.#context.tasks.waitUntil(() => this.#delivery.isIdle, graceEndMs);
     // A listener or a commit that is stuck must not keep the partitions from the other members.
     await this.#rebalancer.close(deadlineMs - (deadlineMs - graceEndMs) / 5);
     await this.#group?.membership.leave(deadlineMs);
@@ -326,7 +326,7 @@ class ConsumerImpl {
       clock.nowMs();
     const timeouts = new Map<string, number>();
     for (;;) {
-      await context.sleep(getRemainingMs());
+      await context.tasks.sleep(getRemainingMs());
       if (this.#closing) return;
       if (getRemainingMs() > 0) continue;
       const isInListener = this.#rebalancer.listenerSinceMs !== Infinity;
@@ -340,7 +340,9 @@ class ConsumerImpl {
       const why = `${what} within ${maxPollIntervalMs} ms`;
       const advice = ADVICE.pollTimeout;
       // The listener may not have stored the results of the finished records yet.
-      if (!isInListener) await context.waitFor(committer.flush(), clock.nowMs() + LEAVE_TIMEOUT_MS);
+      if (!isInListener) {
+        await context.tasks.waitFor(committer.flush(), clock.nowMs() + LEAVE_TIMEOUT_MS);
+      }
       membership.lose(why, undefined, advice);
       // Joining again would only repeat the same work, and hold up the group each time.
       const work = record ?? `${this.#delivery.lastActiveMs}`;
@@ -350,7 +352,7 @@ class ConsumerImpl {
         throw new ClientError(problem, { reason: "NOT_ASSIGNED", action: "continue", advice });
       }
       await membership.leave(clock.nowMs() + LEAVE_TIMEOUT_MS);
-      await context.waitUntil(() => getRemainingMs() > 0 && !this.#closing);
+      await context.tasks.waitUntil(() => getRemainingMs() > 0 && !this.#closing);
       membership.resume();
     }
   }

@@ -128,7 +128,7 @@ export class ConsumerMembership extends Membership {
     this.#unreleasedSinceMs = undefined;
     this.#target = assignment?.topicPartitions ?? this.#target;
     this.setIdentity({ memberId: this.#memberId, generation: memberEpoch });
-    if (!this.#applyTarget()) context.refreshMetadata().catch(() => {});
+    if (!this.#applyTarget()) context.cluster.refreshMetadata().catch(() => {});
     return true;
   }
 
@@ -170,11 +170,13 @@ export class ConsumerMembership extends Membership {
     const owned = new Set(Array.from(assignment, ({ topic }) => topic));
     const names = new Map([...this.#topicNames].filter(([, name]) => owned.has(name)));
     const topics = this.#target.flatMap(({ topicId, partitions }) => {
-      const topic = context.view.topicNameOf(topicId) ?? this.#topicNames.get(topicId);
+      const topic = context.cluster.view.topicNameOf(topicId) ?? this.#topicNames.get(topicId);
       if (topic === undefined) return [];
       names.set(topicId, topic);
       // The partitions of a new topic with that name may be assigned to other members.
-      return (context.view.topicIdOf(topic) ?? topicId) === topicId ? { topic, partitions } : [];
+      return (context.cluster.view.topicIdOf(topic) ?? topicId) === topicId
+        ? { topic, partitions }
+        : [];
     });
     this.#topicNames = names;
     rebalancer.setTarget(flattenPartitions(topics));

@@ -97,19 +97,19 @@ export class Delivery {
 
   /** Makes the waiting loops check whether they are cancelled. */
   notify(): void {
-    this.#context.notify();
+    this.#context.tasks.notify();
   }
 
   /** Stops delivering. Each loop ends, or throws, when `end` does. */
   stop(end: Promise<void>): void {
     end.catch(() => {});
     this.#end ??= end;
-    this.#context.notify();
+    this.#context.tasks.notify();
   }
 
   /** Waits for `running`, or ends as a loop does if the consumer closes first. */
   async waitFor(running: Promise<unknown>): Promise<void> {
-    await this.#context.waitFor(running).catch(() => this.#reportEnd());
+    await this.#context.tasks.waitFor(running).catch(() => this.#reportEnd());
   }
 
   /**
@@ -136,7 +136,7 @@ export class Delivery {
     context.checkRequest("consume");
     this.#waitingCount++;
     this.onBufferSpace();
-    context.notify();
+    context.tasks.notify();
     try {
       while (!this.#end && !isCancelled()) {
         if (this.#busyMs >= TURN_MS) await (this.#yielding ??= this.#yield());
@@ -146,7 +146,7 @@ export class Delivery {
         if (partition) continue;
         const hasNews = () =>
           this.#end !== undefined || isCancelled() || !!this.#findReadable() || this.isComplete();
-        await context.waitUntil(hasNews).catch(() => {});
+        await context.tasks.waitUntil(hasNews).catch(() => {});
       }
     } finally {
       this.#waitingCount--;
@@ -170,12 +170,12 @@ export class Delivery {
     this.#busyMs += this.#lastActiveMs - startMs;
     if (isFinished) this.onBufferSpace();
     else this.#assignment.onChange();
-    this.#context.notify();
+    this.#context.tasks.notify();
   }
 
   /**
    * Lets the event loop read the sockets. That takes two timers: if other loops block until the first
-   * is overdue, it fires before any I/O. `context.sleep` does not work here, because once it is
+   * is overdue, it fires before any I/O. `context.tasks.sleep` does not work here, because once it is
    * overdue, any `notify` ends it.
    */
   async #yield(): Promise<void> {
@@ -184,7 +184,7 @@ export class Delivery {
     const ticks = new Promise<void>((resolve) => {
       cancel = clock.schedule(1, () => cancel = clock.schedule(1, resolve));
     });
-    await this.#context.waitFor(ticks).catch(() => cancel());
+    await this.#context.tasks.waitFor(ticks).catch(() => cancel());
     this.#busyMs = 0;
     this.#yielding = undefined;
   }

@@ -84,7 +84,7 @@ export class Fetcher {
 
   /** Copies the leaders from the metadata to these partitions. */
   updateLeaders(partitions: Iterable<AssignedPartition>): void {
-    const { view } = this.#context;
+    const { view } = this.#context.cluster;
     for (const [topic, ofTopic] of groupBy(partitions, ({ topic }) => topic)) {
       const topicId = view.topicIdOf(topic) ?? ZERO_UUID;
       const leaders = new Map(view.partitionsOf(topic).map((it) => [it.partition, it]));
@@ -102,7 +102,7 @@ export class Fetcher {
   }
 
   #run(): void {
-    if (this.#isStopped || this.#context.isClosed) return;
+    if (this.#isStopped || this.#context.tasks.isClosed) return;
     const nowMs = this.#context.clock.nowMs();
     const hasSpace = this.#freeSpace();
     const mayFetch = hasSpace || this.#isLoopStarved();
@@ -133,7 +133,7 @@ export class Fetcher {
     }
     this.#timer.set(wakeMs);
     this.#assignment.revision++;
-    this.#context.notify();
+    this.#context.tasks.notify();
   }
 
   /** Returns whether the buffers are below `fetchMaxBytes`, after dropping paused ones if needed. */
@@ -279,7 +279,7 @@ export class Fetcher {
   /** Refreshes the metadata, which would otherwise show a new leader only after `metadataMaxAgeMs`. */
   #findLeaders(nodeId: number, partitions: readonly AssignedPartition[]): void {
     const context = this.#context;
-    const { view, settings } = context;
+    const { cluster: { view }, settings } = context;
     // Without a group, a deleted topic that a pattern has matched stays assigned for ever.
     const isExpected = ({ topic }: AssignedPartition) =>
       settings.groupId !== undefined || settings.until || view.errorCodeOf(topic) !== undefined ||
@@ -287,8 +287,8 @@ export class Fetcher {
     const expected = partitions.filter(isExpected);
     if (expected.length === 0) return;
     this.#busyNodes.add(nodeId);
-    context.spawn(async () => {
-      const error = await context.refreshMetadata().catch(toClientError);
+    context.tasks.spawn(async () => {
+      const error = await context.cluster.refreshMetadata().catch(toClientError);
       for (const partition of expected.filter(({ leaderId }) => leaderId < 0)) {
         this.#backOff(partition);
         if (!error) this.#checkExists(partition);
@@ -300,7 +300,7 @@ export class Fetcher {
 
   /** A reader cannot do without a partition that it has listed, or whose end it waits for. */
   #checkExists(partition: AssignedPartition): void {
-    const { view, settings } = this.#context;
+    const { cluster: { view }, settings } = this.#context;
     const count = view.partitionsOf(partition.topic).length;
     const isNeeded = settings.until ? !partition.isFetched : settings.partitions && count > 0;
     if (!isNeeded || partition.partition < count || partition.failures <= MAX_MISSING_RETRIES) {
@@ -331,7 +331,7 @@ export class Fetcher {
       const readEpoch = partition.describeOffset(partition.buffer!.fetchOffset).leaderEpoch;
       // A former leader would report the offset as out of range, and cause a reset.
       if (readEpoch > partition.leaderEpoch && partition.failures < MAX_STALE_LEADER_RETRIES) {
-        this.#context.refreshMetadata().catch(() => {});
+        this.#context.cluster.refreshMetadata().catch(() => {});
         this.#backOff(partition);
       } else this.#positions.handleEpochEnd(partition, { offset: endOffset, leaderEpoch });
     });
@@ -356,7 +356,7 @@ export class Fetcher {
       { lookup, buffer, leaderEpoch }
     ));
     this.#busyNodes.add(nodeId);
-    context.spawn(async () => {
+    context.tasks.spawn(async () => {
       const results = await sending.catch(toClientError);
       let retriedError: ClientError | undefined;
       for (const [i, partition] of partitions.entries()) {

@@ -43,7 +43,7 @@ export async function fetchRecords(
   }
   const topics = runs.map((run) => ({
     topic: run[0]!.topic,
-    topicId: context.view.topicIdOf(run[0]!.topic) ?? ZERO_UUID,
+    topicId: context.cluster.view.topicIdOf(run[0]!.topic) ?? ZERO_UUID,
     partitions: run.map(({ partition, leaderEpoch, buffer }) => ({
       partition,
       currentLeaderEpoch: leaderEpoch,
@@ -143,7 +143,7 @@ export async function findEnds(
     const remaining = queries.filter((query) => !ends.has(formatPartition(query)));
     const errors: unknown[] = [];
     await Promise.all(
-      groupByLeader(context.view, remaining).map(async ({ route, topics }) => {
+      groupByLeader(context.cluster.view, remaining).map(async ({ route, topics }) => {
         const ofLeader = topics.flatMap(({ partitions }) => partitions);
         const results = await listOffsets(context, route, ofLeader, timeoutMs).catch(toClientError);
         for (const query of ofLeader) {

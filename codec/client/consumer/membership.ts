@@ -83,7 +83,7 @@ export abstract class Membership implements CommitAuthority {
 
   /** Starts the background tasks, and joins the group. */
   start(): void {
-    this.parts.context.spawn(() => this.#sendHeartbeats());
+    this.parts.context.tasks.spawn(() => this.#sendHeartbeats());
     this.resume();
   }
 
@@ -138,7 +138,7 @@ export abstract class Membership implements CommitAuthority {
 
   protected requestHeartbeat(): void {
     this.#heartbeatDueMs = -Infinity;
-    this.parts.context.notify();
+    this.parts.context.tasks.notify();
   }
 
   protected setIdentity(member: { memberId: string; generation: number } | undefined): void {
@@ -148,7 +148,7 @@ export abstract class Membership implements CommitAuthority {
     const { groupId, groupInstanceId } = this;
     this.#identity = member &&
       { groupId, groupInstanceId, memberId: memberId!, generationIdOrMemberEpoch: generation! };
-    this.parts.context.notify();
+    this.parts.context.tasks.notify();
   }
 
   protected renewLease(sentMs: number, isStable: boolean): void {
@@ -158,7 +158,7 @@ export abstract class Membership implements CommitAuthority {
       sentMs + this.sessionTimeoutMs,
       this.#stableMs + context.settings.maxPollIntervalMs,
     );
-    context.notify();
+    context.tasks.notify();
   }
 
   /** Reports a failed request and waits before the next. It throws if a retry cannot help. */
@@ -170,7 +170,7 @@ export abstract class Membership implements CommitAuthority {
     );
     if (!this.isRetriable(error)) throw error;
     context.emit({ type: "retrying", error });
-    await context.sleep(context.getBackoffMs(failures));
+    await context.tasks.sleep(context.getBackoffMs(failures));
   }
 
   protected isRetriable(error: ClientError): boolean {
@@ -182,10 +182,10 @@ export abstract class Membership implements CommitAuthority {
     const { clock, settings } = context;
     for (let failures = 0;;) {
       const dueMs = this.#heartbeatDueMs;
-      await context.waitUntil(() => this.#heartbeatDueMs < dueMs, dueMs);
+      await context.tasks.waitUntil(() => this.#heartbeatDueMs < dueMs, dueMs);
       // The member can leave before this task resumes, and a heartbeat would make it join again.
       const canSend = () => this.#isActive && this.canSendHeartbeat;
-      do await context.waitUntil(canSend); while (!canSend());
+      do await context.tasks.waitUntil(canSend); while (!canSend());
       const sentMs = clock.nowMs();
       const number = ++this.#sentCount;
       const { term } = this;
@@ -205,7 +205,7 @@ export abstract class Membership implements CommitAuthority {
         this.#respondedCount = number;
         const intervalMs = Math.min(this.heartbeatIntervalMs, settings.maxPollIntervalMs / 3);
         this.#heartbeatDueMs = Math.min(this.#heartbeatDueMs, sentMs + intervalMs);
-        context.notify();
+        context.tasks.notify();
       } catch (error) {
         this.#heartbeatDueMs = -Infinity;
         if (term !== this.term) continue;
@@ -223,7 +223,7 @@ export abstract class Membership implements CommitAuthority {
   async #hasNewIdentity(used: MemberIdentity | undefined, deadlineMs: number): Promise<boolean> {
     const sentCount = this.#sentCount;
     if (this.#identity === used) this.requestHeartbeat();
-    await this.parts.context.waitUntil(
+    await this.parts.context.tasks.waitUntil(
       () => this.#identity !== used || !this.isJoining && this.#respondedCount > sentCount,
       deadlineMs,
     );

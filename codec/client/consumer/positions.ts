@@ -41,7 +41,7 @@ export class Positions {
     const positions = new Positions(context, first);
     const hasEnd = [from, ...partitions.map(({ from }) => from)].includes("end");
     if (autoOffsetReset !== "latest" && !until && !hasEnd) return positions;
-    const { view, clock } = context;
+    const { cluster: { view }, clock } = context;
     const now = { type: "time", timestamp: BigInt(Date.now()) } as const;
     const ends = new Map<string, EpochOffset>();
     const timeoutMs = until ? defaultApiTimeoutMs : Math.min(defaultApiTimeoutMs, END_WAIT_MS);
@@ -90,13 +90,15 @@ export class Positions {
    */
   #startAtFirstEnd(partition: AssignedPartition): void {
     const { topicId, end } = this.#stops?.get(partition.key) ?? this.#ends.get(partition.key) ?? {};
-    const isSameTopic = topicId === (this.#context.view.topicIdOf(partition.topic) ?? topicId);
+    const isSameTopic =
+      topicId === (this.#context.cluster.view.topicIdOf(partition.topic) ?? topicId);
     partition.continueWith(isSameTopic && end || { type: "start" });
   }
 
   /** If the partition returns without a committed offset, `"latest"` continues where it has stopped. */
   handleRemoval(partition: AssignedPartition): void {
-    const { key, topic, finishedOffset, topicId = this.#context.view.topicIdOf(topic) } = partition;
+    const { key, topic, finishedOffset, topicId = this.#context.cluster.view.topicIdOf(topic) } =
+      partition;
     if (finishedOffset === undefined || this.#context.settings.autoOffsetReset !== "latest") return;
     this.#stops?.set(key, { topicId, end: partition.describeOffset(finishedOffset) });
   }
@@ -166,7 +168,7 @@ export class Positions {
         // The group may have been reading the new topic for a long time.
         partition.restart({ type: "committed" });
       } else if (buffer || lookup?.type === "committed") this.handleOutOfRange(partition, true);
-    } else if (!partition.isFetched) this.#context.onFailure(reason);
+    } else if (!partition.isFetched) this.#context.tasks.onFailure(reason);
   }
 
   /** Handles a position that is not in the log: it was deleted, or the topic was recreated. */

@@ -77,7 +77,7 @@ export class Rebalancer {
     this.#lost.push(...partitions);
     this.#context.emit({ type: "lost", partitions, error });
     for (const partition of owned) this.#assignment.remove(partition, error);
-    this.#context.notify();
+    this.#context.tasks.notify();
     this.#start();
   }
 
@@ -85,8 +85,8 @@ export class Rebalancer {
   async close(deadlineMs: number): Promise<void> {
     this.setTarget([]);
     this.#isClosing = true;
-    this.#context.notify();
-    if (await this.#context.waitUntil(() => this.isSettled, deadlineMs)) return;
+    this.#context.tasks.notify();
+    if (await this.#context.tasks.waitUntil(() => this.isSettled, deadlineMs)) return;
     const problem = "the consumer has closed before a listener or a commit had finished";
     this.lose(new ClientError(problem, { reason: "CLOSED" }));
   }
@@ -94,13 +94,13 @@ export class Rebalancer {
   #start(): void {
     if (this.#isRunning || !this.#findStep()) return;
     this.#isRunning = true;
-    this.#context.spawn(async () => {
+    this.#context.tasks.spawn(async () => {
       try {
         for (let step; (step = this.#findStep());) await step();
       } finally {
         this.#isRunning = false;
         this.onSettled();
-        this.#context.notify();
+        this.#context.tasks.notify();
       }
     });
   }
@@ -126,7 +126,7 @@ export class Rebalancer {
     const partitions = listPartitions(revoked);
     const isLost = () => revoked[0]!.status === "removed";
     for (const partition of revoked) partition.status = "revoking";
-    await this.#context.waitUntil(() =>
+    await this.#context.tasks.waitUntil(() =>
       this.#isClosing || isLost() || !revoked.some((it) => this.#delivery.isInProgress(it))
     );
     // The listener comes first, because it may still have to store the results of finished records.
@@ -145,13 +145,13 @@ export class Rebalancer {
     try {
       await this.#context.settings[listener]?.(partitions, this.#hooks.consumer);
     } catch (cause) {
-      this.#context.onFailure(cause);
+      this.#context.tasks.onFailure(cause);
       this.#isClosing = true;
       this.lose(
         new ClientError(`the ${listener} listener has failed`, { reason: "NOT_ASSIGNED", cause }),
       );
     }
     this.#listenerSinceMs = Infinity;
-    this.#context.notify();
+    this.#context.tasks.notify();
   }
 }

@@ -39,7 +39,7 @@ export class Subscription {
 
   /** Returns the partitions that the consumer reads, alone or with its group. */
   listPartitions(): readonly TopicPartition[] {
-    const { view, settings } = this.#context;
+    const { cluster: { view }, settings } = this.#context;
     return settings.partitions ??
       this.#topics.flatMap((topic) =>
         view.partitionsOf(topic).map(({ partition }) => ({ topic, partition }))
@@ -64,11 +64,11 @@ export class Subscription {
     if (this.#names.length > 0) {
       client.useTopics(this.#names);
       const hasResult = (topic: string) =>
-        context.view.errorCodeOf(topic) !== undefined ||
-        context.view.partitionsOf(topic).length > 0;
+        context.cluster.view.errorCodeOf(topic) !== undefined ||
+        context.cluster.view.partitionsOf(topic).length > 0;
       const startMs = clock.nowMs();
       const deadlineMs = startMs + settings.defaultApiTimeoutMs;
-      if (!await context.waitUntil(() => this.#names.every(hasResult), deadlineMs)) {
+      if (!await context.tasks.waitUntil(() => this.#names.every(hasResult), deadlineMs)) {
         const topic = this.#names.find((name) => !hasResult(name));
         const error = new ClientError(
           `no broker has returned its metadata within ${settings.defaultApiTimeoutMs} ms`,
@@ -79,14 +79,14 @@ export class Subscription {
             topic,
           },
         );
-        throw addLastFailure(error, context.findConnectionFailure(startMs));
+        throw addLastFailure(error, context.cluster.findConnectionFailure(startMs));
       }
       const isFinal = () => {
         const error = this.#findError();
         return !error || isFatalLookupError(error.errorCode!);
       };
       const { retryConnect } = settings;
-      await context.waitUntil(
+      await context.tasks.waitUntil(
         isFinal,
         retryConnect ? deadlineMs : clock.nowMs() + MISSING_TOPIC_WAIT_MS,
       );
@@ -94,10 +94,10 @@ export class Subscription {
       if (error) throw error;
     }
     this.watch([]);
-    if (this.#patterns.length > 0) await context.refreshMetadata();
+    if (this.#patterns.length > 0) await context.cluster.refreshMetadata();
     this.update();
     if (this.#patterns.length === 0 && !settings.until) {
-      context.spawn(() => this.#failIfAllDeleted());
+      context.tasks.spawn(() => this.#failIfAllDeleted());
     }
   }
 
@@ -106,11 +106,11 @@ export class Subscription {
     const context = this.#context;
     const hasTopic = () => this.#missing.length < this.#names.length;
     for (;;) {
-      await context.waitUntil(() => !hasTopic());
+      await context.tasks.waitUntil(() => !hasTopic());
       const deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
-      if (await context.waitUntil(hasTopic, deadlineMs)) continue;
+      if (await context.tasks.waitUntil(hasTopic, deadlineMs)) continue;
       // During an outage, the metadata is too old to tell.
-      const isCurrent = await context.refreshMetadata().then(() => true, () => false);
+      const isCurrent = await context.cluster.refreshMetadata().then(() => true, () => false);
       if (isCurrent && !hasTopic()) throw this.#createError(this.#names[0]!);
     }
   }
@@ -120,7 +120,7 @@ export class Subscription {
    * only reported, because it may be created again.
    */
   update(): ClientError | undefined {
-    const { view } = this.#context;
+    const { view } = this.#context.cluster;
     const missing = this.#names.filter((topic) => view.partitionsOf(topic).length === 0);
     for (const topic of missing) {
       const error = this.#createError(topic);
@@ -139,7 +139,7 @@ export class Subscription {
   }
 
   #findError(): ClientError | undefined {
-    const { view, settings: { partitions = [] } } = this.#context;
+    const { cluster: { view }, settings: { partitions = [] } } = this.#context;
     const topic = this.#names.find((topic) => view.partitionsOf(topic).length === 0);
     if (topic !== undefined) return this.#createError(topic);
     const missing = partitions.find((it) => it.partition >= view.partitionsOf(it.topic).length);
@@ -147,7 +147,8 @@ export class Subscription {
   }
 
   #createError(topic: string, partition?: number): ClientError {
-    const errorCode = this.#context.view.errorCodeOf(topic) ?? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+    const errorCode = this.#context.cluster.view.errorCodeOf(topic) ??
+      ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     const action = `read ${describePartition({ topic, partition })}`;
     return addContext(action, createResponseError(errorCode), { topic, partition, sent: "no" });
   }

@@ -41,8 +41,7 @@ export class EventHub<Event extends SequencedEvent> {
   }
 }
 
-class Subscriber<Event extends SequencedEvent>
-  implements AsyncIterableIterator<Event, undefined> {
+class Subscriber<Event extends SequencedEvent> implements AsyncIterableIterator<Event, undefined> {
   readonly #unsubscribe: () => void;
   readonly #buffer: Event[] = [];
   readonly #pendingReads: ((result: IteratorResult<Event, undefined>) => void)[] = [];

@@ -130,7 +130,7 @@ export class Accumulator implements QueueOwner {
   async flush(): Promise<void> {
     const id = this.#flushedId = this.#lastId;
     this.onBatch();
-    await this.#context.waitUntil(() => {
+    await this.#context.tasks.waitUntil(() => {
       for (const { batches } of this.activeQueues) if (batches[0]!.first.id <= id) return false;
       for (const { waiting } of this.#topicsBeingLookedUp) {
         if (waiting[0] && waiting[0].receipt.id <= id) return false;
@@ -151,7 +151,7 @@ export class Accumulator implements QueueOwner {
   failAll(error: ClientError): void {
     for (const topic of this.#topicsBeingLookedUp) this.#failWaiting(topic, error, Infinity);
     for (const queue of this.activeQueues) queue.failAll(error);
-    this.#context.notify();
+    this.#context.tasks.notify();
   }
 
   /** Applies new metadata to the topics in use. */
@@ -162,7 +162,7 @@ export class Accumulator implements QueueOwner {
 
   /** Stops refreshing the topics that have no records and are idle or missing. */
   releaseUnusedTopics(): void {
-    const { view, clock, settings, client } = this.#context;
+    const { cluster: { view }, clock, settings, client } = this.#context;
     const idleSinceMs = clock.nowMs() - settings.metadataMaxIdleMs;
     const countBefore = this.#topicsInUse.size;
     for (const topic of this.#topicsInUse) {
@@ -213,7 +213,7 @@ export class Accumulator implements QueueOwner {
   }
 
   #updateTopic(topic: Topic): void {
-    const { view, settings } = this.#context;
+    const { cluster: { view }, settings } = this.#context;
     const { name, allQueues } = topic;
     const partitions = view.partitionsOf(name);
     if (partitions.length > 0) {
@@ -246,7 +246,7 @@ export class Accumulator implements QueueOwner {
 
   #startLookUp(topic: Topic): void {
     if (this.#topicsBeingLookedUp.has(topic) || !needsMetadata(topic)) return;
-    this.#context.spawn(() => this.#lookUp(topic));
+    this.#context.tasks.spawn(() => this.#lookUp(topic));
   }
 
   /** Fetches a topic's metadata for as long as records need it. */
@@ -266,9 +266,11 @@ export class Accumulator implements QueueOwner {
     let missingSinceMs = Infinity;
     // A request outlasts the records that expire, or a steady stream of them would end each one.
     const expireDuring = async (promise: Promise<void>) => {
-      while (!await context.waitFor(promise, getDeadlineMs())) {
+      while (!await context.tasks.waitFor(promise, getDeadlineMs())) {
         // The previous error may be out of date, such as that of a topic that was being created.
-        if (context.findConnectionFailure(failedAtMs)) topic.lastError = createMetadataTimeout();
+        if (context.cluster.findConnectionFailure(failedAtMs)) {
+          topic.lastError = createMetadataTimeout();
+        }
         this.#failWaiting(topic, topic.lastError!, clock.nowMs());
       }
     };
@@ -290,12 +292,12 @@ export class Accumulator implements QueueOwner {
         this.#failWaiting(topic, error, isTransient(error) && !isDeleted ? failedAtMs : Infinity);
         if (!needsMetadata(topic)) break;
         context.emit({ type: "retrying", error });
-        await expireDuring(context.sleep(context.getBackoffMs(failures)));
+        await expireDuring(context.tasks.sleep(context.getBackoffMs(failures)));
       }
     }
     this.#topicsBeingLookedUp.delete(topic);
     this.releaseUnusedTopics();
-    context.notify();
+    context.tasks.notify();
   }
 
   /** The cluster client never creates a topic, so the producer sends its own Metadata request. */
@@ -307,11 +309,12 @@ export class Accumulator implements QueueOwner {
     if (found?.errorCode !== ErrorCode.NONE || found.partitions.length === 0) {
       throw createResponseError(found?.errorCode || ErrorCode.LEADER_NOT_AVAILABLE);
     }
-    const isLoaded = () => context.view.partitionsOf(name).length >= found.partitions.length;
-    if (!isLoaded()) context.refreshMetadata().catch(() => {});
+    const isLoaded = () =>
+      context.cluster.view.partitionsOf(name).length >= found.partitions.length;
+    if (!isLoaded()) context.cluster.refreshMetadata().catch(() => {});
     // That refresh can reach a broker that lags behind, so the next attempt must follow soon.
     const deadlineMs = context.clock.nowMs() + context.settings.retryBackoffMaxMs;
-    if (!await context.waitUntil(isLoaded, deadlineMs)) throw createMetadataTimeout();
+    if (!await context.tasks.waitUntil(isLoaded, deadlineMs)) throw createMetadataTimeout();
     this.#updateTopic(topic);
   }
 
@@ -337,7 +340,7 @@ export class Accumulator implements QueueOwner {
       this.#context.settings.deliveryTimeoutMs;
     const failure = expiryMs === Infinity
       ? undefined
-      : this.#context.findConnectionFailure(sinceMs);
+      : this.#context.cluster.findConnectionFailure(sinceMs);
     const error = addLastFailure(cause, failure);
     for (
       const { record, receipt, memory } of topic.waiting.splice(0, count < 0 ? Infinity : count)
@@ -346,7 +349,7 @@ export class Accumulator implements QueueOwner {
       const details = { topic: topic.name, partition: record.partition, sent: "no" } as const;
       receipt.reject(addContext(`send to ${describePartition(record)}`, error, details));
     }
-    this.#context.notify();
+    this.#context.tasks.notify();
   }
 }
 

@@ -19,6 +19,7 @@ import { findCompressor } from "../../protocol/records/encode_batch.ts";
 import { ADVICE } from "../errors/advice.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { Context } from "../context/context.ts";
+import { followDynamicConfig } from "../context/dynamic_config.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import { type CloseOptions, validateCloseOptions } from "../context/options.ts";
@@ -107,7 +108,7 @@ class ProducerImpl {
 
   constructor(context: ProducerContext, compression: Compression | undefined) {
     const { acks, enableIdempotence, transactionalId } = context.settings;
-    const config = context.followConfig({
+    const config = followDynamicConfig(context, {
       role: "producer",
       config: { acks: acks === "all" ? -1 : acks, acksLocked: enableIdempotence },
     });
@@ -118,8 +119,8 @@ class ProducerImpl {
     this.#accumulator = new Accumulator(context, this.#epochs);
     this.#sender = new Sender(context, this.#accumulator, compression, () => config.values.acks);
     this.#accumulator.onBatch = () => this.#sender.wake();
-    context.onMetadata = () => this.#accumulator.updateTopics();
-    context.onFailure = (error) => this.#fail(error);
+    context.cluster.onMetadata = () => this.#accumulator.updateTopics();
+    context.tasks.onFailure = (error) => this.#fail(error);
   }
 
   async start(): Promise<void> {
@@ -140,7 +141,7 @@ class ProducerImpl {
         this.#transactions = new TransactionManager(parts);
       } else if (this.#epochs.mode === "idempotent") {
         await this.#requestProducerId(deadlineMs);
-        context.spawn(() => this.#replaceExhaustedIds());
+        context.tasks.spawn(() => this.#replaceExhaustedIds());
       }
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
@@ -152,7 +153,7 @@ class ProducerImpl {
       const advice = isDenied ? ADVICE.allowIdempotence : error.advice;
       throw addContext("get the producer ID that idempotence needs", error, { sent: "no", advice });
     }
-    context.spawn(() => this.#releaseUnusedTopics());
+    context.tasks.spawn(() => this.#releaseUnusedTopics());
   }
 
   send(record: ProducerRecord): Promise<RecordMetadata> {
@@ -176,10 +177,10 @@ class ProducerImpl {
     const wait = async () => {
       this.#context.checkRequest("send");
       while (this.#accumulator.isFull) {
-        await this.#context.waitUntil(() => !this.#accumulator.isFull);
+        await this.#context.tasks.waitUntil(() => !this.#accumulator.isFull);
       }
       // A transaction that was running when `close` was called may still send.
-      const isClosing = this.#failure?.reason === "CLOSED" && !this.#context.isClosed;
+      const isClosing = this.#failure?.reason === "CLOSED" && !this.#context.tasks.isClosed;
       if (!this.#transactions || !isClosing) this.#checkUsable("send");
     };
     return this.#lastReady = this.#lastReady.then(wait, wait);
@@ -226,10 +227,10 @@ class ProducerImpl {
     if (this.#transactions) {
       // A transaction that is left open blocks the consumers of its partitions until it times out.
       const abortAtMs = deadlineMs - Math.min(timeoutMs / 2, MAX_ABORT_MS);
-      await context.waitFor(draining, abortAtMs).catch(() => {});
+      await context.tasks.waitFor(draining, abortAtMs).catch(() => {});
       this.#transactions.cancel(closed);
     }
-    await context.waitFor(draining, deadlineMs).catch(() => {});
+    await context.tasks.waitFor(draining, deadlineMs).catch(() => {});
     this.#accumulator.failAll(closed);
     this.#sender.stop();
     await context.close();
@@ -262,7 +263,7 @@ class ProducerImpl {
   async #replaceExhaustedIds(): Promise<never> {
     const accumulator = this.#accumulator;
     for (;;) {
-      await this.#context.waitUntil(() =>
+      await this.#context.tasks.waitUntil(() =>
         !this.#epochs.current && accumulator.activeQueues.size > 0
       );
       // An ACL can be restored, so the next record tries again.
@@ -272,7 +273,7 @@ class ProducerImpl {
 
   async #releaseUnusedTopics(): Promise<never> {
     for (;;) {
-      await this.#context.sleep(TOPIC_CHECK_INTERVAL_MS);
+      await this.#context.tasks.sleep(TOPIC_CHECK_INTERVAL_MS);
       this.#accumulator.releaseUnusedTopics();
     }
   }

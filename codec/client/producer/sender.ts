@@ -120,7 +120,7 @@ export class Sender {
 
   #run(): void {
     const context = this.#context;
-    if (context.isClosed) return;
+    if (context.tasks.isClosed) return;
     const nowMs = context.clock.nowMs();
     this.#timer.startGraceIfLate(nowMs);
     const { graceEndMs } = this.#timer;
@@ -136,8 +136,8 @@ export class Sender {
       else if (!this.#busyNodes.has(queue.leaderId)) dueNodes.add(queue.leaderId);
     }
     this.#timer.set(wakeMs);
-    for (const nodeId of dueNodes) this.#send(nodeId).catch(context.fail);
-    context.notify();
+    for (const nodeId of dueNodes) context.tasks.spawn(() => this.#send(nodeId));
+    context.tasks.notify();
   }
 
   /** Returns when a queue's next batch is due, or `Infinity` if it waits for something else. */
@@ -160,11 +160,11 @@ export class Sender {
   }
 
   #expire(queue: PartitionQueue, nowMs: number): void {
-    const { view, settings } = this.#context;
+    const { cluster: { view }, settings } = this.#context;
     for (let batch; (batch = queue.batches[0]) && batch.first.deadlineMs <= nowMs;) {
       const topicError = view.errorCodeOf(queue.topic);
       const cause = topicError !== undefined ? createResponseError(topicError) : queue.lastError;
-      const failure = this.#context.findConnectionFailure(batch.createdMs, queue.leaderId);
+      const failure = this.#context.cluster.findConnectionFailure(batch.createdMs, queue.leaderId);
       const { errorCode, lastFailure, advice = ADVICE.deliveryTimeout } = cause ?? {};
       let problem =
         `it was not acknowledged within the delivery timeout of ${settings.deliveryTimeoutMs} ms`;
@@ -225,7 +225,7 @@ export class Sender {
     const context = this.#context;
     const { retryBackoffMaxMs, requestTimeoutMs: timeoutMs } = context.settings;
     try {
-      if (nodeId < 0) await context.sleep(retryBackoffMaxMs);
+      if (nodeId < 0) await context.tasks.sleep(retryBackoffMaxMs);
       const { versions } = await context.client.ready(nodeId < 0 ? "any" : { node: nodeId }, {
         timeoutMs,
       });
@@ -234,7 +234,7 @@ export class Sender {
       const error = toClientError(thrown);
       if (!isTransient(error)) return void this.#failQueues(nodeId, error);
       context.emit({ type: "retrying", error });
-      await context.sleep(context.getBackoffMs(0));
+      await context.tasks.sleep(context.getBackoffMs(0));
       return undefined;
     }
   }
@@ -257,7 +257,7 @@ export class Sender {
 
   /** Starts the next batch of each partition that the broker leads, including those that linger. */
   #drain(nodeId: number): Entry[] {
-    const { clock, settings, view } = this.#context;
+    const { clock, settings, cluster: { view } } = this.#context;
     const { activeQueues } = this.#accumulator;
     const nowMs = clock.nowMs();
     const entries: Entry[] = [];
@@ -296,7 +296,10 @@ export class Sender {
       }
     }));
     // One call that never finishes must not block the broker's partitions for ever.
-    await context.waitFor(compressing, context.clock.nowMs() + context.settings.requestTimeoutMs);
+    await context.tasks.waitFor(
+      compressing,
+      context.clock.nowMs() + context.settings.requestTimeoutMs,
+    );
     return entries.filter(({ queue, batch }) => {
       // The batch may have failed meanwhile, and must not follow the abort of its transaction.
       const result = (batch.state === "done" ? undefined : results.get(batch)) ??

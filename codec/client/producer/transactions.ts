@@ -107,7 +107,9 @@ export class TransactionManager {
         this.#setCleanup(this.#abort(transaction));
         // The caller's own error comes first, even if the producer is fenced.
         await this.#waitFor(this.#cleanup).catch((fatal) => {
-          if (error instanceof ClientError && isFatal(fatal) && !context.isClosed) throw fatal;
+          if (error instanceof ClientError && isFatal(fatal) && !context.tasks.isClosed) {
+            throw fatal;
+          }
         });
         throw error;
       }
@@ -144,7 +146,7 @@ export class TransactionManager {
     try {
       hasEnded = await this.#waitFor(commit);
     } catch (thrown) {
-      const isRejected = !context.isClosed && (thrown as ClientError).sent === "no";
+      const isRejected = !context.tasks.isClosed && (thrown as ClientError).sent === "no";
       const cause = await this.#waitFor(this.#cleanup)
         .then(() => thrown, (error) => isFatal(error) ? error : thrown);
       throw addContext("commit", cause, isRejected ? { sent: "no" } : unknown);
@@ -198,7 +200,7 @@ export class TransactionManager {
   }
 
   #createFatalError(cause: ClientError, reason: ClientError["reason"], why: string): ClientError {
-    const { settings, isClosed } = this.#parts.context;
+    const { settings, tasks: { isClosed } } = this.#parts.context;
     if (isClosed) return cause;
     return addContext(
       `use the transactional ID ${JSON.stringify(settings.transactionalId)} any longer`,
@@ -210,12 +212,12 @@ export class TransactionManager {
   #setCleanup(cleanup: Promise<void>): void {
     this.#cleanup = cleanup;
     this.#failedStep = undefined;
-    this.#parts.context.spawn(() => cleanup.catch((it) => isFatal(it) && Promise.reject(it)));
+    this.#parts.context.tasks.spawn(() => cleanup.catch((it) => isFatal(it) && Promise.reject(it)));
   }
 
   #waitFor(promise: Promise<unknown>): Promise<boolean> {
     const { context } = this.#parts;
-    return context.waitFor(promise, context.clock.nowMs() + context.settings.maxBlockMs);
+    return context.tasks.waitFor(promise, context.clock.nowMs() + context.settings.maxBlockMs);
   }
 }
 
@@ -262,7 +264,7 @@ class OpenTransaction implements SendPolicy {
   cancel(error: ClientError): void {
     if (this.#state !== "ended") this.#fail(error);
     this.#isCancelled = true;
-    this.#parts.context.notify();
+    this.#parts.context.tasks.notify();
   }
 
   /** Runs the callback, and writes the records and the offsets. Throws if it has to abort. */
@@ -274,7 +276,7 @@ class OpenTransaction implements SendPolicy {
     const running = (async () => await callback({ send: (record) => this.#send(record) }))()
       .finally(() => {
         this.#callbackState = "finished";
-        context.notify();
+        context.tasks.notify();
       });
     running.catch(() => {});
     this.#callbackState = "waiting";
@@ -307,7 +309,7 @@ class OpenTransaction implements SendPolicy {
     this.#failure ??= new ClientError(problem, { reason: "TRANSACTION_ABORTED" });
     const isIdle = () => sender.isIdle && !this.#isAddingPartitions;
     await this.#waitUntil(isIdle)
-      .then(() => context.waitUntil(isIdle, context.clock.nowMs() + MIN_DRAIN_MS))
+      .then(() => context.tasks.waitUntil(isIdle, context.clock.nowMs() + MIN_DRAIN_MS))
       .finally(() => accumulator.failAll(this.#createAbortError()));
     return this.#failure;
   }
@@ -319,12 +321,15 @@ class OpenTransaction implements SendPolicy {
     if (coordinator.version === 2) return true;
     if (!this.#partitions.has(queue)) this.#partitions.set(queue, "new");
     if (this.#partitions.get(queue) === "added") return true;
-    if (!this.#isAddingPartitions) context.spawn(() => this.#addPartitions());
+    if (!this.#isAddingPartitions) context.tasks.spawn(() => this.#addPartitions());
     return false;
   }
 
   async #waitUntil(condition: () => boolean): Promise<boolean> {
-    await this.#parts.context.waitUntil(() => condition() || this.#isCancelled, this.#deadlineMs);
+    await this.#parts.context.tasks.waitUntil(
+      () => condition() || this.#isCancelled,
+      this.#deadlineMs,
+    );
     return condition();
   }
 
@@ -344,7 +349,7 @@ class OpenTransaction implements SendPolicy {
     if (this.#state === "ended" && !this.#failure) return sending;
     this.#pendingCount++;
     sending.catch((error) => this.#fail(error)).then(() => {
-      if (--this.#pendingCount === 0) this.#parts.context.notify();
+      if (--this.#pendingCount === 0) this.#parts.context.tasks.notify();
     });
     return sending;
   }
@@ -357,9 +362,9 @@ class OpenTransaction implements SendPolicy {
       ? error
       : new ClientError(problem, { reason: "INVALID_RECORD", cause: error });
     const { context, sender, accumulator } = this.#parts;
-    context.notify();
-    context.spawn(async () => {
-      await context.waitUntil(() => sender.isIdle);
+    context.tasks.notify();
+    context.tasks.spawn(async () => {
+      await context.tasks.waitUntil(() => sender.isIdle);
       if (this.#state !== "ended") accumulator.failAll(this.#createAbortError());
     });
   }

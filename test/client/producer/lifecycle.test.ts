@@ -54,7 +54,7 @@ describe("a producer's options", () => {
   it("do not allow acks 0 with idempotence", () =>
     withProducer({}, async (t) => {
       const error = await catchError(t.connectProducer({ acks: 0, enableIdempotence: true }));
-      expect(error.message).toMatch(/acks.*enableIdempotence/);
+      expect(error.message).toMatch(/acks.*idempotence is enabled/);
     }));
 
   it("give a record two minutes by default, for which close() waits, and its topic one minute", () =>

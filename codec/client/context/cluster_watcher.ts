@@ -1,0 +1,74 @@
+import { ORDERLY_DISCONNECTS } from "../cluster/cluster.ts";
+import type { ClusterView } from "../cluster/view.ts";
+import type { ClientEvent } from "../cluster_client/client.ts";
+import type { ClusterClient } from "../cluster_client/cluster_client.ts";
+import type { FailureDetail } from "../connection/effects.ts";
+import { findAdvice } from "../errors/advice.ts";
+import { ClientError } from "../errors/client_error.ts";
+import type { FailureReason } from "../machine/failure.ts";
+import type { Tasks } from "./tasks.ts";
+
+const MAX_REMEMBERED_FAILURES = 100;
+
+/** What a producer or a consumer knows about its cluster: the metadata, and recent failures. */
+export class ClusterWatcher {
+  /** Called when `view` has changed. */
+  onMetadata: () => void = () => {};
+  readonly #client: ClusterClient;
+  readonly #tasks: Tasks;
+  /** The latest connection failures, oldest first. */
+  readonly #failures: (FailureDetail & { reason: FailureReason; atMs: number })[] = [];
+  #view: ClusterView;
+
+  constructor(client: ClusterClient, tasks: Tasks) {
+    this.#client = client;
+    this.#tasks = tasks;
+    this.#view = client.view();
+  }
+
+  /** The latest metadata. It keeps the last known leaders while the cluster client rebootstraps. */
+  get view(): ClusterView {
+    return this.#view;
+  }
+
+  /** Fetches metadata, and updates `view` before it returns. */
+  async refreshMetadata(): Promise<void> {
+    await this.#client.refreshMetadata();
+    this.#updateView();
+  }
+
+  /**
+   * Returns the latest connection failure since `sinceMs`, of one node or of any. It is the usual
+   * reason for a timeout, and a call that is still waiting for a connection has not reported it.
+   */
+  findConnectionFailure(
+    sinceMs: number,
+    nodeId?: number,
+  ): FailureDetail & { reason: FailureReason } | undefined {
+    const node = this.#view.nodes.find((node) => node.nodeId === nodeId);
+    return this.#failures.filter(({ atMs, advertised: { host, port } }) =>
+      atMs >= sinceMs && (nodeId === undefined || host === node?.host && port === node.port)
+    ).at(-1);
+  }
+
+  handleEvent(event: ClientEvent, nowMs: number): void {
+    if (event.type === "topicsChanged") this.#updateView();
+    else if (event.type === "disconnected" && !ORDERLY_DISCONNECTS.includes(event.reason)) {
+      const failure = { ...event.detail, reason: event.reason, atMs: nowMs };
+      if (this.#failures.push(failure) > MAX_REMEMBERED_FAILURES) this.#failures.shift();
+    } else if (event.type === "clusterReplaced" && !this.#tasks.isClosed) {
+      // Offsets and producer IDs mean nothing in another cluster.
+      const problem = `the cluster has been replaced: ${event.detail}`;
+      const reason = "CLUSTER_MISMATCH";
+      this.#tasks.onFailure(new ClientError(problem, { reason, advice: findAdvice({ reason }) }));
+    }
+  }
+
+  #updateView(): void {
+    const view = this.#client.view();
+    if (view.nodes.length === 0 || this.#tasks.isClosed) return;
+    this.#view = view;
+    this.onMetadata();
+    this.#tasks.notify();
+  }
+}
