@@ -281,7 +281,7 @@ describe("Kafka's admin tools", () => {
       expect(partition).toMatchObject({ replicas, leaderId: replicas[0] });
     }));
 
-  it("manage ACLs, quotas and SCRAM credentials", () =>
+  it("manage ACLs", () =>
     withCluster(async (kafka) => {
       kafka.configs.set(ConfigResourceType.BROKER, "", {
         "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -300,11 +300,6 @@ describe("Kafka's admin tools", () => {
       expect(await run(kafka, "acls", "--list")).toContain(
         "principal=User:alice, host=*, operation=WRITE",
       );
-      for (const config of ["producer_byte_rate=1024", "SCRAM-SHA-256=[password=secret]"]) {
-        await run(kafka, "configs", "--alter", "--user", "alice", "--add-config", config);
-      }
-      expect(await run(kafka, "configs", "--describe", "--user", "alice"))
-        .toMatch(/producer_byte_rate=1024[^]*SCRAM-SHA-256=iterations=4096/);
     }));
 });
 

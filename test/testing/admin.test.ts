@@ -1,11 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "kafka-wire";
 import {
-  AlterClientQuotas,
   AlterPartitionReassignments,
-  AlterUserScramCredentials,
-  DescribeClientQuotas,
-  DescribeUserScramCredentials,
   ElectLeaders,
   ErrorCode,
   ListPartitionReassignments,
@@ -17,7 +12,7 @@ import {
   clusterFromMetadata,
   planReassignment,
 } from "kafka-wire/pods";
-import { FakeBroker, FakeCluster, memoryDial } from "kafka-wire/testing";
+import { FakeBroker, FakeCluster } from "kafka-wire/testing";
 import type { Reassignment } from "../../codec/proposals/pods/reassignment.ts";
 import { call } from "./requests.ts";
 
@@ -92,66 +87,5 @@ describe("A reassignment on the fake cluster", () => {
     expect(cluster.findLeader("orders", 0)).toBe(1);
     call(cluster.broker(1), ElectLeaders, { topicPartitions: null });
     expect(cluster.findLeader("orders", 0)).toBe(2);
-  });
-});
-
-describe("The fake broker", () => {
-  it("reports a client quota until it is removed", () => {
-    const broker = new FakeBroker();
-    const entity = [{ entityType: "user", entityName: "alice" }];
-    const quota = { key: "producer_byte_rate", value: 1024 };
-    function alter(remove: boolean) {
-      call(broker, AlterClientQuotas, {
-        entries: [{ entity, ops: [{ ...quota, remove }] }],
-        validateOnly: false,
-      });
-      return call(broker, DescribeClientQuotas, { components: [], strict: false }).entries;
-    }
-    expect([alter(false), alter(true)]).toEqual([[{ entity, values: [quota] }], []]);
-  });
-
-  it("uses stored SCRAM credentials for logins, in place of those from its options", async () => {
-    const broker = new FakeBroker({ sasl: { users: { alice: "old" } } });
-    const connect = (mechanism: "PLAIN" | "SCRAM-SHA-256", password: string) =>
-      connectBroker({
-        dialer: memoryDial(broker),
-        host: "localhost",
-        port: 9092,
-        tls: false,
-        sasl: { mechanism, username: "alice", password },
-      });
-    const [salt, iterations] = [Uint8Array.of(1, 2), 5000];
-    const key = await crypto.subtle.importKey(
-      "raw",
-      new TextEncoder().encode("new"),
-      "PBKDF2",
-      false,
-      ["deriveBits"],
-    );
-    const saltedPassword = new Uint8Array(
-      await crypto.subtle.deriveBits(
-        { name: "PBKDF2", hash: "SHA-256", salt, iterations },
-        key,
-        256,
-      ),
-    );
-    const user = { name: "alice", mechanism: 1 };
-    const admin = await connect("PLAIN", "old");
-
-    await admin.call(AlterUserScramCredentials, {
-      deletions: [],
-      upsertions: [{ ...user, salt, iterations, saltedPassword }],
-    });
-    await (await connect("SCRAM-SHA-256", "new")).close();
-    await expect(connect("SCRAM-SHA-256", "old")).rejects.toThrow("invalid credentials");
-
-    await admin.call(AlterUserScramCredentials, { deletions: [user], upsertions: [] });
-    await expect(connect("SCRAM-SHA-256", "old")).rejects.toThrow("invalid credentials");
-    const { results } = await admin.call(DescribeUserScramCredentials, { users: null });
-    expect(results).toMatchObject([{
-      errorCode: ErrorCode.NONE,
-      credentialInfos: [{ mechanism: 2, iterations: 4096 }],
-    }]);
-    await admin.close();
   });
 });

@@ -59,13 +59,6 @@ const EXCHANGES: Record<string, (version: number) => [request: object, response:
     };
     return [request, { resultsByTopicV3AndBelow: topicResults }];
   },
-  AlterClientQuotas: () => [
-    {
-      entries: [{ entity: [{ entityType: "user", entityName: null }], ops: [] }],
-      validateOnly: false,
-    },
-    { entries: [ok] },
-  ],
   AlterConfigs: () => [
     { resources: [{ ...resource, configs: [] }], validateOnly: false },
     { responses: [{ ...ok, ...resource, errorMessage: null }] },
@@ -73,10 +66,6 @@ const EXCHANGES: Record<string, (version: number) => [request: object, response:
   AlterPartitionReassignments: () => [
     forPartition({ partitionIndex: 0, replicas: [1] }),
     { responses: [{ partitions: [ok] }] },
-  ],
-  AlterUserScramCredentials: () => [
-    { deletions: [{ name: "a", mechanism: 1 }], upsertions: [] },
-    { results: [{ errorCode: ErrorCode.RESOURCE_NOT_FOUND }] },
   ],
   ApiVersions: (version) => [
     { clientSoftwareName: "a", clientSoftwareVersion: "1" },
@@ -119,7 +108,6 @@ const EXCHANGES: Record<string, (version: number) => [request: object, response:
     }];
   },
   DescribeAcls: () => [ANY_ACL, noAuthorizer],
-  DescribeClientQuotas: () => [{ components: [], strict: false }, { entries: [] }],
   DescribeCluster: () => [{ includeClusterAuthorizedOperations: true }, {
     ...ok,
     clusterId: CLUSTER_ID,
@@ -150,7 +138,6 @@ const EXCHANGES: Record<string, (version: number) => [request: object, response:
     { transactionalIds: ["tx"] },
     { transactionStates: [{ ...producer, transactionTimeoutMs: 1000 }] },
   ],
-  DescribeUserScramCredentials: () => [{ users: null }, { results: [] }],
   ElectLeaders: () => [
     { topicPartitions: [{ topic: "orders", partitions: [0] }] },
     {

@@ -37,12 +37,6 @@ export interface RequestContext<Req = never, Res = unknown> {
   readonly sasl: {
     /** The names of the enabled mechanisms. */
     readonly mechanisms: readonly string[];
-    /**
-     * The passwords of the `sasl.users` option.
-     *
-     * @internal
-     */
-    readonly users: Readonly<Record<string, string>>;
     /** The session lifetime in milliseconds, or 0 if it is unlimited. */
     readonly sessionLifetimeMs: number;
     /** Whether the client has authenticated or the broker does not require it. */

@@ -4,7 +4,6 @@ import { addOffsetsToTxnHandler } from "./add_offsets_to_txn.ts";
 import { addPartitionsToTxnHandler } from "./add_partitions_to_txn.ts";
 import { alterConfigsHandler, incrementalAlterConfigsHandler } from "./alter_configs.ts";
 import { apiVersionsHandler } from "./api_versions.ts";
-import { alterClientQuotasHandler, describeClientQuotasHandler } from "./client_quotas.ts";
 import { consumerGroupDescribeHandler } from "./consumer_group_describe.ts";
 import { consumerGroupHeartbeatHandler } from "./consumer_group_heartbeat.ts";
 import { createPartitionsHandler } from "./create_partitions.ts";
@@ -45,10 +44,6 @@ import {
 } from "./reassignments.ts";
 import { saslAuthenticateHandler } from "./sasl_authenticate.ts";
 import { saslHandshakeHandler } from "./sasl_handshake.ts";
-import {
-  alterUserScramCredentialsHandler,
-  describeUserScramCredentialsHandler,
-} from "./scram_credentials.ts";
 import { syncGroupHandler } from "./sync_group.ts";
 import { txnOffsetCommitHandler } from "./txn_offset_commit.ts";
 
@@ -59,10 +54,8 @@ import { txnOffsetCommitHandler } from "./txn_offset_commit.ts";
 export const BROKER_HANDLERS: readonly ApiHandler[] = [
   addOffsetsToTxnHandler,
   addPartitionsToTxnHandler,
-  alterClientQuotasHandler,
   alterConfigsHandler,
   alterPartitionReassignmentsHandler,
-  alterUserScramCredentialsHandler,
   apiVersionsHandler,
   consumerGroupDescribeHandler,
   consumerGroupHeartbeatHandler,
@@ -74,7 +67,6 @@ export const BROKER_HANDLERS: readonly ApiHandler[] = [
   deleteRecordsHandler,
   deleteTopicsHandler,
   describeAclsHandler,
-  describeClientQuotasHandler,
   describeClusterHandler,
   describeConfigsHandler,
   describeGroupsHandler,
@@ -82,7 +74,6 @@ export const BROKER_HANDLERS: readonly ApiHandler[] = [
   describeProducersHandler,
   describeTopicPartitionsHandler,
   describeTransactionsHandler,
-  describeUserScramCredentialsHandler,
   electLeadersHandler,
   endTxnHandler,
   fetchHandler,

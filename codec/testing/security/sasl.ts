@@ -3,7 +3,6 @@ import type { FakeConfigValues } from "../configs/config_store.ts";
 import type { RequestContext, SaslResult, SaslServer } from "../handlers/handler.ts";
 import type { FakeNodeOptions } from "../node_options.ts";
 import { startScramServer } from "./scram_server.ts";
-import type { SecurityStore } from "./security_store.ts";
 
 type SaslState = RequestContext["sasl"];
 
@@ -16,7 +15,6 @@ const MIN_REAUTHENTICATION_INTERVAL_MS = 1000;
 export class SaslAuthenticator implements SaslState {
   readonly mechanisms: readonly string[];
   readonly sessionLifetimeMs: number;
-  readonly users: SaslState["users"];
   principal: string | null = null;
   /** The time of the current request, which the session sets. */
   nowMs = 0;
@@ -35,18 +33,14 @@ export class SaslAuthenticator implements SaslState {
   constructor(
     options: FakeNodeOptions["sasl"],
     configs: FakeConfigValues,
-    security: SecurityStore,
     onRoundEnd: () => void,
   ) {
     this.#onRoundEnd = onRoundEnd;
     const { users, mechanisms } = options ?? {};
-    this.users = users ?? {};
-    const startScram = (mechanism: string) =>
-      startScramServer(mechanism, (user) => security.findCredential(user, mechanism, this.users));
     const builtIn = users && {
       "PLAIN": () => (token: Uint8Array) => evaluatePlain(token, users),
-      "SCRAM-SHA-512": () => startScram("SCRAM-SHA-512"),
-      "SCRAM-SHA-256": () => startScram("SCRAM-SHA-256"),
+      "SCRAM-SHA-512": () => startScramServer("SCRAM-SHA-512", users),
+      "SCRAM-SHA-256": () => startScramServer("SCRAM-SHA-256", users),
     };
     this.#factories = new Map(Object.entries({ ...builtIn, ...mechanisms }));
     this.mechanisms = [...this.#factories.keys()];

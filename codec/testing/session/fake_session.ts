@@ -118,9 +118,9 @@ export class BrokerSession implements FakeSession {
   constructor(host: SessionHost, clientHost: string) {
     this.#host = { ...host, logClose: (reason) => host.logClose(this.closeReason = reason) };
     this.#clientHost = clientHost;
-    const { changes, configs, security } = host.broker.cluster;
+    const { changes, configs } = host.broker.cluster;
     this.#configs = configs.broker(host.broker.node.nodeId);
-    this.#sasl = new SaslAuthenticator(host.sasl, this.#configs, security, () => changes.notify());
+    this.#sasl = new SaslAuthenticator(host.sasl, this.#configs, () => changes.notify());
     this.opening = host.faults.takeConnectFault() ?? "open";
     this.#isClosed = this.opening !== "open";
   }

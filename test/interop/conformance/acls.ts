@@ -12,10 +12,8 @@ import {
 } from "../../../codec/protocol/enums.ts";
 import { AddOffsetsToTxn } from "../../../codec/protocol/messages/add-offsets-to-txn.ts";
 import { AddPartitionsToTxn } from "../../../codec/protocol/messages/add-partitions-to-txn.ts";
-import { AlterClientQuotas } from "../../../codec/protocol/messages/alter-client-quotas.ts";
 import { AlterConfigs } from "../../../codec/protocol/messages/alter-configs.ts";
 import { AlterPartitionReassignments } from "../../../codec/protocol/messages/alter-partition-reassignments.ts";
-import { AlterUserScramCredentials } from "../../../codec/protocol/messages/alter-user-scram-credentials.ts";
 import { ConsumerGroupDescribe } from "../../../codec/protocol/messages/consumer-group-describe.ts";
 import { ConsumerGroupHeartbeat } from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";
 import {
@@ -29,7 +27,6 @@ import { DeleteGroups } from "../../../codec/protocol/messages/delete-groups.ts"
 import { DeleteRecords } from "../../../codec/protocol/messages/delete-records.ts";
 import { DeleteTopics } from "../../../codec/protocol/messages/delete-topics.ts";
 import { DescribeAcls } from "../../../codec/protocol/messages/describe-acls.ts";
-import { DescribeClientQuotas } from "../../../codec/protocol/messages/describe-client-quotas.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
 import { DescribeGroups } from "../../../codec/protocol/messages/describe-groups.ts";
@@ -37,7 +34,6 @@ import { DescribeLogDirs } from "../../../codec/protocol/messages/describe-log-d
 import { DescribeProducers } from "../../../codec/protocol/messages/describe-producers.ts";
 import { DescribeTopicPartitions } from "../../../codec/protocol/messages/describe-topic-partitions.ts";
 import { DescribeTransactions } from "../../../codec/protocol/messages/describe-transactions.ts";
-import { DescribeUserScramCredentials } from "../../../codec/protocol/messages/describe-user-scram-credentials.ts";
 import { ElectLeaders } from "../../../codec/protocol/messages/elect-leaders.ts";
 import { EndTxn } from "../../../codec/protocol/messages/end-txn.ts";
 import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
@@ -280,13 +276,6 @@ async function callEveryApi(
     await call(CreateAcls, { creations: [toCreation({ resourceName: "" })] });
     await call(DescribeAcls, noAcl);
     await call(DeleteAcls, { filters: [noAcl] });
-    await call(AlterClientQuotas, {
-      entries: [{ entity: [{ entityType: "user", entityName: name }], ops: [] }],
-      validateOnly: true,
-    });
-    await call(DescribeClientQuotas, { components: [], strict: true });
-    await call(AlterUserScramCredentials, { deletions: [{ name, mechanism: 1 }], upsertions: [] });
-    await call(DescribeUserScramCredentials, { users: [{ name }] });
     await call(AlterPartitionReassignments, {
       topics: [{ name, partitions: [{ partitionIndex: 0, replicas: [1] }] }],
     });
