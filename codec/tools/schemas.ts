@@ -1,10 +1,10 @@
-// Provides the project's schemas to the tools, from the repository or from the CLI's bundle.
+// Provides the project's schemas to the tools, from the repository or from the built CLI.
 
 import { Buffer } from "node:buffer";
 import { readdirSync, readFileSync } from "node:fs";
 import { gunzipSync, gzipSync } from "node:zlib";
 
-/** The result of {@linkcode packSchemas}. Only the CLI's bundle defines it. */
+/** The result of {@linkcode packSchemas}. Only the CLI's build defines it. */
 declare const PACKED_SCHEMAS: string | undefined;
 
 /** Returns the text of each JSON file in `schemas`, by its path from the repository root. */

@@ -30,7 +30,7 @@ import { Produce } from "../../codec/protocol/messages/produce.ts";
 import { encodeBatch } from "../../codec/protocol/records/mod.ts";
 import { readRegistrations } from "../../codec/protocol/records/registrations.ts";
 import { findErrors } from "../../codec/protocol/response/find_errors.ts";
-import { buildCommand } from "../../codec/tools/build/cli.ts";
+import { buildCommand } from "../../codec/tools/build/modules.ts";
 import { runExample } from "../docs/run_example.ts";
 import { openBlackHole } from "./black_hole.ts";
 import { Broker, CLUSTER_ID } from "./broker.ts";

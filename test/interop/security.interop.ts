@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { connectBroker, connectCluster } from "../../mod.ts";
 import { readClientProperties } from "../../codec/client/mod.ts";
-import { buildCommand } from "../../codec/tools/build/cli.ts";
+import { buildCommand } from "../../codec/tools/build/modules.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { readPem } from "../client/dialers/loopback.ts";
 import { DENO, run, runDeno } from "../client/dialers/run.ts";

@@ -1,8 +1,9 @@
 // Checks what the package contains, and that Node, TypeScript and Jest resolve it.
 
 import { buildSync } from "esbuild";
-import { cpSync, existsSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { TARBALL } from "./pack.ts";
@@ -12,7 +13,7 @@ const project = await Project.create();
 
 const installed = `${project.folder}/node_modules/kafka-wire`;
 const read = (file: string) => readFileSync(join(installed, file), "utf8");
-const subpaths = Object.keys(JSON.parse(readFileSync("deno.json", "utf8")).exports);
+const sources: Record<string, string> = JSON.parse(readFileSync("deno.json", "utf8")).exports;
 
 describe("the packed package", () => {
   it("has the licence notices of the code that its tools bundle", () => {
@@ -27,21 +28,51 @@ describe("the packed package", () => {
     expect(paths.filter((path) => !existsSync(join(installed, path)))).toEqual([]);
   });
 
+  it("has the diagnosis and the fake once for each module format, and no images", () => {
+    const files = readdirSync(installed, { recursive: true, encoding: "utf8" });
+    const scripts = files.filter((file) => /\.(js|html)$/.test(file));
+    const findCopies = (text: string) => scripts.filter((file) => read(file).includes(text)).sort();
+    expect(findCopies("symptomOf")).toEqual([
+      "dist/cjs/internal/analysis.js",
+      "dist/esm/internal/analysis.js",
+    ]);
+    expect(findCopies("waitForStableGroup")).toEqual([
+      "dist/cjs/internal/testing.js",
+      "dist/esm/internal/testing.js",
+    ]);
+    expect(files.filter((file) => file.endsWith(".png"))).toEqual([]);
+  });
+
+  for (const [format, flags] of [["esm", []], ["cjs", ["--no-experimental-require-module"]]]) {
+    it(`names the file in a stack trace after the folder of its source (${format})`, async () => {
+      const code = `const { Cluster, Connection } = require("kafka-wire/client");
+        for (const Machine of [Cluster, Connection]) {
+          try { new Machine({ unknownOption: 1 }); } catch (error) { console.log(error.stack); }
+        }`;
+      const stack = await project.run("node", ...flags!, "-e", code);
+      expect(stack).toMatch(`/dist/${format}/internal/protocol/options.js:`);
+      expect(stack).toMatch(/new Cluster \(.*\/internal\/client\/cluster\.js:/);
+      expect(stack).toMatch(/new Connection \(.*\/internal\/client\/connection\.js:/);
+    });
+  }
+
   it("installs the CLI", async () => {
     const capture = resolve("codec/tools/cli/example.pcap");
     const output = await project.run("npx", "--no", "kafka-wire", "decode", capture);
     expect(output).toContain("BrokerRegistration");
   });
 
-  it("exports the same names as ES modules and as CommonJS, from every entry point", async () => {
-    const names = JSON.stringify(subpaths.map((subpath) => `kafka-wire${subpath.slice(1)}`));
-    const print = (load: string) =>
-      `(async () => { for (const name of ${names})
-        console.log(name, ...Object.keys(await ${load}(name)).sort()); })()`;
-    const esm = await project.run("node", "-e", print("import"));
-    expect(esm).toContain("kafka-wire/messages/metadata Metadata ");
+  it("exports the names of its sources as ES modules and as CommonJS, from every entry point", async () => {
+    const names = Object.keys(sources).map((subpath) => `kafka-wire${subpath.slice(1)}`);
+    const files = Object.values(sources).map((file) => pathToFileURL(file).href);
+    const print = (load: string, modules: readonly string[]) =>
+      `(async () => { for (const name of ${JSON.stringify(modules)})
+        console.log(...Object.keys(await ${load}(name)).sort()); })()`;
+    const expected = await project.run("deno", "eval", "--quiet", print("import", files));
+    expect(expected).toContain("\nMetadata MetadataRequestCodec ");
+    expect(await project.run("node", "-e", print("import", names))).toBe(expected);
     const withoutEsm = "--no-experimental-require-module";
-    expect(await project.run("node", withoutEsm, "-e", print("require"))).toBe(esm);
+    expect(await project.run("node", withoutEsm, "-e", print("require", names))).toBe(expected);
   });
 
   it("has one copy of its classes when Node both requires and imports it", async () => {

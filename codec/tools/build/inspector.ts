@@ -2,12 +2,13 @@
 
 import * as esbuild from "esbuild";
 import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
+import { filterFields } from "../../analysis/filter/fields.ts";
 import { readSchemas } from "../schemas.ts";
 import { buildFieldDocs } from "../inspector/field_docs.ts";
-import { type Bundle, bundle } from "./bundle.ts";
+import { write } from "./modules.ts";
+import { readNotices } from "./notices.ts";
 
 const SOURCES = "codec/tools/inspector";
 const EXAMPLE_CAPTURE = "codec/tools/cli/example.pcap";
@@ -37,14 +38,15 @@ export async function buildInspector(outfile: string): Promise<void> {
     "base-uri 'none'",
     "form-action 'none'",
   ];
+  const workerCode = gzipSync(worker.code, { level: 9 }).toString("base64");
   const example = gzipSync(readFileSync(EXAMPLE_CAPTURE)).toString("base64");
   const incident = readFileSync(EXAMPLE_INCIDENT, "base64");
   const replacements = {
     "{{policy}}": policy.join("; "),
     "{{icon}}": encodeURIComponent(readFileSync(`${SOURCES}/icon.svg`, "utf8")),
-    "{{licence}}": [...new Set([...page.notices, ...worker.notices])].join("\n\n"),
+    "{{licence}}": readNotices([...page.inputs, ...worker.inputs]).join("\n\n"),
     "<style></style>": `<style>${style}</style>`,
-    'id="worker-source"></script>': `id="worker-source">${worker.code}</script>`,
+    'id="worker-source"></script>': `id="worker-source">${workerCode}</script>`,
     'id="example-source"></script>': `id="example-source">${example}</script>`,
     'id="incident-source"></script>': `id="incident-source">${incident}</script>`,
     "<script></script>": `<script>${page.code}</script>`,
@@ -54,20 +56,31 @@ export async function buildInspector(outfile: string): Promise<void> {
     if (!html.includes(placeholder)) throw new Error(`index.html does not contain ${placeholder}.`);
     html = html.replace(placeholder, () => content); // A function, so that "$" stays literal.
   }
-  mkdirSync(dirname(outfile), { recursive: true });
-  writeFileSync(outfile, html);
+  write(outfile, html);
 }
 
 /** Bundles a script and escapes it for use inside a `<script>` element. */
-async function bundleScript(entry: string): Promise<Omit<Bundle, "files">> {
-  const { code, notices } = await bundle(`${SOURCES}/${entry}`, {
+async function bundleScript(entry: string): Promise<{ code: string; inputs: string[] }> {
+  const { outputFiles, metafile } = await esbuild.build({
+    entryPoints: [`${SOURCES}/${entry}`],
+    bundle: true,
+    minify: true,
     format: "iife",
     platform: "browser",
     target: ["es2022", ...BROWSERS],
-    define: { FIELD_DOCS: JSON.stringify(buildFieldDocs(readSchemas())) },
+    define: {
+      FIELD_DOCS: JSON.stringify(buildFieldDocs(readSchemas())),
+      FILTER_FIELDS: JSON.stringify(
+        filterFields.map(({ name, description }) => [name, description]),
+      ),
+    },
     charset: "utf8",
+    legalComments: "none",
+    write: false,
+    metafile: true,
   });
-  return { code: code.trim().replace(/<(\/script|!--)/gi, "\\x3c$1"), notices };
+  const code = outputFiles[0]!.text.trim().replace(/<(\/script|!--)/gi, "\\x3c$1");
+  return { code, inputs: Object.keys(metafile.inputs) };
 }
 
 function toHashSource(text: string): string {

@@ -2,12 +2,13 @@
 
 import * as esbuild from "esbuild";
 import { rmSync } from "node:fs";
-import { buildCommand } from "./cli.ts";
+import { buildDeclarations } from "./declarations.ts";
 import { buildInspector } from "./inspector.ts";
-import { buildLibrary } from "./library.ts";
+import { buildCommand, buildCommonJs } from "./modules.ts";
 
 rmSync("dist", { recursive: true, force: true });
-await buildLibrary("dist");
 await buildCommand("dist/kafka-wire.js");
+await buildCommonJs("dist/cjs");
+buildDeclarations("dist");
 await buildInspector("dist/inspector/index.html");
 await esbuild.stop();

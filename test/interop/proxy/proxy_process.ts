@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import process from "node:process";
 import { decodeCapture, type MessageEvent } from "../../../codec/capture/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/mod.ts";
-import { buildCommand } from "../../../codec/tools/build/cli.ts";
+import { buildCommand } from "../../../codec/tools/build/modules.ts";
 import { DENO, Program } from "../../support/program.ts";
 import { eventually } from "../eventually.ts";
 

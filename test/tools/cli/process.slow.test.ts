@@ -6,7 +6,7 @@ import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
-import { buildCommand } from "../../../codec/tools/build/cli.ts";
+import { buildCommand } from "../../../codec/tools/build/modules.ts";
 import {
   listExpectedHeaders,
   listPrintedHeaders,
@@ -59,7 +59,7 @@ describe("CLI bundle on Node", () => {
     expect(text).toContain(readFileSync("node_modules/node-forge/LICENSE", "utf8").trim());
     const imported = [...text.matchAll(/\bimport[\w${}, ]*from"([^"]+)"/g)].map(([, name]) => name);
     expect(imported.length).toBeGreaterThan(0);
-    expect(imported.filter((name) => !/^(node:|\.\/cli\/)/.test(name!))).toEqual([]);
+    expect(imported.filter((name) => !/^(node:|\.\/(cli|esm)\/)/.test(name!))).toEqual([]);
   });
   it("loads no network module for decode", () => {
     const report = 'process.on("exit", () => console.error(process.moduleLoadList.join()))';

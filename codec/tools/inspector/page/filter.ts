@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
 
-import { filterFields } from "../../../analysis/filter/fields.ts";
 import { ALL_EVENTS } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
 import { byId, createButton, onSubmit, setInputError } from "./dom.ts";
@@ -12,6 +11,9 @@ interface MenuRequest {
   readonly y: number;
   readonly nodeId?: number | undefined;
 }
+
+/** Set by the build, because importing the filter would add every codec to the page. */
+declare const FILTER_FIELDS: readonly (readonly [name: string, description: string])[];
 
 const MENU_EVENT = "filter-menu";
 const VIEWPORT_MARGIN_PX = 4;
@@ -32,7 +34,7 @@ export class FilterBar {
 
   constructor(actions: Actions) {
     this.#actions = actions;
-    const options = filterFields.map(({ name, description }) => new Option(description, name));
+    const options = FILTER_FIELDS.map(([name, description]) => new Option(description, name));
     byId("filter-fields").append(...options);
     onSubmit("filter-form", () => actions.updateQuery({ filter: this.#input.value }));
     this.#errorsOnly.addEventListener("change", () => {

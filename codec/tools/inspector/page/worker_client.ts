@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 
+import { parseBase64 } from "../../../protocol/wire/base64.ts";
 import type { Progress, WorkerApi, WorkerMessage, WorkerRequest } from "../protocol.ts";
 
 interface PendingCall {
@@ -9,25 +10,31 @@ interface PendingCall {
 
 /** Starts the worker and calls its methods. */
 export class WorkerClient {
-  readonly #worker: Worker;
+  readonly #worker: Promise<Worker>;
   readonly #pendingCalls = new Map<number, PendingCall>();
   #lastCallId = 0;
 
-  /** @param code The worker's script. A page opened from `file://` cannot load it from a URL. */
+  /**
+   * @param code The worker's script, as base64 of gzip. A page opened from `file://` cannot load it
+   *   from a URL.
+   */
   constructor(
     code: string,
     onProgress: (sourceId: number, progress: Progress) => void,
     onCrash: () => void,
   ) {
-    this.#worker = new Worker(URL.createObjectURL(new Blob([code], { type: "text/javascript" })));
-    this.#worker.onerror = onCrash;
-    this.#worker.onmessage = ({ data: message }: { data: WorkerMessage }) => {
-      if (message.type === "progress") return onProgress(message.sourceId, message.progress);
-      const call = this.#pendingCalls.get(message.callId);
-      this.#pendingCalls.delete(message.callId);
-      if (message.type === "result") call?.resolve(message.result);
-      else call?.reject(new Error(message.message));
-    };
+    this.#worker = unpackScript(code).then((script) => {
+      const worker = new Worker(URL.createObjectURL(script));
+      worker.onerror = onCrash;
+      worker.onmessage = ({ data: message }: { data: WorkerMessage }) => {
+        if (message.type === "progress") return onProgress(message.sourceId, message.progress);
+        const call = this.#pendingCalls.get(message.callId);
+        this.#pendingCalls.delete(message.callId);
+        if (message.type === "result") call?.resolve(message.result);
+        else call?.reject(new Error(message.message));
+      };
+      return worker;
+    });
   }
 
   /** Calls a method for a source. The promise rejects if the method throws. */
@@ -39,7 +46,12 @@ export class WorkerClient {
     const request: WorkerRequest = { callId: ++this.#lastCallId, sourceId, method, args };
     return new Promise((resolve, reject) => {
       this.#pendingCalls.set(request.callId, { resolve, reject });
-      this.#worker.postMessage(request);
+      this.#worker.then((worker) => worker.postMessage(request)).catch(reject);
     });
   }
+}
+
+function unpackScript(code: string): Promise<Blob> {
+  const text = new Blob([parseBase64(code)!]).stream().pipeThrough(new DecompressionStream("gzip"));
+  return new Response(text, { headers: { "Content-Type": "text/javascript" } }).blob();
 }

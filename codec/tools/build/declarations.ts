@@ -1,0 +1,41 @@
+import { posix } from "node:path";
+import ts from "typescript";
+import { ENTRIES, write, writePackageType } from "./modules.ts";
+
+/**
+ * Writes to `types` the declarations that the entry points refer to, directly or indirectly. Those in
+ * `esm` and `cjs` only re-export them.
+ */
+export function buildDeclarations(outdir: string): void {
+  const sources = new Set(Object.values(ENTRIES));
+  const program = ts.createProgram([...sources], {
+    target: ts.ScriptTarget.ES2022,
+    module: ts.ModuleKind.NodeNext,
+    declaration: true,
+    emitDeclarationOnly: true,
+    noCheck: true, // `npm run check` checks the types.
+  });
+  for (const source of sources) {
+    const { diagnostics } = program.emit(program.getSourceFile(source), (_, text) => {
+      for (const { fileName } of ts.preProcessFile(text).importedFiles) {
+        if (fileName.startsWith(".")) sources.add(posix.join(posix.dirname(source), fileName));
+      }
+      const path = `${outdir}/types/${source.replace(/\.ts$/, ".d.ts")}`;
+      write(path, compact(text).replace(/((?:from |import ?\(?)"\.[^"]+)\.ts"/g, '$1.js"'));
+    });
+    if (diagnostics.length > 0) throw new Error(`Cannot emit the declarations of ${source}.`);
+  }
+  for (const [name, source] of Object.entries(ENTRIES)) {
+    const target = posix.relative(posix.dirname(`esm/${name}`), `types/${source}`);
+    const text = `export * from "${target.replace(/\.ts$/, ".js")}";\n`;
+    for (const format of ["esm", "cjs"]) write(`${outdir}/${format}/${name}.d.ts`, text);
+  }
+  // An ES module can import CommonJS declarations, but not the reverse.
+  writePackageType(`${outdir}/types`, "commonjs");
+}
+
+/** Indents with tabs, and drops the references to the schemas, which the package does not have. */
+function compact(text: string): string {
+  return text.replace(/^(?: *\*\n)? *\* @generated .*\n/gm, "")
+    .replace(/^(?: {4})+/gm, (spaces) => "\t".repeat(spaces.length / 4));
+}
