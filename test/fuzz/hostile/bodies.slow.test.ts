@@ -13,7 +13,7 @@ import {
   truncations,
 } from "./fuzzers.ts";
 import { createFullBody } from "./mutations.ts";
-import { formatRange, isCoreMessage, split } from "./sampling.ts";
+import { everyNth, formatRange, isCoreMessage, split } from "./sampling.ts";
 
 const versions = allMessageVersions();
 const core = versions.filter(isCoreMessage);
@@ -56,8 +56,8 @@ describe("message codecs", () => {
 
   // The deep suite has the exhaustive forms of the tests that use a sample.
   for (const [name, vectors] of Object.entries({ ...bodyFiles, ...frameFiles })) {
-    it(`reject or round-trip every single-bit flip of every seventh vector in ${name}`, () => {
-      const { inputs, accepted, failures } = fuzz(vectors.filter((_, i) => i % 7 === 0), bitFlips);
+    it(`reject or round-trip every single-bit flip of every 19th vector in ${name}`, () => {
+      const { inputs, accepted, failures } = fuzz(everyNth(vectors, 19), bitFlips);
       expect(failures).toEqual([]);
       expect(accepted / inputs).toBeGreaterThan(0.5);
     });
@@ -88,8 +88,12 @@ describe("message codecs", () => {
     expect(fuzz(others, shortInputs(2048)).failures).toEqual([]);
   });
 
-  it("reject or round-trip every boundary value in the core and synthetic messages", () => {
-    expect(fuzz([...core, ...synthetic], boundaryValues(100)).failures).toEqual([]);
+  it("reject or round-trip every boundary value in the synthetic messages", () => {
+    expect(fuzz(synthetic, boundaryValues(100)).failures).toEqual([]);
+  });
+
+  it("reject or round-trip 20 % of the boundary values in the core messages", () => {
+    expect(fuzz(core, boundaryValues(20)).failures).toEqual([]);
   });
 
   it("reject or round-trip 2 % of the boundary values in the other messages", () => {
