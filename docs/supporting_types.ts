@@ -36,10 +36,7 @@ export type {
   ResponseEvent,
   TlsNames,
 } from "../codec/client/connection/effects.ts";
-export type {
-  ConnectionSettings,
-  TransportCapabilities,
-} from "../codec/client/connection/options.ts";
+export type { NodeOptions, TransportCapabilities } from "../codec/client/connection/options.ts";
 export type { SaslExchange } from "../codec/client/connection/sasl_authenticator.ts";
 export type {
   OAuthBearerOptions,

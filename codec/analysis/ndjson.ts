@@ -84,7 +84,7 @@ function getFlatFields(event: FrameEvent, { client, server }: KnownConnection): 
  *   strings.
  * - Bytes are base64. Those of the consumer protocol are followed by a `consumerSubscription` or
  *   `consumerAssignment`. A record's `key` or `value` is followed by a `decodedKey` or
- *   `decodedValue` with `{ format, text, schemaId }` if {@linkcode recognizePayload} recognises it.
+ *   `decodedValue` with `{ format, text, schemaId }` if its format is recognised.
  * - An unknown tagged field is `{ tag, data, text }`. `text` is present if `data` is mostly ASCII.
  * - An error is an object with its own properties and its `message`.
  * - Control characters are escaped as `\uXXXX`, so the line is safe to print to a terminal.

@@ -30,10 +30,9 @@ export function makeDisposable<T extends { close(): Promise<void> }>(target: T):
  * An event of a client. Events of its connections have a `connection` field. The end of a call is not
  * an event, because its promise reports that.
  */
-export type ClientEvent = Exclude<ClusterEvent, CallEvent> | ClusterConnectionEvent;
+export type ClientEvent = Exclude<ClusterEvent, { readonly id: number }> | ClusterConnectionEvent;
 
 type MachineEvent = ClusterEvent | ClusterConnectionEvent;
-type CallEvent = Extract<ClusterEvent, { readonly id: number }>;
 
 /** What a broker client and a cluster client have in common. */
 export interface Client extends AsyncDisposal {

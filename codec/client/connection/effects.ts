@@ -186,7 +186,7 @@ export type ConnectionEvent =
     )
   );
 
-/** The response to a request. Decode it with {@linkcode readResponse}. */
+/** The response to a request. Decode it with `readResponse`. */
 export interface ResponseEvent {
   /** Identifies the event. */
   readonly type: "response";
