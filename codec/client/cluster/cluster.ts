@@ -181,9 +181,12 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#cache.createView();
   }
 
-  /** @internal Returns the API versions of a node, if a call to it would be written at once. */
-  findVersionsIfReady(nodeId: number): VersionTable | undefined {
-    const connection = this.#state === "open" ? this.#pool.find(nodeId) : undefined;
+  /** @internal Returns the API versions of a node, if a call to it would be written at `nowMs`. */
+  findVersionsIfReady(nodeId: number, nowMs: number): VersionTable | undefined {
+    // The last input may be so long ago that the connection needs a probe by now.
+    this.#engine.advance(nowMs, "call");
+    // The negative IDs of bootstrap addresses also stand for "no leader".
+    const connection = this.#state === "open" && nodeId >= 0 ? this.#pool.find(nodeId) : undefined;
     return connection && this.#dispatcher.isReady(connection) ? connection.versions : undefined;
   }
 
@@ -208,11 +211,12 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case "call":
       case "awaitRoute":
         return this.#start({ ...input });
-      case "abortCall": {
-        const call = this.#queue.get(input.id);
-        if (call) this.#dispatcher.fail(call, "ABORTED", "the call was aborted");
+      case "abortCall":
+        for (const id of [input.id].flat()) {
+          const call = this.#queue.get(id);
+          if (call) this.#dispatcher.fail(call, "ABORTED", "the call was aborted");
+        }
         break;
-      }
       case "useTopics":
         this.#schedule.useTopics(input.topics);
         break;

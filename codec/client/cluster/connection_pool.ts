@@ -144,7 +144,7 @@ export class ConnectionPool {
         return getRedirector();
       },
       get clusterId() {
-        return cache.clusterId;
+        return settings.onlyNode?.clusterId ?? cache.clusterId;
       },
       get generation() {
         return cache.generation;

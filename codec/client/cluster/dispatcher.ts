@@ -539,7 +539,7 @@ export class Dispatcher {
   }
 
   failAsClosed(call: Call): void {
-    this.fail(call, "CLOSED", "the cluster is closed");
+    this.fail(call, "CLOSED", "the client is closed");
   }
 
   /** Ends a pending call with `callFailed`. */

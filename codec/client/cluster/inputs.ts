@@ -59,8 +59,11 @@ export type ClusterInput =
    * point where its request would be written, or with `callFailed`.
    */
   | ({ readonly type: "awaitRoute" } & Pick<CallCommand, "id" | "route" | "timeoutMs">)
-  /** Fails a call with reason `ABORTED`. A response that still arrives is dropped. */
-  | { readonly type: "abortCall"; readonly id: number }
+  /**
+   * Fails a call with reason `ABORTED`. A response that still arrives is dropped. Calls that are
+   * aborted together need one command, because any input can cause those that remain to be sent.
+   */
+  | { readonly type: "abortCall"; readonly id: number | readonly number[] }
   /** Sets the topics to fetch metadata for, in addition to those in routes. `null` means all. */
   | { readonly type: "useTopics"; readonly topics: readonly string[] | null }
   /**

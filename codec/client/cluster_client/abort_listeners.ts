@@ -1,9 +1,9 @@
 /** Adds one listener per signal, however many operations share it. Node warns above ten. */
 export class AbortListeners {
   readonly #entries = new Map<AbortSignal, { ids: Set<number>; listener(): void }>();
-  readonly #onAbort: (id: number, signal: AbortSignal) => void;
+  readonly #onAbort: (ids: number[], signal: AbortSignal) => void;
 
-  constructor(onAbort: (id: number, signal: AbortSignal) => void) {
+  constructor(onAbort: (ids: number[], signal: AbortSignal) => void) {
     this.#onAbort = onAbort;
   }
 
@@ -11,7 +11,7 @@ export class AbortListeners {
     const entry = this.#entries.get(signal);
     if (entry) return void entry.ids.add(id);
     const ids = new Set([id]);
-    const listener = () => ids.forEach((id) => this.#onAbort(id, signal));
+    const listener = () => this.#onAbort([...ids], signal);
     signal.addEventListener("abort", listener);
     this.#entries.set(signal, { ids, listener });
   }

@@ -88,7 +88,7 @@ class BrokerClientImpl extends BaseClient {
   /** With one connection and no routes, what has ended the connection is the reason itself. */
   protected override describe(failure: Failure): Failure {
     const { lastFailure, ...rest } = failure;
-    const isLost = failure.reason === "OUTCOME_UNKNOWN" || failure.reason === "CLOSED";
+    const isLost = failure.reason === "OUTCOME_UNKNOWN" || lastFailure === "LOCAL_CLOSE";
     return isLost && lastFailure ? { ...rest, reason: lastFailure } : failure;
   }
 }

@@ -116,7 +116,7 @@ export class BaseClient {
   readonly #isOtherRequest = trackRequest();
   readonly #events = new EventHub<ClientEvent>();
   readonly #operations = new Map<number, Operation>();
-  readonly #abortListeners = new AbortListeners((id, signal) => this.#abort(id, toAbort(signal)));
+  readonly #abortListeners = new AbortListeners((ids, signal) => this.#abort(ids, toAbort(signal)));
   #connecting: { readonly id: number; readonly failures: BootstrapFailures } | undefined;
   #closing: Promise<void> | undefined;
   #onMachineClosed = () => {};
@@ -251,14 +251,15 @@ export class BaseClient {
     return operation;
   }
 
-  /** The machine ends the operation, because only it knows whether the request was sent. */
-  #abort(id: number, failure: Failure): void {
-    const operation = this.#operations.get(id);
-    if (!operation) return;
-    operation.abortedBy = failure;
+  /** The machine ends the operations, because only it knows whether their requests were sent. */
+  #abort(ids: readonly number[], failure: Failure): void {
+    for (const id of ids) {
+      const operation = this.#operations.get(id);
+      if (operation) operation.abortedBy = failure;
+    }
     // If an encoder, decoder or redirector has aborted the signal, the machine cannot be entered.
-    if (this.#driver.isBusy) void Promise.resolve().then(() => this.#abort(id, failure));
-    else this.#driver.handle({ type: "abortCall", id });
+    if (this.#driver.isBusy) void Promise.resolve().then(() => this.#abort(ids, failure));
+    else this.#driver.handle({ type: "abortCall", id: ids });
   }
 
   #handleEvent(event: MachineEvent): void {
@@ -276,7 +277,7 @@ export class BaseClient {
     this.#events.emit(event);
     this.observe(event);
     const failure = this.#connecting?.failures.handleEvent(event);
-    if (failure) this.#abort(this.#connecting!.id, failure);
+    if (failure) this.#abort([this.#connecting!.id], failure);
     if (event.type === "closed" && event.connection === undefined) {
       this.#events.end();
       this.#onMachineClosed();

@@ -124,13 +124,15 @@ export async function connectClusterClient(
   const machine = new Cluster(toMachineOptions(settings, CLUSTER_OPTIONS));
   const client = new ClusterClientImpl(machine, settings);
   const { retryConnect, signal } = settings;
-  if (topics !== undefined && !signal?.aborted) client.useTopics(topics);
   const command = { type: "refreshMetadata", id: client.createId() } as const;
-  return await client.connect(
+  // The first input starts the first attempt, which a redirector can fail at once.
+  const connecting = client.connect(
     command,
     new BootstrapFailures("cluster", retryConnect),
     signal,
   );
+  if (topics !== undefined) client.useTopics(topics);
+  return await connecting;
 }
 
 export class ClusterClientImpl extends BaseClient {
@@ -146,8 +148,8 @@ export class ClusterClientImpl extends BaseClient {
   }
 
   /** Returns the API versions of a node, if `ready` would resolve at once. */
-  findVersionsIfReady(nodeId: number): VersionTable | undefined {
-    return this.#machine.findVersionsIfReady(nodeId);
+  findVersionsIfReady(nodeId: number, nowMs: number): VersionTable | undefined {
+    return this.#machine.findVersionsIfReady(nodeId, nowMs);
   }
 
   async ready(

@@ -185,7 +185,8 @@ export class Sender {
     const context = this.#context;
     const { client } = context;
     this.#busyNodes.add(nodeId);
-    const versions = client.findVersionsIfReady(nodeId) ?? await this.#waitForNode(nodeId);
+    const versions = client.findVersionsIfReady(nodeId, context.clock.nowMs()) ??
+      await this.#waitForNode(nodeId);
     let entries = versions && this.#checkCompression(nodeId, versions) ? this.#drain(nodeId) : [];
     this.#countInFlight(nodeId, 1);
     if (this.#compression && entries.length > 0) {

@@ -38,6 +38,21 @@ describe("BrokerClient.close", () => {
     expectNothingLeft(world);
   });
 
+  it("fails a call that waits for its retry with CLOSED, and not with its last failure", async () => {
+    const { client, network, clock } = await connected();
+    const call = track(client.call(Echo, "x", { idempotent: true }));
+    await flush();
+    network.socket.close();
+    await clock.advance(1);
+    await client.close();
+    expect(call.error).toMatchObject({
+      reason: "CLOSED",
+      problem: "the client is closed",
+      lastFailure: "PEER_CLOSED",
+      sent: "maybe",
+    });
+  });
+
   it("makes later calls fail with CLOSED instead of an earlier connection failure", async () => {
     const { client, network, clock } = await connected();
     network.socket.close("ECONNRESET");

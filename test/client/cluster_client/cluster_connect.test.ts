@@ -32,6 +32,14 @@ describe("connectCluster", () => {
     }
   });
 
+  it("rejects at once if it has topics and a redirect rule rejects its only server", async () => {
+    const world = new ClusterWorld();
+    const options = { bootstrapServers: "b1:9091", redirector: "* => reject", topics: ["orders"] };
+    expect(await world.failure(world.connecting(options)))
+      .toMatchObject({ reason: "ALL_NODES_DOWN", lastFailure: "REDIRECT_REJECTED" });
+    expect(world.clock.nowMs()).toBe(0);
+  });
+
   for (
     const [fault, delayMs] of [
       [{ kind: "refuse" }, 0],

@@ -69,6 +69,13 @@ describe("connectBroker", () => {
     expect(waits.size).toBeGreaterThan(4);
   });
 
+  it("passes its nodeId and clusterId to redirect rules", async () => {
+    const network = createNetwork(new FakeBroker({ nodeId: 4, clusterId: "c1" }));
+    const redirector = "purpose:broker => n{nodeId}.{clusterId}.example";
+    await connecting({ nodeId: 4, clusterId: "c1", redirector }, network);
+    expect(network.dials.map(({ host }) => host)).toEqual(["n4.c1.example"]);
+  });
+
   it("treats an undefined option as absent", async () => {
     const names = "seed clock tls sasl retryConnect signal redirector";
     const absent = Object.fromEntries(names.split(" ").map((name) => [name, undefined]));

@@ -45,6 +45,21 @@ describe("a throttled BrokerClient (KIP-219)", () => {
     await end(world);
   });
 
+  it("sends none of the calls that one signal aborts just as the throttle ends", async () => {
+    const { client, network } = await connected(options);
+    network.held.clear();
+    await client.call(Throttled, "250");
+    const controller = new AbortController();
+    const { signal } = controller;
+    const calls = ["a", "b"].map((text) => track(client.call(Echo, text, { signal })));
+    network.skewMs = 250; // The throttle has ended, but its timer has not fired yet.
+    controller.abort();
+    await flush();
+    expect(network.socket.bodies).toEqual(["250"]);
+    const aborted = { reason: "ABORTED", sent: "no" };
+    expect(calls.map(({ error }) => error)).toMatchObject([aborted, aborted]);
+  });
+
   it("extends the request timeout by the throttle time, but not a call's timeoutMs", async () => {
     const { client, clock, network } = await connected({ ...options, requestTimeoutMs: 1000 });
     const first = client.call(Throttled, "5000");

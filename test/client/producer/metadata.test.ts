@@ -318,3 +318,36 @@ describe("a delivery timeout", () => {
       }));
   }
 });
+
+describe("a record whose leader cannot take it yet", () => {
+  it("follows a new leader while the idle connection to the old one is checked", () =>
+    withProducer(
+      { cluster: { topics: [{ name: "orders", assignments: [[1, 2]] }] } },
+      async (t) => {
+        await t.send("a");
+        await t.sleep(60_000);
+        t.network.listener(`${t.leader.host}:${t.leader.port}`).isPartitioned = true;
+        t.moveLeader();
+        expect(await t.measure(t.send("b"))).toBeLessThan(15_000);
+        expect(await t.readLog()).toBe("ab");
+      },
+    ));
+
+  it("waits for a leader during a rebootstrap of a cluster without an ID", () =>
+    withProducer({
+      bootstrapServers: "broker-2:9092",
+      cluster: { ...placeOn(1), versions: { Metadata: { min: 0, max: 1 } } },
+    }, async (t) => {
+      await t.send("a");
+      t.cluster.stop(1);
+      const sending = t.send("b");
+      await t.sleep(5_000);
+      for (const nodeId of [2, 3]) t.cluster.stop(nodeId);
+      await t.sleep(5_000);
+      t.network.held.add("Metadata");
+      for (const nodeId of [1, 2, 3]) t.cluster.start(nodeId);
+      await t.sleep(10_000);
+      t.release();
+      expect(await sending).toEqual([1]);
+    }));
+});
