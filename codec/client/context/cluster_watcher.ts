@@ -1,7 +1,7 @@
 import { ORDERLY_DISCONNECTS } from "../cluster/cluster.ts";
 import type { ClusterView } from "../cluster/view.ts";
 import type { ClientEvent } from "../cluster_client/client.ts";
-import type { ClusterClient } from "../cluster_client/cluster_client.ts";
+import type { ClusterClientImpl } from "../cluster_client/cluster_client.ts";
 import type { FailureDetail } from "../connection/effects.ts";
 import { findAdvice } from "../errors/advice.ts";
 import { ClientError } from "../errors/client_error.ts";
@@ -14,13 +14,13 @@ const MAX_REMEMBERED_FAILURES = 100;
 export class ClusterWatcher {
   /** Called when `view` has changed. */
   onMetadata: () => void = () => {};
-  readonly #client: ClusterClient;
+  readonly #client: ClusterClientImpl;
   readonly #tasks: Tasks;
   /** The latest connection failures, oldest first. */
   readonly #failures: (FailureDetail & { reason: FailureReason; atMs: number })[] = [];
   #view: ClusterView;
 
-  constructor(client: ClusterClient, tasks: Tasks) {
+  constructor(client: ClusterClientImpl, tasks: Tasks) {
     this.#client = client;
     this.#tasks = tasks;
     this.#view = client.view();
