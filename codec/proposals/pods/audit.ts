@@ -1,3 +1,4 @@
+import { groupBy } from "../../protocol/group_by.ts";
 import {
   anInteger,
   aNumber,
@@ -18,14 +19,7 @@ import {
   type PodPartition,
 } from "./cluster.ts";
 import { describePods, groupByPod, type PodDescription } from "./describe.ts";
-import {
-  aPolicy,
-  aRuleMap,
-  findSimilarNames,
-  Isolation,
-  type PlacementPolicy,
-  type PlacementRules,
-} from "./isolation.ts";
+import { aRuleMap, Isolation, type PlacementRules } from "./isolation.ts";
 
 /**
  * A problem found by {@linkcode auditPlacement}.
@@ -106,7 +100,6 @@ export function auditPlacement(
     readonly rules: PlacementRules;
     readonly expectedReplicationFactor?: number;
     readonly skewLimit?: number;
-    readonly policy?: PlacementPolicy;
   },
 ): { readonly findings: readonly PodFinding[]; readonly pods: readonly PodDescription[] } {
   validateOptions(options, {
@@ -116,10 +109,9 @@ export function auditPlacement(
     rules: required(aRuleMap),
     expectedReplicationFactor: anInteger(0),
     skewLimit: aNumber(0),
-    policy: aPolicy(),
   });
   const { brokers, topics, rules, expectedReplicationFactor = 0, skewLimit = 0.5 } = options;
-  const audit = new Audit(options, new Isolation(brokers, rules, options.policy));
+  const audit = new Audit(options, new Isolation(brokers, rules));
   const pods = describePods(options);
   if (rules.size > 0) audit.checkUnknownPods();
   audit.checkPodNames();
@@ -160,7 +152,9 @@ class Audit {
 
   checkPodNames(): void {
     const brokersByPod = groupByPod(this.#brokers);
-    for (const names of findSimilarNames([...this.#isolation.pods, ...listPods(this.#brokers)])) {
+    const pods = [...new Set([...this.#isolation.pods, ...listPods(this.#brokers)])];
+    for (const names of groupBy(pods, (pod) => pod.trim().toLowerCase()).values()) {
+      if (names.length === 1) continue;
       const brokers = names.flatMap((name) => brokersByPod.get(name) ?? []);
       this.#report("MIXED_CASE", listIds(brokers), names);
     }
@@ -182,7 +176,7 @@ class Audit {
       if (active.length < expected) this.#report("UNDERSIZED", listIds(active), pods, { expected });
     };
     for (const pod of livePods) checkSize(this.#getMembers(pod), [pod]);
-    const rest = this.#brokers.filter(({ pod }) => this.#isolation.mayHost(pod, null));
+    const rest = this.#isolation.listHosts(null);
     if (livePods.length > 0 && rest.length > 0) checkSize(rest, [...new Set(listPods(rest))]);
   }
 
@@ -191,7 +185,7 @@ class Audit {
       listRacks(brokers).filter((rack) => rack !== null).length;
     for (const pod of this.#isolation.livePods) {
       const members = this.#getMembers(pod);
-      const expected = countRacks(this.#brokers.filter((broker) => !this.#isIn(broker, pod)));
+      const expected = countRacks(this.#brokers.filter((broker) => broker.pod !== pod));
       if (countRacks(members) < expected) {
         this.#report("RACK_NARROW", listIds(members), [pod], { expected });
       }
@@ -231,22 +225,18 @@ class Audit {
     }
 
     const podless = replicas
-      .filter((id) => this.#brokersById.has(id) && isolation.toKey(getPod(id)) === null);
+      .filter((id) => this.#brokersById.has(id) && typeof getPod(id) !== "string");
     if (podless.length > 0) this.#report("UNLABELLED", podless, [], location);
 
     const leader = this.#brokersById.get(getLeader(state));
-    if (overlap || home === null || leader === undefined || this.#isIn(leader, home)) return;
-    if (isr.some((id) => this.#isIn(this.#brokersById.get(id), home))) {
+    if (overlap || home === null || leader === undefined || leader.pod === home) return;
+    if (isr.some((id) => getPod(id) === home)) {
       this.#report("LEADER_OUTSIDE", [leader.id], [home], location);
     }
   }
 
-  #isIn(broker: PodBroker | undefined, pod: string): boolean {
-    return this.#isolation.toKey(broker?.pod) === this.#isolation.toKey(pod);
-  }
-
   #getMembers(pod: string): PodBroker[] {
-    return this.#brokers.filter((broker) => this.#isIn(broker, pod));
+    return this.#brokers.filter((broker) => broker.pod === pod);
   }
 
   #report(

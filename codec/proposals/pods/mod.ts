@@ -27,7 +27,7 @@ export {
   placePartitions,
   type ReplicaPlacer,
 } from "./placement.ts";
-export type { PlacementPolicy, PlacementRules } from "./isolation.ts";
+export type { PlacementRules } from "./isolation.ts";
 export { createStripedPlacer } from "./striped_placer.ts";
 export { auditPlacement, type PodFinding } from "./audit.ts";
 export { planReassignment, type ReassignmentPlan } from "./reassignment.ts";

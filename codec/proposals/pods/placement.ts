@@ -4,19 +4,11 @@ import {
   anArray,
   indexBrokers,
   listIds,
-  listPods,
   MAX_INT32,
   MAX_PARTITIONS,
   type PodBroker,
 } from "./cluster.ts";
-import {
-  aPolicy,
-  aRuleMap,
-  findSimilarNames,
-  Isolation,
-  type PlacementPolicy,
-  type PlacementRules,
-} from "./isolation.ts";
+import { aRuleMap, Isolation, type PlacementRules } from "./isolation.ts";
 
 /** The partitions to place, and the brokers to place them on. */
 export interface PlacementRequest {
@@ -35,8 +27,6 @@ export interface PlacementRequest {
    * even. Defaults to `false`: as in the pull request, each range starts at a random offset.
    */
   readonly carryState?: boolean;
-  /** Choices for the cases that the proposal leaves open. */
-  readonly policy?: PlacementPolicy;
 }
 
 /** The result of {@linkcode placePartitions}. */
@@ -55,12 +45,6 @@ export interface Placement {
     readonly count: number;
     readonly pod: string | null;
     readonly brokers: readonly number[];
-  }[];
-  /** The policy options that may have affected the result, and the pods concerned. */
-  readonly notes: readonly {
-    readonly option: keyof PlacementPolicy;
-    readonly value: boolean | string;
-    readonly pods: readonly string[];
   }[];
 }
 
@@ -118,18 +102,6 @@ export class PlacementError extends RangeError {
 /** Bounds the running time. It allows, for example, 10,000 partitions on 2,000 brokers. */
 const MAX_COMPARISONS = 20_000_000;
 
-/** The brokers on which the partitions of one pod, or the unclaimed partitions, are placed. */
-interface BrokerSet {
-  readonly brokers: readonly PodBroker[];
-  readonly ids: readonly number[];
-  /** Equal for sets that contain the same brokers. */
-  readonly key: string;
-  /** Whether the rules allow no broker at all. The policy may have substituted all brokers. */
-  readonly isUnsatisfiable: boolean;
-}
-
-type BrokerSets = Map<string | null, BrokerSet>;
-
 /**
  * Places new partitions so that a pod with a rule hosts the partitions that its rule claims, and no
  * others (KIP-1095). Brokers without a pod may host any partition.
@@ -154,28 +126,28 @@ type BrokerSets = Map<string | null, BrokerSet>;
  */
 export function placePartitions(request: PlacementRequest, placer: ReplicaPlacer): Placement {
   validateRequest(request);
-  const { brokers, rules = new Map(), replicationFactor, carryState } = request;
-  const isolation = new Isolation(brokers, rules, request.policy);
-  const { ranges, sets } = splitIntoRanges(request, isolation);
+  const { rules = new Map(), replicationFactor, carryState } = request;
+  const isolation = new Isolation(request.brokers, rules);
+  const ranges = splitIntoRanges(request, isolation);
 
-  const generators = new Map<string, ReturnType<ReplicaPlacer>>();
+  const generators = new Map<string | null, ReturnType<ReplicaPlacer>>();
   const assignments = ranges.flatMap(({ start, count, pod }) => {
-    const { key, brokers } = sets.get(pod)!;
-    let nextReplicas = generators.get(key);
+    let nextReplicas = generators.get(pod);
     const restart = nextReplicas !== undefined && !carryState;
     if (nextReplicas === undefined) {
+      const brokers = isolation.listHosts(pod);
       const pods = isolation.listConstraints(pod);
       const preposition = pod === null ? "outside" : "in";
       const location = pods.length === 0 ? "" : `${preposition} pod ${formatPods(pods)}`;
       nextReplicas = placer({ start, replicationFactor, brokers, pods, location });
-      generators.set(key, nextReplicas);
+      generators.set(pod, nextReplicas);
     }
     return Array.from({ length: count }, (_, i) => ({
       partition: start + i,
       replicas: nextReplicas(restart && i === 0),
     }));
   });
-  return { assignments, ranges, notes: listNotes(request, isolation, sets) };
+  return { assignments, ranges };
 }
 
 function validateRequest(request: PlacementRequest): void {
@@ -186,7 +158,6 @@ function validateRequest(request: PlacementRequest): void {
     replicationFactor: required(anInteger(-MAX_INT32)), // The placer rejects a factor below 1.
     rules: aRuleMap,
     carryState: aBoolean,
-    policy: aPolicy(),
   });
   const { brokers, count, start = 0, rules } = request;
   validateOptions({ start }, { start: anInteger(0, MAX_INT32 - count) });
@@ -199,14 +170,13 @@ function validateRequest(request: PlacementRequest): void {
   indexBrokers(brokers); // Validates the IDs.
 }
 
-/** Splits the partitions into ranges of adjacent partitions with the same eligible brokers. */
+/** Splits the partitions into ranges of adjacent partitions that belong in the same pod. */
 function splitIntoRanges(
-  { brokers, start = 0, count }: PlacementRequest,
+  { start = 0, count }: PlacementRequest,
   isolation: Isolation,
-): { ranges: Placement["ranges"]; sets: BrokerSets } {
-  const sets: BrokerSets = new Map();
+): Placement["ranges"] {
+  const idsByHome = new Map<string | null, readonly number[]>();
   const ranges: (Placement["ranges"][number] & { count: number })[] = [];
-  let previousKey: string | null | undefined;
   for (let partition = start; partition < start + count; partition++) {
     const { home, overlap } = isolation.findHome(partition);
     if (overlap) {
@@ -216,64 +186,13 @@ function splitIntoRanges(
         `Cannot place partition ${partition}: the rules of pods ${formatPods(overlap)} overlap`,
       );
     }
-    const set = sets.get(home) ?? selectBrokers(brokers, home, isolation);
-    sets.set(home, set);
-    const key = isolation.policy.mergeRangesBy === "rule" ? home : set.key;
-    if (key === previousKey) ranges.at(-1)!.count++;
-    else ranges.push({ start: partition, count: 1, pod: home, brokers: set.ids });
-    previousKey = key;
+    const brokers = idsByHome.get(home) ?? listIds(isolation.listHosts(home));
+    idsByHome.set(home, brokers);
+    const last = ranges.at(-1);
+    if (last?.pod === home) last.count++;
+    else ranges.push({ start: partition, count: 1, pod: home, brokers });
   }
-  return { ranges, sets };
-}
-
-function selectBrokers(
-  all: readonly PodBroker[],
-  home: string | null,
-  isolation: Isolation,
-): BrokerSet {
-  const eligible = all.filter(({ pod }) => isolation.mayHost(pod, home));
-  const isUnsatisfiable = eligible.length === 0;
-  const useAll = isUnsatisfiable && isolation.policy.noEligibleBrokers === "use-all";
-  const brokers = useAll ? all : eligible;
-  const ids = listIds(brokers);
-  return { brokers, ids, key: ids.join(), isUnsatisfiable };
-}
-
-/** Returns a note for each policy option whose other value might have changed the placement. */
-function listNotes(
-  request: PlacementRequest,
-  isolation: Isolation,
-  sets: BrokerSets,
-): Placement["notes"] {
-  const { pods, livePods, policy } = isolation;
-  if (pods.length === 0) return [];
-  const brokerPods = listPods(request.brokers);
-  const registeredKeys = new Set(request.brokers.map(({ pod }) => isolation.toKey(pod)));
-  const inactivePods = pods.filter((pod) => !isolation.hasActiveBroker(pod));
-  const distinctSets = new Set(Array.from(sets.values(), ({ key }) => key));
-  const affectedPods: Record<keyof PlacementPolicy, readonly string[]> = {
-    countFencedBrokers: inactivePods.filter((pod) => registeredKeys.has(isolation.toKey(pod))),
-    countPodlessBrokers: isolation.hasActiveBroker(null) ? inactivePods : [],
-    overlapCheck: livePods.length < pods.length ? findFirstOverlap(request, isolation) : [],
-    noEligibleBrokers: [...sets].flatMap(([home, { isUnsatisfiable }]) =>
-      isUnsatisfiable ? isolation.listConstraints(home) : []
-    ),
-    mergeRangesBy: distinctSets.size < sets.size ? livePods : [],
-    emptyPodName: brokerPods.includes("") ? [""] : [],
-    nameMatching: findSimilarNames([...pods, ...brokerPods]).flat(),
-  };
-  return (Object.keys(affectedPods) as (keyof PlacementPolicy)[])
-    .map((option) => ({ option, value: policy[option], pods: affectedPods[option] }))
-    .filter(({ pods }) => pods.length > 0);
-}
-
-/** Returns the pods, live or not, that claim the first partition with more than one claim. */
-function findFirstOverlap({ start = 0, count }: PlacementRequest, isolation: Isolation): string[] {
-  for (let partition = start; partition < start + count; partition++) {
-    const claims = isolation.listClaims(partition);
-    if (claims.length > 1) return claims;
-  }
-  return [];
+  return ranges;
 }
 
 function formatPods(pods: readonly string[]): string {

@@ -11,13 +11,7 @@ import {
 } from "./cluster.ts";
 import { addCount, shuffle } from "./collections.ts";
 import { countLoad } from "./describe.ts";
-import {
-  aPolicy,
-  aRuleMap,
-  Isolation,
-  type PlacementPolicy,
-  type PlacementRules,
-} from "./isolation.ts";
+import { aRuleMap, Isolation, type PlacementRules } from "./isolation.ts";
 
 /** The JSON format that `kafka-reassign-partitions` reads and prints. */
 export interface Reassignment {
@@ -84,11 +78,7 @@ export interface ReassignmentPlan {
  * ```
  */
 export function planReassignment(
-  options: PodCluster & {
-    readonly rules: PlacementRules;
-    readonly seed?: number;
-    readonly policy?: PlacementPolicy;
-  },
+  options: PodCluster & { readonly rules: PlacementRules; readonly seed?: number },
 ): ReassignmentPlan {
   validateOptions(options, {
     clusterId: anyValue,
@@ -96,11 +86,10 @@ export function planReassignment(
     topics: anArray,
     rules: required(aRuleMap),
     seed: anInteger(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
-    policy: aPolicy(),
   });
   const { brokers, topics, rules, seed = 0 } = options;
   const brokersById = indexBrokers(brokers);
-  const isolation = new Isolation(brokers, rules, options.policy);
+  const isolation = new Isolation(brokers, rules);
   const selector = new ReplacementSelector(options, isolation, new Random(seed));
   const before: Reassignment["partitions"][number][] = [];
   const after: typeof before = [];
@@ -207,8 +196,8 @@ class ReplacementSelector {
     const vacatedRacks = new Set(removed.map(getRack));
     const added: number[] = [];
     for (const removedRack of removed.map(getRack)) {
-      const id = this.#findBest(candidates, usedIds, ({ rack = null, pod }) => {
-        const podPenalty = this.#isolation.toKey(pod) === null ? 4 : 0;
+      const id = this.#findBest(candidates, usedIds, ({ rack = null, pod = null }) => {
+        const podPenalty = pod === null ? 4 : 0;
         if (usedRacks.has(rack)) return podPenalty + 3;
         if (rack === removedRack) return podPenalty;
         return podPenalty + (vacatedRacks.has(rack) ? 1 : 2);

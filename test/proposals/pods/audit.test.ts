@@ -175,33 +175,9 @@ describe("auditPlacement", () => {
     expect(all.filter(({ code, severity }) => severities[code] !== severity)).toEqual([]);
     expect(new Set(all.map(({ code }) => code)).size).toBe(Object.keys(severities).length);
   });
-  it("applies the placement policy", () => {
-    const fenced = brokers.map((broker) => ({ ...broker, isFenced: broker.id >= 3 }));
-    const topics = [createTopic({ replicas: [0] }, { replicas: [1] })];
-    const codes = (request: Partial<AuditOptions>) => findings(request).map(({ code }) => code);
-    expect(codes({ brokers: fenced, topics })).toEqual(["DEAD_RULE"]);
-    expect(codes({ brokers: fenced, topics, policy: { countFencedBrokers: true } }))
-      .toEqual(["UNDERSIZED", "LEAK"]);
-    const upperCase = brokers.map((broker) => ({ ...broker, pod: broker.pod!.toUpperCase() }));
-    const policy = { nameMatching: "normalized" } as const;
-    expect(codes({ brokers: upperCase })).toEqual(["MIXED_CASE", "DEAD_RULE"]);
-    expect(codes({ brokers: upperCase, policy })).toEqual(["MIXED_CASE"]);
-    const gone = new Map([...rules, ["gone", () => true]]);
-    expect(codes({ rules: gone })).toEqual(["DEAD_RULE"]);
-    expect(codes({ rules: gone, policy: { overlapCheck: "all-rules" } })).toEqual([
-      "DEAD_RULE",
-      "OVERLAP",
-    ]);
-  });
   it("rejects a duplicate broker ID", () => {
     expect(() => findings({ brokers: [{ id: 7 }, { id: 7 }] })).toThrow(
       "Invalid brokers: 7 is listed twice",
     );
-  });
-  it("rejects an unknown policy option or value", () => {
-    expect(() => findings({ policy: { nameMatching: "fold" as never } }))
-      .toThrow('Invalid policy.nameMatching: expected one of "exact", "normalized", found "fold"');
-    expect(() => findings({ policy: { nameMatchin: "exact" } as object }))
-      .toThrow('Unknown option "policy.nameMatchin". Did you mean "policy.nameMatching"?');
   });
 });

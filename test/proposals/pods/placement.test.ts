@@ -4,9 +4,7 @@ import {
   createStripedPlacer,
   type Placement,
   PlacementError,
-  type PlacementPolicy,
   type PlacementRequest,
-  type PlacementRules,
   placePartitions,
   type PodBroker,
 } from "kafka-wire/pods";
@@ -68,6 +66,17 @@ describe("placePartitions", () => {
       { brokers: [...main, { ...canary[0]!, isFenced: true }] },
       ["0-9 none 0,1,2,3"],
     ],
+    ["ignores the canary rule if only a broker without a pod could host canaries", {
+      brokers: [...main, podless],
+    }, ["0-9 none 0,1,2,5"]],
+    ["ignores an overlap with the rule of a pod that has no brokers", {
+      rules: new Map([[CANARY, every(3)], ["gone", every(2)]]),
+      count: 6,
+    }, ["0-1 none 0,1,2", "2 canary 3,4", "3-4 none 0,1,2", "5 canary 3,4"]],
+    ["treats the empty string and a name in another case as other pods", {
+      brokers: [...allBrokers, { id: 5, pod: "" }, { id: 6, pod: "Canary-Broker" }],
+      count: 5,
+    }, ["0-3 none 0,1,2,5,6", "4 canary 3,4"]],
   ];
   for (const [title, request, ranges] of rows) {
     it(title, () => {
@@ -188,138 +197,6 @@ describe("placePartitions", () => {
     expect(place({ count: 0 })).toMatchObject({ assignments: [], ranges: [] });
   });
 });
-
-describe("the placement policy", () => {
-  const fencedCanaries = [...main, { ...canary[0]!, isFenced: true }, {
-    ...canary[1]!,
-    isFenced: true,
-  }];
-  const both: PlacementRules = new Map([[CANARY, every(3)], ["gone", every(2)]]);
-  const named = [...main, { ...canary[0]!, pod: "Canary-Broker " }, canary[1]!];
-  const empty = [...main, { ...canary[0]!, pod: "" }, canary[1]!];
-  const alone = [{ ...podless, id: 1 }, podless];
-  type Row = readonly [
-    option: keyof PlacementPolicy,
-    request: Partial<PlacementRequest>,
-    byDefault: string[] | RegExp,
-    other: PlacementPolicy[keyof PlacementPolicy],
-    otherwise: string[] | RegExp,
-    pods: string[],
-  ];
-  const rows: readonly Row[] = [
-    [
-      "countFencedBrokers",
-      { brokers: fencedCanaries, count: 6 },
-      ["0-5 none 0,1,2,3,4"],
-      true,
-      /no unfenced broker is eligible/,
-      [CANARY],
-    ],
-    ["countPodlessBrokers", { brokers: [...main, podless], count: 6 }, ["0-5 none 0,1,2,5"], true, [
-      "0-3 none 0,1,2,5",
-      "4 canary 5",
-      "5 none 0,1,2,5",
-    ], [CANARY]],
-    [
-      "overlapCheck",
-      { rules: both, count: 6 },
-      [
-        "0-1 none 0,1,2",
-        "2 canary 3,4",
-        "3-4 none 0,1,2",
-        "5 canary 3,4",
-      ],
-      "all-rules",
-      /partition 5: the rules of pods .* overlap/,
-      [CANARY, "gone"],
-    ],
-    [
-      "noEligibleBrokers",
-      { brokers: canary, count: 6 },
-      /no unfenced broker is eligible/,
-      "use-all",
-      [
-        "0-5 none 3,4",
-      ],
-      [CANARY],
-    ],
-    [
-      "mergeRangesBy",
-      { brokers: alone, count: 6, policy: { countPodlessBrokers: true } },
-      [
-        "0-5 none 1,5",
-      ],
-      "rule",
-      ["0-3 none 1,5", "4 canary 1,5", "5 none 1,5"],
-      [CANARY],
-    ],
-    [
-      "emptyPodName",
-      { brokers: empty, count: 6 },
-      [
-        "0-3 none 0,1,2,3",
-        "4 canary 4",
-        "5 none 0,1,2,3",
-      ],
-      "none",
-      ["0-3 none 0,1,2,3", "4 canary 3,4", "5 none 0,1,2,3"],
-      [""],
-    ],
-    [
-      "nameMatching",
-      { brokers: named, count: 6 },
-      [
-        "0-3 none 0,1,2,3",
-        "4 canary 4",
-        "5 none 0,1,2,3",
-      ],
-      "normalized",
-      ["0-3 none 0,1,2", "4 canary 3,4", "5 none 0,1,2"],
-      [CANARY, "Canary-Broker "],
-    ],
-  ];
-  for (const [option, request, byDefault, other, otherwise, pods] of rows) {
-    it(`${option} changes the placement and appears in the notes`, () => {
-      const basePolicy = { ...request.policy };
-      expectOutcome({ ...request, policy: basePolicy }, byDefault, option, pods);
-      expectOutcome(
-        { ...request, policy: { ...basePolicy, [option]: other } },
-        otherwise,
-        option,
-        pods,
-      );
-    });
-  }
-  it("countPodlessBrokers has no effect without an unfenced broker that has no pod", () => {
-    const policy = { countPodlessBrokers: true };
-    for (const brokers of [main, [...main, { ...podless, isFenced: true }]]) {
-      expect(place({ brokers, policy }).ranges.length).toBe(1);
-    }
-  });
-  it("produces notes only for options that may have affected the result", () => {
-    expect(place({}).notes).toEqual([]);
-    expect(place({ brokers: empty, rules: new Map() }).notes).toEqual([]);
-    expect(place({ brokers: fencedCanaries }).notes).toEqual([
-      { option: "countFencedBrokers", value: false, pods: [CANARY] },
-    ]);
-  });
-});
-
-function expectOutcome(
-  request: Partial<PlacementRequest>,
-  outcome: string[] | RegExp,
-  option: keyof PlacementPolicy,
-  pods: string[],
-): void {
-  if (outcome instanceof RegExp) {
-    expect(() => place(request)).toThrow(outcome);
-    return;
-  }
-  const found = place(request);
-  expect(formatRanges(found)).toEqual(outcome);
-  const note = found.notes.find((note) => note.option === option);
-  expect(note).toMatchObject({ option, pods });
-}
 
 describe("the validation of placePartitions", () => {
   const rows: readonly [request: Partial<PlacementRequest>, message: string][] = [
