@@ -4,41 +4,17 @@ import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import { invalidOption, throwOnErrors } from "../../protocol/options/validate.ts";
 import { CLUSTER_OPTIONS, type ClusterOptions } from "../cluster/options.ts";
 import { REDIRECTOR_OPTION } from "../cluster_client/options.ts";
-import { CONNECTION_OPTIONS, type ConnectionOptions } from "../connection/options.ts";
 import type { SaslOptions } from "../connection/sasl_options.ts";
 import { type AnyTable, catchIssues, settingError, type Values } from "../machine/options.ts";
 import { getProperty, type Properties, validateProperties } from "./properties.ts";
 import { NEEDS_PLATFORM, parseSecurityProperties } from "./security.ts";
 
 /**
- * Converts Kafka properties, such as `connect.timeout.ms`, to the options of a connection.
- *
- * It reads the timeouts and limits of {@linkcode ConnectionOptions}, `client.id`, `broker.redirector`,
- * `security.protocol`, and the credentials for PLAIN and SCRAM. Other properties are ignored, unless
- * they are security settings. For trust stores and key stores, use `readClientProperties`.
- *
- * @throws {OptionsError} If a value is invalid or a security setting cannot be applied. The message
- *   never contains credentials.
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { parseConnectionProperties } from "kafka-wire/client";
- *
- * const options = parseConnectionProperties({ "connect.timeout.ms": "3000", "group.id": "g" });
- * assert.deepEqual(options, { connectTimeoutMs: 3000 });
- * ```
- */
-export function parseConnectionProperties(
-  properties: { readonly [name: string]: string },
-): Partial<ConnectionOptions> & { readonly sasl?: SaslOptions } {
-  return parseMachineProperties(CONNECTION_OPTIONS, properties);
-}
-
-/**
  * Converts Kafka properties, such as `bootstrap.servers`, to the options of a cluster.
  *
- * It also reads the properties that `parseConnectionProperties` reads. Other properties are
- * ignored, unless they are security settings.
+ * It reads the timeouts and limits of {@linkcode ClusterOptions}, `client.id`, `broker.redirector`,
+ * `security.protocol`, and the credentials for PLAIN and SCRAM. Other properties are ignored, unless
+ * they are security settings. For trust stores and key stores, use `readClientProperties`.
  *
  * @throws {OptionsError} If a value is invalid or a security setting cannot be applied. The message
  *   never contains credentials.
@@ -58,11 +34,6 @@ export function parseConnectionProperties(
 export function parseClusterProperties(
   properties: { readonly [name: string]: string },
 ): Partial<ClusterOptions> & { readonly sasl?: SaslOptions } {
-  return parseMachineProperties(CLUSTER_OPTIONS, properties);
-}
-
-/** Of the security properties, it accepts those that need neither files nor a runtime's TLS API. */
-function parseMachineProperties(table: AnyTable, properties: Properties): Values {
   validateProperties(properties);
   const issues: OptionIssue[] = [];
   const security = parseSecurityProperties(properties, issues);
@@ -70,11 +41,11 @@ function parseMachineProperties(table: AnyTable, properties: Properties): Values
     issues.push(settingError("UNSUPPORTED", "ssl.*", NEEDS_PLATFORM));
   }
   const { options, problems } = parseProperties(
-    { ...table, redirector: REDIRECTOR_OPTION },
+    { ...CLUSTER_OPTIONS, redirector: REDIRECTOR_OPTION },
     properties,
   );
   throwOnErrors([...issues, ...problems.map(({ issue }) => issue)]);
-  return { ...options, ...security };
+  return { ...options, ...security } as Values; // An object in `tls` has been rejected.
 }
 
 /** Why a property cannot be applied, and the option that can replace it, if there is one. */

@@ -1,11 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { OptionsError, parseRedirector } from "kafka-wire";
-import {
-  Cluster,
-  type ClusterOptions,
-  parseClusterProperties,
-  parseConnectionProperties,
-} from "kafka-wire/client";
+import { Cluster, type ClusterOptions, parseClusterProperties } from "kafka-wire/client";
 import { parseBootstrapList } from "../../../codec/client/cluster/bootstrap.ts";
 import { resolveClusterOptions } from "../../../codec/client/cluster/options.ts";
 
@@ -151,7 +146,12 @@ describe("parseClusterProperties", () => {
       "client.id": "shop",
       "connect.timeout.ms": "null",
     };
-    expect(parseClusterProperties(properties)).toEqual(parseConnectionProperties(properties));
+    expect(parseClusterProperties(properties)).toEqual({
+      tls: true,
+      sasl: { mechanism: "PLAIN", username: "alice", password: "alice-secret" },
+      clientId: "shop",
+      connectTimeoutMs: null,
+    });
     const { redirector } = parseClusterProperties({ "broker.redirector": "* => keep" });
     expect(redirector).toMatchObject({ rules: [{ to: "keep" }] });
   });
@@ -159,6 +159,12 @@ describe("parseClusterProperties", () => {
   it("ignores unrelated and inherited properties, and those that identify one broker", () => {
     expect(parseClusterProperties({ acks: "all", seed: "x", "expect.node.id": "x" })).toEqual({});
     expect(parseClusterProperties(Object.create({ "bootstrap.servers": "b1" }))).toEqual({});
+  });
+
+  it("reads client.id as text", () => {
+    for (const clientId of ["c1", "7", "null", "TRUE", ""]) {
+      expect(parseClusterProperties({ "client.id": clientId })).toEqual({ clientId });
+    }
   });
 
   it("converts values that are not strings", () => {
@@ -172,11 +178,15 @@ describe("parseClusterProperties", () => {
       "bootstrap.servers": "b1:9092,b2",
       "bootstrap.controllers": "",
       "broker.redirector": "* => b:0",
-      "request.timeout.ms": "",
-      "metadata.max.age.ms": "5m",
+      "connect.timeout.ms": "5s",
+      "request.timeout.ms": "null",
+      "receive.max.frame.bytes": "3",
+      "metadata.max.age.ms": "",
     };
-    expect(findIssues(() => parseClusterProperties(properties)).map(({ setting }) => setting))
-      .toEqual(Object.keys(properties));
+    const issues = findIssues(() => parseClusterProperties(properties));
+    expect(issues.map(({ setting }) => setting)).toEqual(Object.keys(properties));
+    expect(issues[3]?.message)
+      .toBe('expected an integer from 1 to 2147483647, or null, found "5s"');
   });
 });
 

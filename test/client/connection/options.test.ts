@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { Connection, OptionsError, parseRedirector } from "kafka-wire";
-import { parseConnectionProperties } from "kafka-wire/client";
 import { Harness, OPTIONS } from "../../support/connection_harness.ts";
 
 function catchIssues(run: () => unknown): OptionsError["issues"] {
@@ -82,41 +81,5 @@ describe("Connection option validation", () => {
       expect(issues.length).toBe(1);
       expect(JSON.stringify(issues)).not.toMatch(/alice|secret/);
     }
-  });
-});
-
-describe("parseConnectionProperties", () => {
-  it("ignores unknown and inherited properties", () => {
-    expect(parseConnectionProperties({ "group.id": "g", "bootstrap.servers": "b" })).toEqual({});
-    expect(parseConnectionProperties(Object.create({ "connect.timeout.ms": "3000" }))).toEqual({});
-  });
-  it("reads client.id as text", () => {
-    for (const clientId of ["c1", "7", "null", "TRUE", ""]) {
-      expect(parseConnectionProperties({ "client.id": clientId })).toEqual({ clientId });
-    }
-  });
-  it("parses the rules in broker.redirector", () => {
-    const conn = new Harness(parseConnectionProperties({ "broker.redirector": "* => 127.0.0.1" }));
-    conn.step({ type: "connect" });
-    expect(conn.last("open").address).toBe("127.0.0.1");
-  });
-  it("lists every invalid value under its property name", () => {
-    const issues = catchIssues(() =>
-      parseConnectionProperties({
-        "broker.redirector": "nonsense",
-        "connect.timeout.ms": "5s",
-        "request.timeout.ms": "null",
-        "receive.max.frame.bytes": "3",
-      })
-    );
-    expect(issues).toMatchObject([
-      { setting: "broker.redirector" },
-      {
-        setting: "connect.timeout.ms",
-        message: 'expected an integer from 1 to 2147483647, or null, found "5s"',
-      },
-      { setting: "request.timeout.ms" },
-      { setting: "receive.max.frame.bytes" },
-    ]);
   });
 });
