@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { decodeCapture, decodeStreams } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import { type ByteSource, readSegment } from "kafka-wire/records";
-import { readRegistrations } from "../../codec/protocol/records/registrations.ts";
+import { readRegistrations } from "../support/registrations.ts";
 import { concat } from "../support/capture_writer.ts";
 import { readRepoFile } from "../support/read_file.ts";
 import { createBatch, metadataRequest, metadataResponse } from "./support/frames.ts";
@@ -131,10 +131,10 @@ describe("A stream whose contents are rejected", () => {
     streams.expectReleased(1);
   });
 
-  it("is released by readRegistrations", async () => {
+  it("is released by replayRegistrations", async () => {
     const streams = new Streams("wait");
     const corrupt = log.map((byte, i) => i === 70 ? ~byte : byte);
-    await expect(readRegistrations(streams.open(corrupt), registry)).rejects.toThrow("checksum");
+    await expect(readRegistrations(streams.open(corrupt))).rejects.toThrow("checksum");
     streams.expectReleased(1);
   });
 });

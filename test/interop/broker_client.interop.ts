@@ -17,7 +17,6 @@ import {
   type SaslAuthenticator,
 } from "../../mod.ts";
 import { followConfig } from "../../codec/client/dynamic_config/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { BrokerRegistration } from "../../codec/protocol/messages/broker-registration.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
@@ -28,7 +27,7 @@ import { OffsetCommit } from "../../codec/protocol/messages/offset-commit.ts";
 import { OffsetFetch } from "../../codec/protocol/messages/offset-fetch.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";
 import { encodeBatch } from "../../codec/protocol/records/mod.ts";
-import { readRegistrations } from "../../codec/protocol/records/registrations.ts";
+import { readRegistrations } from "../support/registrations.ts";
 import { findErrors } from "../../codec/protocol/response/find_errors.ts";
 import { buildCommand } from "../../codec/tools/build/modules.ts";
 import { runExample } from "../docs/run_example.ts";
@@ -316,7 +315,7 @@ describe("a Kafka 4.4 controller", () => {
     });
     expect(errorCode).toBe(0);
 
-    const brokers = await readRegistrations(await fetchMetadataLog(client), registry);
+    const brokers = await readRegistrations(await fetchMetadataLog(client));
     expect(brokers.map(({ brokerId }) => brokerId).sort()).toEqual([1, 50]);
     const { record } = brokers.find(({ brokerId }) => brokerId === 50)!.registrations[0]!;
     expect(record).toMatchObject({ rack: "r9", brokerEpoch, pod: null });

@@ -14,7 +14,7 @@ import {
   readBatches,
   readSegment,
 } from "../../codec/protocol/records/mod.ts";
-import { readRegistrations } from "../../codec/protocol/records/registrations.ts";
+import { readRegistrations } from "../support/registrations.ts";
 import { decompressors } from "../protocol/records/decompressors.ts";
 import { toHex } from "../support/hex.ts";
 import { Broker } from "./broker.ts";
@@ -133,8 +133,8 @@ it("identifyLogFile recognises every file in a broker's log directory", async ()
     .toEqual(expect.arrayContaining(["segment", "offset-index", "time-index"]));
 });
 
-it("readRegistrations finds a broker in its own metadata log", async () => {
-  const brokers = await readRegistrations(await readMetadataLog(), registry);
+it("replayRegistrations finds a broker in its own metadata log", async () => {
+  const brokers = await readRegistrations(await readMetadataLog());
   expect(brokers.map(({ brokerId }) => brokerId)).toEqual([1]);
   const [registration] = brokers[0]!.registrations;
   expect(registration).toMatchObject({ fenced: false, end: null });

@@ -9,11 +9,10 @@ import {
   CreateTopics,
   DescribeCluster,
   Metadata,
-  registry,
 } from "kafka-wire/messages";
 import { canaryRules, createStripedPlacer, placePartitions } from "kafka-wire/pods";
 import { FakeBroker, FakeController, type FakeControllerOptions } from "kafka-wire/testing";
-import { readRegistrations } from "../../codec/protocol/records/registrations.ts";
+import { readRegistrations } from "../support/registrations.ts";
 import { toHex } from "../support/hex.ts";
 import * as expected from "./expected_bytes.ts";
 import { call, responseHex, send } from "./requests.ts";
@@ -78,7 +77,7 @@ class PodCluster {
   }
 
   readRegistrations() {
-    return readRegistrations(new Blob([this.controller.log.read(0n).slice()]), registry);
+    return readRegistrations(new Blob([this.controller.log.read(0n).slice()]));
   }
 
   /** Returns, for each broker, the pods in its registration records. */

@@ -4,8 +4,9 @@ import type { BrokerRegistrationChangeRecord } from "../messages/broker-registra
 import type { FenceBrokerRecord } from "../messages/fence-broker-record.ts";
 import type { RegisterBrokerRecord } from "../messages/register-broker-record.ts";
 import type { UnregisterBrokerRecord } from "../messages/unregister-broker-record.ts";
-import type { CommittedRecord } from "./committed_records.ts";
+import { type CommittedRecord, readCommittedRecords } from "./committed_records.ts";
 import type { MetadataRecord } from "./metadata_record.ts";
+import type { SegmentEvent } from "./segment_event.ts";
 
 /** The registrations of one broker in a metadata log. */
 export interface BrokerHistory {
@@ -66,6 +67,30 @@ type MutableRegistration =
 interface MutableHistory extends BrokerHistory {
   readonly registrations: MutableRegistration[];
   readonly ignored: BrokerHistory["ignored"][number][];
+}
+
+/** The record types that affect registrations, by ID. */
+const RECORD_TYPES: { readonly [type: number]: string } = {
+  0: "RegisterBrokerRecord",
+  1: "UnregisterBrokerRecord",
+  7: "FenceBrokerRecord",
+  8: "UnfenceBrokerRecord",
+  17: "BrokerRegistrationChangeRecord",
+  23: "BeginTransactionRecord",
+  24: "EndTransactionRecord",
+  25: "AbortTransactionRecord",
+};
+
+/**
+ * Returns the history of every broker in the events of a KRaft metadata log. Aborted or unfinished
+ * transactions are ignored, and so is a truncated batch at the end of the log.
+ *
+ * @throws {DecodeError} If a batch or a record about a broker is corrupt.
+ */
+export async function replayRegistrations(
+  events: AsyncIterable<SegmentEvent>,
+): Promise<readonly BrokerHistory[]> {
+  return buildBrokerHistories(await readCommittedRecords(events, (type) => type in RECORD_TYPES));
 }
 
 /** Returns the history of every broker that the records mention, sorted by node ID. */

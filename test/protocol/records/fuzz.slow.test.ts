@@ -13,7 +13,7 @@ import {
   readRecords,
   type RecordInit,
 } from "kafka-wire/records";
-import { readRegistrations } from "../../../codec/protocol/records/registrations.ts";
+import { readRegistrations } from "../../support/registrations.ts";
 import { concat } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
@@ -134,12 +134,12 @@ function randomInit(random: Random): BatchInit {
   };
 }
 
-it("readRegistrations() lists the records for 40,000 epochs of one broker", async () => {
+it("replayRegistrations() lists the records for 40,000 epochs of one broker", async () => {
   const fences = Array.from({ length: 40_000 }, (_, i) => ({
     timestamp: 0n,
     value: encodeMetadataRecord(FenceBrokerRecordCodec, { id: 1, epoch: BigInt(i) }, 0),
   }));
   const log = encodePlainBatch({ records: fences });
-  const [broker] = await readRegistrations(log, registry);
+  const [broker] = await readRegistrations(log);
   expect([broker!.registrations.length, broker!.ignored.length]).toEqual([1, 39_999]);
 });

@@ -4,19 +4,16 @@ import {
   AbortTransactionRecordCodec,
   BeginTransactionRecordCodec,
   BrokerRegistrationChangeRecordCodec,
-  createRegistry,
   EndTransactionRecordCodec,
   FenceBrokerRecordCodec,
   NoOpRecordCodec,
-  type RegisterBrokerRecord,
   RegisterBrokerRecordCodec,
-  registry,
   UnfenceBrokerRecordCodec,
   UnregisterBrokerRecordCodec,
 } from "kafka-wire/messages";
 import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import type { BrokerHistory } from "../../../codec/protocol/records/broker_history.ts";
-import { readRegistrations } from "../../../codec/protocol/records/registrations.ts";
+import { readRegistrations } from "../../support/registrations.ts";
 import { fromHex } from "../../support/hex.ts";
 import { BROKER_RECORD } from "../messages/sample_messages.ts";
 import { POD } from "../messages/sample_vectors.ts";
@@ -62,7 +59,7 @@ const abort = encodeValue(AbortTransactionRecordCodec, {});
 const noOp = encodeValue(NoOpRecordCodec, {});
 
 async function readHistory(...values: Uint8Array[]): Promise<readonly BrokerHistory[]> {
-  return await readRegistrations(createLog(...values), registry);
+  return await readRegistrations(createLog(...values));
 }
 
 /** Lists each broker's epochs, with the ended ones in brackets. */
@@ -76,10 +73,10 @@ async function summarizeEpochs(...values: Uint8Array[]): Promise<string> {
   return texts.join(", ");
 }
 
-describe("readRegistrations() with a recorded log", () => {
+describe("replayRegistrations() with a recorded log", () => {
   it("returns the histories of the broker and the three test registrations", async () => {
     const log = await logFile("single/__cluster_metadata-0/00000000000000000000.log");
-    const brokers = await readRegistrations(log, registry);
+    const brokers = await readRegistrations(log);
     expect(brokers.map(({ brokerId }) => brokerId)).toEqual([1, 50, 51, 52]);
     const [first, probe] = brokers.map(({ registrations }) => registrations[0]!);
     expect(first).toMatchObject({
@@ -103,14 +100,14 @@ describe("readRegistrations() with a recorded log", () => {
   });
   it("reads a snapshot", async () => {
     const name = "__cluster_metadata-0/00000000000000000441-0000000001.checkpoint";
-    const brokers = await readRegistrations(new Blob([await logFile(name)]), registry);
+    const brokers = await readRegistrations(new Blob([await logFile(name)]));
     expect(brokers.map(({ brokerId, registrations: [one] }) => [brokerId, one!.record!.rack]))
       .toEqual([[1, "r1"], [2, "r2"], [3, "r3"]]);
     expect(brokers.every(({ registrations: [one] }) => one!.fenced === false)).toBe(true);
   });
 });
 
-describe("readRegistrations() with pods", () => {
+describe("replayRegistrations() with pods", () => {
   const body = (id: keyof typeof POD) => fromHex(POD[id]);
   const framed = (version: number, bytes: Uint8Array) => Uint8Array.of(1, 0, version, ...bytes);
   it("returns the pod for every record version", async () => {
@@ -129,13 +126,13 @@ describe("readRegistrations() with pods", () => {
       ]] as const
     ) {
       const log = Uint8Array.from(ids.flatMap((id) => [...referenceBatches[id]]));
-      const [broker] = await readRegistrations(log, registry);
+      const [broker] = await readRegistrations(log);
       expect(broker!.registrations[0]!.record!.pod).toBe("canary-broker");
     }
   });
 });
 
-describe("readRegistrations()", () => {
+describe("replayRegistrations()", () => {
   it("ends a registration when the broker registers again", async () => {
     expect(await summarizeEpochs(registered(1, 5n), registered(2, 6n), registered(1, 7n)))
       .toBe("1: (5) 7, 2: 6");
@@ -215,7 +212,7 @@ describe("readRegistrations()", () => {
   });
 });
 
-describe("readRegistrations() with metadata transactions", () => {
+describe("replayRegistrations() with metadata transactions", () => {
   const one = registered(1, 5n);
   const two = registered(2, 6n);
   it("applies a transaction only once it has ended", async () => {
@@ -243,16 +240,16 @@ describe("readRegistrations() with metadata transactions", () => {
   });
 });
 
-describe("readRegistrations() with invalid input", () => {
+describe("replayRegistrations() with invalid input", () => {
   it("rejects a corrupt batch", async () => {
     const log = createLog(registered(1, 5n), registered(2, 6n));
     log[80]! ^= 1;
-    await expect(readRegistrations(log, registry)).rejects.toMatchObject({ reason: "corrupt" });
+    await expect(readRegistrations(log)).rejects.toMatchObject({ reason: "corrupt" });
   });
   it("rejects a batch with a negative length", async () => {
     const log = createLog(registered(1, 5n), registered(2, 6n));
     log[8] = 255;
-    await expect(readRegistrations(log, registry)).rejects.toMatchObject({ reason: "corrupt" });
+    await expect(readRegistrations(log)).rejects.toMatchObject({ reason: "corrupt" });
   });
   it("rejects a corrupt broker record but ignores other corrupt records", async () => {
     const broken = Uint8Array.of(1, 0, 4, 0);
@@ -265,24 +262,9 @@ describe("readRegistrations() with invalid input", () => {
       "Cannot decode RegisterBrokerRecord at byte 3: expected version 0 to 4, found version 9",
     );
   });
-  it("rejects a registry that lacks a required record", async () => {
-    const small = createRegistry([RegisterBrokerRecordCodec]);
-    await expect(readRegistrations(new Uint8Array(0), small)).rejects.toThrow(
-      "Cannot read registrations: the registry has no codec for UnregisterBrokerRecord",
-    );
-  });
   it("ignores a truncated last batch", async () => {
     const log = createLog(registered(1, 5n), registered(2, 6n));
-    const brokers = await readRegistrations(log.subarray(0, log.length - 1), registry);
+    const brokers = await readRegistrations(log.subarray(0, log.length - 1));
     expect(brokers.map(({ brokerId }) => brokerId)).toEqual([1]);
   });
-});
-
-it("readRegistrations() works with a registry of only the required records", async () => {
-  const codecs = [0, 1, 7, 8, 17, 23, 24, 25].map((type) => registry.record(type)!);
-  const log = await logFile("single/__cluster_metadata-0/00000000000000000000.log");
-  const all = await readRegistrations(log, registry);
-  expect(await readRegistrations(log, createRegistry(codecs))).toEqual(all);
-  const data: RegisterBrokerRecord = all[0]!.registrations[0]!.record!;
-  expect(data.brokerId).toBe(1);
 });

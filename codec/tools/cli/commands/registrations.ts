@@ -3,8 +3,10 @@ import { escapeControls, formatString } from "../../../analysis/text/strings.ts"
 import { formatCount } from "../../../capture/format.ts";
 import { isLogFile } from "../../../capture/source.ts";
 import type { RegisterBrokerRecord } from "../../../protocol/messages/register-broker-record.ts";
-import type { BrokerHistory } from "../../../protocol/records/broker_history.ts";
-import { replayRegistrations } from "../../../protocol/records/registrations.ts";
+import {
+  type BrokerHistory,
+  replayRegistrations,
+} from "../../../protocol/records/broker_history.ts";
 import type { Command } from "../command.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 import { Input, readError } from "../input.ts";
