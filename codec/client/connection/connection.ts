@@ -146,8 +146,6 @@ export interface ConnectionLoad {
   readonly state: ConnectionState;
   /** The number of the application's requests in flight. */
   readonly inFlight: number;
-  /** The connection is ready, but the broker has throttled it. */
-  readonly isThrottled: boolean;
   /** The connection would accept a request of a supported version. */
   readonly isOpen: boolean;
   /** Whether it is open but should be probed first, or is being probed. */
@@ -270,7 +268,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     // Responses do not count: one that is read after a pause may have arrived long ago.
     const isDue = requests.isEmpty && nowMs - requests.lastWriteMs >= PROBE_AFTER_MS;
     const probe = this.isProbing ? "running" : isOpen && isDue ? "due" : "none";
-    return { state, inFlight, isThrottled, isOpen, probe };
+    return { state, inFlight, isOpen, probe };
   }
 
   /** @internal Returns the pending effects whose `seq` is above `seq`, without removing them. */

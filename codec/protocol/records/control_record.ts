@@ -1,7 +1,7 @@
 // Control records: transaction markers (KIP-98) and KRaft's own records (KIP-595).
 
 import { toDataView } from "../wire/bytes.ts";
-import { DecodeError, type DecodeOptions, type Registry } from "../wire/mod.ts";
+import { DecodeError, type Registry } from "../wire/mod.ts";
 import type { LogRecord } from "./batch.ts";
 import { decodeAfterPrefix, readInt16Prefix, unknownTypeError } from "./prefixed.ts";
 
@@ -46,7 +46,6 @@ const SUBJECT = "ControlRecord";
 export function decodeControlRecord(
   record: Pick<LogRecord, "key" | "value">,
   registry: Registry,
-  options?: DecodeOptions,
 ): ControlRecord {
   const type = readControlType(record);
   const [name, message] = CONTROL_RECORD_TYPES[type] ?? ["", ""];
@@ -58,8 +57,8 @@ export function decodeControlRecord(
     record.value,
   );
   const data = type >= FIRST_KRAFT_TYPE
-    ? codec.decode(record.value!, 0, options)
-    : decodeAfterPrefix(2, codec, record.value!.subarray(2), version, options);
+    ? codec.decode(record.value!, 0)
+    : decodeAfterPrefix(2, codec, record.value!.subarray(2), version);
   return { type, name, message, version, data };
 }
 

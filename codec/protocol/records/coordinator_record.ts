@@ -1,6 +1,6 @@
 // The records of `__consumer_offsets`, `__transaction_state` and `__share_group_state`.
 
-import type { DecodeOptions, Registry } from "../wire/mod.ts";
+import type { Registry } from "../wire/mod.ts";
 import type { LogRecord } from "./batch.ts";
 import { decodeAfterPrefix, readInt16Prefix, unknownTypeError } from "./prefixed.ts";
 
@@ -29,15 +29,14 @@ export function decodeCoordinatorRecord(
   coordinator: "group" | "transaction" | "share",
   { key, value }: Pick<LogRecord, "key" | "value">,
   registry: Registry,
-  options?: DecodeOptions,
 ): CoordinatorRecord {
   const type = readInt16Prefix("CoordinatorRecord", "key", key);
   const codecs = registry.coordinator(coordinator, type);
   if (codecs === undefined) throw unknownTypeError("CoordinatorRecord", "key", 0, type);
   const name = codecs.key.name.replace(/Key$/, "");
-  const decodedKey = decodeAfterPrefix(2, codecs.key, key!.subarray(2), 0, options);
+  const decodedKey = decodeAfterPrefix(2, codecs.key, key!.subarray(2), 0);
   if (value === null) return { type, name, key: decodedKey, version: null, value: null };
   const version = readInt16Prefix("CoordinatorRecord", "value", value);
-  const decoded = decodeAfterPrefix(2, codecs.value, value.subarray(2), version, options);
+  const decoded = decodeAfterPrefix(2, codecs.value, value.subarray(2), version);
   return { type, name, key: decodedKey, version, value: decoded };
 }
