@@ -68,8 +68,8 @@ export type ClientErrorReason =
  *
  * It contains names, addresses and codes but no credentials or message contents, and control
  * characters in its message are escaped, so it is safe to log. `client.call` does not throw the
- * error codes inside a response, but `throwOnError` does. That error also quotes the broker's
- * explanation, which can repeat an invalid value from the request.
+ * error codes inside a response, but `throwOnError` does. That error, and those of a producer or a
+ * consumer, also quote the broker's explanation, which can repeat a value from the request.
  *
  * @example
  * ```ts
