@@ -6,10 +6,10 @@ import {
   type ClusterClientOptions,
   connectBroker,
   connectCluster,
-} from "../../../mod.ts";
+} from "kafka-wire";
+import { Metadata } from "kafka-wire/messages/metadata";
+import { FakeBroker } from "kafka-wire/testing";
 import type { OAuthBearerOptions } from "../../../codec/client/connection/sasl_options.ts";
-import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { FakeBroker } from "../../../codec/testing/mod.ts";
 import { Network } from "../../support/network.ts";
 import { getRejection, never } from "./kit.ts";
 

@@ -1,13 +1,9 @@
 import { describe, expect, it } from "vitest";
 
-import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
-import {
-  Produce,
-  type ProduceRequestInit,
-  ProduceServer,
-} from "../../../codec/protocol/messages/produce.ts";
-import { FakeBroker } from "../../../codec/testing/mod.ts";
+import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
+import { Produce, type ProduceRequestInit, ProduceServer } from "kafka-wire/messages/produce";
+import { EncodeError } from "kafka-wire/runtime";
+import { FakeBroker } from "kafka-wire/testing";
 import {
   connected,
   createNetwork,

@@ -9,13 +9,13 @@ import {
   connectCluster,
   type Dial,
 } from "kafka-wire";
-import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { Heartbeat, HeartbeatServer } from "../../../codec/protocol/messages/heartbeat.ts";
-import { JoinGroup, JoinGroupServer } from "../../../codec/protocol/messages/join-group.ts";
-import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { Produce } from "../../../codec/protocol/messages/produce.ts";
-import { DecodeError, EncodeError } from "../../../codec/protocol/wire/mod.ts";
+import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
+import { Heartbeat, HeartbeatServer } from "kafka-wire/messages/heartbeat";
+import { JoinGroup, JoinGroupServer } from "kafka-wire/messages/join-group";
+import { ListGroups } from "kafka-wire/messages/list-groups";
+import { Metadata } from "kafka-wire/messages/metadata";
+import { Produce } from "kafka-wire/messages/produce";
+import { DecodeError, EncodeError } from "kafka-wire/runtime";
 import {
   ClusterWorld,
   expectNothingLeft,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type Clock, systemClock } from "../../../codec/client/driver/clock.ts";
+import type { Clock } from "kafka-wire";
+import { systemClock } from "../../../codec/client/driver/clock.ts";
 import { connected, createNetwork, Echo, end, getFailure, track } from "./kit.ts";
 
 describe("the timer of a BrokerClient", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Dial } from "../../../codec/client/dialers/dialer.ts";
+import type { Dial } from "kafka-wire";
 import {
   collect,
   connected,

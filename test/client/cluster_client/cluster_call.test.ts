@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 
-import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
+import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 
 import { ClusterWorld } from "./kit.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { ClusterClientOptions } from "../../../codec/client/cluster_client/cluster_client.ts";
-import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
+import type { ClusterClientOptions } from "kafka-wire";
+import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
 import { ClusterWorld, expectNothingLeft, getRejection, SERVERS, track } from "./kit.ts";
 

@@ -1,9 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { ClusterView } from "../../../codec/client/cluster/mod.ts";
-
-import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
-import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import { OptionsError } from "kafka-wire";
+import type { ClusterView } from "kafka-wire/client";
+import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
+import { MetadataServer } from "kafka-wire/messages/metadata";
 
 import {
   ClusterWorld,

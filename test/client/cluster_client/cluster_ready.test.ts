@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
+import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import { ClusterWorld, track } from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { ClusterClient } from "../../../codec/client/cluster_client/cluster_client.ts";
-import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import type { Api } from "../../../codec/protocol/wire/mod.ts";
+import type { ClusterClient } from "kafka-wire";
+import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
+import { Metadata } from "kafka-wire/messages/metadata";
+import type { Api } from "kafka-wire/runtime";
 import { ClusterWorld, getRejection, track } from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };

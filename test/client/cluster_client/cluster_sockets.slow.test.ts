@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { connectCluster } from "../../../mod.ts";
-import { ListOffsets } from "../../../codec/protocol/messages/list-offsets.ts";
-import { startCluster } from "../../../codec/testing/mod.ts";
+import { connectCluster } from "kafka-wire";
+import { ListOffsets } from "kafka-wire/messages/list-offsets";
+import { startCluster } from "kafka-wire/testing";
 import { until } from "./kit.ts";
 
 it("connectCluster over real sockets follows leaders, survives a killed broker and closes cleanly", async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type BrokerOptions, connectBroker } from "kafka-wire";
-import { FakeBroker, type Fault } from "../../../codec/testing/mod.ts";
+import { FakeBroker, type Fault } from "kafka-wire/testing";
 import type { Network } from "../../support/network.ts";
 import {
   ADVERTISED,

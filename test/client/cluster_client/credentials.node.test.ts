@@ -1,8 +1,8 @@
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
-import { connectBroker, connectCluster } from "../../../mod.ts";
+import { connectBroker, connectCluster } from "kafka-wire";
+import { FakeBroker, memoryDial } from "kafka-wire/testing";
 import * as node from "../../../mod.ts";
-import { FakeBroker, memoryDial } from "../../../codec/testing/mod.ts";
 import { getRejection } from "./kit.ts";
 
 const PASSWORD = "correct-horse";

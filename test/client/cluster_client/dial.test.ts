@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { BrokerOptions, Dialer } from "kafka-wire";
-import type { RedirectDecision, RedirectInput } from "../../../codec/client/redirect/mod.ts";
+import type { BrokerOptions, Dialer, RedirectDecision, RedirectInput } from "kafka-wire";
 import { createSocketError } from "../../support/network.ts";
 import {
   ADDRESS,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ClientError } from "../../../codec/client/errors/client_error.ts";
+import { ClientError } from "kafka-wire";
 import { createFailureError } from "../../../codec/client/errors/causes.ts";
 import { connected, connecting, Echo, flush, getRejection, track } from "./kit.ts";
 

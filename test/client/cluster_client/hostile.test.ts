@@ -1,11 +1,9 @@
 // Dialers, streams and codecs that misbehave. An unhandled rejection fails the test run.
 
 import { describe, expect, it } from "vitest";
-import type { BrokerClient } from "../../../codec/client/cluster_client/broker_client.ts";
-import { FakeBroker } from "../../../codec/testing/mod.ts";
-import type { Dialer } from "../../../codec/client/dialers/dialer.ts";
-import { ClientError } from "../../../codec/client/errors/client_error.ts";
-import type { Api } from "../../../codec/protocol/wire/mod.ts";
+import { type BrokerClient, ClientError, type Dialer } from "kafka-wire";
+import type { Api } from "kafka-wire/runtime";
+import { FakeBroker } from "kafka-wire/testing";
 import {
   connected,
   connecting,

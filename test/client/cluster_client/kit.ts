@@ -15,8 +15,8 @@ import {
   type Dial,
   type Duplex,
 } from "kafka-wire";
-import { type Api, EncodeError, type ServerApi } from "../../../codec/protocol/wire/mod.ts";
-import { FakeBroker, FakeCluster, type VirtualClock } from "../../../codec/testing/mod.ts";
+import { type Api, EncodeError, type ServerApi } from "kafka-wire/runtime";
+import { FakeBroker, FakeCluster, type VirtualClock } from "kafka-wire/testing";
 import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
 import { Network, type Socket } from "../../support/network.ts";
 

@@ -1,6 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker, connectCluster, connectConsumer, connectProducer } from "kafka-wire";
-import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import {
+  connectBroker,
+  connectCluster,
+  connectConsumer,
+  connectProducer,
+  OptionsError,
+} from "kafka-wire";
 import { ClusterWorld, getRejection, never } from "./kit.ts";
 
 const authenticator = { mechanism: "SCRAM-SHA-512", start: () => ({ respond: never }) };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { FakeBroker } from "../../../codec/testing/mod.ts";
-import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
+import { EncodeError } from "kafka-wire/runtime";
+import { FakeBroker } from "kafka-wire/testing";
 import {
   ADVERTISED,
   connected,

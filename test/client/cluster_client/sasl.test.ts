@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { FakeBroker } from "kafka-wire/testing";
 import type { SaslExchange } from "../../../codec/client/connection/sasl_authenticator.ts";
 import { startScram } from "../../../codec/client/sasl/scram.ts";
-import { FakeBroker } from "../../../codec/testing/mod.ts";
 import { rfc7677 } from "../sasl/exchanges.ts";
 import {
   ADVERTISED,

@@ -9,9 +9,9 @@ import {
   connectBroker,
   connectCluster,
 } from "kafka-wire";
-import { Metadata, MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
-import { Produce, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
-import { FakeBroker, type Fault } from "../../../codec/testing/mod.ts";
+import { Metadata, MetadataServer } from "kafka-wire/messages/metadata";
+import { Produce, ProduceServer } from "kafka-wire/messages/produce";
+import { FakeBroker, type Fault } from "kafka-wire/testing";
 import { Network, RANDOM_FAULTS } from "../../support/network.ts";
 import { Random } from "../../support/random.ts";
 

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { ClientEvent } from "kafka-wire";
-import type { BrokerOptions } from "../../../codec/client/cluster_client/broker_client.ts";
-import type { Api } from "../../../codec/protocol/wire/mod.ts";
+import type { BrokerOptions, ClientEvent } from "kafka-wire";
+import type { Api } from "kafka-wire/runtime";
 import { collect, connected, Echo, end, flush, track } from "./kit.ts";
 
 /** An API whose response text is its throttle time, from version 3. */

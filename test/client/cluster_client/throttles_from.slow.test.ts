@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import type { Api } from "../../../codec/protocol/wire/mod.ts";
+import type { Api } from "kafka-wire/runtime";
 
 /** The APIs that KIP-219 changed, and four whose lower versions Kafka has removed. */
 const LATER = {

@@ -1,19 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { createSendCommand } from "../../../codec/client/connection/calls.ts";
-import { type Client, connectBroker } from "kafka-wire";
-import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
-import * as messages from "../../../codec/protocol/catalog/mod.ts";
-import { DeleteTopics } from "../../../codec/protocol/messages/delete-topics.ts";
-import { Fetch, FetchServer } from "../../../codec/protocol/messages/fetch.ts";
-import {
-  OffsetCommit,
-  OffsetCommitServer,
-} from "../../../codec/protocol/messages/offset-commit.ts";
-import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
-import { Produce } from "../../../codec/protocol/messages/produce.ts";
-import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
-import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
+import { type Client, connectBroker, ErrorCode } from "kafka-wire";
+import { createSendCommand } from "kafka-wire/client";
+import { DeleteTopics } from "kafka-wire/messages/delete-topics";
+import { Fetch, FetchServer } from "kafka-wire/messages/fetch";
+import { OffsetCommit, OffsetCommitServer } from "kafka-wire/messages/offset-commit";
+import { OffsetFetch } from "kafka-wire/messages/offset-fetch";
+import { Produce } from "kafka-wire/messages/produce";
+import { encodeBatch } from "kafka-wire/records";
+import { EncodeError } from "kafka-wire/runtime";
 import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
+import * as messages from "../../../codec/protocol/catalog/mod.ts";
 import { ClusterWorld, expectNothingLeft, getRejection } from "./kit.ts";
 
 const route = { leader: "orders", partition: 0 };

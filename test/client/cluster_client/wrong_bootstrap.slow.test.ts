@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { connectCluster } from "kafka-wire";
-import { FakeCluster, VirtualClock } from "../../../codec/testing/mod.ts";
+import { FakeCluster, VirtualClock } from "kafka-wire/testing";
 import { Network } from "../../support/network.ts";
 
 const KINDS = [
