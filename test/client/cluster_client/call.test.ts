@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 
+import { ErrorCode } from "kafka-wire";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import { Produce, type ProduceRequestInit, ProduceServer } from "kafka-wire/messages/produce";
 import { EncodeError } from "kafka-wire/runtime";
@@ -34,6 +35,16 @@ describe("BrokerClient.call", () => {
     expect(errors.map((error) => error instanceof EncodeError)).toEqual(errors.map(() => true));
     await flush();
     expect(network.socket.bodies).toEqual([]);
+    await client.close();
+  });
+
+  it("returns NOT_CONTROLLER, because it has no other node to try", async () => {
+    const broker = new FakeBroker();
+    const errorCode = ErrorCode.NOT_CONTROLLER;
+    broker.injectFault({ kind: "error", api: "DescribeCluster", errorCode });
+    const { client, clock } = await connected({}, createNetwork(broker));
+    const call = client.call(DescribeCluster, { includeClusterAuthorizedOperations: false });
+    expect(await clock.run(call)).toMatchObject({ errorCode });
     await client.close();
   });
 

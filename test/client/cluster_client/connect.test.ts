@@ -107,6 +107,13 @@ describe("connectBroker without retryConnect", () => {
 });
 
 describe("connectBroker with retryConnect", () => {
+  it("keeps trying after defaultApiTimeoutMs", async () => {
+    const options = { retryConnect: true, defaultApiTimeoutMs: 100 };
+    const attempt = await connecting(options, createFaultyNetwork({ kind: "refuse", times: 5 }));
+    await attempt.clock.advance(1_000);
+    expect(attempt.connecting.state).toBe("resolved");
+  });
+
   it("retries after each of those failures until it connects", async () => {
     const network = createFaultyNetwork(...FAILURES.map(([fault]) => fault));
     const attempt = await connecting({ retryConnect: true }, network);

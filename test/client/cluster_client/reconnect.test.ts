@@ -52,6 +52,18 @@ describe("a BrokerClient that loses its connection", () => {
     });
   }
 
+  it("resends an idempotent call before the calls that were made after it", async () => {
+    const world = await connected({ maxInFlightRequestsPerConnection: 1 });
+    const { client, network, clock } = world;
+    const calls = [client.call(Echo, "a", { idempotent: true }), client.call(Echo, "b")];
+    await flush();
+    network.held.clear();
+    network.socket.close();
+    expect(await clock.run(Promise.all(calls))).toEqual(["a", "b"]);
+    expect(network.sockets.map(({ bodies }) => bodies)).toEqual([["a"], ["a", "b"]]);
+    await end(world);
+  });
+
   it("reconnects only when a call needs it", async () => {
     const world = await connected();
     const { client, network, clock } = world;
