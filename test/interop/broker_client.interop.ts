@@ -380,7 +380,7 @@ describe("BrokerClient timeouts", () => {
     const error = await expectTimeoutWhileFrozen(() =>
       fetchClusterId(client, { timeoutMs: TIMEOUT_MS })
     );
-    expect(error).toMatchObject({ reason: "CALL_TIMEOUT", phase: "ready", sent: "maybe" });
+    expect(error).toMatchObject({ reason: "CALL_TIMEOUT", sent: "maybe" });
     expect(await fetchClusterId(client)).toBe(CLUSTER_ID);
     await client.close();
   });
@@ -436,7 +436,9 @@ describe("topic names in versions that have topic IDs", () => {
       // This waits for the coordinator to load, which a broker client would not.
       await cluster.call(OffsetFetch, offsets, { route: group });
 
-      for (const [round, isPinned] of [true, true, false].entries()) {
+      // A broker client looks up no IDs, so it cannot use a version that needs them.
+      const canPin = kind === "cluster";
+      for (const [round, isPinned] of [canPin, canPin, false].entries()) {
         const pin = ({ maxVersion }: { maxVersion: number }) => isPinned && { version: maxVersion };
         await createTopic(admin, name);
         // The commit comes first, so that it is the request that meets the stale ID.

@@ -257,7 +257,8 @@ describe("A cluster with TLS", () => {
     const kafka = await start({ tls: { cert, key } });
     kafka.freeze(1);
     const { host, port } = kafka.broker(1);
-    await expect(connectBroker({ host, port, tls: { ca }, connectTimeoutMs: 300 })).rejects
+    const timeouts = { connectTimeoutMs: null, socketConnectionSetupTimeoutMs: 1_000 };
+    await expect(connectBroker({ host, port, tls: { ca }, ...timeouts })).rejects
       .toMatchObject({ phase: "tls" });
   });
 

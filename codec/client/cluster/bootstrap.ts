@@ -28,7 +28,7 @@ export function parseBootstrapList(
   const issues: OptionIssue[] = [];
   for (const [index, text] of [list].flat().join(",").split(",").entries()) {
     // Hide the credentials of an entry such as "user:password@host:9092" from the error message.
-    const entry = text.trim().replace(/.*@/s, "…@");
+    const entry = text.trim().replace(/^.*@/s, "…@");
     if (entry === "") continue;
     const parsed = parseAddress(entry);
     if ("host" in parsed) {

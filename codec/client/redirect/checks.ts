@@ -1,10 +1,9 @@
 // Finds mistakes in rules whose selectors and targets are each valid on their own.
 
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
-import { quote } from "../../protocol/wire/escape.ts";
 import { MAX_CANDIDATES } from "./candidates.ts";
 import { parseHost, splitHostPort } from "./host.ts";
-import { createIssue } from "./problem.ts";
+import { createIssue, quotePart } from "./problem.ts";
 import type { CompiledRule } from "./rule.ts";
 import { isAdvertisedHost, type TargetTemplate } from "./target.ts";
 
@@ -43,7 +42,8 @@ function checkAddressStage({ source, hostKinds, targets, issues }: CompiledRule)
   }
   for (const { text, index, host, isIpAddress } of targets) {
     if (host === "" || isIpAddress) continue;
-    const message = `a stage:address rule runs after DNS and cannot redirect to ${quote(text)}; ` +
+    const message =
+      `a stage:address rule runs after DNS and cannot redirect to ${quotePart(text)}; ` +
       "use an IP address, or only a port";
     issues.error(index, "ADDRESS_STAGE_TARGET", message);
   }
@@ -58,7 +58,7 @@ function checkCandidates({ targets, issues }: CompiledRule): void {
   const seen = new Set<string>();
   for (const { text, index } of targets) {
     if (seen.has(text.toLowerCase())) {
-      const message = `the candidate ${quote(text)} is listed twice; remove one of them`;
+      const message = `the candidate ${quotePart(text)} is listed twice; remove one of them`;
       issues.warn(index, "DUPLICATE_CANDIDATE", message);
     }
     seen.add(text.toLowerCase());
@@ -72,7 +72,7 @@ function checkSharedTarget({ source: { match }, targets, issues }: CompiledRule)
   const [first] = targets;
   if (!first || isForOneBroker || match.purpose === "bootstrap") return;
   if (targets.some(variesByBroker)) return;
-  const message = `every broker that matches is redirected to ${quote(first.text)}; ` +
+  const message = `every broker that matches is redirected to ${quotePart(first.text)}; ` +
     "unless that is a proxy that routes by SNI, put {nodeId}, {label} or {port} in the target";
   issues.warn(first.index, "COLLAPSE", message);
 }

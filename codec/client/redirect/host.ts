@@ -1,8 +1,7 @@
 // Parses hosts and ports, and normalizes hosts so that different spellings compare as equal.
 
-import { quote } from "../../protocol/wire/escape.ts";
 import type { RedirectInput } from "./decision.ts";
-import { RedirectProblem } from "./problem.ts";
+import { quotePart, RedirectProblem } from "./problem.ts";
 
 /** A valid host name or IP address. */
 export interface Host {
@@ -41,7 +40,7 @@ export function isPort(port: number): boolean {
 /** Parses a decimal port, or throws a problem at `offset`. */
 export function parsePort(text: string, offset: number): number {
   if (/^[1-9]\d*$/.test(text) && isPort(Number(text))) return Number(text);
-  const message = `${quote(text)} is not a valid port; use a number from 1 to ${MAX_PORT}`;
+  const message = `${quotePart(text)} is not a valid port; use a number from 1 to ${MAX_PORT}`;
   throw new RedirectProblem("BAD_PORT", message, offset);
 }
 
@@ -70,15 +69,15 @@ export function parseHost(text: string): Host | HostErrorCode {
 /**
  * Like {@linkcode parseHost}, but throws a problem if the host is invalid.
  *
- * @param source The text to quote in the message, if the host was derived from a pattern.
+ * @param source The text to quotePart in the message, if the host was derived from a pattern.
  */
 export function requireHost(text: string, source: string = text): Host {
   const host = parseHost(text);
   if (typeof host !== "string") return host;
   const messages = {
     EMPTY_HOST: "the host is empty; specify a host name or an IP address",
-    BAD_HOST: `${quote(source)} is not a valid host; use a DNS name or an IP address`,
-    BAD_IPV4: `${quote(source)} is not a valid IPv4 address; ` +
+    BAD_HOST: `${quotePart(source)} is not a valid host; use a DNS name or an IP address`,
+    BAD_IPV4: `${quotePart(source)} is not a valid IPv4 address; ` +
       "use four numbers from 0 to 255 without leading zeros",
   };
   throw new RedirectProblem(host, messages[host]);

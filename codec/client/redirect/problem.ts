@@ -1,4 +1,10 @@
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import { quote } from "../../protocol/wire/escape.ts";
+
+/** Quotes a part of a rule for a message. It may be a pasted URL, so credentials are left out. */
+export function quotePart(text: string): string {
+  return quote(text.replace(/^.*@/s, "…@"));
+}
 
 /**
  * An invalid rule or decision. It never reaches the application: the parser converts it to an

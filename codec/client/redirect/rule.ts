@@ -1,10 +1,9 @@
 // Validates a rule in object form and compiles it for evaluation.
 
 import { describeValue } from "../../protocol/options/validate.ts";
-import { quote } from "../../protocol/wire/escape.ts";
 import type { RedirectRule } from "./decision.ts";
 import { type Host, parseHost } from "./host.ts";
-import { RedirectProblem, type RuleIssues } from "./problem.ts";
+import { quotePart, RedirectProblem, type RuleIssues } from "./problem.ts";
 import { compileSelector, type Selector } from "./selector.ts";
 import { compileTarget, type TargetTemplate } from "./target.ts";
 
@@ -86,7 +85,7 @@ function validateTls(tls: unknown): void {
       throw new RedirectProblem("BAD_TLS_NAME", message);
     }
     if (/^(?:off|false|none|no)$/i.test(name)) {
-      const message = `a rule cannot turn off TLS verification with ${quote(name)}; ${advice}`;
+      const message = `a rule cannot turn off TLS verification with ${quotePart(name)}; ${advice}`;
       throw new RedirectProblem("BAD_TLS_NAME", message);
     }
   }
@@ -97,6 +96,6 @@ function validateTls(tls: unknown): void {
 function rejectUnknownProperties(object: object, known: readonly string[]): void {
   const unknown = Object.keys(object).find((name) => !known.includes(name));
   if (unknown === undefined) return;
-  const message = `the property ${quote(unknown)} is unknown; use one of ${known.join(", ")}`;
+  const message = `the property ${quotePart(unknown)} is unknown; use one of ${known.join(", ")}`;
   throw new RedirectProblem("RULE_SYNTAX", message);
 }

@@ -1,11 +1,10 @@
 // Compiles selectors, the conditions on the left of a rule's "=>".
 
 import { describeValue } from "../../protocol/options/validate.ts";
-import { quote } from "../../protocol/wire/escape.ts";
 import { PURPOSES } from "./decision.ts";
 import { compileGlob } from "./glob.ts";
 import { type Host, parsePort, requireHost, splitHostPort } from "./host.ts";
-import { RedirectProblem, type RuleIssues } from "./problem.ts";
+import { quotePart, RedirectProblem, type RuleIssues } from "./problem.ts";
 
 type NodeRange = readonly [first: number, last: number];
 
@@ -61,7 +60,7 @@ const IPV4_MAPPED_BITS = 96;
 export function compileSelector(name: string, value: unknown, issues: RuleIssues): Selector {
   const key = KEYS.find((known) => known === name);
   if (key === undefined) {
-    const message = `${quote(name)} is not a selector; use one of ${KEYS.join(", ")}`;
+    const message = `${quotePart(name)} is not a selector; use one of ${KEYS.join(", ")}`;
     throw new RedirectProblem("RULE_SYNTAX", message);
   }
   if (key === "all") {
@@ -122,11 +121,14 @@ function selectGlob(text: string): Selector {
   const filledIn = text.replaceAll("*", /\d/.test(text) ? "0" : "x");
   if (requireHost(filledIn, text).kind !== "name") {
     const advice = "use a CIDR block such as 10.0.0.0/16";
-    throw new RedirectProblem("BAD_HOST", `${quote(text)} cannot match IP addresses; ${advice}`);
+    throw new RedirectProblem(
+      "BAD_HOST",
+      `${quotePart(text)} cannot match IP addresses; ${advice}`,
+    );
   }
   if (/[^.]\*\*|\*\*[^.]|[^\w*.-]/.test(text)) {
     const advice = 'use only ASCII labels, and "**" only as a whole label';
-    throw new RedirectProblem("BAD_HOST", `${quote(text)} is not a valid pattern; ${advice}`);
+    throw new RedirectProblem("BAD_HOST", `${quotePart(text)} is not a valid pattern; ${advice}`);
   }
   const glob = text.toLowerCase().replace(/\.$/, "");
   const matchesGlob = compileGlob(glob);
@@ -151,7 +153,7 @@ function selectCidr(text: string, issues: RuleIssues): Selector {
   const invalid = () =>
     new RedirectProblem(
       "BAD_CIDR",
-      `${quote(text)} is not a valid CIDR block; write it like 10.0.0.0/8 or fd00::/8`,
+      `${quotePart(text)} is not a valid CIDR block; write it like 10.0.0.0/8 or fd00::/8`,
     );
   const [, address, length] = /^(.*)\/(\d+)$/.exec(text) ?? [];
   if (address === undefined) throw invalid();
@@ -160,7 +162,7 @@ function selectCidr(text: string, issues: RuleIssues): Selector {
   const minLength = kind === "ipv4" ? IPV4_MAPPED_BITS : 0;
   if (kind === "name" || prefixLength < minLength || prefixLength > bits.length) throw invalid();
   if (bits.includes("1", prefixLength)) {
-    const message = `${quote(text)} has bits set after the prefix, which are ignored; ` +
+    const message = `${quotePart(text)} has bits set after the prefix, which are ignored; ` +
       "check the address and the prefix length";
     issues.warn("cidr", "CIDR_HOST_BITS", message);
   }
@@ -185,7 +187,7 @@ function selectNodes(text: string): Selector {
   const ranges = text.split(",").map((range): NodeRange => {
     const [, first, last = first] = /^\s*(\d+)\s*(?:-\s*(\d+)\s*)?$/.exec(range) ?? [];
     if (first === undefined || Number(first) > Number(last)) {
-      const message = `${quote(text)} is not a valid list of node IDs; write it like 1,4-6`;
+      const message = `${quotePart(text)} is not a valid list of node IDs; write it like 1,4-6`;
       throw new RedirectProblem("BAD_RANGE", message);
     }
     return [Number(first), Number(last)];
@@ -203,7 +205,7 @@ function selectValue(
   allowed?: readonly string[],
 ): Selector {
   if (allowed && !allowed.includes(value)) {
-    const message = `${quote(value)} is not a ${key}; use one of ${allowed.join(", ")}`;
+    const message = `${quotePart(value)} is not a ${key}; use one of ${allowed.join(", ")}`;
     throw new RedirectProblem("RULE_SYNTAX", message);
   }
   if (value === "") {

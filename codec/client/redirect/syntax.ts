@@ -2,10 +2,9 @@
 // The values of selectors and targets are validated later, in the same way for both forms.
 
 import { describeValue } from "../../protocol/options/validate.ts";
-import { quote } from "../../protocol/wire/escape.ts";
 import type { RedirectRule } from "./decision.ts";
 import { splitHostPort } from "./host.ts";
-import { RedirectProblem, type RuleIssues } from "./problem.ts";
+import { quotePart, RedirectProblem, type RuleIssues } from "./problem.ts";
 
 /** Text, and the column at which it starts within its rule, counted from 1. */
 interface Token {
@@ -32,7 +31,7 @@ export function parseRule(text: string, issues: RuleIssues): RedirectRule {
   issues.setColumn("rule", 1);
   const arrow = text.indexOf(ARROW);
   if (arrow < 0) {
-    const message = `${quote(text)} has no "=>"; ` +
+    const message = `${quotePart(text)} has no "=>"; ` +
       'write a rule as "selector => target" (Java class names are not supported)';
     throw new RedirectProblem("RULE_SYNTAX", message);
   }
@@ -40,7 +39,7 @@ export function parseRule(text: string, issues: RuleIssues): RedirectRule {
   for (const selector of splitToken({ text: text.slice(0, arrow), column: 1 }, "&")) {
     const [key, value] = parseSelector(selector.text);
     if (key in match) {
-      const message = `${quote(selector.text)} is the rule's second ${key} selector; ` +
+      const message = `${quotePart(selector.text)} is the rule's second ${key} selector; ` +
         "remove it, or move it to a rule of its own";
       throw new RedirectProblem("RULE_SYNTAX", message, selector.column - 1);
     }

@@ -1,10 +1,9 @@
 // Compiles targets, the address templates on the right of a rule's "=>", and fills them in.
 
 import { describeValue } from "../../protocol/options/validate.ts";
-import { quote } from "../../protocol/wire/escape.ts";
 import type { RedirectInput, RedirectTarget } from "./decision.ts";
 import { type Host, MAX_PORT, parsePort, requireHost, splitHostPort } from "./host.ts";
-import { RedirectProblem } from "./problem.ts";
+import { quotePart, RedirectProblem } from "./problem.ts";
 
 export interface TargetTemplate {
   /** The target as it was written. */
@@ -33,14 +32,14 @@ export function compileTarget(text: unknown, index: number): TargetTemplate {
     throw new RedirectProblem("RULE_SYNTAX", message);
   }
   if (/^(?:keep|reject)(?:\s|$)/.test(text)) {
-    const message = `${quote(text)} is not an address; ` +
+    const message = `${quotePart(text)} is not an address; ` +
       '"keep" and "reject" must be the only target of a rule';
     throw new RedirectProblem("RULE_SYNTAX", message);
   }
   for (const { 0: placeholder, 1: name, index: offset } of text.matchAll(PLACEHOLDER)) {
     if (PLACEHOLDER_NAMES.includes(name!)) continue;
     const names = PLACEHOLDER_NAMES.map((known) => `{${known}}`).join(", ");
-    const message = `${quote(placeholder)} is not a placeholder; use one of ${names}`;
+    const message = `${quotePart(placeholder)} is not a placeholder; use one of ${names}`;
     throw new RedirectProblem("UNKNOWN_FIELD", message, offset);
   }
 

@@ -144,6 +144,14 @@ describe("parseRedirector", () => {
     ]);
   });
 
+  it("leaves the credentials of a pasted URL out of its issues", () => {
+    for (
+      const rule of ["* => alice:secret@b1", "* => ssl://alice:secret@b1:9092", "a:secret@b1 => b2"]
+    ) {
+      expect(() => parseRedirector(rule)).toThrow(/^(?!.*secret).*…@b1/s);
+    }
+  });
+
   it("accepts all selectors together in object form", () => {
     const rule: RedirectRule = {
       match: {
