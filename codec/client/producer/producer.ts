@@ -20,7 +20,7 @@ import { ADVICE } from "../errors/advice.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { Context } from "../context/context.ts";
 import { followDynamicConfig } from "../context/dynamic_config.ts";
-import { addContext, toClientError } from "../errors/causes.ts";
+import { addContext, addLastFailure, toClientError } from "../errors/causes.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import { type CloseOptions, validateCloseOptions } from "../context/options.ts";
 import { type TransactionInput, transactionInputs } from "../context/transaction_input.ts";
@@ -143,8 +143,13 @@ class ProducerImpl {
         await this.#requestProducerId(deadlineMs);
         context.tasks.spawn(() => this.#replaceExhaustedIds());
       }
-    } catch (error) {
-      if (!(error instanceof ClientError)) throw error;
+    } catch (thrown) {
+      if (!(thrown instanceof ClientError)) throw thrown;
+      // After a rebootstrap, the cluster client no longer knows why it could not reach the brokers.
+      const hasNoCause = thrown.reason === "CALL_TIMEOUT" && thrown.sent === "no" &&
+        !thrown.lastFailure && !thrown.errorCode;
+      const failure = hasNoCause ? context.cluster.findConnectionFailure(-Infinity) : undefined;
+      const error = addLastFailure(thrown, failure);
       if (transactionalId !== undefined) {
         const action = `initialize the transactional ID ${JSON.stringify(transactionalId)}`;
         throw addContext(action, error, { sent: "no" });

@@ -38,7 +38,7 @@ interface FrameDecoder<Body, Header> {
  * const frame = Uint8Array.of(0, 0, 0, 10, 0, 0, 0, 1, 0, 35, 0, 0, 0, 0);
  * const { spans, header } = traceResponseFrame(ApiVersions, frame, 0);
  * assert.equal(header?.correlationId, 1);
- * assert.deepEqual(spans.findLast(({ start }) => start === 8)?.path, ["errorCode"]);
+ * assert.deepEqual(spans.filter(({ start }) => start === 8).at(-1)?.path, ["errorCode"]);
  * ```
  */
 export function traceResponseFrame<Res extends object>(
@@ -77,7 +77,7 @@ export function traceResponseFrame<Res extends object>(
  * const frame = encodeRequestFrame(Metadata, { correlationId: 7 }, { topics: null }, 1);
  * const { spans, version } = traceRequestFrame(MetadataServer, frame);
  * assert.equal(version, 1);
- * assert.deepEqual(spans.findLast(({ start }) => start === 14)?.path, ["topics"]);
+ * assert.deepEqual(spans.filter(({ start }) => start === 14).at(-1)?.path, ["topics"]);
  * ```
  */
 export function traceRequestFrame<Req extends object>(

@@ -182,7 +182,7 @@ async function withoutKeyDerivation<T>(action: () => Promise<T>): Promise<T> {
 }
 
 /** Returns the code of the authentication error that a promise rejects with. */
-async function getCode(promise: Promise<unknown>): Promise<string | undefined> {
+async function getCode(promise: PromiseLike<unknown>): Promise<string | undefined> {
   const error = await promise.then(() => new Error("Expected a rejection."), (error) => error);
   if (!(error instanceof ClientError)) throw error;
   expect(error.reason).toBe("AUTH_FAILED");
