@@ -188,9 +188,9 @@ describe("connectCluster", () => {
       message: expect.stringContaining(advice),
     });
     await expect(connect({ bootstrapServers: toAddresses(cluster.controllerPorts) }))
-      .rejects.toMatchObject(failure("list controllers in bootstrapControllers"));
+      .rejects.toMatchObject(failure("list controllers as bootstrap controllers"));
     await expect(connect({ bootstrapControllers: toAddresses(cluster.ports) }))
-      .rejects.toMatchObject(failure("list brokers in bootstrapServers"));
+      .rejects.toMatchObject(failure("list brokers as bootstrap servers"));
   });
 });
 

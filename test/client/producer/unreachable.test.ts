@@ -6,9 +6,10 @@ it("connectProducer names the unreachable advertised address whenever its time r
   for (let maxBlockMs = 1_000; maxBlockMs < 4_000; maxBlockMs += 111) {
     const clock = new VirtualClock();
     const broker = new FakeCluster({ brokers: 1 }).broker(1);
+    const { host, port } = broker;
     const dial = memoryDial(broker, { clock });
     const dialer: Dial = (target, signal) =>
-      target.host === "bootstrap" ? dial(target, signal) : new Promise(() => {});
+      target.host === "bootstrap" ? dial({ ...target, host, port }, signal) : new Promise(() => {});
     const options = { clock, dialer, maxBlockMs, seed: maxBlockMs, connectTimeoutMs: 300 };
     const connecting = connectProducer({ ...options, bootstrapServers: "bootstrap:9092" });
     await expect(clock.run(connecting)).rejects.toThrow("connect timed out after 300 ms");
