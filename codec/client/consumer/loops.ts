@@ -70,7 +70,11 @@ export class Loop<Item> implements AsyncIterableIterator<Item, undefined> {
     this.#state = "waiting";
     const hasEnded = () => this.#state === "ended";
     try {
-      this.#turn = await this.#delivery.startTurn(this.#count, hasEnded);
+      // The partition can be lost between the start of its turn and the end of the await.
+      do {
+        this.#endTurn(false);
+        this.#turn = await this.#delivery.startTurn(this.#count, hasEnded);
+      } while (this.#turn?.partition.status === "removed");
     } finally {
       this.#state = this.#turn && !hasEnded() ? "idle" : "ended";
     }
