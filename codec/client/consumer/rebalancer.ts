@@ -52,9 +52,7 @@ export class Rebalancer {
 
   /** Whether it is releasing partitions, or will as soon as a listener has returned. */
   get hasPartitionsToRelease(): boolean {
-    return [...this.#assignment].some(({ key, status }) =>
-      status === "revoking" || !this.#target.has(key)
-    );
+    return this.#listUnwanted().length > 0;
   }
 
   /** When the listener that is running was called, or `Infinity`. */
@@ -65,6 +63,11 @@ export class Rebalancer {
   setTarget(partitions: readonly TopicPartition[]): void {
     if (this.#isClosing) return;
     this.#target = new Map(partitions.map((partition) => [formatPartition(partition), partition]));
+    // Delivery stops now, although an earlier step may take long. The coordinator does not wait for
+    // this member before it assigns the partitions of a recreated topic.
+    for (const partition of this.#listUnwanted()) {
+      if (partition.status === "active") partition.status = "revoking";
+    }
     this.#start();
   }
 
@@ -91,6 +94,12 @@ export class Rebalancer {
     this.lose(new ClientError(problem, { reason: "CLOSED" }));
   }
 
+  #listUnwanted(): AssignedPartition[] {
+    return [...this.#assignment].filter(({ key, status }) =>
+      status === "revoking" || !this.#target.has(key)
+    );
+  }
+
   #start(): void {
     if (this.#isRunning || !this.#findStep()) return;
     this.#isRunning = true;
@@ -107,7 +116,7 @@ export class Rebalancer {
 
   #findStep(): (() => Promise<void>) | undefined {
     if (this.#lost.length > 0) return () => this.#call("onPartitionsLost", this.#lost.splice(0));
-    const revoked = [...this.#assignment].filter(({ key }) => !this.#target.has(key));
+    const revoked = this.#listUnwanted();
     if (revoked.length > 0) return () => this.#revoke(revoked);
     const added = [...this.#target.values()].filter((it) => !this.#assignment.find(it));
     return added.length > 0 ? () => this.#assign(listPartitions(added)) : undefined;

@@ -694,4 +694,19 @@ describe("A KIP-848 member whose topic is created again", () => {
     restore();
     await t.until(() => reader.records.length === 1);
   });
+
+  scenario("does not read the new topic while a handler holds up a revocation", async (t) => {
+    t.append(1, 1);
+    const reader = await t.start(KIP_848, ({ partition }) => partition === 1 && t.sleep(30_000), 2);
+    await t.until(() => reader.records.length === 1);
+    await t.start(KIP_848);
+    await t.sleep(10_000);
+    const restore = t.fail("ConsumerGroupHeartbeat", LOADING, Infinity);
+    t.cluster.deleteTopic("orders");
+    t.cluster.createTopic({ name: "orders", partitions: 2 });
+    t.append(1);
+    await t.sleep(5_000);
+    expect(reader.offsets(0)).toEqual([]);
+    restore();
+  });
 });
