@@ -79,6 +79,7 @@ export class Dispatcher {
 
   start(command: Command): void {
     const { defaultApiTimeoutMs, onlyNode } = this.#settings;
+    // The only node of a broker client is its first bootstrap address, whose node ID is -1.
     const call = new Call(
       onlyNode ? { ...command, route: { node: -1 } } : command,
       this.#engine.nowMs,

@@ -39,8 +39,9 @@ export interface Client extends AsyncDisposal {
   /**
    * Sends a request and returns the response. Do not modify `message` until the call has settled.
    *
-   * Topics need only their names, also in versions that identify them by ID (KIP-516). The client
-   * uses a version that has names, or a cluster client adds the IDs to a copy of `message`.
+   * Topics need only their names, although newer versions identify them by ID (KIP-516). The client
+   * uses a version that has names, or a cluster client adds the IDs to a copy of `message`. With a
+   * broker client, set `topicId` if `version` or the broker rules out those versions.
    *
    * Kafka's error codes are not thrown. Check the `errorCode` fields of the response.
    *
