@@ -11,7 +11,7 @@ import { parseArgs } from "node:util";
 import { instrument, type Mutant } from "./instrument.ts";
 import { bundle, Runner } from "./runner.ts";
 
-const SOURCES = ["producer", "consumer", "common"]
+const SOURCES = ["producer", "consumer", "context"]
   .flatMap((folder) => listFiles(`codec/client/${folder}`, /\.ts$/));
 const TESTS = [
   "test/client",
