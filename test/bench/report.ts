@@ -74,11 +74,11 @@ function formatCases(rows: readonly Row[]): string {
     name,
     ...rows.flatMap((row) => {
       const { library, ratio } = findBestPeer(row, "cpuMicros");
-      const text = `${formatRatio(ratio)} ${library.replace(/^@|\/.*/g, "")}`;
+      const text = `${formatRatio(ratio)} vs. ${library}`;
       return [formatTime(row.results[0]!.cpuMicros), ratio < 1 ? `**${text}**` : text];
     }),
   ]);
-  return formatTable(["Case", ...runtimes.flatMap((name) => [name, "Best other"])], cases);
+  return formatTable(["Case", ...runtimes.flatMap((name) => [name, "Ratio"])], cases);
 }
 
 function formatTable(header: readonly string[], rows: readonly (readonly string[])[]): string {

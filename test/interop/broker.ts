@@ -164,7 +164,7 @@ export class Cluster extends Nodes {
 }
 
 function createDirectory(): Promise<string> {
-  return mkdtemp(join(tmpdir(), "kafka-wire-"));
+  return mkdtemp(join(process.env["KAFKA_STATES"] ?? tmpdir(), "kafka-wire-"));
 }
 
 /**
