@@ -15,7 +15,7 @@ import { DescribeAclsServer } from "../../protocol/messages/describe-acls.ts";
 import type { ApiError } from "../metadata/cluster_state.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { CLUSTER_NAME, parseIpv4Range, toAccessError } from "../security/access.ts";
-import { type Acl, validateCapacity } from "../security/security_store.ts";
+import { type Acl, validateCapacity } from "../security/acl.ts";
 import { invalidRequest, SUCCESS } from "./api_errors.ts";
 
 /** Kafka's limit on the ACLs that one request deletes. */
@@ -47,7 +47,7 @@ export const createAclsHandler: ApiHandler = defineHandler(CreateAclsServer, (re
     return { resourceType, resourceName, patternType, principal, host, operation, permissionType };
   });
   if (acls.some((acl) => Object.values(acl).includes(0))) return closeConnection(context);
-  const stored = context.cluster.security.acls;
+  const stored = context.cluster.acls;
   const results = acls.map((acl) => {
     const error = context.access.hasAuthorizer
       ? validateAcl(acl) ?? validateCapacity(stored, toKey(acl))
@@ -68,7 +68,7 @@ export const describeAclsHandler: ApiHandler = defineHandler(
       const errorMessage = "No Authorizer is configured on the broker";
       return { throttleTimeMs: 0, ...NO_AUTHORIZER, errorMessage, resources: [] };
     }
-    const acls = [...context.cluster.security.acls.values()].filter((acl) => matches(acl, filter));
+    const acls = [...context.cluster.acls.values()].filter((acl) => matches(acl, filter));
     const byPattern = groupBy(
       acls,
       (it) => `${it.resourceType} ${it.patternType} ${it.resourceName}`,
@@ -84,7 +84,7 @@ export const deleteAclsHandler: ApiHandler = defineHandler(
   ({ filters }, context) => {
     if (filters.some(hasZeroCode)) return closeConnection(context);
     const denial = toAccessError(context.access.checkCluster(AclOperation.ALTER));
-    const stored = context.cluster.security.acls;
+    const stored = context.cluster.acls;
     const acls = [...stored.values()];
     let count = 0;
     const filterResults = filters.map((filter) => {

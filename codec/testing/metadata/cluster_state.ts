@@ -10,7 +10,7 @@ import { GroupCoordinator } from "../groups/group_coordinator.ts";
 import { OffsetStore } from "../groups/offset_store.ts";
 import { applyRetention } from "../log/log_cleaner.ts";
 import { PartitionLog } from "../log/partition_log.ts";
-import { SecurityStore } from "../security/security_store.ts";
+import type { Acl } from "../security/acl.ts";
 import { FakeTransactionCoordinator } from "../transactions/transaction_coordinator.ts";
 
 const DEFAULT_MAX_LOG_BYTES = 256 << 20;
@@ -171,8 +171,12 @@ export class ClusterState {
    * @internal
    */
   readonly faults: FaultQueue = new FaultQueue();
-  /** @internal */
-  readonly security: SecurityStore = new SecurityStore();
+  /**
+   * The ACLs, keyed by all their fields.
+   *
+   * @internal
+   */
+  readonly acls: Map<string, Acl> = new Map();
   /**
    * Set by the first controller.
    *

@@ -9,7 +9,7 @@ import {
 import { measure } from "../groups/group.ts";
 import { WorkBudget } from "../groups/work_budget.ts";
 import type { ApiError, ClusterState } from "../metadata/cluster_state.ts";
-import type { Acl } from "./security_store.ts";
+import type { Acl } from "./acl.ts";
 
 /** The name of the only resource of type CLUSTER. */
 export const CLUSTER_NAME = "kafka-cluster";
@@ -69,7 +69,7 @@ export class Access {
   readonly #budget = new WorkBudget();
 
   constructor(cluster: ClusterState, nodeId: number, user: string | null, host: string) {
-    const { acls } = cluster.security;
+    const { acls } = cluster;
     const configs = cluster.configs.broker(nodeId);
     this.#cluster = cluster;
     // Once ACLs exist, a broker that lacks the config enforces them too, so that none is ignored.

@@ -100,7 +100,7 @@ function deny(world: World, duration: "temporary" | "permanent") {
   const { acl, obstacle } = denials[name];
   const stops = ["read", "describe", "group"].includes(name) ? READERS : [];
   return block(world, { ...obstacle, stops }, duration, () => {
-    const { acls } = world.cluster.security;
+    const { acls } = world.cluster;
     const key = world.createId("acl");
     const entry = { principal: "User:*", host: "*", patternType: AclPatternType.LITERAL, ...acl };
     // A resource that has an ACL is closed to all whom no ACL allows.

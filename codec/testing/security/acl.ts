@@ -15,16 +15,6 @@ export interface Acl {
   readonly permissionType: number;
 }
 
-/**
- * The ACLs of a cluster.
- *
- * @internal
- */
-export class SecurityStore {
-  /** Keyed by all their fields. */
-  readonly acls: Map<string, Acl> = new Map();
-}
-
 /** Returns an error if adding `key` to the ACLs would exceed their limits. */
 export function validateCapacity(
   entries: ReadonlyMap<string, unknown>,
