@@ -103,18 +103,18 @@ export class ClassicGroup {
     return this.#protocolType;
   }
 
-  get members(): readonly ClassicMember[] {
+  get members(): readonly Member[] {
     return [...this.#members.values()];
   }
 
   /** Whether every member has received its assignment, and no other is about to join. */
   get isSettled(): boolean {
     return this.#state === "Stable" && this.#pendingIds.size === 0 &&
-      [...this.#members.values()].every(({ hasSynced }) => hasSynced);
+      this.members.every(({ hasSynced }) => hasSynced);
   }
 
   get sizeBytes(): number {
-    return [...this.#members.values(), ...this.#stored.members].reduce(
+    return [...this.members, ...this.#stored.members].reduce(
       (total, { groupInstanceId, client, protocols, assignment }) =>
         total + measure([groupInstanceId, client.clientId, assignment]) +
         measure(protocols.keys()) + measure(protocols.values()),
@@ -124,7 +124,7 @@ export class ClassicGroup {
 
   /** The time of the next timeout, or `Infinity`. */
   get deadlineMs(): number {
-    return [...this.#pendingIds.values(), ...[...this.#members.values()].map(getSessionDeadline)]
+    return [...this.#pendingIds.values(), ...this.members.map(getSessionDeadline)]
       .reduce((a, b) => Math.min(a, b), this.#phaseDeadlineMs);
   }
 
@@ -138,7 +138,7 @@ export class ClassicGroup {
       const isJoinOver = isPhaseOver && this.#state === "PreparingRebalance";
       if (isPhaseOver && this.#extendInitialDelay(dueMs)) continue;
       if (isPhaseOver) this.#phaseDeadlineMs = Infinity;
-      const expired = [...this.#members.values()].filter((member) => {
+      const expired = this.members.filter((member) => {
         // A static member keeps its place until its session expires (KIP-345).
         const isLate = isJoinOver
           ? !member.join && member.groupInstanceId === null
@@ -252,7 +252,7 @@ export class ClassicGroup {
   /** Returns those of `topics` that a member subscribes to, or may do so. */
   filterSubscribed(topics: readonly string[]): string[] {
     if (this.#protocolType !== CONSUMER_PROTOCOL_TYPE) return [];
-    const subscriptions = [...this.#members.values()].map((member) => this.#getMetadata(member));
+    const subscriptions = this.members.map((member) => this.#getMetadata(member));
     new WorkBudget().spendOnDecoding(subscriptions);
     try {
       const subscribed = new Set(subscriptions.flatMap((bytes) => {
@@ -271,7 +271,7 @@ export class ClassicGroup {
       groupState: this.#state,
       protocolType: this.#protocolType,
       protocolData: isStable ? this.#protocolName! : "",
-      members: [...this.#members.values()].map((member) => ({
+      members: this.members.map((member) => ({
         memberId: member.memberId,
         groupInstanceId: member.groupInstanceId,
         ...member.client,
@@ -388,13 +388,13 @@ export class ClassicGroup {
       this.#state = "PreparingRebalance";
       this.#startPhase(nowMs);
     } else if (this.#phaseDeadlineMs === Infinity) this.#startPhase(nowMs);
-    const haveAllJoined = [...this.#members.values()].every(({ join }) => join);
+    const haveAllJoined = this.members.every(({ join }) => join);
     if (wasEmpty || haveAllJoined && this.#pendingIds.size === 0) this.#completeJoin(nowMs);
   }
 
   /** Starts the next generation. */
   #completeJoin(nowMs: number): void {
-    const members = [...this.#members.values()];
+    const { members } = this;
     const leader = [this.#members.get(this.#leaderId), ...members].find((member) => member?.join);
     // Only absent static members are left. Wait until one joins or their sessions expire.
     if (!leader && members.length > 0) return;
@@ -417,7 +417,7 @@ export class ClassicGroup {
       generationId: this.#generationId,
       protocolName: this.#protocolName,
       leaderId: this.#leaderId,
-      members: [...this.#members.values()].map((member) => ({ ...member, sync: undefined })),
+      members: this.members.map((member) => ({ ...member, sync: undefined })),
     };
   }
 
@@ -442,12 +442,12 @@ export class ClassicGroup {
   }
 
   #startPhase(nowMs: number): void {
-    this.#phaseDeadlineMs = nowMs + [...this.#members.values()]
+    this.#phaseDeadlineMs = nowMs + this.members
       .reduce((max, { rebalanceTimeoutMs }) => Math.max(max, rebalanceTimeoutMs), 0);
   }
 
   #createJoinResponse(memberId: string): JoinGroupResponseInit {
-    const members = memberId === this.#leaderId ? [...this.#members.values()] : [];
+    const members = memberId === this.#leaderId ? this.members : [];
     return {
       errorCode: ErrorCode.NONE,
       generationId: this.#generationId,

@@ -217,7 +217,7 @@ export class ConsumerGroup {
   consumerHeartbeat(
     request: HeartbeatRequest,
     caller: Caller,
-    access: Access | undefined,
+    access: Access,
   ): HeartbeatResponse {
     const { memberEpoch, subscribedTopicNames, subscribedTopicRegex, topicPartitions } = request;
     const owned = topicPartitions?.flatMap(({ topicId, partitions }) =>
@@ -366,7 +366,7 @@ export class ConsumerGroup {
       return ErrorCode.UNSUPPORTED_VERSION;
     }
     if (epoch === member.epoch) return ErrorCode.NONE;
-    const ownsAll = epoch < member.epoch && partitions?.every(({ topicId, partition }) => {
+    const ownsAll = epoch < member.epoch && partitions.every(({ topicId, partition }) => {
       const key = toPartitionKey(topicId, partition);
       return epoch >= (member.assigned.get(key) ?? member.revoking.get(key) ?? Infinity);
     });

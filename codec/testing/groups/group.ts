@@ -51,7 +51,7 @@ export interface Committer {
   readonly isTransactional: boolean;
   readonly apiVersion: number;
   /** The partitions to commit. A member may use an older epoch for those it has kept (KIP-1251). */
-  readonly partitions?: readonly { readonly topicId: string; readonly partition: number }[];
+  readonly partitions: readonly { readonly topicId: string; readonly partition: number }[];
 }
 
 /** The protocol type of groups whose members are consumers, as opposed to Connect workers. */
