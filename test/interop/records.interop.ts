@@ -129,8 +129,8 @@ it("identifyLogFile recognises every file in a broker's log directory", async ()
   const files = entries.filter((entry) => entry.isFile()).map(({ name }) => name);
   expect(files.length).toBeGreaterThan(20);
   expect(files.filter((name) => identifyLogFile(name) === undefined)).toEqual([]);
-  expect(files.map((name) => identifyLogFile(name)!.kind))
-    .toEqual(expect.arrayContaining(["segment", "offset-index", "time-index"]));
+  expect(files.map((name) => identifyLogFile(name)!.what))
+    .toEqual(expect.arrayContaining(["a log segment", "an offset index", "a time index"]));
 });
 
 it("replayRegistrations finds a broker in its own metadata log", async () => {

@@ -75,7 +75,7 @@ export class Input {
         throw systemError(describeFile(name), error);
       });
       const logFile = identifyLogFile(name);
-      if (logFile && logFile.kind !== "segment" && logFile.kind !== "snapshot") {
+      if (logFile && !logFile.hasRecords) {
         const problem = `it is ${logFile.what}. Pass a .log or .checkpoint file instead.`;
         throw readError(describeFile(name), problem);
       }

@@ -2,28 +2,28 @@ import { expect, it } from "vitest";
 import { identifyLogFile } from "../../../codec/protocol/records/log_file.ts";
 
 for (
-  const [name, kind] of [
-    ["00000000000000000415.log", "segment"],
-    ["/var/kafka/orders-0/00000000000000000415.log.deleted", "segment"],
-    ["C:\\kafka\\orders-0\\00000000000000000000.log", "segment"],
-    ["00000000000000000441-0000000001.checkpoint", "snapshot"],
-    ["00000000000000000441-0000000001.checkpoint.part", "snapshot"],
-    ["bootstrap.checkpoint", "snapshot"],
-    ["00000000000000000000.index", "offset-index"],
-    ["00000000000000000000.timeindex", "time-index"],
-    ["00000000000000000000.txnindex", "transaction-index"],
-    ["00000000000000000012.snapshot", "producer-snapshot"],
-    ["leader-epoch-checkpoint", "checkpoint-text"],
-    ["recovery-point-offset-checkpoint", "checkpoint-text"],
-    ["meta.properties", "properties"],
-    ["partition.metadata", "properties"],
-    ["quorum-state", "quorum-state"],
-    [".lock", "lock"],
+  const [name, what, hasRecords] of [
+    ["00000000000000000415.log", "a log segment", true],
+    ["/var/kafka/orders-0/00000000000000000415.log.deleted", "a log segment", true],
+    ["C:\\kafka\\orders-0\\00000000000000000000.log", "a log segment", true],
+    ["00000000000000000441-0000000001.checkpoint", "a snapshot of the metadata log", true],
+    ["00000000000000000441-0000000001.checkpoint.part", "a snapshot of the metadata log", true],
+    ["bootstrap.checkpoint", "a snapshot of the metadata log", true],
+    ["00000000000000000000.index", "an offset index", false],
+    ["00000000000000000000.timeindex", "a time index", false],
+    ["00000000000000000000.txnindex", "an index of aborted transactions", false],
+    ["00000000000000000012.snapshot", "a producer state snapshot", false],
+    ["leader-epoch-checkpoint", "a plain-text offset checkpoint", false],
+    ["recovery-point-offset-checkpoint", "a plain-text offset checkpoint", false],
+    ["meta.properties", "a plain-text metadata file", false],
+    ["partition.metadata", "a plain-text metadata file", false],
+    ["quorum-state", "a controller's quorum state in JSON", false],
+    [".lock", "a lock or shutdown marker", false],
     ["415.log", undefined],
     ["orders-0", undefined],
     ["00000000000000000000.log.gz", undefined],
   ] as const
 ) {
-  it(`identifyLogFile("${name}") returns ${kind}`, () =>
-    expect(identifyLogFile(name)?.kind).toBe(kind));
+  it(`identifyLogFile("${name}") returns ${what}`, () =>
+    expect(identifyLogFile(name)).toEqual(what && { what, hasRecords }));
 }
