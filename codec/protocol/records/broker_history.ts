@@ -70,7 +70,7 @@ interface MutableHistory extends BrokerHistory {
 }
 
 /** The record types that affect registrations, by ID. */
-const RECORD_TYPES: { readonly [type: number]: string } = {
+export const BROKER_RECORD_TYPES: { readonly [type: number]: string } = {
   0: "RegisterBrokerRecord",
   1: "UnregisterBrokerRecord",
   7: "FenceBrokerRecord",
@@ -90,7 +90,9 @@ const RECORD_TYPES: { readonly [type: number]: string } = {
 export async function replayRegistrations(
   events: AsyncIterable<SegmentEvent>,
 ): Promise<readonly BrokerHistory[]> {
-  return buildBrokerHistories(await readCommittedRecords(events, (type) => type in RECORD_TYPES));
+  return buildBrokerHistories(
+    await readCommittedRecords(events, (type) => type in BROKER_RECORD_TYPES),
+  );
 }
 
 /** Returns the history of every broker that the records mention, sorted by node ID. */

@@ -7,6 +7,7 @@ import type { PartitionRecord } from "../../../protocol/messages/partition-recor
 import type { RemoveTopicRecord } from "../../../protocol/messages/remove-topic-record.ts";
 import type { TopicRecord } from "../../../protocol/messages/topic-record.ts";
 import {
+  BROKER_RECORD_TYPES,
   type BrokerHistory,
   buildBrokerHistories,
 } from "../../../protocol/records/broker_history.ts";
@@ -21,28 +22,15 @@ import {
   type SegmentEvent,
 } from "../../../protocol/records/mod.ts";
 
-/** The types of the metadata records that affect brokers and partitions. */
-const RecordType = {
-  RegisterBroker: 0,
-  UnregisterBroker: 1,
-  Topic: 2,
-  Partition: 3,
-  PartitionChange: 5,
-  FenceBroker: 7,
-  UnfenceBroker: 8,
-  RemoveTopic: 9,
-  BrokerRegistrationChange: 17,
-  BeginTransaction: 23,
-  EndTransaction: 24,
-  AbortTransaction: 25,
-} as const;
+/** The types of the metadata records that affect partitions. */
+const RecordType = { Topic: 2, Partition: 3, PartitionChange: 5, RemoveTopic: 9 } as const;
 
 const NO_LEADER = -1;
 const NO_LEADER_CHANGE = -2;
 
 type PartitionState = Pick<PartitionRecord, "replicas" | "removingReplicas" | "isr" | "leader">;
 
-const RECORD_TYPES: ReadonlySet<number> = new Set(Object.values(RecordType));
+const TOPIC_RECORD_TYPES: ReadonlySet<number> = new Set(Object.values(RecordType));
 
 /** A segment or snapshot of `__cluster_metadata`. */
 export interface MetadataFile {
@@ -71,7 +59,8 @@ export async function readClusterFromLog(
   options: ReplayOptions,
 ): Promise<PodCluster> {
   const events = readLogEvents(Array.isArray(source) ? source : [{ source }], options);
-  const records = await readCommittedRecords(events, (type) => RECORD_TYPES.has(type));
+  const isWanted = (type: number) => type in BROKER_RECORD_TYPES || TOPIC_RECORD_TYPES.has(type);
+  const records = await readCommittedRecords(events, isWanted);
   const warnIgnored = (
     { name, offset }: Pick<CommittedRecord, "name" | "offset">,
     problem: string,
