@@ -1,18 +1,11 @@
 // Connects the link, TCP and Kafka layers to turn packets into events.
 
 import type { CaptureEvent } from "./event.ts";
+import type { PacketItem } from "./files/packet_parser.ts";
 import type { KafkaTracker } from "./kafka/kafka_tracker.ts";
 import { SegmentReader } from "./link/segment_reader.ts";
 import { captureLimits, type CaptureOptions } from "./options.ts";
-import type {
-  CaptureNote,
-  CaptureProblem,
-  CaptureTime,
-  Packet,
-  Pdu,
-  Segment,
-  Unreachable,
-} from "./packet.ts";
+import type { CaptureProblem, CaptureTime, Pdu, Segment, Unreachable } from "./packet.ts";
 import { recordTime, type StatisticsCounters } from "./statistics.ts";
 import { TcpTracker } from "./tcp/tcp_tracker.ts";
 
@@ -38,7 +31,7 @@ export class PacketTracker {
   }
 
   /** Adds the next item of a capture file, and returns the events that have become ready. */
-  push(item: Packet | CaptureNote | CaptureProblem): readonly CaptureEvent[] {
+  push(item: PacketItem): readonly CaptureEvent[] {
     if (item.kind === "problem") return this.#dispatch(item);
     if (item.kind === "note") {
       if (item.note === "tls-keys") return this.#kafka.addKeyLog(item.keyLog);

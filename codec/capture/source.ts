@@ -1,9 +1,9 @@
 // Identifies the kind of an input from its first bytes.
 
-import { DecodeError, type Registry } from "../protocol/wire/mod.ts";
+import type { Registry } from "../protocol/wire/mod.ts";
 import { readInt32 } from "./bytes.ts";
 import { detectCaptureFormat, unknownFormatError } from "./files/capture_format.ts";
-import { classifyRequest, RESPONSE_HEADER_END, SIZE_BYTES } from "./kafka/header.ts";
+import { classifyRequest, RESPONSE_HEADER_END, SIZE_BYTES, tryDecode } from "./kafka/header.ts";
 import { looksLikeText } from "./text/read_text.ts";
 
 /** The number of leading bytes that {@linkcode detectSourceKind} needs. */
@@ -35,12 +35,7 @@ export function detectSourceKind(
 
 /** Returns whether a file that starts with these bytes is a log segment or snapshot. */
 export function isLogFile(first: Uint8Array): boolean {
-  try {
-    return detectSourceKind(first) === "log";
-  } catch (error) {
-    if (error instanceof DecodeError) return false;
-    throw error;
-  }
+  return tryDecode(() => detectSourceKind(first)) === "log";
 }
 
 /** Returns whether fewer than {@linkcode SNIFF_BYTES} suffice, so that a live pipe need not wait. */

@@ -2,7 +2,7 @@
 
 import { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import { captureLimits, type DecoderLimits } from "../options.ts";
-import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";
+import type { CaptureProblem } from "../packet.ts";
 import {
   detectCaptureFormat,
   MAGIC_BYTES,
@@ -10,7 +10,7 @@ import {
   unknownFormatError,
 } from "./capture_format.ts";
 import { Gunzip } from "./gunzip.ts";
-import { type PacketParser, truncationProblem } from "./packet_parser.ts";
+import { type PacketItem, type PacketParser, truncationProblem } from "./packet_parser.ts";
 import { PcapParser } from "./pcap.ts";
 import { PcapngParser } from "./pcapng.ts";
 
@@ -55,7 +55,7 @@ export class PacketReader {
    *
    * @throws {DecodeError} `unknown-format` if the file is not in a supported format.
    */
-  next(): Packet | CaptureNote | CaptureProblem | undefined {
+  next(): PacketItem | undefined {
     for (;;) {
       const item = (this.#parser ??= this.#createParser())?.next();
       if (item !== undefined) return item;

@@ -1,5 +1,6 @@
 // Recognises dumps of whole packets, whose Kafka data follows the link, IP and TCP headers.
 
+import { readUint16 } from "../link/packet_cursor.ts";
 import { readDumpLines } from "./dump.ts";
 import { FormatMismatch, type Line, Notes, type ParsedText, type TextChunk } from "./parser.ts";
 
@@ -75,19 +76,18 @@ export function selectPackets(parsed: ParsedText, isStrict: boolean): ParsedText
 
 function isPacket(bytes: Uint8Array, layout: LinkLayout, isStrict: boolean): boolean {
   const { typeOffset, ipOffset } = layout;
-  const readUint16 = (at: number) => bytes[at]! << 8 | bytes[at + 1]!;
   const available = bytes.length - ipOffset;
   const version = bytes[ipOffset]! >> 4;
   let length: number;
   if (version === 4 && available >= IPV4_HEADER_BYTES) {
     const headerLength = (bytes[ipOffset]! & 15) * 4;
-    length = readUint16(ipOffset + 2);
+    length = readUint16(bytes, ipOffset + 2);
     // With TCP segmentation offload, the total length is 0.
     if (headerLength < IPV4_HEADER_BYTES || length !== 0 && length < headerLength) return false;
   } else if (version === 6 && available >= IPV6_HEADER_BYTES) {
-    length = IPV6_HEADER_BYTES + readUint16(ipOffset + 4);
+    length = IPV6_HEADER_BYTES + readUint16(bytes, ipOffset + 4);
   } else return false;
   const etherType = version === 4 ? ETHERTYPE_IPV4 : ETHERTYPE_IPV6;
-  if (typeOffset !== undefined && readUint16(typeOffset) !== etherType) return false;
+  if (typeOffset !== undefined && readUint16(bytes, typeOffset) !== etherType) return false;
   return !isStrict || available >= length && available <= length + MAX_TRAILER_BYTES;
 }

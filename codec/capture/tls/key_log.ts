@@ -1,5 +1,7 @@
 // The key log format, also known as SSLKEYLOGFILE or the NSS key log format (RFC 9850).
 
+import { hexDigitAt } from "../text/parser.ts";
+
 const LABELS = [
   "CLIENT_RANDOM",
   "RSA Session-ID",
@@ -104,12 +106,7 @@ export function containsSecret(text: string): boolean {
 function parseHex(hex: string): number[] {
   const bytes: number[] = [];
   for (let i = 0; i < hex.length; i += 2) {
-    bytes.push(parseDigit(hex.charCodeAt(i)) << 4 | parseDigit(hex.charCodeAt(i + 1)));
+    bytes.push(hexDigitAt(hex, i) << 4 | hexDigitAt(hex, i + 1));
   }
   return bytes;
-}
-
-/** The low four bits of a letter, in either case, are its position in the alphabet. */
-function parseDigit(code: number): number {
-  return (code & 0xf) + (code > 0x39 ? 9 : 0);
 }
