@@ -270,7 +270,7 @@ class SourceDecoder {
     }
     const packets = new PacketTracker(tracker, this.#options);
     for (const [i, { bytes: data }] of chunks.entries()) {
-      const origin = { number: i + 1, iface: 0, fileOffset: 0 };
+      const origin = { number: i + 1, fileOffset: 0 };
       yield packets.push({ kind: "packet", linkType, data, origLen: data.length, ...origin });
     }
     yield [...packets.end()];

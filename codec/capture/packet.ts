@@ -24,8 +24,6 @@ export interface Packet {
   /** The packet's position in the file, starting at 1. */
   readonly number: number;
   readonly t?: CaptureTime;
-  /** The index of the interface within its pcapng section. */
-  readonly iface: number;
   /** The interface's link type, such as 1 for Ethernet. */
   readonly linkType: number;
   /** A view of the captured bytes. */
@@ -160,12 +158,7 @@ export type TcpChunk =
     readonly cause: "lost-segment" | "snaplen";
   }
   /** The first packet of a connection. */
-  | {
-    readonly kind: "open";
-    readonly connection: TcpConnection;
-    readonly t?: CaptureTime;
-    readonly packet: number;
-  }
+  | { readonly kind: "open"; readonly connection: TcpConnection; readonly t?: CaptureTime }
   /** The end of a connection. */
   | {
     readonly kind: "close";

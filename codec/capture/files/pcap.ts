@@ -80,7 +80,6 @@ export class PcapParser implements PacketParser {
       kind: "packet",
       number: ++this.#packetCount,
       t,
-      iface: 0,
       linkType: this.#linkType,
       data: queue.take(captured),
       origLen: origLen < captured ? captured : origLen,

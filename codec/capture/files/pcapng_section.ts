@@ -142,7 +142,7 @@ export class PcapngSection {
     const t = iface.scale.toTime(view.getUint32(at + 12, le), view.getUint32(at + 16, le));
     if (t === undefined) this.#invalidTimestamps.add(queue.offset);
     queue.at = at + PACKET_FIELDS;
-    return takePacket(queue, number, index, iface.linkType, captured, origLen, t);
+    return takePacket(queue, number, iface.linkType, captured, origLen, t);
   }
 
   /** A simple packet block belongs to interface 0, whose snap length limits the captured length. */
@@ -155,7 +155,7 @@ export class PcapngSection {
     if (captured > length - SIMPLE_PACKET_FIELDS - TRAILER) return OVERFLOW;
     if (captured > this.#maxPacket) return TOO_LARGE;
     queue.at += SIMPLE_PACKET_FIELDS;
-    return takePacket(queue, number, 0, iface.linkType, captured, origLen, undefined);
+    return takePacket(queue, number, iface.linkType, captured, origLen, undefined);
   }
 
   #addInterface({ view, at }: ChunkQueue, length: number): Fault | undefined {
@@ -218,7 +218,6 @@ export class PcapngSection {
 function takePacket(
   queue: ChunkQueue,
   number: number,
-  iface: number,
   linkType: number,
   captured: number,
   orig: number,
@@ -228,8 +227,8 @@ function takePacket(
   const data = queue.take(captured);
   const origLen = orig < captured ? captured : orig;
   return t
-    ? { kind: "packet", number, t, iface, linkType, data, origLen, fileOffset }
-    : { kind: "packet", number, iface, linkType, data, origLen, fileOffset };
+    ? { kind: "packet", number, t, linkType, data, origLen, fileOffset }
+    : { kind: "packet", number, linkType, data, origLen, fileOffset };
 }
 
 // Block options consist of a code, a length, and a value that is padded to a multiple of 4 bytes.

@@ -136,7 +136,7 @@ export class TcpTracker {
   }
 
   /** Opens a connection and returns the stream of its first segment. */
-  #openConnection({ flow, t, packet }: Segment): Stream {
+  #openConnection({ flow, t }: Segment): Stream {
     const context = this.#context;
     const old = this.#lookUp(flow);
     if (old) this.#closeAndForget(old.owner, "reused");
@@ -146,7 +146,7 @@ export class TcpTracker {
     this.#open.add(tracked);
     this.#byKey.set(second.key, second).set(first.key, first); // The two keys are equal if both endpoints are.
     this.#index(flow, first);
-    context.chunks.push({ kind: "open", connection, ...(t && { t }), packet });
+    context.chunks.push({ kind: "open", connection, ...(t && { t }) });
     return first;
   }
 

@@ -37,7 +37,6 @@ describe("PacketReader with pcapng", () => {
           kind: "packet",
           number: 1,
           t: T,
-          iface: 1,
           linkType: 276,
           data,
           origLen: 70,
@@ -48,7 +47,6 @@ describe("PacketReader with pcapng", () => {
           kind: "packet",
           number: 2,
           t: { ...T, nanoseconds: 123_456_000 },
-          iface: 0,
           linkType: 113,
           data,
           origLen: 5,
@@ -58,7 +56,6 @@ describe("PacketReader with pcapng", () => {
         {
           kind: "packet",
           number: 3,
-          iface: 0,
           linkType: 113,
           data: counting(4),
           origLen: 9,
@@ -344,7 +341,7 @@ describe("PacketReader with pcapng", () => {
     for (let i = 0; i < 65_537; i++) many.set(one, i * one.length);
     const last = [65_535, 65_536].map((iface) => blockBytes(enhancedPacket({ data, iface })));
     const items = readItems(concat(pcapngFile(), many, ...last));
-    expect(selectPackets(items).map(({ iface }) => iface)).toEqual([65_535]);
+    expect(selectPackets(items).map(({ number }) => number)).toEqual([1]);
     expect(formatProblems(items).length).toBe(2);
   });
 

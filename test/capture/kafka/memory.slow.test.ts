@@ -89,7 +89,7 @@ describe("KafkaTracker keeps its memory bounded", () => {
     const before = measureMemory();
     for (let number = 0; number < 500; number++) {
       const connection = { number, ends: ENDPOINTS, opener: 0 } as const;
-      tracker.pushTcp({ kind: "open", connection, packet: 1 });
+      tracker.pushTcp({ kind: "open", connection });
       const bytes = noise.slice(number, number + 60_000);
       tracker.pushTcp({ kind: "bytes", connection, side: 0, bytes, packet: 2 });
     }

@@ -364,7 +364,7 @@ describe("TcpTracker chunks", () => {
     tracked.end();
     const { connection } = tracked.chunks[0]!;
     expect(tracked.chunks).toEqual([
-      { kind: "open", connection, packet: 1 },
+      { kind: "open", connection },
       { kind: "bytes", connection, side: 0, bytes: toBytes("a"), packet: 1 },
       { kind: "hole", connection, side: 0, bytes: 1, cause: "lost-segment" },
       { kind: "bytes", connection, side: 0, bytes: toBytes("c"), packet: 2 },

@@ -120,7 +120,7 @@ export class Recorder {
     await this.#record(() => {
       this.#file?.fail(connection, t, found, isRefused);
       return [
-        ...tracker.pushTcp({ kind: "open", connection, t, packet: 0 }),
+        ...tracker.pushTcp({ kind: "open", connection, t }),
         ...tracker.pushTcp({ kind: "close", connection, how: "end", attempt, t, found }),
       ];
     });
