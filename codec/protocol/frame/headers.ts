@@ -1,7 +1,6 @@
 // Chooses header versions, like `ApiKeys.requestHeaderVersion` and `responseHeaderVersion` in Kafka.
 
 import { ApiKey } from "../catalog/constants.ts";
-import { describeNumber } from "../wire/errors.ts";
 import type { ApiInfo } from "./api_info.ts";
 import { apis } from "./apis.ts";
 
@@ -25,47 +24,18 @@ export function isRemoved(api: ApiInfo, version: number): boolean {
   return version >= minVersion && version < (keptFrom ?? maxVersion + 1);
 }
 
-/**
- * Returns the request header version (0, 1 or 2) for an API key and version. The version may be
- * newer than this library supports.
- *
- * @throws {RangeError} If the API key is unknown or the version is not an integer.
- */
-export function requestHeaderVersion(apiKey: number, apiVersion: number): number {
-  return chooseRequestHeader(getApi(apiKey, apiVersion), apiVersion);
-}
-
-/**
- * Returns the response header version (0 or 1) for an API key and version. The version may be newer
- * than this library supports.
- *
- * @throws {RangeError} If the API key is unknown or the version is not an integer.
- */
-export function responseHeaderVersion(apiKey: number, apiVersion: number): number {
-  return chooseResponseHeader(getApi(apiKey, apiVersion), apiVersion);
-}
-
-/** Like {@linkcode requestHeaderVersion}, but does not pull the table of APIs into a bundle. */
+/** Returns the request header version (0, 1 or 2), even for a version that is too new to decode. */
 export function chooseRequestHeader(api: HeaderInfo, version: number): number {
   // ControlledShutdown v0 predates the client ID in the header.
   if (api.key === ApiKey.ControlledShutdown && version === 0) return 0;
   return findListedHeader(api.requestHeaders, version) ?? (isFlexible(api, version) ? 2 : 1);
 }
 
-/** Like {@linkcode responseHeaderVersion}, but does not pull the table of APIs into a bundle. */
+/** Returns the response header version (0 or 1), even for a version that is too new to decode. */
 export function chooseResponseHeader(api: HeaderInfo, version: number): number {
   // A client must be able to read this response before it knows the broker's versions (KIP-511).
   if (api.key === ApiKey.ApiVersions) return 0;
   return findListedHeader(api.responseHeaders, version) ?? (isFlexible(api, version) ? 1 : 0);
-}
-
-function getApi(apiKey: number, apiVersion: number): ApiInfo {
-  const api = findApi(apiKey);
-  if (api && Number.isInteger(apiVersion)) return api;
-  const problem = api
-    ? `expected an integer as version, found ${describeNumber(apiVersion)}`
-    : `expected a known API key, found ${describeNumber(apiKey)}`;
-  throw new RangeError(`Cannot choose a header version: ${problem}`);
 }
 
 function findListedHeader(headers: ApiInfo["requestHeaders"], version: number): number | undefined {

@@ -10,4 +10,4 @@ export type { ApiInfo } from "./api_info.ts";
 export { apis } from "./apis.ts";
 export { FrameReader } from "./frame_reader.ts";
 export * from "./frames.ts";
-export { findApi, isRemoved, requestHeaderVersion, responseHeaderVersion } from "./headers.ts";
+export { findApi, isRemoved } from "./headers.ts";

@@ -2,11 +2,7 @@
 // error that names only their type.
 
 import { describe, expect, it } from "vitest";
-import {
-  FrameReader,
-  requestHeaderVersion,
-  responseHeaderVersion,
-} from "../../../codec/protocol/frame/mod.ts";
+import { FrameReader } from "../../../codec/protocol/frame/mod.ts";
 import { formatJson } from "../../../codec/protocol/json/mod.ts";
 import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import {
@@ -40,25 +36,13 @@ describe("a version that is not a number", () => {
         .toBe(`Cannot encode MetadataRequest: ${problem}`);
     }
   });
-  it("is rejected when choosing a header version", () => {
-    for (const version of VERSIONS as never[]) {
-      const error = new RangeError(
-        `Cannot choose a header version: expected an integer as version, found ${typeof version}`,
-      );
-      expect(() => requestHeaderVersion(3, version)).toThrow(error);
-      expect(() => responseHeaderVersion(3, version)).toThrow(error);
-    }
-    expect(() => requestHeaderVersion(3, 8.5)).toThrow(/as version, found 8\.5$/);
-  });
 });
 
-describe("bytes passed as an API key or a size limit", () => {
+describe("bytes passed as a size limit", () => {
   it("do not appear in the error message", () => {
-    const calls = [
-      () => requestHeaderVersion(SECRET as never, 0),
-      () => new FrameReader({ maxSize: SECRET as never }),
-    ];
-    for (const call of calls) expect(call).toThrow(/^(Cannot|Invalid) .*, found (object|bytes)$/);
+    expect(() => new FrameReader({ maxSize: SECRET as never })).toThrow(
+      /^Invalid .*, found bytes$/,
+    );
   });
 });
 

@@ -4,12 +4,8 @@ import {
   chooseRequestHeader,
   chooseResponseHeader,
   findApi,
-} from "../../../codec/protocol/frame/headers.ts";
-import {
   isRemoved,
-  requestHeaderVersion,
-  responseHeaderVersion,
-} from "../../../codec/protocol/frame/mod.ts";
+} from "../../../codec/protocol/frame/headers.ts";
 
 const cases: [api: string, key: number, version: number, request: number, response: number][] = [
   ["Produce", 0, 8, 1, 0],
@@ -35,12 +31,13 @@ const cases: [api: string, key: number, version: number, request: number, respon
   ["Metadata", 3, -1, 1, 0],
 ];
 
-describe("requestHeaderVersion() and responseHeaderVersion()", () => {
+describe("chooseRequestHeader() and chooseResponseHeader()", () => {
   for (const [name, key, version, request, response] of cases) {
     it(`return ${request} and ${response} for ${name} v${version}`, () => {
-      expect(findApi(key)?.name).toBe(name);
-      expect(requestHeaderVersion(key, version)).toBe(request);
-      expect(responseHeaderVersion(key, version)).toBe(response);
+      const api = findApi(key)!;
+      expect(api.name).toBe(name);
+      expect(chooseRequestHeader(api, version)).toBe(request);
+      expect(chooseResponseHeader(api, version)).toBe(response);
     });
   }
 

@@ -9,7 +9,11 @@ import {
 } from "kafka-wire";
 import { formatJson } from "kafka-wire/json";
 import { registry, requestHeaderShape, responseHeaderShape } from "kafka-wire/messages";
-import { requestHeaderVersion, responseHeaderVersion } from "../../../codec/protocol/frame/mod.ts";
+import {
+  chooseRequestHeader,
+  chooseResponseHeader,
+  findApi,
+} from "../../../codec/protocol/frame/headers.ts";
 import { known, listVersions } from "./catalog.ts";
 import { difference, failures } from "./failures.ts";
 import {
@@ -59,8 +63,8 @@ for (const { name, count, lossyLines } of FILES) {
 
     it("uses the header version that the library chooses", () => {
       expect(failures(lines, frameLabel, ({ apiKey, version, direction, headerVersion }) => {
-        const choose = direction === "request" ? requestHeaderVersion : responseHeaderVersion;
-        return difference(`${headerVersion}`, `${choose(apiKey, version)}`);
+        const choose = direction === "request" ? chooseRequestHeader : chooseResponseHeader;
+        return difference(`${headerVersion}`, `${choose(findApi(apiKey)!, version)}`);
       })).toEqual([]);
     });
   });
