@@ -13,6 +13,7 @@ import { validateDynamicConfigs, validateRequestSize } from "./alter_configs.ts"
 import {
   DUPLICATE_TOPIC,
   invalidConfig,
+  invalidRequest,
   MAX_PARTITIONS_PER_REQUEST,
   SUCCESS,
   TOO_MANY_PARTITIONS,
@@ -134,9 +135,9 @@ function validateReplicas(requested: CreateTopicsRequestCreatableTopic): ApiErro
   }
   if (replicationFactor !== USE_DEFAULT || numPartitions !== USE_DEFAULT) {
     const field = replicationFactor === USE_DEFAULT ? "numPartitions" : "replication factor";
-    const errorMessage =
-      `A manual partition assignment was specified, but ${field} was not set to -1.`;
-    return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage };
+    return invalidRequest(
+      `A manual partition assignment was specified, but ${field} was not set to -1.`,
+    );
   }
   const indexes = new Set(assignments.map(({ partitionIndex }) => partitionIndex));
   if (assignments.every((_, index) => indexes.has(index))) return undefined;
@@ -152,8 +153,7 @@ function validateTopic(cluster: ClusterState, topic: NewTopic): ApiError | undef
     return { errorCode: ErrorCode.TOPIC_ALREADY_EXISTS, errorMessage };
   }
   if (topic.name === METADATA_TOPIC) {
-    const errorMessage = `Creation of internal topic ${METADATA_TOPIC} is prohibited.`;
-    return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage };
+    return invalidRequest(`Creation of internal topic ${METADATA_TOPIC} is prohibited.`);
   }
   const other = cluster.findCollidingTopic(topic.name);
   if (other) {

@@ -96,7 +96,7 @@ function getRequestedTopics(
   if (!topics || apiVersion === 0 && topics.length === 0) return null;
   // If there is any ID, Kafka ignores all names. The Java client sends an empty name with an ID.
   const byId = topics.filter(({ topicId }) => topicId !== ZERO_UUID);
-  if (byId.length === 0 || apiVersion < FIRST_TOPIC_ID_VERSION) return topics;
+  if (byId.length === 0) return topics;
   return byId.map(({ topicId }) => ({ name: null, topicId }));
 }
 

@@ -15,7 +15,7 @@ export function applyRetention(log: PartitionLog, configs: FakeConfigValues, now
   const [retentionMs, retentionBytes] = ["retention.ms", "retention.bytes"]
     .map((name) => configs.getNumber(name))
     .map((limit) => limit < 0 ? Infinity : limit) as [number, number];
-  let size = log.batches.reduce((sum, { bytes }) => sum + bytes.length, 0);
+  let size = log.batchBytes;
   const firstKept = log.batches.find(({ bytes, lastOffset, maxTimestamp }) => {
     size -= bytes.length;
     const isExpired = maxTimestamp >= 0n && nowMs - Number(maxTimestamp) > retentionMs;
