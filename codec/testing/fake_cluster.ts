@@ -1,3 +1,4 @@
+import { formatAddress } from "../client/machine/address.ts";
 import {
   anArrayOf,
   anInteger,
@@ -504,5 +505,5 @@ function getNode(nodes: readonly FakeBroker[], nodeId: number, kind: string): Fa
 }
 
 function formatAddresses(nodes: readonly FakeBroker[]): string {
-  return nodes.map(({ host, port }) => `${host}:${port}`).join(",");
+  return nodes.map(formatAddress).join(",");
 }

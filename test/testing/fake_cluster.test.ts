@@ -295,6 +295,9 @@ describe("FakeCluster.move()", () => {
     const there = await clock.run(connectBroker({ dialer: dial, ...options, port: 9999 }));
     await clock.run(there.close());
   });
+  it("puts an IPv6 host in brackets, as clients require", () => {
+    expect(new FakeCluster({ brokers: [{ host: "::1" }] }).bootstrapServers).toBe("[::1]:9092");
+  });
   it("can advertise an address other than the listening address", () => {
     const kafka = new FakeCluster({ brokers: 1 });
     kafka.move(1, { host: "b", advertised: { host: "tunnel", port: 19092 } });

@@ -7,11 +7,7 @@ import { SIZE_BYTES } from "./header.ts";
 export const GSSAPI_TOKEN_TAG = 0x60;
 
 /** The number of tokens that the client sends. Other mechanisms continue until the next request. */
-const CLIENT_TOKEN_COUNTS: Readonly<Record<string, number>> = {
-  "PLAIN": 1,
-  "SCRAM-SHA-256": 2,
-  "SCRAM-SHA-512": 2,
-};
+const CLIENT_TOKEN_COUNTS = new Map([["PLAIN", 1], ["SCRAM-SHA-256", 2], ["SCRAM-SHA-512", 2]]);
 
 /** The state of the raw token exchange on one connection. */
 export class SaslTokenExchange {
@@ -32,7 +28,7 @@ export class SaslTokenExchange {
   /** Returns whether the client's next frame is a token. `isRequest` tests it for a valid header. */
   isClientToken(frame: Uint8Array, isRequest: (frame: Uint8Array) => boolean): boolean {
     if (this.#isActive) {
-      const expected = CLIENT_TOKEN_COUNTS[this.mechanism ?? ""];
+      const expected = CLIENT_TOKEN_COUNTS.get(this.mechanism ?? "");
       if (expected === undefined ? !isRequest(frame) : this.#clientTokens < expected) return true;
       this.#isActive = false;
     }
