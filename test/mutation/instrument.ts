@@ -143,7 +143,10 @@ function isAssignmentTarget(node: ts.Node): boolean {
   return isBinary(node.parent, "=") && node.parent.left === node;
 }
 
+/** A function that is called where it is written, such as a table of options, does not count. */
 function isFunctionOrField(node: ts.Node): boolean {
+  const outer = node.parent?.parent;
+  if (outer && ts.isCallExpression(outer) && outer.expression === node.parent) return false;
   return ts.isFunctionLike(node) || ts.isPropertyDeclaration(node);
 }
 

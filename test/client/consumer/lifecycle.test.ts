@@ -38,6 +38,8 @@ describe("connectConsumer", () => {
   const invalid: [object, RegExp][] = [
     [{ topics: [] }, /topics.*at least one/],
     [{ topics: "orders" }, /topics/],
+    [{ topics: [{ name: "orders" }] }, /topics.*a RegExp/],
+    [{ ...EAGER, partitionAssignmentStrategy: [() => []] }, /a function with a name/],
     [{ groupID: "g" }, /groupID.*groupId/],
     [{ groupId: "" }, /groupId/],
     [{ groupId: undefined }, /groupId.*left out/],

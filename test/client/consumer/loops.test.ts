@@ -235,7 +235,9 @@ describe("pause, resume and seek", () => {
     expect(() => consumer.seek({ ...P0, partition: 5 }, 0n)).toThrow(
       /orders-5 .*: it is not assigned/,
     );
-    expect(() => consumer.seek(P0, 5 as never)).toThrow(/an offset as a bigint/);
+    for (const position of [5 as never, -1n, 2n ** 63n, new Date(-1), new Date(NaN)]) {
+      expect(() => consumer.seek(P0, position)).toThrow(/an offset as a bigint/);
+    }
     expect(() => consumer.pause("orders" as never)).toThrow(/topic/);
     expect(() => consumer.batches({ maxRecords: 0 })).toThrow(/maxRecords/);
     await expect(consumer.forEach(hang, { concurrency: 0 })).rejects.toThrow(/concurrency/);

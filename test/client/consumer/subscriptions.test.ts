@@ -72,6 +72,16 @@ describe("a subscription", () => {
     expect(reader.owned).toEqual([1]);
   });
 
+  scenario("from an offset reads a new partition from its start", async (t) => {
+    t.append(3);
+    t.append(3, 1);
+    const reader = await t.start({ from: 2n, autoOffsetReset: "latest", metadataMaxAgeMs: 500 });
+    t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
+    t.append(3, 2);
+    await t.sleep(3_000);
+    expect([reader.offsets(0), reader.offsets(2)]).toEqual([[2], [0, 1, 2]]);
+  });
+
   scenario("until the end ignores new partitions", async (t) => {
     t.append(1);
     const reader = await t.connect({ until: "end", metadataMaxAgeMs: 500 });
