@@ -335,6 +335,22 @@ for (const transactionVersion of [1, 2] as const) {
         expect([await transact(t.producer, "a"), await t.readLog()]).toEqual(["committed", "a"]);
       }));
 
+    it("has errors that say what failed, what became of it and what to do", () =>
+      withTransactions({ transactionTimeoutMs: 5_000, maxBlockMs: 1_000 }, async (t) => {
+        const explain = async (work: (transaction: Transaction) => unknown) =>
+          (await catchError(t.producer.transaction(work))).message;
+        expect(await explain(() => t.sleep(6_000)))
+          .toMatch(/transactionTimeoutMs.*callback is still running.*cannot be nested/);
+        await t.sleep(2_000);
+        const ended = await t.producer.transaction((it) => it);
+        expect((await catchError(ended.send({ topic: "orders" }))).message)
+          .toMatch(/^Cannot send.*has ended.*wait for all work/);
+        t.fail("EndTxn", "REQUEST_TIMED_OUT", { times: Infinity });
+        expect(await explain((it) => write(it, "a")))
+          .toMatch(/^Cannot commit.*may or may not be committed/);
+        expect(await explain(() => {})).toMatch(/^Cannot start a transaction.*has not ended/);
+      }));
+
     // https://jepsen.io/analyses/bufstream-0.1.0
     it("is not ended by a delayed EndTxn of the previous one", () =>
       withTransactions({ requestTimeoutMs: 1_000 }, async (t) => {
@@ -601,7 +617,8 @@ describe("a transactional producer", () => {
         expect(error.message).toMatch(message);
       }
       const outside = await catchError(producer.send({ topic: "orders", value: "x" }));
-      expect(outside.message).toContain("only in a transaction");
+      expect(summarize(outside)).toBe("INVALID_RECORD no");
+      expect(outside.message).toMatch(/Cannot send.*only in a transaction.*producer.transaction/);
       const tooLong = t.connectProducer({ transactionalId: "u", transactionTimeoutMs: 3_600_000 });
       expect((await catchError(tooLong)).message).toMatch(/"u".*INVALID_TRANSACTION_TIMEOUT/);
     }));
