@@ -36,7 +36,6 @@ interface TrackedCall {
 
 interface TrackedConnection {
   readonly nodeId: number;
-  isConnecting: boolean;
   attemptStartMs: number;
   attempt: number;
   address: string;
@@ -86,6 +85,7 @@ export class InvariantChecker {
   readonly #lastOrderedTokens = new Map<number, number>();
   readonly #callsByToken = new Map<number, TrackedCall>();
   readonly #connections = new Map<string, TrackedConnection>();
+  readonly #connecting = new Set<TrackedConnection>();
   readonly #sockets = new Map<string, TrackedSocket>();
   readonly #epochs = new Map<string, { epoch: number; generation: number }>();
   readonly #topicUseTimes = new Map<string, number>();
@@ -102,6 +102,7 @@ export class InvariantChecker {
 
   #nextSeq = 0;
   #lastRefreshMs = -Infinity;
+  #lastRefreshSocket: TrackedSocket | undefined;
   #lastRebootstrapMs = -Infinity;
   #maySkipRefreshBackoff = false;
   #isOutageReported = false;
@@ -271,11 +272,12 @@ export class InvariantChecker {
     const connection = this.#getConnection(effect.connection);
     switch (effect.type) {
       case "stateChanged":
-        if (!connection.isConnecting) {
+        if (!this.#connecting.has(connection)) {
           // If the effect was polled late, the attempt may have started long ago.
           connection.attemptStartMs = this.isCaughtUp ? this.#nowMs : -Infinity;
         }
-        connection.isConnecting = CONNECTING_STATES.includes(effect.to);
+        if (CONNECTING_STATES.includes(effect.to)) this.#connecting.add(connection);
+        else this.#connecting.delete(connection);
         return;
       case "ready":
         this.#isOutageReported = false;
@@ -353,7 +355,7 @@ export class InvariantChecker {
     const socket = this.#sockets.get(toKey(write))!;
     const idleMs = socket.requests.size > 0 ? 0 : this.#nowMs - socket.lastTrafficMs;
     socket.lastTrafficMs = this.#nowMs;
-    if (isRefresh) this.#checkRefresh();
+    if (isRefresh) this.#checkRefresh(socket);
     else if (call) this.#checkAttempt(call, connection);
     socket.requests.set(correlationId, isRefresh ? "refresh" : call);
     if (!isRefresh && !call) return;
@@ -386,15 +388,13 @@ export class InvariantChecker {
     );
   }
 
-  #checkRefresh(): void {
+  #checkRefresh(socket: TrackedSocket): void {
     const { retryBackoffMs, retryBackoffMaxMs } = this.#settings;
     const minDelayMs = retryBackoffMaxMs <= retryBackoffMs
       ? retryBackoffMaxMs
       : Math.trunc(0.8 * retryBackoffMs);
     const delayMs = this.#nowMs - this.#lastRefreshMs;
-    const overlaps = [...this.#sockets.values()].some(({ requests }) =>
-      requests.size > 0 && [...requests.values()].includes("refresh")
-    );
+    const overlaps = [...this.#lastRefreshSocket?.requests.values() ?? []].includes("refresh");
     const isValid = !overlaps &&
       (delayMs >= minDelayMs || this.#maySkipRefreshBackoff || !this.isCaughtUp);
     this.#check(
@@ -403,6 +403,7 @@ export class InvariantChecker {
       () => `${delayMs} ms, overlap: ${overlaps}`,
     );
     this.#lastRefreshMs = this.#nowMs;
+    this.#lastRefreshSocket = socket;
     this.#maySkipRefreshBackoff = false;
   }
 
@@ -529,12 +530,10 @@ export class InvariantChecker {
     const { metadataClusterCheckEnable, requestTimeoutMs, sasl } = this.#settings;
     // With SASL, connections also reconnect on their own when a session expires.
     if (this.usesAnyNodeOnly && !sasl) {
-      const { length } = [...this.#connections.values()]
+      const { length } = [...this.#connecting]
         // Calls do not wait for an attempt on a node that seems frozen.
         .filter(({ nodeId }) => !this.#frozenNodeIds.has(nodeId))
-        .filter(({ isConnecting, attemptStartMs }) =>
-          isConnecting && this.#nowMs - attemptStartMs < requestTimeoutMs
-        );
+        .filter(({ attemptStartMs }) => this.#nowMs - attemptStartMs < requestTimeoutMs);
       this.#check(
         "calls for any node start one connection attempt at a time",
         length <= 2, // One for a node, and one for a bootstrap address.
@@ -621,7 +620,6 @@ export class InvariantChecker {
   #getConnection(id: string): TrackedConnection {
     const connection = this.#connections.get(id) ?? {
       nodeId: parseInt(id.slice(2)),
-      isConnecting: false,
       attemptStartMs: 0,
       attempt: 0,
       address: "",
