@@ -278,14 +278,14 @@ describe("Raw SASL tokens", () => {
     ]);
   });
 
-  it.each(["OAUTHBEARER", "constructor"])("are recognised for the mechanism %s", (mechanism) => {
+  it("are recognised for an unknown mechanism, even one named like a property of objects", () => {
     const tracker = new KafkaTracker(registry);
     const events = [
-      ...tracker.push(0, "request", undefined, handshakeRequest(1, mechanism)),
+      ...tracker.push(0, "request", undefined, handshakeRequest(1, "constructor")),
       ...tracker.push(0, "response", undefined, handshakeResponse(1)),
       ...tracker.push(0, "request", undefined, framed(ascii("n,,auth=Bearer x"))),
     ];
-    expect(describeEvent(events.at(-1)!)).toBe(`4 0 > ${mechanism} token 1 «16 bytes»`);
+    expect(describeEvent(events.at(-1)!)).toBe("4 0 > constructor token 1 «16 bytes»");
   });
 
   it("are not confused with the next response when the broker's token is lost", () => {

@@ -343,7 +343,7 @@ for (const transactionVersion of [1, 2] as const) {
           .toMatch(/transactionTimeoutMs.*callback is still running.*cannot be nested/);
         await t.sleep(2_000);
         const ended = await t.producer.transaction((it) => it);
-        expect((await catchError(ended.send({ topic: "orders" }))).message)
+        expect((await catchError(ended.send({ topic: "orders", value: "x" }))).message)
           .toMatch(/^Cannot send.*has ended.*wait for all work/);
         t.fail("EndTxn", "REQUEST_TIMED_OUT", { times: Infinity });
         expect(await explain((it) => write(it, "a")))
