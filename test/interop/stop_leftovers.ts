@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import process from "node:process";
 
-/** Gives this run's brokers one folder, and returns a function that stops those still in it. */
+/** Creates the folder for the brokers' data. The teardown stops any broker that is still running. */
 export default function setup(): () => void {
   const folder = mkdtempSync(join(tmpdir(), "kafka-wire-"));
   process.env["KAFKA_STATES"] = folder;
