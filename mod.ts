@@ -37,6 +37,7 @@ export type {
   ConsumerBatch,
   ConsumerEvent,
   ConsumerRecord,
+  ForEachOptions,
   PartitionProgress,
   Position,
 } from "./codec/client/consumer/types.ts";

@@ -1,6 +1,7 @@
 import type { ClientError } from "../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { AssignedPartition } from "./partition.ts";
+import type { Schedule } from "./unfinished_records.ts";
 
 /** The partitions that a consumer owns, and which partitions the application has paused. */
 export class Assignment implements Iterable<AssignedPartition> {
@@ -12,10 +13,16 @@ export class Assignment implements Iterable<AssignedPartition> {
   onRemove: (partition: AssignedPartition, reason: ClientError) => void = () => {};
   /** The fetcher increases it, because it runs after every change and every response. */
   revision = 0;
+  readonly schedule: Schedule;
   readonly #partitions = new Map<string, AssignedPartition>();
   #isAllPaused = false;
   /** The keys of the partitions that are the opposite of `#isAllPaused`, assigned or not. */
   readonly #pauseExceptions = new Set<string>();
+
+  /** @param maxBytes How far all partitions together get ahead of their unfinished records. */
+  constructor(maxBytes: number) {
+    this.schedule = { ordering: undefined, bytes: 0, maxBytes, partitionCount: 0 };
+  }
 
   [Symbol.iterator](): Iterator<AssignedPartition> {
     return this.#partitions.values();
@@ -44,16 +51,22 @@ export class Assignment implements Iterable<AssignedPartition> {
   }
 
   add(partition: TopicPartition): AssignedPartition {
-    const added = new AssignedPartition(partition);
+    const added: AssignedPartition = new AssignedPartition(
+      partition,
+      this.schedule,
+      () => this.readable.add(added),
+    );
     this.#partitions.set(added.key, added);
+    this.schedule.partitionCount = this.size;
     return added;
   }
 
   remove(partition: AssignedPartition, reason: ClientError): void {
     this.onRemove(partition, reason);
     this.#partitions.delete(partition.key);
-    this.readable.delete(partition);
+    this.schedule.partitionCount = this.size;
     partition.remove(reason);
+    this.readable.delete(partition);
   }
 
   /** Moves a partition to the end of the list, so that the others come first in the next Fetch. */

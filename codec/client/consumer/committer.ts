@@ -20,12 +20,11 @@ import {
 } from "../errors/response_errors.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
-import type { Turn } from "./delivery.ts";
 import { describeReadError, getResult } from "./leader_requests.ts";
 import { isIdentityError, type Membership } from "./membership.ts";
 import type { AssignedPartition } from "./partition.ts";
 import type { Positions } from "./positions.ts";
-import { FetchedRecord } from "./record.ts";
+import { FetchedRecord, isIntact } from "./record.ts";
 
 /** The first version of OffsetFetch that can wait for open transactions (KIP-447). */
 const FIRST_STABLE_VERSION = 7;
@@ -116,16 +115,19 @@ export class Committer {
     return partition < this.#context.cluster.view.partitionsOf(topic).length;
   }
 
-  /** Marks a record as finished, and commits it. */
-  async commitRecord(record: FetchedRecord): Promise<void> {
+  /** Finishes records of one partition, and commits up to the last, or to an unfinished one. */
+  async commitRecords(records: readonly FetchedRecord[]): Promise<void> {
+    const last = records.reduce((a, b) => a.offset > b.offset ? a : b);
     this.#positions.expectCommits(this.#assignment);
-    this.#getOwner(record).markFinished(record.offset + 1n);
+    const partition = this.#getOwner(last);
+    for (const record of records) partition.unfinished.finish(record);
+    // A later record may have been committed first, and have had to stop at this one.
+    if (last.offset >= partition.commitTarget) partition.commitTarget = last.offset + 1n;
     this.#assignment.onChange();
     await this.#commit(() => {
-      const partition = this.#getOwner(record);
-      return record.offset < partition.commitFloor
-        ? []
-        : [partition.describeOffset(record.offset + 1n)];
+      const { commitTarget, unfinished: { oldestOffset = commitTarget } } = this.#getOwner(last);
+      const offset = oldestOffset < commitTarget ? oldestOffset : commitTarget;
+      return offset > partition.commitFloor ? [partition.describeOffset(offset)] : [];
     });
   }
 
@@ -155,8 +157,13 @@ export class Committer {
   }
 
   /** Returns what a transaction needs to commit a batch, or to have it delivered again. */
-  createTransactionInput({ partition, records, nextOffset }: Turn): TransactionInput {
+  createTransactionInput(
+    partition: AssignedPartition,
+    records: readonly FetchedRecord[],
+  ): TransactionInput {
     const [first, last] = [records[0]!, records.at(-1)!];
+    // The position is also past any transaction markers that follow the newest record.
+    const nextOffset = FetchedRecord.getEntry(last).next ? last.offset + 1n : partition.position!;
     const start = partition.describeOffset(first.offset);
     const offset = partition.describeOffset(nextOffset);
     const input: TransactionInput = {
@@ -187,28 +194,42 @@ export class Committer {
             );
           }
         }
+        const inputs = this.#transactions.get(first);
+        for (const { offset, state, batch } of partition.unfinished) {
+          if (offset >= nextOffset) break;
+          if (state === "finished" || batch && this.#transactions.get(batch[0]!) === inputs) {
+            continue;
+          }
+          throw createStaleError(
+            first,
+            `offset ${offset} is unfinished, and not part of the input`,
+          );
+        }
       },
       end: (outcome) => {
         const inputs = this.#transactions.get(first) ?? [];
         this.#transactions.delete(first);
+        if (outcome === "committed") { for (const it of records) partition.unfinished.finish(it); }
+        this.#assignment.onChange();
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
         if (outcome === "committed") {
           partition.committed = offset.offset;
-          if (FetchedRecord.findOwner(last)) {
-            partition.markFinished(offset.offset);
-            partition.recordCommit(offset.offset, partition.pass);
-          }
+          if (FetchedRecord.findOwner(last)) partition.recordCommit(offset.offset, partition.pass);
         } else if (outcome === "unknown") {
           const end = inputs.filter(({ group }) => group === input.group).map((it) => it.offset)
             .filter((it) => formatPartition(it) === partition.key)
             .reduce((max, { offset }) => offset > max ? offset : max, -1n);
           partition.restart({ type: "committed", input: { start, end } }, start.offset);
         } else if (last.offset >= partition.commitFloor) {
-          partition.rewind(
-            start.offset > partition.commitFloor ? start.offset : partition.commitFloor,
-          );
+          const isWhole = start.offset >= partition.commitFloor;
+          const canKeep = isWhole && FetchedRecord.findOwner(last) && records.every(isIntact);
+          partition.rewind(isWhole ? start.offset : partition.commitFloor);
+          // Unlike fetching the batch again, this counts its deliveries and lets `retry` delay it.
+          if (canKeep) {
+            partition.refetch(nextOffset);
+            partition.unfinished.restore(records);
+          }
         }
-        this.#assignment.onChange();
       },
     };
     return input;

@@ -4,6 +4,7 @@
 //   Membership          joins the group and sends heartbeats, with one subclass for each protocol
 //   Rebalancer          adds and releases partitions, and calls the application's listeners
 //   AssignedPartition   the position, the buffer and the progress of one partition
+//   UnfinishedRecords   its records in progress, and which of them can start
 //   Committer           reads and writes the group's offsets
 //   Positions           decides where a partition starts, and where it continues after a gap
 //   Fetcher             fills the buffers
@@ -11,9 +12,12 @@
 //
 // Each part that talks to a broker runs its own task, so a slow handler delays none of them.
 
+import { groupBy } from "../../protocol/group_by.ts";
 import {
   aFunction,
   anInteger,
+  aNumber,
+  oneOf,
   required,
   validateOptions,
 } from "../../protocol/options/validate.ts";
@@ -26,6 +30,7 @@ import { addContext } from "../errors/causes.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import { type CloseOptions, validateCloseOptions } from "../context/options.ts";
 import { transactionInputs } from "../context/transaction_input.ts";
+import { timerDelayMs } from "../machine/machine.ts";
 import { settingError } from "../machine/options.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { Assignment, listPartitions } from "./assignment.ts";
@@ -33,10 +38,11 @@ import { ClassicMembership } from "./classic_membership.ts";
 import { Committer } from "./committer.ts";
 import { ConsumerMembership } from "./consumer_membership.ts";
 import type { ConsumerContext } from "./context.ts";
+import { getMaxDecodedBytes } from "./decoder.ts";
 import { Delivery, type Turn } from "./delivery.ts";
 import { limitDisconnects } from "./disconnects.ts";
 import { Fetcher } from "./fetcher.ts";
-import { Loop, runLoops } from "./loops.ts";
+import { Loop, runHandlers } from "./loops.ts";
 import type { Membership } from "./membership.ts";
 import {
   aPosition,
@@ -54,9 +60,11 @@ import type {
   ConsumerBatch,
   ConsumerEvent,
   ConsumerRecord,
+  ForEachOptions,
   PartitionProgress,
   Position,
 } from "./types.ts";
+import { MAX_RECORDS_AHEAD } from "./unfinished_records.ts";
 
 const MEMBERSHIPS = { classic: ClassicMembership, consumer: ConsumerMembership };
 const DEFAULT_CLOSE_TIMEOUT_MS = 10_000;
@@ -64,6 +72,7 @@ const DEFAULT_CLOSE_TIMEOUT_MS = 10_000;
 const LEAVE_TIMEOUT_MS = 5_000;
 /** How often the same work may exceed `maxPollIntervalMs` before the consumer fails. */
 const MAX_POLL_TIMEOUTS = 3;
+const DEFAULT_RETRY_DELAY_MS = 1_000;
 
 /**
  * Connects a consumer to a cluster. With a `groupId` it joins that group in the background, and
@@ -106,7 +115,7 @@ export async function connectConsumer(options: ConsumerOptions): Promise<Consume
 
 class ConsumerImpl {
   readonly #context: ConsumerContext;
-  readonly #assignment = new Assignment();
+  readonly #assignment: Assignment;
   readonly #delivery: Delivery;
   readonly #fetcher: Fetcher;
   readonly #rebalancer: Rebalancer;
@@ -123,7 +132,7 @@ class ConsumerImpl {
     firstPartitions: readonly TopicPartition[],
   ) {
     const { groupId, groupProtocol, until } = context.settings;
-    const assignment = this.#assignment;
+    const assignment = this.#assignment = new Assignment(getMaxDecodedBytes(context.settings));
     const delivery = this.#delivery = new Delivery(context, assignment);
     const fetcher = this.#fetcher = new Fetcher(context, assignment, positions, delivery);
     const rebalancer = this.#rebalancer = new Rebalancer(context, assignment, delivery, {
@@ -154,6 +163,7 @@ class ConsumerImpl {
       else if (!until) rebalancer.setTarget([...assignment, ...subscription.listPartitions()]);
     };
 
+    if (delivery.isExplicit) context.tasks.spawn(() => this.#enforceAcknowledgements());
     if (groupId === undefined) {
       if (until) delivery.isComplete = () => this.#closeIfComplete();
       rebalancer.setTarget(firstPartitions);
@@ -183,14 +193,46 @@ class ConsumerImpl {
 
   async forEach(
     handler: (record: ConsumerRecord) => unknown,
-    options: { readonly concurrency?: number } = {},
+    options: ForEachOptions = {},
   ): Promise<void> {
     validateOptions({ handler }, { handler: required(aFunction) });
-    validateOptions(options, { concurrency: anInteger(1, 10_000) });
-    await runLoops(this.#delivery, options.concurrency ?? 1, handler);
+    const ordering = oneOf("partition", "key", "unordered");
+    validateOptions(options, { concurrency: anInteger(1, 10_000), ordering });
+    await runHandlers(this.#delivery, handler, options);
   }
 
-  async commit(finished?: ConsumerRecord | ConsumerBatch): Promise<void> {
+  acknowledge(finished: Records): void {
+    if (!this.#delivery.isExplicit) {
+      const message = 'set it to "explicit" to call acknowledge()';
+      throw new OptionsError([settingError("UNSUPPORTED", "acknowledgementMode", message)]);
+    }
+    for (const record of toRecords("acknowledge", finished)) {
+      this.#findPartition("acknowledge", record)?.unfinished.finish(record);
+    }
+    this.#delivery.notify();
+  }
+
+  retry(unfinished: Records, options: { readonly delayMs?: number } = {}): void {
+    validateOptions(options, { delayMs: aNumber(0) });
+    const { clock } = this.#context;
+    const delayMs = timerDelayMs(options.delayMs ?? DEFAULT_RETRY_DELAY_MS, 0);
+    for (const record of toRecords("retry", unfinished)) {
+      const partition = this.#findPartition("retry", record);
+      const isFinished = FetchedRecord.getEntry(record).state === "finished";
+      if (partition && isFinished && FetchedRecord.findOwner(record)) {
+        throw new TypeError(
+          `Cannot retry offset ${record.offset} of ${partition.key}: it is finished, and may be ` +
+            "committed. Call retry() while the record is in progress.",
+        );
+      }
+      partition?.unfinished.retry(
+        record,
+        (onDue) => clock.schedule(delayMs, () => (onDue(), this.#delivery.notify())),
+      );
+    }
+  }
+
+  async commit(finished?: Records): Promise<void> {
     if (!this.#group) {
       throw new OptionsError([settingError("REQUIRED", "groupId", "set it to commit offsets")]);
     }
@@ -198,14 +240,15 @@ class ConsumerImpl {
       throw new ClientError("the consumer is closed", { reason: "CLOSED", action: "commit" });
     }
     this.#context.checkRequest("commit");
-    if (finished === undefined) return await this.#group.committer.commitFinished();
-    const record = finished instanceof FetchedRecord
-      ? finished
-      : Object(finished).records?.at?.(-1);
-    if (record instanceof FetchedRecord) return await this.#group.committer.commitRecord(record);
-    throw new TypeError(
-      "Cannot commit: pass a record or a batch as the consumer has delivered it.",
-    );
+    const { committer } = this.#group;
+    if (finished === undefined) return await committer.commitFinished();
+    let records = toRecords("commit", finished);
+    if (finished instanceof FetchedRecord) {
+      const { batch } = FetchedRecord.getEntry(finished);
+      if (batch?.includes(finished)) records = batch.slice(0, batch.indexOf(finished) + 1);
+    }
+    const partitions = [...groupBy(records, ({ signal }) => signal).values()];
+    await Promise.all(partitions.map((it) => committer.commitRecords(it)));
   }
 
   pause(partitions?: TopicPartition | readonly TopicPartition[]): void {
@@ -236,7 +279,7 @@ class ConsumerImpl {
   assignment(): PartitionProgress[] {
     return listPartitions(this.#assignment).map((it) => {
       const assigned = this.#assignment.find(it)!;
-      const { position, committed } = assigned;
+      const { loopPosition: position, committed } = assigned;
       const lag = this.#fetcher.getLag(assigned);
       return { ...it, position, committed, lag, isPaused: this.#assignment.isPaused(assigned) };
     });
@@ -249,7 +292,7 @@ class ConsumerImpl {
   close(options: CloseOptions = {}): Promise<void> {
     const delivery = this.#delivery;
     const isReported = delivery.hasReportedEnd && this.#context.tasks.isClosed;
-    const hasLoop = delivery.isWaiting || !delivery.isIdle || delivery.hasReportedEnd;
+    const hasLoop = delivery.hasLoop || delivery.hasReportedEnd;
     try {
       validateCloseOptions(options);
     } catch (error) {
@@ -281,7 +324,8 @@ class ConsumerImpl {
     const deadlineMs = context.clock.nowMs() + timeoutMs;
     const graceEndMs = deadlineMs - Math.min(timeoutMs / 2, LEAVE_TIMEOUT_MS);
     const isFirst = this.#closing === undefined;
-    this.#closing ??= this.#shutDown(graceEndMs, deadlineMs);
+    // The loops must have been stopped before the shutdown looks at them.
+    this.#closing ??= Promise.resolve().then(() => this.#shutDown(graceEndMs, deadlineMs));
     const closed = context.tasks.waitFor(this.#closing, deadlineMs).catch(() => {}).then(() => {
       const reason = new ClientError("the consumer is closed", { reason: "CLOSED" });
       for (const partition of this.#assignment) this.#assignment.remove(partition, reason);
@@ -294,8 +338,16 @@ class ConsumerImpl {
   }
 
   async #shutDown(graceEndMs: number, deadlineMs: number): Promise<void> {
+    const delivery = this.#delivery;
     this.#fetcher.stop();
-    await this.#context.tasks.waitUntil(() => this.#delivery.isIdle, graceEndMs);
+    await delivery.drain([...this.#assignment], {
+      // The last records to start need time to finish.
+      lastStartMs: graceEndMs - (graceEndMs - this.#context.clock.nowMs()) / 5,
+      deadlineMs: graceEndMs,
+      isCancelled: () => false,
+    });
+    // The handlers of lost partitions may still use what the application closes next.
+    await this.#context.tasks.waitUntil(() => delivery.isIdle || delivery.isExplicit, graceEndMs);
     // A listener or a commit that is stuck must not keep the partitions from the other members.
     await this.#rebalancer.close(deadlineMs - (deadlineMs - graceEndMs) / 5);
     await this.#group?.membership.leave(deadlineMs);
@@ -308,13 +360,44 @@ class ConsumerImpl {
     return isComplete;
   }
 
-  #toBatch(turn: Turn): ConsumerBatch {
-    const { topic, partition, signal } = turn.records[0]!;
-    const batch = { topic, partition, records: turn.records, signal };
+  #toBatch({ partition: assigned, entries }: Turn): ConsumerBatch {
+    const records = entries.map(({ record }) => record!);
+    for (const entry of entries) entry.batch = records;
+    const { topic, partition, signal } = assigned;
+    // The application may sort or empty its array.
+    const batch = { topic, partition, records: [...records], signal };
     if (this.#group) {
-      transactionInputs.set(batch, this.#group.committer.createTransactionInput(turn));
+      transactionInputs.set(batch, this.#group.committer.createTransactionInput(assigned, records));
     }
     return batch;
+  }
+
+  /** Returns the partition of a record, or `undefined` if the record's assignment has ended. */
+  #findPartition(action: string, record: FetchedRecord): AssignedPartition | undefined {
+    if (record.signal.aborted) return undefined;
+    const partition = this.#assignment.find(record);
+    if (partition?.signal === record.signal) return partition;
+    throw new TypeError(`Cannot ${action} a record that another consumer has delivered.`);
+  }
+
+  async #enforceAcknowledgements(): Promise<never> {
+    for (;;) await this.#context.tasks.sleep(this.#checkAcknowledgements());
+  }
+
+  /** Throws if an acknowledgement is overdue. Otherwise, returns for how many ms none can be. */
+  #checkAcknowledgements(): number {
+    const { clock, settings: { maxPollIntervalMs } } = this.#context;
+    const oldest = this.#delivery.hasLoop ? this.#delivery.findUnacknowledged() : undefined;
+    if (!oldest) return maxPollIntervalMs;
+    const { partition: { topic, partition, key }, offset, deliveredMs } = oldest;
+    const remainingMs = deliveredMs + maxPollIntervalMs - clock.nowMs();
+    if (remainingMs > 0) return remainingMs;
+    const problem =
+      `offset ${offset} of ${key} was not acknowledged within ${maxPollIntervalMs} ms`;
+    const advice = "Call acknowledge() or retry() for every record. A partition delivers at most " +
+      `${MAX_RECORDS_AHEAD} records from its oldest unacknowledged one on.`;
+    const details = { action: "continue", advice, topic, partition, offset };
+    throw new ClientError(problem, { reason: "NOT_ACKNOWLEDGED", ...details });
   }
 
   /** Leaves the group while the application is stuck, so that other members take its partitions. */
@@ -329,9 +412,10 @@ class ConsumerImpl {
       await context.tasks.sleep(getRemainingMs());
       if (this.#closing) return;
       if (getRemainingMs() > 0) continue;
+      this.#checkAcknowledgements();
       const isInListener = this.#rebalancer.listenerSinceMs !== Infinity;
       const busy = isInListener ? undefined : this.#delivery.findBusiest();
-      const record = busy?.buffer && `offset ${busy.finishedOffset} of ${busy.key}`;
+      const record = busy?.partition.buffer && `offset ${busy.offset} of ${busy.partition.key}`;
       const what = isInListener
         ? "a rebalance listener has not returned"
         : record
@@ -356,6 +440,16 @@ class ConsumerImpl {
       membership.resume();
     }
   }
+}
+
+type Records = ConsumerRecord | readonly ConsumerRecord[] | ConsumerBatch;
+
+function toRecords(action: string, given: Records): readonly FetchedRecord[] {
+  const records = given instanceof FetchedRecord ? [given] : Object(given).records ?? given;
+  if (Array.isArray(records) && records.every((it) => it instanceof FetchedRecord)) return records;
+  throw new TypeError(
+    `Cannot ${action}: pass a record or a batch as the consumer has delivered it.`,
+  );
 }
 
 function toPartitionList(

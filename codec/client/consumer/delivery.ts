@@ -1,20 +1,40 @@
-import { DecodeError } from "../../protocol/wire/mod.ts";
-import { ADVICE } from "../errors/advice.ts";
 import { ClientError } from "../errors/client_error.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
+import { Decoder } from "./decoder.ts";
 import { describeReadError } from "./leader_requests.ts";
 import type { AssignedPartition } from "./partition.ts";
-import type { FetchedRecord } from "./record.ts";
+import type { Entry, FetchedRecord } from "./record.ts";
+import type { ForEachOptions } from "./types.ts";
 
 /**
- * How long a partition's turn lasts. Then the event loop runs too, because a loop over buffered
- * records never waits for I/O, and would hold up the heartbeats.
+ * How long the application may be busy before all turns end. Then the event loop runs too, because a
+ * loop over buffered records never waits for I/O, and would hold up the heartbeats.
  */
-const TURN_MS = 100;
-const MIN_DECODED_BYTES = 64 << 20;
+const SLICE_MS = 100;
+/** How long a rebalance or `close` waits for acknowledgements, which may never come. */
+const ACKNOWLEDGE_WAIT_MS = 5_000;
 
-/** Hands the buffered records to the application's loops, each partition to one loop at a time. */
+/** The time during which a loop, or one handler at a time, processes records of one partition. */
+export interface Turn {
+  readonly partition: AssignedPartition;
+  /** The record or the batch in progress. */
+  readonly entries: Entry[];
+  /** Whether a rebalance waits for it without a limit. A stream that reads ahead may be stuck. */
+  readonly isAwaited: boolean;
+}
+
+/** What a loop asks of `Delivery`. */
+export interface Demand<Result> {
+  readonly maxRecords: number;
+  /** Whether it calls a handler, and so knows when the work on a record has ended. */
+  readonly hasHandler: boolean;
+  isCancelled(): boolean;
+  /** Receives the turn as soon as it starts, so that the partition cannot be lost in between. */
+  onTurn(turn: Turn): Result;
+}
+
+/** Hands the buffered records to the application's loops, and gives the partitions turns. */
 export class Delivery {
   /** Until when the consumer is certainly a member of its group. Later, records are held back. */
   leaseEndMs: number = Infinity;
@@ -24,23 +44,19 @@ export class Delivery {
   isComplete: () => boolean = () => false;
   /** Whether the application has received the result of `stop`. */
   hasReportedEnd = false;
+  /** The calls of `forEach` that can still start records. */
+  schedulerCount = 0;
+  readonly isExplicit: boolean;
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
-  /** By key, so that a partition that is lost and assigned again waits for its old handler. */
-  readonly #inProgress = new Map<string, Turn>();
-  /**
-   * The partitions that may have decoded records, in the order of their turns. Finding them among the
-   * readable ones costs 1.25× the CPU time if 1,000 partitions have a few records each.
-   */
-  readonly #decoded = new Set<AssignedPartition>();
-  /** The most that one batch may take, and that all loops together may hold before they decode more. */
-  readonly #maxDecodedBytes: number;
-  /** Loops decode one at a time, because the size of a batch is known only afterwards. */
-  #lastDecode: Promise<void> = Promise.resolve();
+  readonly #decoder: Decoder;
+  /** By key, so that a partition that is lost and assigned again waits for its old handlers. */
+  readonly #turns = new Map<string, Set<Turn>>();
   #waitingCount = 0;
   #lastActiveMs: number;
-  /** The length of all turns since the event loop has last run for certain. */
+  /** For how long there have been turns since the event loop has last run for certain. */
   #busyMs = 0;
+  #countedMs = 0;
   /** All loops share one pause. With a timer each, they would take turns at blocking the sockets. */
   #yielding: Promise<void> | undefined;
   /** Set when the consumer stops. The loops end with it. */
@@ -49,26 +65,33 @@ export class Delivery {
   constructor(context: ConsumerContext, assignment: Assignment) {
     this.#context = context;
     this.#assignment = assignment;
-    this.#maxDecodedBytes = Math.max(context.settings.fetchMaxBytes, MIN_DECODED_BYTES);
+    this.#decoder = new Decoder(context.settings);
+    this.isExplicit = context.settings.acknowledgementMode === "explicit";
     this.#lastActiveMs = context.clock.nowMs();
   }
 
-  /** When the application received the oldest record in progress, or last waited for one. */
+  /** When the application received the oldest record that a loop has, or last waited for one. */
   get busySinceMs(): number {
-    const isActive = this.#waitingCount > 0 || this.#inProgress.size > 0;
-    let sinceMs = isActive ? this.#context.clock.nowMs() : this.#lastActiveMs;
-    for (const { deliveredMs } of this.#inProgress.values()) {
-      sinceMs = Math.min(sinceMs, deliveredMs);
-    }
-    return sinceMs;
+    if (this.hasLoop) return this.findBusiest()?.deliveredMs ?? this.#context.clock.nowMs();
+    return this.#lastActiveMs;
+  }
+
+  /** When the oldest record in progress was delivered, or `Infinity`. */
+  get oldestDeliveryMs(): number {
+    const oldest = [this.findBusiest(), this.findUnacknowledged()];
+    return Math.min(...oldest.map((it) => it?.deliveredMs ?? Infinity));
   }
 
   get isIdle(): boolean {
-    return this.#inProgress.size === 0;
+    return this.#turns.size === 0;
   }
 
   get isWaiting(): boolean {
     return this.#waitingCount > 0;
+  }
+
+  get hasLoop(): boolean {
+    return this.isWaiting || !this.isIdle;
   }
 
   /** When a loop last received or finished a record. */
@@ -76,26 +99,46 @@ export class Delivery {
     return this.#lastActiveMs;
   }
 
-  /** Returns the partition of the oldest record in progress. */
-  findBusiest(): AssignedPartition | undefined {
-    const { busySinceMs } = this;
-    return [...this.#inProgress.values()].find((it) => it.deliveredMs <= busySinceMs)?.partition;
+  /** Returns the oldest record that a loop or a handler has. */
+  findBusiest(): Progress | undefined {
+    const turns = [...this.#turns.values()].flatMap((it) => [...it]);
+    return findOldest(turns.map(({ partition, entries }) => [partition, entries]));
+  }
+
+  /** Returns the record that has waited longest for its acknowledgement. */
+  findUnacknowledged(): Progress | undefined {
+    if (!this.isExplicit) return undefined;
+    return findOldest([...this.#assignment].map((it) => [it, listStarted(it)]));
   }
 
   /** Loops that share the work start together. One that starts later may be inside another. */
-  checkNewLoop(): void {
-    if (this.#end || ![...this.#inProgress.values()].some((it) => it.isDelivered)) return;
-    throw new TypeError(
-      "Cannot start a loop while another loop of this consumer has a record, because each could " +
-        "wait for the other. End that loop first, or use forEach() with a concurrency.",
-    );
+  openLoop(ordering?: ForEachOptions["ordering"]): void {
+    if (this.#end) return;
+    const { schedule } = this.#assignment;
+    const isInUse = ordering !== schedule.ordering || this.findUnacknowledged();
+    if (!this.isIdle || this.isWaiting && isInUse) {
+      throw new TypeError(
+        "Cannot start a loop while another loop of this consumer is running, because each could " +
+          "wait for the other. End that loop first, or use forEach() with a concurrency.",
+      );
+    }
+    schedule.ordering = ordering;
+    for (const partition of this.#assignment) {
+      const offset = partition.unfinished.findTransferred();
+      if (offset !== undefined) partition.rewind(offset);
+      partition.unfinished.reset();
+    }
+    this.#assignment.onChange();
   }
 
-  isInProgress({ key }: AssignedPartition): boolean {
-    return this.#inProgress.has(key);
+  /** Returns whether a partition's records have to wait for the application. */
+  isBlocked(partition: AssignedPartition): boolean {
+    const [turn] = this.#turns.get(partition.key) ?? [];
+    const isShared = this.#isConcurrent && turn?.partition === partition && !partition.error;
+    return turn && !isShared || !partition.error && partition.unfinished.isBlocked;
   }
 
-  /** Makes the waiting loops check whether they are cancelled. */
+  /** Makes the waiting loops check whether they are cancelled, or have something to do. */
   notify(): void {
     this.#context.tasks.notify();
   }
@@ -104,56 +147,119 @@ export class Delivery {
   stop(end: Promise<void>): void {
     end.catch(() => {});
     this.#end ??= end;
-    this.#context.tasks.notify();
   }
 
-  /** Waits for `running`, or ends as a loop does if the consumer closes first. */
-  async waitFor(running: Promise<unknown>): Promise<void> {
-    await this.#context.tasks.waitFor(running).catch(() => this.#reportEnd());
+  /** Waits for a condition, or ends as a loop does if the consumer closes first. */
+  async waitUntil(condition: () => boolean): Promise<void> {
+    await this.#context.tasks.waitUntil(condition).catch(() => this.#reportEnd());
   }
 
   /**
-   * Finishes the previous record of a turn and returns the next, if that needs no waiting. Most
-   * records take this path. A turn for each would take four times the CPU time.
+   * Waits for the work on partitions that are about to be released. Until `lastStartMs`, `forEach` also
+   * starts the records that precede others that have started, so that the next owner repeats nothing.
    */
-  continueTurn(turn: Turn): FetchedRecord | undefined {
-    const { partition } = turn;
-    const nowMs = this.#context.clock.nowMs();
-    if (nowMs >= turn.startMs + TURN_MS || !partition.buffer?.canTake()) return undefined;
-    if (!this.#mayDeliver(partition, nowMs)) return undefined;
-    turn.deliveredMs = nowMs;
-    return partition.take(true);
+  async drain(
+    partitions: readonly AssignedPartition[],
+    limits: { lastStartMs: number; deadlineMs: number; isCancelled(): boolean },
+  ): Promise<void> {
+    const { lastStartMs, deadlineMs, isCancelled } = limits;
+    const { clock, tasks } = this.#context;
+    if (isCancelled()) return;
+    for (const partition of partitions) {
+      const started = [...partition.unfinished]
+        .filter(({ state }) => state !== "waiting" && state !== "returned");
+      partition.drain = { lastStartMs, endOffset: started.at(-1)?.offset ?? -1n };
+    }
+    tasks.notify();
+    const isBusy = (partition: AssignedPartition) =>
+      [...this.#turns.get(partition.key) ?? []].some(({ isAwaited }) => isAwaited) ||
+      this.#mayDeliver(partition, clock.nowMs()) && !partition.unfinished.isBlocked;
+    const isDone = () => isCancelled() || !partitions.some(isBusy);
+    const isAcknowledged = () => isCancelled() || partitions.every((it) => !listStarted(it)[0]);
+    const acknowledgeMs = Math.min(clock.nowMs() + ACKNOWLEDGE_WAIT_MS, deadlineMs);
+    await tasks.waitUntil(() => isDone() && isAcknowledged(), acknowledgeMs);
+    await tasks.waitUntil(isDone, deadlineMs);
+    for (const partition of partitions) partition.drain = undefined;
   }
 
   /**
-   * Waits for a partition with records, and takes up to `count` of them. Returns `undefined` when
-   * the consumer has closed, or when `isCancelled` holds.
+   * Waits for a partition with records, and starts a turn with some. Returns `undefined` when the
+   * consumer has closed, or when the loop is cancelled.
    *
    * @throws {ClientError} If the consumer or a partition has failed.
    */
-  async startTurn(count: number, isCancelled: () => boolean): Promise<Turn | undefined> {
-    const context = this.#context;
-    context.checkRequest("consume");
+  async startTurn<Result>(demand: Demand<Result>): Promise<Result | undefined> {
+    const { clock, tasks } = this.#context;
+    this.#context.checkRequest("consume");
     this.#waitingCount++;
     this.onBufferSpace();
-    context.tasks.notify();
+    tasks.notify();
     try {
-      while (!this.#end && !isCancelled()) {
-        if (this.#busyMs >= TURN_MS) await (this.#yielding ??= this.#yield());
+      while (!tasks.isClosed && !demand.isCancelled()) {
+        if (this.#isSliceOver(clock.nowMs())) await (this.#yielding ??= this.#yield());
         const partition = this.#findReadable();
-        const turn = partition && await this.#tryTurn(partition, count, isCancelled);
-        if (turn) return Object.assign(turn, { isDelivered: true });
-        if (partition) continue;
-        const hasNews = () =>
-          this.#end !== undefined || isCancelled() || !!this.#findReadable() || this.isComplete();
-        await context.tasks.waitUntil(hasNews).catch(() => {});
+        if (!partition) {
+          const hasNews = () => demand.isCancelled() || !!this.#findReadable() || this.isComplete();
+          await tasks.waitUntil(hasNews).catch(() => {});
+          continue;
+        }
+        await this.#decoder.decode(partition, demand.maxRecords, () => this.#mayDecode);
+        this.onBufferSpace();
+        const turn = demand.isCancelled() ? undefined : this.#tryTurn(partition, demand);
+        if (turn) return demand.onTurn(turn);
       }
     } finally {
       this.#waitingCount--;
-      this.#lastActiveMs = context.clock.nowMs();
+      this.#lastActiveMs = clock.nowMs();
     }
-    if (!isCancelled()) await this.#reportEnd();
+    if (!demand.isCancelled()) await this.#reportEnd();
     return undefined;
+  }
+
+  /**
+   * Is done with the record of a turn, and returns the next if that needs no waiting. Most records
+   * take this path. A turn for each would take four times the CPU time.
+   */
+  continueTurn({ partition, entries }: Turn): FetchedRecord | undefined {
+    const { unfinished } = partition;
+    const nowMs = this.#context.clock.nowMs();
+    unfinished.stop(entries[0]!, this.isExplicit ? "started" : "finished");
+    const mayStart = !this.#isSliceOver(nowMs) && !partition.error &&
+      this.#mayDeliver(partition, nowMs) && !unfinished.isBlocked;
+    const entry = mayStart ? unfinished.start(nowMs) : undefined;
+    if (!entry) return void entries.pop();
+    entries[0] = entry;
+    // If that was the oldest record, it has made room for many.
+    if (this.#isConcurrent && this.isWaiting) this.#wake(partition);
+    return entry.record;
+  }
+
+  /** Ends a turn. If it has failed, its unsettled records are delivered again. */
+  endTurn(turn: Turn, hasFailed: boolean): void {
+    const { partition } = turn;
+    const outcome = hasFailed ? "returned" : this.isExplicit ? "started" : "finished";
+    for (const entry of turn.entries) partition.unfinished.stop(entry, outcome);
+    partition.buffer?.releaseIfTaken();
+    this.#lastActiveMs = this.#context.clock.nowMs();
+    this.#isSliceOver(this.#lastActiveMs);
+    const turns = this.#turns.get(partition.key)!;
+    if (turns.delete(turn) && turns.size === 0) this.#turns.delete(partition.key);
+    this.onBufferSpace();
+    this.#wake(this.#assignment.find(partition));
+  }
+
+  get #isConcurrent(): boolean {
+    const { ordering } = this.#assignment.schedule;
+    return ordering === "key" || ordering === "unordered";
+  }
+
+  get #mayDecode(): boolean {
+    return this.isIdle || this.#decoder.bytes < this.#assignment.schedule.maxBytes;
+  }
+
+  #wake(partition: AssignedPartition | undefined): void {
+    if (partition) this.#assignment.readable.add(partition);
+    this.#context.tasks.notify();
   }
 
   async #reportEnd(): Promise<void> {
@@ -161,16 +267,11 @@ export class Delivery {
     await this.#end;
   }
 
-  /** Ends a turn. If its last delivery is not finished, those records are delivered again. */
-  endTurn({ partition, startMs }: Turn, isFinished: boolean): void {
-    partition.endDelivery(isFinished);
-    if (partition.buffer?.decodedCount === 0) partition.buffer.decodedBytes = 0;
-    this.#inProgress.delete(partition.key);
-    this.#lastActiveMs = this.#context.clock.nowMs();
-    this.#busyMs += this.#lastActiveMs - startMs;
-    if (isFinished) this.onBufferSpace();
-    else this.#assignment.onChange();
-    this.#context.tasks.notify();
+  /** Counts the time since the last call, so it is called before each change of `isIdle` too. */
+  #isSliceOver(nowMs: number): boolean {
+    if (!this.isIdle) this.#busyMs += nowMs - this.#countedMs;
+    this.#countedMs = nowMs;
+    return this.#busyMs >= SLICE_MS;
   }
 
   /**
@@ -186,12 +287,26 @@ export class Delivery {
     });
     await this.#context.tasks.waitFor(ticks).catch(() => cancel());
     this.#busyMs = 0;
+    this.#countedMs = clock.nowMs();
     this.#yielding = undefined;
   }
 
+  /** Returns whether the group and the application allow a partition's next record to start. */
   #mayDeliver(partition: AssignedPartition, nowMs: number): boolean {
-    return partition.status === "active" && nowMs < this.leaseEndMs && !this.#end &&
-      !this.#assignment.isPaused(partition);
+    const { status, drain, buffer, error, unfinished } = partition;
+    if (nowMs >= this.leaseEndMs || this.#assignment.isPaused(partition)) return false;
+    if (status === "active" && !this.#end) return buffer !== undefined || error !== undefined;
+    return drain !== undefined && nowMs < drain.lastStartMs && this.schedulerCount > 0 &&
+      buffer !== undefined && !error && unfinished.isWorthStarting(drain.endOffset);
+  }
+
+  /** Returns whether a partition has a record or an error for a loop. */
+  #hasWork(partition: AssignedPartition): boolean {
+    const { error, buffer, unfinished, key } = partition;
+    if (this.isBlocked(partition)) return false;
+    if (error || unfinished.nextReady || buffer?.isEmpty === false) return true;
+    // The application may seek past a damaged batch, so the records before it are finished first.
+    return buffer?.error !== undefined && !this.#turns.has(key) && !unfinished.hasDelayed;
   }
 
   /**
@@ -200,75 +315,40 @@ export class Delivery {
    */
   #findReadable(): AssignedPartition | undefined {
     const { readable } = this.#assignment;
-    const { clock, settings } = this.#context;
-    const nowMs = clock.nowMs();
-    const isAvailable = (partition: AssignedPartition) =>
-      !this.isInProgress(partition) && this.#mayDeliver(partition, nowMs);
-    const decodedBytes = this.#countDecodedBytes();
-    if (decodedBytes >= settings.fetchMaxBytes) {
-      for (const partition of this.#decoded) if (isAvailable(partition)) return partition;
-      if (decodedBytes >= this.#maxDecodedBytes && !this.isIdle) return undefined;
-    }
-    for (const partition of readable) {
-      const { error, buffer } = partition;
-      if (!error && !buffer?.error && buffer?.isEmpty !== false) readable.delete(partition);
-      else if (isAvailable(partition)) return partition;
-    }
-    return undefined;
-  }
-
-  #countDecodedBytes(): number {
-    let bytes = 0;
-    for (const partition of this.#decoded) {
-      if (partition.buffer?.decodedBytes) bytes += partition.buffer.decodedBytes;
-      else this.#decoded.delete(partition);
-    }
-    return bytes;
-  }
-
-  /** Decodes records and takes them, unless the partition has none or has changed meanwhile. */
-  async #tryTurn(
-    partition: AssignedPartition,
-    count: number,
-    isCancelled: () => boolean,
-  ): Promise<Turn | undefined> {
-    const { clock, settings } = this.#context;
-    const { buffer, pass, stopOffset: endOffset } = partition;
-    this.#assignment.readable.delete(partition);
-    this.#assignment.readable.add(partition);
-    if (!buffer || buffer.isEmpty || partition.error) throw this.#takeError(partition);
-
-    const startMs = clock.nowMs();
-    const turn: Turn = { partition, records: [], nextOffset: -1n, startMs, deliveredMs: startMs };
-    this.#inProgress.set(partition.key, turn);
-    const wanted = Math.max(count, settings.maxPollRecords);
-    if (buffer.hasBatches && buffer.decodedCount < count) {
-      const limits = { count: wanted, maxBytes: settings.maxPartitionFetchBytes, endOffset };
-      const size = this.#maxDecodedBytes;
-      await (this.#lastDecode = this.#lastDecode.then(async () => {
-        if (this.#inProgress.size > 1 && this.#countDecodedBytes() >= size) return;
-        await buffer.decode(pass, limits, {
-          decompressors: settings.decompressors,
-          limits: { decompressedBytes: size, budget: size, elements: Infinity },
-          replaceInvalidUtf8: true,
-        });
-        this.#decoded.add(partition);
-      }));
-      this.onBufferSpace();
-    }
-    this.#decoded.delete(partition);
-    this.#decoded.add(partition);
-    turn.deliveredMs = clock.nowMs();
-    const isUnchanged = partition.buffer === buffer && !isCancelled();
-    if (isUnchanged && this.#mayDeliver(partition, turn.deliveredMs)) {
-      while (turn.records.length < count && buffer.canTake()) {
-        turn.records.push(partition.take(turn.records.length === 0));
+    const nowMs = this.#context.clock.nowMs();
+    if (this.#decoder.bytes >= this.#context.settings.fetchMaxBytes) {
+      for (const partition of this.#decoder.partitions) {
+        const isAvailable = this.#hasWork(partition) && this.#mayDeliver(partition, nowMs);
+        if (isAvailable && partition.buffer!.decodedCount > 0) return partition;
       }
     }
-    turn.nextOffset = buffer.position;
-    if (turn.records.length > 0) return turn;
-    this.endTurn(turn, true);
+    for (const partition of readable) {
+      // Whatever gives it work adds it again, so that busy partitions do not slow this search down.
+      if (!this.#hasWork(partition)) readable.delete(partition);
+      else if (!this.#mayDeliver(partition, nowMs)) continue;
+      else if (partition.unfinished.nextReady || this.#mayDecode) return partition;
+    }
     return undefined;
+  }
+
+  /** Takes decoded records, unless the partition has none or has changed meanwhile. */
+  #tryTurn(partition: AssignedPartition, demand: Demand<unknown>): Turn | undefined {
+    const { key, buffer, unfinished } = partition;
+    const nowMs = this.#context.clock.nowMs();
+    if (this.#assignment.readable.delete(partition)) this.#assignment.readable.add(partition);
+    if (!this.#hasWork(partition) || !this.#mayDeliver(partition, nowMs)) return undefined;
+    if (partition.error || !unfinished.nextReady && buffer!.isEmpty) {
+      throw this.#takeError(partition);
+    }
+    if (this.#isSliceOver(nowMs)) return undefined;
+    const entries: Entry[] = [];
+    for (let entry; entries.length < demand.maxRecords && (entry = unfinished.start(nowMs));) {
+      entries.push(entry);
+    }
+    if (entries.length === 0) return void buffer!.releaseIfTaken();
+    const turn = { partition, entries, isAwaited: demand.hasHandler || !this.isExplicit };
+    this.#turns.set(key, (this.#turns.get(key) ?? new Set<Turn>()).add(turn));
+    return turn;
   }
 
   /** Returns why a partition cannot continue. The next loop tries again. */
@@ -276,7 +356,7 @@ export class Delivery {
     const { buffer } = partition;
     let { error } = partition;
     if (!error) {
-      const unreadable = toBatchError(buffer!.error!.cause as Error, this.#maxDecodedBytes);
+      const unreadable = this.#decoder.toBatchError(buffer!.error!.cause as Error);
       error = describeReadError(partition, unreadable, buffer!.position);
     }
     partition.clearError();
@@ -285,31 +365,25 @@ export class Delivery {
   }
 }
 
-/** Distinguishes a damaged batch from one that this consumer is not set up to read. */
-function toBatchError(cause: Error, maxBytes: number): ClientError {
-  const details = { reason: "UNSUPPORTED_BATCH", cause } as const;
-  if (!(cause instanceof DecodeError) || cause.reason === "missing-decompressor") {
-    return new ClientError(cause.message, details);
-  }
-  if (cause.reason !== "limit" && cause.reason !== "limit-memory") {
-    const advice = ADVICE.skipRecords;
-    return new ClientError(cause.message, { reason: "CORRUPT_BATCH", advice, cause });
-  }
-  // Only a limit that can be configured is `expected`.
-  if (cause.expected === "") return new ClientError(cause.message, details);
-  const problem = `decoding its next batch takes more than ${maxBytes} bytes`;
-  return new ClientError(problem, { ...details, advice: ADVICE.batchSize });
+/** A record in progress. */
+interface Progress {
+  readonly partition: AssignedPartition;
+  readonly offset: bigint;
+  readonly deliveredMs: number;
 }
 
-/** The time during which one loop processes the records of one partition. */
-export interface Turn {
-  readonly partition: AssignedPartition;
-  /** The first delivery. */
-  readonly records: FetchedRecord[];
-  /** The offset after that delivery, and after any transaction markers that follow it. */
-  nextOffset: bigint;
-  /** Whether its loop has received that delivery. */
-  isDelivered?: true;
-  readonly startMs: number;
-  deliveredMs: number;
+function listStarted({ unfinished }: AssignedPartition): Entry[] {
+  return [...unfinished].filter(({ state }) => state === "started");
+}
+
+function findOldest(lists: [AssignedPartition, readonly Entry[]][]): Progress | undefined {
+  let oldest: Progress | undefined;
+  for (const [partition, entries] of lists) {
+    for (const { offset, deliveredMs } of entries) {
+      if (deliveredMs < (oldest?.deliveredMs ?? Infinity)) {
+        oldest = { partition, offset, deliveredMs };
+      }
+    }
+  }
+  return oldest;
 }

@@ -1,22 +1,16 @@
-import type { Batch, LogRecord } from "../../protocol/records/batch.ts";
+import type { Batch } from "../../protocol/records/batch.ts";
 import { type FetchedPartition, scanBatches } from "../../protocol/records/fetched_records.ts";
 import { decompressAndRead } from "../../protocol/records/open_batch.ts";
 import type { OpenBatchOptions } from "../../protocol/records/options.ts";
-import { isBytes } from "../../protocol/wire/mod.ts";
-import { FetchedRecord, type Pass } from "./record.ts";
+import { FetchedRecord, getSize, isIntact, type Pass, TRANSFERRED } from "./record.ts";
 
 /** Roughly what a response takes besides its records, so that many small ones are bounded too. */
 const RESPONSE_OVERHEAD = 4096;
-/** The same for a decoded record or header. Compression can fit millions of them into one response. */
-const OBJECT_OVERHEAD = 200;
 /**
  * A view of a response keeps the bytes of all its partitions alive, so a partition that falls behind
  * copies its batches from further responses. A backlog fills the buffer with two, and needs no copy.
  */
 const MAX_SHARED_RESPONSES = 2;
-
-const TRANSFERRED = "The buffer of an earlier record has been transferred, and records share " +
-  "their buffers. Transfer a copy, such as record.value.slice().";
 
 /** The batches of one partition in one Fetch response. */
 interface Response {
@@ -160,15 +154,9 @@ export class FetchBuffer {
     if (this.decodedCount === 0) this.#records.length = this.#recordIndex = 0;
     return record;
   }
-}
 
-function isIntact({ key, value, headers }: FetchedRecord): boolean {
-  return (!key || isBytes(key)) && (!value || isBytes(value)) &&
-    (headers.length === 0 || headers.every(({ value }) => !value || isBytes(value)));
-}
-
-function getSize({ key, value, headers }: LogRecord): number {
-  let size = (key?.length ?? 0) + (value?.length ?? 0) + (1 + headers.length) * OBJECT_OVERHEAD;
-  for (const header of headers) size += header.key.length + (header.value?.length ?? 0);
-  return size;
+  /** Stops counting the decoded batches if all their records have been taken. */
+  releaseIfTaken(): void {
+    if (this.decodedCount === 0) this.decodedBytes = 0;
+  }
 }

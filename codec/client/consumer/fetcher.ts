@@ -75,7 +75,9 @@ export class Fetcher {
   }
 
   /** Returns how far a partition is behind its end, unless no recent response has shown that. */
-  getLag({ position, endOffset, endOffsetMs }: AssignedPartition): bigint | undefined {
+  getLag(
+    { loopPosition: position, endOffset, endOffsetMs }: AssignedPartition,
+  ): bigint | undefined {
     const { clock, settings } = this.#context;
     const maxAgeMs = 2 * MAX_END_OFFSET_AGE_MS + settings.fetchMaxWaitMs;
     if (position === undefined || clock.nowMs() > endOffsetMs + maxAgeMs) return undefined;
@@ -152,11 +154,11 @@ export class Fetcher {
     return bytes < fetchMaxBytes;
   }
 
-  /** Returns whether a loop has nothing to do, because other loops own all the buffered records. */
+  /** Returns whether a loop has nothing to do, because all the buffered records have to wait. */
   #isLoopStarved(): boolean {
     return this.#delivery.isWaiting &&
       [...this.#assignment].every((it) =>
-        it.buffer?.isEmpty !== false || this.#delivery.isInProgress(it)
+        it.buffer?.isEmpty !== false || this.#delivery.isBlocked(it)
       );
   }
 

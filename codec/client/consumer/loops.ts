@@ -1,19 +1,18 @@
 // The three ways to read records: one by one, in batches, and with a handler.
 
-import type { Delivery, Turn } from "./delivery.ts";
+import type { Delivery, Demand, Turn } from "./delivery.ts";
 import type { FetchedRecord } from "./record.ts";
-import type { ConsumerRecord } from "./types.ts";
+import type { ConsumerRecord, ForEachOptions } from "./types.ts";
 
 const DONE = { done: true, value: undefined } as const;
 
 /**
- * An iterator whose current item is finished by `next`, and put back by `return`. It is not a
+ * An iterator that is done with its current item at `next`, and puts it back at `return`. It is not a
  * generator, because a generator's `return` could not end a `next` that is waiting.
  */
 export class Loop<Item> implements AsyncIterableIterator<Item, undefined> {
   readonly #delivery: Delivery;
-  readonly #count: number;
-  readonly #toItem: (turn: Turn) => Item;
+  readonly #demand: Demand<Item>;
   readonly #continueTurn: (turn: Turn) => Item | undefined;
   #state: "idle" | "waiting" | "ended" = "idle";
   #turn: Turn | undefined;
@@ -21,20 +20,24 @@ export class Loop<Item> implements AsyncIterableIterator<Item, undefined> {
   /** Returns a loop over single records. */
   static ofRecords(delivery: Delivery): Loop<FetchedRecord> {
     const continueTurn = (turn: Turn) => delivery.continueTurn(turn);
-    return new Loop(delivery, 1, ({ records }) => records[0]!, continueTurn);
+    return new Loop(delivery, 1, ({ entries }) => entries[0]!.record!, continueTurn);
   }
 
   constructor(
     delivery: Delivery,
-    count: number,
+    maxRecords: number,
     toItem: (turn: Turn) => Item,
     continueTurn: (turn: Turn) => Item | undefined = () => undefined,
   ) {
-    delivery.checkNewLoop();
+    delivery.openLoop();
     this.#delivery = delivery;
-    this.#count = count;
-    this.#toItem = toItem;
     this.#continueTurn = continueTurn;
+    this.#demand = {
+      maxRecords,
+      hasHandler: false,
+      isCancelled: () => this.#state === "ended",
+      onTurn: (turn) => toItem(this.#turn = turn),
+    };
   }
 
   [Symbol.asyncIterator](): this {
@@ -47,77 +50,81 @@ export class Loop<Item> implements AsyncIterableIterator<Item, undefined> {
   }
 
   return(): Promise<IteratorResult<Item, undefined>> {
-    this.#endTurn(false);
-    this.stop();
-    return Promise.resolve(DONE);
-  }
-
-  /** Ends the loop after its current item. */
-  stop(): void {
     this.#state = "ended";
+    // In explicit mode, the acknowledgement can follow the end of the loop.
+    this.#endTurn(!this.#delivery.isExplicit);
     this.#delivery.notify();
+    return Promise.resolve(DONE);
   }
 
   async #startTurn(): Promise<IteratorResult<Item, undefined>> {
     if (this.#state === "waiting") {
       throw new TypeError(
-        "Cannot request a record before the previous one has arrived, because that would mark it " +
-          "as finished. To process records concurrently, use forEach().",
+        "Cannot request a record before the previous one has arrived. To process records " +
+          "concurrently, use forEach().",
       );
     }
-    this.#endTurn(true);
     if (this.#state === "ended") return DONE;
     this.#state = "waiting";
-    const hasEnded = () => this.#state === "ended";
+    let value: Item | undefined;
     try {
       // The partition can be lost between the start of its turn and the end of the await.
       do {
         this.#endTurn(false);
-        this.#turn = await this.#delivery.startTurn(this.#count, hasEnded);
+        value = await this.#delivery.startTurn(this.#demand);
       } while (this.#turn?.partition.status === "removed");
     } finally {
-      this.#state = this.#turn && !hasEnded() ? "idle" : "ended";
+      this.#state = this.#turn ? "idle" : "ended";
     }
-    if (!hasEnded()) return { done: false, value: this.#toItem(this.#turn!) };
-    this.#endTurn(false);
-    return DONE;
+    return this.#turn ? { done: false, value: value! } : DONE;
   }
 
-  #endTurn(isFinished: boolean): void {
-    if (this.#turn) this.#delivery.endTurn(this.#turn, isFinished);
+  #endTurn(hasFailed: boolean): void {
+    if (this.#turn) this.#delivery.endTurn(this.#turn, hasFailed);
     this.#turn = undefined;
   }
 }
 
 /**
- * Runs a handler in each loop. The first failure stops all loops after their current records. Once
- * the consumer has closed, it no longer waits for handlers.
+ * Starts a turn whenever fewer than `concurrency` are running, and calls the handler for its records.
+ * After the first failure, no record starts. Once the consumer has closed, it no longer waits for
+ * handlers.
  */
-export async function runLoops(
+export async function runHandlers(
   delivery: Delivery,
-  length: number,
   handler: (record: ConsumerRecord) => unknown,
+  { concurrency = 1, ordering }: ForEachOptions,
 ): Promise<void> {
-  const loops = Array.from({ length }, () => Loop.ofRecords(delivery));
   const errors: unknown[] = [];
-  const running = Promise.all(loops.map(async (loop) => {
+  const isCancelled = () => errors.length > 0;
+  let runningCount = 0;
+  const run = async (turn: Turn) => {
+    let record = turn.entries[0]!.record;
+    let hasFailed = false;
+    runningCount++;
     try {
-      for await (const record of loop) {
-        try {
-          await handler(record);
-        } catch (error) {
-          // The handler may have stopped because of the signal. The new owner gets the record.
-          if (record.signal.aborted) continue;
-          // Otherwise another loop could take the record as soon as this one has put it back.
-          for (const other of loops) other.stop();
-          throw error;
-        }
-      }
+      do await handler(record!); while (!isCancelled() && (record = delivery.continueTurn(turn)));
     } catch (error) {
-      errors.push(error);
-      for (const other of loops) other.stop();
+      hasFailed = true;
+      // The handler may have stopped because of the signal. The new owner gets the record.
+      if (!record!.signal.aborted) errors.push(error);
     }
-  }));
-  await delivery.waitFor(running).catch((error) => errors.push(error));
+    runningCount--;
+    delivery.endTurn(turn, hasFailed);
+  };
+  const onTurn = (turn: Turn) => (void run(turn), true);
+
+  delivery.openLoop(ordering);
+  delivery.schedulerCount++;
+  try {
+    while (await delivery.startTurn({ maxRecords: 1, hasHandler: true, isCancelled, onTurn })) {
+      await delivery.waitUntil(() => runningCount < concurrency);
+    }
+  } catch (error) {
+    errors.push(error);
+  }
+  delivery.schedulerCount--;
+  delivery.notify();
+  await delivery.waitUntil(() => runningCount === 0).catch((error) => errors.push(error));
   if (errors.length > 0) throw errors[0];
 }

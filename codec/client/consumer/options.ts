@@ -71,6 +71,12 @@ export interface ConsumerOptions extends CommonOptions {
   readonly maxPollIntervalMs?: number;
   /** The default size limit of `batches()`. Default 500. */
   readonly maxPollRecords?: number;
+  /**
+   * When a record is finished: when its handler resolves or the loop requests the next one
+   * (`"implicit"`, the default), or only at `acknowledge` (`"explicit"`). Code that reads ahead, such
+   * as a stream, needs `"explicit"`.
+   */
+  readonly acknowledgementMode?: "implicit" | "explicit";
   /** Commits finished records periodically, at a rebalance and in `close()`. Default `true`. */
   readonly enableAutoCommit?: boolean;
   /** The time between automatic commits. Default 5000 ms. */
@@ -165,6 +171,7 @@ export const CONSUMER_OPTIONS: OptionTable<ConsumerSettings> = /* @__PURE__ */ (
     ),
     maxPollIntervalMs: property("max.poll.interval.ms", anInteger(1), 300_000),
     maxPollRecords: property("max.poll.records", anInteger(1), 500),
+    acknowledgementMode: withDefault(oneOf("implicit", "explicit"), "implicit"),
     enableAutoCommit: property("enable.auto.commit", aBoolean, true),
     autoCommitIntervalMs: property("auto.commit.interval.ms", anInteger(0), 5_000),
     autoOffsetReset: property("auto.offset.reset", oneOf("earliest", "latest", "none"), "earliest"),

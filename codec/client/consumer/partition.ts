@@ -2,15 +2,16 @@
 //
 //   committed <= finishedOffset <= position <= buffer.fetchOffset <= endOffset
 //
-// A partition has at most one record or batch in progress. `finishedOffset` is where that starts, or
-// else `position`, so it never passes a record that the application has not finished.
+// `finishedOffset` is that of the oldest unfinished record, or else `position`, so it never passes a
+// record that the application has not finished.
 
 import type { ClientError } from "../errors/client_error.ts";
 import type { PartitionOffset } from "../context/transaction_input.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { FetchBuffer } from "./fetch_buffer.ts";
-import type { FetchedRecord, Pass } from "./record.ts";
+import type { Pass } from "./record.ts";
 import type { Position } from "./types.ts";
+import { type Schedule, UnfinishedRecords } from "./unfinished_records.ts";
 
 /** An offset with the leader epoch of the record before it, or -1. */
 export type EpochOffset = Pick<PartitionOffset, "offset" | "leaderEpoch">;
@@ -32,6 +33,8 @@ export type Lookup =
     readonly invalidOffset?: bigint | undefined;
     /** Whether the application chose `invalidOffset`. */
     readonly wasSought?: boolean;
+    /** For a seek to a time, the position before it. */
+    readonly origin?: bigint | undefined;
   };
 
 /** Elections are rare, so this many epochs cover the records that a new leader can lose. */
@@ -43,6 +46,9 @@ export class AssignedPartition implements TopicPartition {
   readonly key: string;
   /** Only an `active` partition delivers records. `starting` waits for `onPartitionsAssigned`. */
   status: "starting" | "active" | "revoking" | "removed" = "starting";
+  /** While it is being released: before which time and offset records can still start. */
+  drain: { readonly lastStartMs: number; readonly endOffset: bigint } | undefined;
+  readonly unfinished: UnfinishedRecords;
   /** Until it is removed, it has either a `lookup` or a `buffer`. */
   lookup: Lookup | undefined = { type: "committed" };
   buffer: FetchBuffer | undefined;
@@ -76,21 +82,21 @@ export class AssignedPartition implements TopicPartition {
   committed: bigint | undefined;
   /** The offsets up to here need no commit, because that would go back. A seek resets it. */
   commitFloor = -1n;
+  /** The offset after the highest record that the application has passed to `commit`. */
+  commitTarget = -1n;
 
   #controller = new AbortController();
   #pass: Pass = { owner: this, signal: this.signal };
-  #unfinishedOffset: bigint | undefined;
-  /** The offset of the first record that was delivered. */
-  #firstOffset: bigint | undefined;
   /** Where reading began. Its epoch may be only that of the leader at the time, as in ListOffsets. */
   #start: EpochOffset | undefined;
   /** The leader epochs of the records that have been fetched, and where each starts. */
   #epochs: { readonly leaderEpoch: number; readonly startOffset: bigint }[] = [];
 
-  constructor({ topic, partition }: TopicPartition) {
+  constructor({ topic, partition }: TopicPartition, schedule: Schedule, onChange: () => void) {
     this.topic = topic;
     this.partition = partition;
     this.key = formatPartition(this);
+    this.unfinished = new UnfinishedRecords(this, schedule, onChange);
   }
 
   get signal(): AbortSignal {
@@ -101,22 +107,29 @@ export class AssignedPartition implements TopicPartition {
     return this.#pass;
   }
 
+  /** The offset of the next record to take from the buffer. */
   get position(): bigint | undefined {
     return this.buffer?.position;
   }
 
+  /** The position as the application sees it, which has not reached the last records taken. */
+  get loopPosition(): bigint | undefined {
+    return this.buffer && (this.unfinished.position ?? this.buffer.position);
+  }
+
   get finishedOffset(): bigint | undefined {
-    return this.#unfinishedOffset ?? this.position;
+    return this.buffer && (this.unfinished.oldestOffset ?? this.buffer.position);
   }
 
   /** Whether the next owner would repeat records that the application has finished. */
   get hasUncommittedRecords(): boolean {
     const { finishedOffset = -1n, committed = -1n } = this;
-    return finishedOffset > committed && finishedOffset > (this.#firstOffset ?? finishedOffset);
+    const { firstOffset = finishedOffset } = this.unfinished;
+    return finishedOffset > committed && finishedOffset > firstOffset;
   }
 
   get isComplete(): boolean {
-    return this.stopOffset !== undefined && (this.position ?? -1n) >= this.stopOffset;
+    return this.stopOffset !== undefined && (this.finishedOffset ?? -1n) >= this.stopOffset;
   }
 
   /** For `until: "end"`, whether it needs nothing more from its leader. */
@@ -169,17 +182,30 @@ export class AssignedPartition implements TopicPartition {
 
   /** Continues at the application's choice. */
   seek(position: Position): void {
-    if (typeof position === "bigint") this.restart({ offset: position, leaderEpoch: -1 }, position);
-    else if (typeof position === "string") this.restart({ type: position });
-    else this.restart({ type: "time", timestamp: BigInt(position.getTime()) });
+    const origin: bigint | undefined = this.loopPosition ?? Object(this.lookup).origin;
+    if (typeof position === "bigint") {
+      this.dropSought(origin, position);
+      this.restart({ offset: position, leaderEpoch: -1 }, position);
+    } else if (typeof position === "string") this.restart({ type: position });
+    else {
+      // Only the result of the lookup shows which unfinished records remain.
+      this.#endPass(-1n);
+      this.commitFloor = -1n;
+      this.continueWith({ type: "time", timestamp: BigInt(position.getTime()), origin });
+    }
     this.isSought = typeof position === "bigint";
     this.wasSought = true;
+  }
+
+  /** A seek forward drops all unfinished records. Any other keeps those before its target. */
+  dropSought(origin: bigint | undefined, target: bigint): void {
+    this.unfinished.dropFrom(target > (origin ?? target) ? -1n : target);
   }
 
   /** Continues elsewhere. Delivered records from `validBefore` on can no longer be committed. */
   restart(target: EpochOffset | Lookup, validBefore: bigint = -1n): void {
     this.#endPass(validBefore);
-    this.#unfinishedOffset = undefined;
+    this.unfinished.dropFrom(validBefore);
     this.commitFloor = -1n;
     this.continueWith(target);
   }
@@ -187,7 +213,7 @@ export class AssignedPartition implements TopicPartition {
   /** Goes back to deliver the records from `offset` again. Earlier ones keep their state. */
   rewind(offset: bigint): void {
     this.#endPass(offset);
-    if (offset < (this.#unfinishedOffset ?? offset)) this.#unfinishedOffset = offset;
+    this.unfinished.dropFrom(offset);
     if (offset < this.commitFloor) this.commitFloor = -1n;
     const { position = offset } = this;
     this.refetch(position < offset ? position : offset);
@@ -197,6 +223,7 @@ export class AssignedPartition implements TopicPartition {
     const next = { owner: this, signal: this.signal };
     this.#pass.end = { offset, next };
     this.#pass = next;
+    if (offset < this.commitTarget) this.commitTarget = offset;
   }
 
   /** Continues at an offset, or with a lookup that finds one. */
@@ -228,29 +255,6 @@ export class AssignedPartition implements TopicPartition {
 
   // Progress
 
-  /** Takes the next decoded record. Unless it continues a batch, the earlier ones are finished. */
-  take(startsDelivery: boolean): FetchedRecord {
-    const record = this.buffer!.take();
-    this.#firstOffset ??= record.offset;
-    if (startsDelivery) this.#unfinishedOffset = record.offset;
-    return record;
-  }
-
-  /** Ends the delivery in progress. If it is not finished, its records are delivered again. */
-  endDelivery(isFinished: boolean): void {
-    const offset = this.#unfinishedOffset;
-    this.#unfinishedOffset = undefined;
-    if (!isFinished && offset !== undefined && offset < (this.position ?? -1n)) {
-      this.refetch(offset);
-    }
-  }
-
-  /** Marks the records before `offset` as finished, even if a loop has put them back. */
-  markFinished(offset: bigint): void {
-    if (offset > (this.#unfinishedOffset ?? offset)) this.#unfinishedOffset = offset;
-    if (offset > (this.position ?? offset)) this.refetch(offset);
-  }
-
   recordCommit(offset: bigint, pass: Pass): void {
     this.committed = offset;
     if (pass === this.#pass && offset > this.commitFloor) this.commitFloor = offset;
@@ -261,6 +265,7 @@ export class AssignedPartition implements TopicPartition {
     const old = this.#controller;
     this.#controller = new AbortController();
     this.#endPass(-1n);
+    this.unfinished.dropFrom(-1n);
     this.committed = undefined;
     old.abort(reason);
   }
@@ -268,7 +273,7 @@ export class AssignedPartition implements TopicPartition {
   remove(reason: ClientError): void {
     this.status = "removed";
     this.lookup = this.buffer = this.error = undefined;
-    this.#unfinishedOffset = undefined;
+    this.unfinished.dropFrom(-1n);
     this.#controller.abort(reason);
   }
 }

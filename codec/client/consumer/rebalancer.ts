@@ -14,6 +14,9 @@ export interface RebalanceHooks {
   commit(): Promise<void>;
 }
 
+/** For how long records still start in a revoked partition. The group may be waiting meanwhile. */
+const MAX_DRAIN_MS = 30_000;
+
 type Listener = "onPartitionsAssigned" | "onPartitionsRevoked" | "onPartitionsLost";
 
 /**
@@ -135,9 +138,12 @@ export class Rebalancer {
     const partitions = listPartitions(revoked);
     const isLost = () => revoked[0]!.status === "removed";
     for (const partition of revoked) partition.status = "revoking";
-    await this.#context.tasks.waitUntil(() =>
-      this.#isClosing || isLost() || !revoked.some((it) => this.#delivery.isInProgress(it))
-    );
+    const { clock, settings } = this.#context;
+    await this.#delivery.drain(revoked, {
+      lastStartMs: clock.nowMs() + Math.min(MAX_DRAIN_MS, settings.maxPollIntervalMs / 2),
+      deadlineMs: Infinity,
+      isCancelled: () => this.#isClosing || isLost(),
+    });
     // The listener comes first, because it may still have to store the results of finished records.
     if (!isLost()) await this.#call("onPartitionsRevoked", partitions);
     if (!isLost()) await this.#hooks.commit();

@@ -1,4 +1,5 @@
 import type { LogRecord } from "../../protocol/records/batch.ts";
+import { isBytes } from "../../protocol/wire/mod.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { ConsumerRecord } from "./types.ts";
 
@@ -13,7 +14,34 @@ export interface Pass {
   end?: { readonly offset: bigint; readonly next: Pass };
 }
 
+/** What `UnfinishedRecords` knows about a record. All deliveries of the record share it. */
+export interface Entry {
+  readonly offset: bigint;
+  readonly size: number;
+  state: "waiting" | "started" | "delayed" | "due" | "returned" | "finished" | "dropped";
+  /** Whether a handler or the body of a loop has it. */
+  isRunning: boolean;
+  /** Its current delivery, or the next if it is waiting, delayed or due. */
+  record: FetchedRecord | undefined;
+  /** The batch of that delivery. */
+  batch: readonly FetchedRecord[] | undefined;
+  deliveredMs: number;
+  keyHash: number | undefined;
+  next: Entry | undefined;
+}
+
+/** Roughly what a decoded record or header takes. Compression can fit millions into one response. */
+const OBJECT_OVERHEAD = 200;
+
 const decoder = /* @__PURE__ */ new TextDecoder();
+
+export const TRANSFERRED: string = "The buffer of a record has been transferred, and records " +
+  "share their buffers. Transfer a copy, such as record.value.slice().";
+
+type Content = Pick<LogRecord, "offset" | "key" | "value"> & {
+  readonly timestamp: bigint | number;
+  readonly headers: ConsumerRecord["headers"];
+};
 
 export class FetchedRecord implements ConsumerRecord {
   readonly topic: string;
@@ -23,9 +51,11 @@ export class FetchedRecord implements ConsumerRecord {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers: ConsumerRecord["headers"];
+  readonly deliveryCount: number;
   readonly #pass: Pass;
+  #entry: Entry | undefined;
 
-  constructor(pass: Pass, record: LogRecord) {
+  constructor(pass: Pass, record: Content, deliveryCount: number = 1) {
     this.topic = pass.owner.topic;
     this.partition = pass.owner.partition;
     this.offset = record.offset;
@@ -33,7 +63,38 @@ export class FetchedRecord implements ConsumerRecord {
     this.key = record.key;
     this.value = record.value;
     this.headers = record.headers;
+    this.deliveryCount = deliveryCount;
     this.#pass = pass;
+  }
+
+  /** Returns a delivery of the same record that shares no memory with other records. */
+  static copy(record: FetchedRecord, pass: Pass, deliveryCount: number): FetchedRecord {
+    if (!isIntact(record)) throw new TypeError(TRANSFERRED);
+    const copy = (bytes: Uint8Array | null) => bytes && new Uint8Array(bytes);
+    const headers = record.headers.map(({ key, value }) => ({ key, value: copy(value) }));
+    const content = { ...record, key: copy(record.key), value: copy(record.value), headers };
+    const delivery = new FetchedRecord(pass, content, deliveryCount);
+    delivery.#entry = record.#entry;
+    return delivery;
+  }
+
+  static createEntry(record: FetchedRecord, state: Entry["state"]): Entry {
+    return record.#entry = {
+      offset: record.offset,
+      size: getSize(record),
+      state,
+      isRunning: false,
+      record,
+      batch: undefined,
+      deliveredMs: -Infinity,
+      keyHash: undefined,
+      next: undefined,
+    };
+  }
+
+  /** Returns the entry of a record that has left its buffer. */
+  static getEntry(record: FetchedRecord): Entry {
+    return record.#entry!;
   }
 
   /** Returns the partition of a record, or `undefined` if a seek has made the record invalid. */
@@ -66,4 +127,16 @@ export class FetchedRecord implements ConsumerRecord {
     const value = this.headers.filter((header) => header.key === key).at(-1)?.value;
     return value ? decoder.decode(value) : undefined;
   }
+}
+
+/** Returns `false` if the application has transferred the memory of a record elsewhere. */
+export function isIntact({ key, value, headers }: FetchedRecord): boolean {
+  return (!key || isBytes(key)) && (!value || isBytes(value)) &&
+    (headers.length === 0 || headers.every(({ value }) => !value || isBytes(value)));
+}
+
+export function getSize({ key, value, headers }: Content): number {
+  let size = (key?.length ?? 0) + (value?.length ?? 0) + (1 + headers.length) * OBJECT_OVERHEAD;
+  for (const header of headers) size += header.key.length + (header.value?.length ?? 0);
+  return size;
 }

@@ -23,6 +23,11 @@ export interface ConsumerRecord extends TopicPartition {
   /** The headers, in order. A key can occur more than once. */
   readonly headers: readonly { readonly key: string; readonly value: Uint8Array | null }[];
   /**
+   * 1 for the first delivery, and more after `retry` or after a loop has ended without finishing it.
+   * It starts again after a `seek`, and with each assignment of the partition.
+   */
+  readonly deliveryCount: number;
+  /**
    * Aborts when this consumer no longer owns the partition, and another may get the record. It also
    * aborts if the topic turns out to have been deleted and created again.
    */
@@ -40,12 +45,27 @@ export interface ConsumerRecord extends TopicPartition {
   header(key: string): string | undefined;
 }
 
-/** Consecutive records of one partition. */
+/** Records of one partition, in order. */
 export interface ConsumerBatch extends TopicPartition {
   /** At least one record. */
   readonly records: readonly ConsumerRecord[];
   /** The `signal` of the records. */
   readonly signal: AbortSignal;
+}
+
+/** The options of `Consumer.forEach`. */
+export interface ForEachOptions {
+  /** How many handlers can run at a time, up to 10,000. Default 1. */
+  readonly concurrency?: number | undefined;
+  /**
+   * Which earlier records of its partition must be finished before a record starts: all
+   * (`"partition"`), those with the same key (`"key"`), or none (`"unordered"`). With `"key"`, records
+   * without a key are unordered.
+   *
+   * The default is `"partition"`, except that in explicit mode it waits only for the previous handler
+   * and not for its acknowledgement, so that a handler can collect records.
+   */
+  readonly ordering?: "partition" | "key" | "unordered" | undefined;
 }
 
 /** A place in a partition: either end, an offset, or the first record at or after a time. */
@@ -97,9 +117,9 @@ export type ConsumerEvent =
  * Reads records from Kafka. Create one with `connectConsumer`, and iterate over it.
  *
  * A record is finished when the loop requests the next one, and only finished records are committed.
- * After `break` or an exception, the current record is unfinished and will be delivered again. The
- * loop ends when the consumer is closed, and throws if it cannot continue. A loop cannot start while
- * another has a record.
+ * So code that reads ahead, such as a stream, needs `acknowledgementMode: "explicit"`. After `break` or
+ * an exception, the current record is unfinished and will be delivered again. The loop ends when the
+ * consumer is closed, and throws if it cannot continue. A loop cannot start while another has a record.
  */
 export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
@@ -110,26 +130,45 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   batches(options?: { readonly maxRecords?: number }): AsyncIterable<ConsumerBatch>;
   /**
    * Calls `handler` for each record, until the consumer is closed. A record is finished when its
-   * handler resolves. If one throws, `forEach` waits for the others and rejects with that error,
-   * unless the partition was lost meanwhile. It does not wait for handlers that outlast `close`.
+   * handler resolves. If one throws, no more start, and `forEach` waits for the others and rejects with
+   * that error, unless the partition was lost meanwhile. It does not wait for handlers that outlast
+   * `close`.
    *
-   * @param options `concurrency` is how many partitions are processed at a time, each in order.
-   *   Default 1.
+   * The committed offset is that of a partition's oldest unfinished record. The partition gets at most
+   * 5,000 records ahead of that, and a crash repeats those.
    */
-  forEach(
-    handler: (record: ConsumerRecord) => unknown,
-    options?: { readonly concurrency?: number },
-  ): Promise<void>;
+  forEach(handler: (record: ConsumerRecord) => unknown, options?: ForEachOptions): Promise<void>;
   /**
-   * Marks a record or a batch as finished, with everything before it in its partition, and commits
-   * that. Without an argument, it commits the finished records of all partitions. Inside the loop,
+   * Finishes records, in any order, if `acknowledgementMode` is `"explicit"`. It does nothing for a
+   * delivery that `retry`, a `seek` or a rebalance has ended. If a record is not acknowledged within
+   * `maxPollIntervalMs`, the consumer closes and its loop throws.
+   *
+   * @throws {OptionsError} In implicit mode.
+   */
+  acknowledge(finished: ConsumerRecord | readonly ConsumerRecord[] | ConsumerBatch): void;
+  /**
+   * Leaves records unfinished, and delivers them again after a delay. The records that must follow
+   * them wait, and the others continue. The delay holds up neither a rebalance nor `close`, after which
+   * the next owner starts with them at once. It does nothing for a delivery that has ended, as above.
+   *
+   * @param options `delayMs` defaults to 1000.
+   * @throws {TypeError} If a record is finished already.
+   */
+  retry(
+    unfinished: ConsumerRecord | readonly ConsumerRecord[] | ConsumerBatch,
+    options?: { readonly delayMs?: number },
+  ): void;
+  /**
+   * Finishes records, or one record and those before it in its batch, and commits their partitions up
+   * to them. An earlier record that is still unfinished holds that back until it is committed too.
+   * Without an argument, it commits the finished records of all partitions. Inside the loop,
    * that leaves out the current record or batch, so pass it. It also leaves out a partition
    * that is still looking up the position of a `seek`. Concurrent calls share a request.
    *
    * @throws {ClientError} If the broker rejects the commit or does not respond within
    *   `defaultApiTimeoutMs`, or if the partition is no longer assigned.
    */
-  commit(finished?: ConsumerRecord | ConsumerBatch): Promise<void>;
+  commit(finished?: ConsumerRecord | readonly ConsumerRecord[] | ConsumerBatch): Promise<void>;
   /**
    * Stops delivering the records of these partitions, or of all, until `resume`. That outlasts a
    * rebalance. A record or a batch stands for its partition.
@@ -139,7 +178,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   resume(partitions?: TopicPartition | readonly TopicPartition[]): void;
   /**
    * Continues a partition at another position. In a group, call it from `onPartitionsAssigned` or
-   * from the loop.
+   * from the loop. A seek forward skips the unfinished records. A seek back keeps those before its
+   * target, and delivers the others again.
    *
    * @throws {ClientError} If the partition is not assigned.
    */

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { encodeBatch, encodePlainBatch } from "kafka-wire/records";
 import { FetchBuffer } from "../../../codec/client/consumer/fetch_buffer.ts";
-import { AssignedPartition } from "../../../codec/client/consumer/partition.ts";
+import { Assignment } from "../../../codec/client/consumer/assignment.ts";
 import type { FetchedRecord } from "../../../codec/client/consumer/record.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import { encodeOffsets, P0, range } from "./harness.ts";
 
-const { pass } = new AssignedPartition(P0);
+const { pass } = new Assignment(Infinity).add(P0);
 
 function add(buffer: FetchBuffer, ...batches: Uint8Array[]): void {
   buffer.add({ records: concatBytes(batches) }, () => {});

@@ -7,6 +7,7 @@ import {
   type ConsumerOptions,
   type ConsumerRecord,
   ErrorCode,
+  type ForEachOptions,
 } from "kafka-wire";
 import { ConsumerGroupHeartbeatServer } from "kafka-wire/messages/consumer-group-heartbeat";
 import { type BatchInit, encodePlainBatch } from "kafka-wire/records";
@@ -53,11 +54,15 @@ export class Reader {
   }
 
   /** Runs `forEach`. The result needs no handler, but should be awaited if it can reject. */
-  read(handler?: (record: ConsumerRecord) => unknown, concurrency = 1): Promise<void> {
+  read(
+    handler?: (record: ConsumerRecord) => unknown,
+    concurrency = 1,
+    ordering?: ForEachOptions["ordering"],
+  ): Promise<void> {
     const reading = this.consumer.forEach((record) => {
       this.records.push(record);
       return handler?.(record);
-    }, { concurrency });
+    }, { concurrency, ordering });
     reading.catch(() => {});
     return reading;
   }

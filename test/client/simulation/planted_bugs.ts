@@ -61,8 +61,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "commits the position instead of the finished offset",
     file: "consumer/partition.ts",
-    correct: "this.#unfinishedOffset ?? this.position",
-    wrong: "this.position",
+    correct: "this.unfinished.oldestOffset ?? this.buffer.position",
+    wrong: "this.buffer.position",
     kinds: ["commitBeyondProcessed"],
     isRelevant: ({ reader }) => reader === "group",
   },
@@ -94,8 +94,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "delivers records after its session may have expired",
     file: "consumer/delivery.ts",
-    correct: "nowMs < this.leaseEndMs",
-    wrong: "true",
+    correct: "nowMs >= this.leaseEndMs",
+    wrong: "false",
     kinds: ["twoOwners"],
     isRelevant: (plan) =>
       plan.reader !== "none" && plan.memberCount > 1 && has(plan, "pausedHandler"),

@@ -1,0 +1,73 @@
+import { DecodeError } from "../../protocol/wire/mod.ts";
+import { ADVICE } from "../errors/advice.ts";
+import { ClientError } from "../errors/client_error.ts";
+import type { ConsumerSettings } from "./options.ts";
+import type { AssignedPartition } from "./partition.ts";
+
+const MIN_DECODED_BYTES = 64 << 20;
+
+/** Returns the most that one batch may take, and that all may take before no more are decoded. */
+export function getMaxDecodedBytes({ fetchMaxBytes }: ConsumerSettings): number {
+  return Math.max(fetchMaxBytes, MIN_DECODED_BYTES);
+}
+
+/** Decodes the buffered batches, and counts the result, as decompression can multiply their size. */
+export class Decoder {
+  /** The partitions that may have decoded records, in the order of their turns. */
+  readonly partitions: Set<AssignedPartition> = new Set();
+  readonly #settings: ConsumerSettings;
+  /** Loops decode one at a time, because the size of a batch is known only afterwards. */
+  #lastDecode: Promise<void> = Promise.resolve();
+  #bytes = 0;
+
+  constructor(settings: ConsumerSettings) {
+    this.#settings = settings;
+  }
+
+  /** The size of the decoded records. Below `fetchMaxBytes` it is only an upper bound, but free. */
+  get bytes(): number {
+    if (this.#bytes < this.#settings.fetchMaxBytes) return this.#bytes;
+    this.#bytes = 0;
+    for (const partition of this.partitions) {
+      if (partition.buffer?.decodedBytes) this.#bytes += partition.buffer.decodedBytes;
+      else this.partitions.delete(partition);
+    }
+    return this.#bytes;
+  }
+
+  /** Tries to have `count` records of a partition ready to take, if `isAllowed` when that begins. */
+  decode(partition: AssignedPartition, count: number, isAllowed: () => boolean): Promise<void> {
+    const { buffer, pass, stopOffset: endOffset } = partition;
+    if (this.partitions.delete(partition)) this.partitions.add(partition);
+    if (!buffer?.hasBatches || buffer.decodedCount >= count) return Promise.resolve();
+    const { maxPollRecords, maxPartitionFetchBytes: maxBytes, decompressors } = this.#settings;
+    const size = getMaxDecodedBytes(this.#settings);
+    return this.#lastDecode = this.#lastDecode.then(async () => {
+      if (!isAllowed()) return;
+      await buffer.decode(pass, { count: Math.max(count, maxPollRecords), maxBytes, endOffset }, {
+        decompressors,
+        limits: { decompressedBytes: size, budget: size, elements: Infinity },
+        replaceInvalidUtf8: true,
+      });
+      this.#bytes += buffer.decodedBytes;
+      this.partitions.add(partition);
+    });
+  }
+
+  /** Distinguishes a damaged batch from one that this consumer is not set up to read. */
+  toBatchError(cause: Error): ClientError {
+    const details = { reason: "UNSUPPORTED_BATCH", cause } as const;
+    if (!(cause instanceof DecodeError) || cause.reason === "missing-decompressor") {
+      return new ClientError(cause.message, details);
+    }
+    if (cause.reason !== "limit" && cause.reason !== "limit-memory") {
+      const advice = ADVICE.skipRecords;
+      return new ClientError(cause.message, { reason: "CORRUPT_BATCH", advice, cause });
+    }
+    // Only a limit that can be configured is `expected`.
+    if (cause.expected === "") return new ClientError(cause.message, details);
+    const maxBytes = getMaxDecodedBytes(this.#settings);
+    const problem = `decoding its next batch takes more than ${maxBytes} bytes`;
+    return new ClientError(problem, { ...details, advice: ADVICE.batchSize });
+  }
+}

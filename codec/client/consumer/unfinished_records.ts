@@ -1,0 +1,280 @@
+// The records of one partition that have left its buffer and are not finished
+//
+//   buffer ──> waiting ──> started ──> finished
+//                            │  ^
+//                            │  ├── due <── delayed    after `retry`
+//                            └──┴── returned           after its loop has ended
+//
+// They stay in the order of their offsets, whatever order they finish in, and the oldest is the offset
+// to commit. A seek or the loss of the partition makes any of them `dropped`.
+//
+// Whether a handler is running is separate from all this. A record can be acknowledged, retried or
+// dropped while its handler runs, and it holds up its key until that handler has returned too.
+
+import { crc32c } from "../../protocol/records/crc32.ts";
+import type { FetchBuffer } from "./fetch_buffer.ts";
+import { type Entry, FetchedRecord, isIntact, type Pass } from "./record.ts";
+import type { ForEachOptions } from "./types.ts";
+
+/** How far a partition gets ahead of its oldest unfinished record. A crash repeats up to this many. */
+export const MAX_RECORDS_AHEAD = 5_000;
+
+/** What the partitions of one consumer share. */
+export interface Schedule {
+  /** Without one, records are delivered in order, but none waits for an acknowledgement. */
+  ordering: ForEachOptions["ordering"];
+  /** The size of all partitions' records, from their oldest unfinished ones on. */
+  bytes: number;
+  /** Above this, each partition is limited to its share. */
+  readonly maxBytes: number;
+  partitionCount: number;
+}
+
+/** Tracks a partition's unfinished records, and decides which record starts next. */
+export class UnfinishedRecords {
+  /** The offset of the first record that was delivered. */
+  firstOffset: bigint | undefined;
+  readonly #partition: { readonly buffer: FetchBuffer | undefined; readonly pass: Pass };
+  readonly #schedule: Schedule;
+  /** Called when a record may be able to start, other than because a handler has returned. */
+  readonly #onChange: () => void;
+  /** A linked list from the oldest unfinished record on. It includes finished ones, as they count. */
+  #oldest: Entry | undefined;
+  #newest: Entry | undefined;
+  #count = 0;
+  #bytes = 0;
+  /** The entries that start before any further record is taken from the buffer, by offset. */
+  #ready: Entry[] = [];
+  /** The entries with the same hash of their key. Only the first can start. */
+  readonly #keys = new Map<number, Entry[]>();
+  /** The delayed entries, and how to cancel their timers. */
+  readonly #timers = new Map<Entry, () => void>();
+
+  constructor(
+    partition: { readonly buffer: FetchBuffer | undefined; readonly pass: Pass },
+    schedule: Schedule,
+    onChange: () => void,
+  ) {
+    this.#partition = partition;
+    this.#schedule = schedule;
+    this.#onChange = onChange;
+  }
+
+  *[Symbol.iterator](): Iterator<Entry> {
+    for (let entry = this.#oldest; entry; entry = entry.next) yield entry;
+  }
+
+  get oldestOffset(): bigint | undefined {
+    return this.#oldest?.offset;
+  }
+
+  /** The offset of the first record that the loops have yet to reach, if it has left the buffer. */
+  get position(): bigint | undefined {
+    let position: bigint | undefined;
+    for (const { offset, state } of this) {
+      position = state === "waiting" || state === "returned" ? position ?? offset : undefined;
+    }
+    return position;
+  }
+
+  get hasDelayed(): boolean {
+    return this.#timers.size > 0;
+  }
+
+  /** The entry that starts next, unless the next record comes from the buffer. */
+  get nextReady(): Entry | undefined {
+    while (this.#ready.length > 0 && !isPending(this.#ready[0]!)) this.#ready.shift();
+    return this.#ready[0];
+  }
+
+  /** Whether the ordering or the limit keeps the next record from starting. */
+  get isBlocked(): boolean {
+    const { ordering } = this.#schedule;
+    const next = this.nextReady;
+    if (ordering === "partition") return next !== this.#oldest;
+    return ordering === undefined && this.hasDelayed || !next && this.#isFull;
+  }
+
+  get #isFull(): boolean {
+    const { bytes, maxBytes, partitionCount } = this.#schedule;
+    return this.#count >= MAX_RECORDS_AHEAD ||
+      bytes >= maxBytes && this.#bytes * partitionCount >= maxBytes;
+  }
+
+  /**
+   * Returns whether starting the next record spares the partition's next owner a repetition: it comes
+   * before `endOffset`, and that owner does not have to go back further for a retry anyway.
+   */
+  isWorthStarting(endOffset: bigint): boolean {
+    const next = this.nextReady;
+    if (!next || next.state === "due" || next.offset >= endOffset) return false;
+    for (const { offset } of this.#timers.keys()) if (offset < next.offset) return false;
+    return true;
+  }
+
+  /** Starts the next record, if there is one. Unless it continues a batch, check `isBlocked` first. */
+  start(nowMs: number): Entry | undefined {
+    const entry = this.nextReady ? this.#ready.shift() : this.#takeFromBuffer();
+    if (!entry) return undefined;
+    if (entry.state === "returned") entry.record = this.#copy(entry, 1);
+    entry.state = "started";
+    entry.isRunning = true;
+    entry.deliveredMs = nowMs;
+    entry.batch = undefined;
+    this.firstOffset ??= entry.offset;
+    return entry;
+  }
+
+  /** Records that the handler has returned, and what that means if it has not settled its record. */
+  stop(entry: Entry, outcome: "finished" | "started" | "returned"): void {
+    entry.isRunning = false;
+    this.#update(entry, entry.state === "started" ? outcome : entry.state);
+  }
+
+  /** Finishes a record, unless that delivery of it has ended. */
+  finish(record: FetchedRecord): void {
+    const entry = findOpenEntry(record);
+    if (!entry) return;
+    this.#update(entry, "finished");
+    this.#onChange();
+  }
+
+  /** Delivers a record again when `setTimer` calls back, unless that delivery of it has ended. */
+  retry(record: FetchedRecord, setTimer: (callback: () => void) => () => void): void {
+    const entry = findOpenEntry(record);
+    if (!entry) return;
+    entry.record = this.#copy(entry, 1);
+    entry.batch = undefined;
+    entry.state = "delayed";
+    const onDue = () => {
+      this.#timers.delete(entry);
+      this.#update(entry, "due");
+      this.#onChange();
+    };
+    this.#timers.set(entry, setTimer(onDue));
+  }
+
+  /** Adds records that were dropped, as if their loop had ended. They must be the newest. */
+  restore(records: readonly FetchedRecord[]): void {
+    for (const record of records) this.#enqueue(this.#append(record, "returned"));
+    this.#onChange();
+  }
+
+  /**
+   * Prepares for a new loop, which has its own ordering and receives the unacknowledged records
+   * again. No handler may be running.
+   */
+  reset(): void {
+    this.#keys.clear();
+    this.#ready = [];
+    for (const entry of this) {
+      if (entry.state === "started") entry.state = "returned";
+      if (entry.state !== "finished") this.#enqueue(entry);
+    }
+    this.#onChange();
+  }
+
+  /** Returns the offset of the first record whose bytes the application has transferred elsewhere. */
+  findTransferred(): bigint | undefined {
+    return [...this].find(({ record }) => record && !isIntact(record))?.offset;
+  }
+
+  /** Forgets the records from `offset` on. */
+  dropFrom(offset: bigint): void {
+    const entries = [...this];
+    const dropped = entries.filter((entry) => entry.offset >= offset);
+    this.#newest = entries[entries.length - dropped.length - 1];
+    if (this.#newest) this.#newest.next = undefined;
+    else this.#oldest = undefined;
+    for (const entry of dropped) {
+      this.#timers.get(entry)?.();
+      this.#timers.delete(entry);
+      this.#unlink(entry);
+      this.#update(entry, "dropped");
+    }
+    this.#onChange();
+  }
+
+  /** Takes records until one does not have to wait for its key. */
+  #takeFromBuffer(): Entry | undefined {
+    const { buffer } = this.#partition;
+    while (buffer?.canTake()) {
+      const entry = this.#append(buffer.take(), "waiting");
+      if (this.#claimKey(entry)) return entry;
+      entry.record = this.#copy(entry, 0);
+      if (this.#isFull) break;
+    }
+    return undefined;
+  }
+
+  /** A record that waits gets its own bytes. A view would keep its whole response in memory. */
+  #copy({ record }: Entry, deliveries: 0 | 1): FetchedRecord {
+    return FetchedRecord.copy(record!, this.#partition.pass, record!.deliveryCount + deliveries);
+  }
+
+  #append(record: FetchedRecord, state: Entry["state"]): Entry {
+    const entry = FetchedRecord.createEntry(record, state);
+    if (this.#newest) this.#newest.next = entry;
+    else this.#oldest = entry;
+    this.#count++;
+    this.#bytes += entry.size;
+    this.#schedule.bytes += entry.size;
+    return this.#newest = entry;
+  }
+
+  #unlink(entry: Entry): void {
+    // The application may keep its record, which must not keep all later ones in memory.
+    entry.next = undefined;
+    this.#count--;
+    this.#bytes -= entry.size;
+    this.#schedule.bytes -= entry.size;
+  }
+
+  #enqueue(entry: Entry): void {
+    this.#claimKey(entry);
+    this.#update(entry, entry.state);
+  }
+
+  /** Puts an entry in the queue of its key, and returns whether it is the first there. */
+  #claimKey(entry: Entry): boolean {
+    const key = this.#schedule.ordering === "key" && entry.record!.key;
+    // Two keys with the same hash only wait for each other.
+    entry.keyHash = key ? crc32c(key) : undefined;
+    if (entry.keyHash === undefined) return true;
+    const queue = this.#keys.get(entry.keyHash);
+    if (queue) queue.push(entry);
+    else this.#keys.set(entry.keyHash, [entry]);
+    return !queue;
+  }
+
+  /** Sets an entry's state, and draws the consequences for the list, its key and the next start. */
+  #update(entry: Entry, state: Entry["state"]): void {
+    entry.state = state;
+    if (state === "finished" || state === "dropped") entry.record = entry.batch = undefined;
+    while (this.#oldest?.state === "finished") {
+      const oldest = this.#oldest;
+      if (!(this.#oldest = oldest.next)) this.#newest = undefined;
+      this.#unlink(oldest);
+    }
+    const queue = entry.keyHash === undefined ? undefined : this.#keys.get(entry.keyHash);
+    if (queue && queue[0] !== entry) return;
+    while (queue?.[0] && !queue[0].record && !queue[0].isRunning) queue.shift();
+    const next = queue ? queue[0] : entry;
+    if (!next) this.#keys.delete(entry.keyHash!);
+    else if (isPending(next)) {
+      let index = this.#ready.length;
+      while (index > 0 && this.#ready[index - 1]!.offset > next.offset) index--;
+      this.#ready.splice(index, 0, next);
+    }
+  }
+}
+
+function isPending({ state, isRunning }: Entry): boolean {
+  return !isRunning && (state === "waiting" || state === "due" || state === "returned");
+}
+
+/** Returns a record's entry, unless it is finished, retried, dropped or delivered again. */
+export function findOpenEntry(record: FetchedRecord): Entry | undefined {
+  const entry = FetchedRecord.getEntry(record);
+  return entry.record === record ? entry : undefined;
+}

@@ -1,0 +1,532 @@
+// Concurrency within a partition: `ordering`, `retry` and explicit acknowledgement.
+
+import { describe, expect } from "vitest";
+import { type ConsumerBatch, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import {
+  describeGroups,
+  EAGER,
+  hang,
+  MANUAL,
+  ONE_PARTITION,
+  P0,
+  range,
+  type Reader,
+  type Scenario,
+  scenario,
+} from "./harness.ts";
+
+const EXPLICIT = { ...EAGER, acknowledgementMode: "explicit" } as const;
+const WITH_OUTPUT = { topics: [{ name: "orders" }, { name: "invoices" }] };
+
+/** Appends a record for each letter, with that letter as its key. A dash has no key. */
+function appendKeys(t: Scenario, keys: string): void {
+  const records = [...keys].map((key) => ({ partition: 0, key: key === "-" ? null : key }));
+  t.cluster.appendRecords("orders", records);
+}
+
+/** Runs `forEach` with handlers that end only when the test says so. */
+function readByHand(t: Scenario, reader: Reader, ordering: "key" | "unordered") {
+  const handlers: { offset: number; end(error?: Error): void }[] = [];
+  const reading = reader.read(
+    ({ offset }) =>
+      new Promise<void>((resolve, reject) => {
+        handlers.push({
+          offset: Number(offset),
+          end: (error) => error ? reject(error) : resolve(),
+        });
+      }),
+    100,
+    ordering,
+  );
+  /** Ends the oldest handler of an offset, and lets the consumer react. */
+  const end = async (offset: number, error?: Error) => {
+    handlers.splice(handlers.findIndex((it) => it.offset === offset), 1)[0]!.end(error);
+    await t.sleep(100);
+  };
+  return { reading, end, running: () => handlers.map(({ offset }) => offset) };
+}
+
+async function commit(t: Scenario, reader: Reader): Promise<number | undefined> {
+  await reader.consumer.commit();
+  return t.committed();
+}
+
+function listDeliveries(reader: Reader): string[] {
+  return reader.records.map(({ offset, deliveryCount }) => `${offset}#${deliveryCount}`);
+}
+
+describe('forEach with ordering "key"', () => {
+  scenario(
+    "starts a record after the previous one with its key, and commits the oldest",
+    async (t) => {
+      appendKeys(t, "abab--a");
+      const reader = await t.connect(EAGER);
+      const { end, running } = readByHand(t, reader, "key");
+      await t.until(() => running().length > 0);
+      expect(running()).toEqual([0, 1, 4, 5]);
+      for (const offset of [1, 3, 4, 5]) await end(offset);
+      expect([running(), await commit(t, reader)]).toEqual([[0], 0]);
+      await end(0);
+      expect([running(), await commit(t, reader)]).toEqual([[2], 2]);
+      await end(2);
+      expect([running(), await commit(t, reader)]).toEqual([[6], 6]);
+      await end(6);
+      expect(await commit(t, reader)).toBe(7);
+    },
+  );
+
+  scenario("tells binary keys apart, and treats an empty key as a key", async (t) => {
+    const keys = [[0xfe], [0xff], [], []].map((it) => Uint8Array.from(it));
+    t.cluster.appendRecords("orders", keys.map((key) => ({ partition: 0, key })));
+    const reader = await t.start({}, hang, 10, "key");
+    await t.sleep(1_000);
+    expect(reader.offsets()).toEqual([0, 1, 2]);
+  });
+
+  scenario("keeps `concurrency` handlers busy on one partition", async (t) => {
+    t.cluster.appendRecords("orders", range(0, 4_000).map((i) => ({ key: `${i % 1_000}` })));
+    const reader = await t.connect({ until: "end" });
+    let [busy, maxBusy] = [0, 0];
+    const elapsedMs = await t.measure(reader.read(
+      async () => {
+        maxBusy = Math.max(maxBusy, ++busy);
+        await t.sleep(20);
+        busy--;
+      },
+      200,
+      "key",
+    ));
+    expect([maxBusy, busy, reader.records.length]).toEqual([200, 0, 4_000]);
+    expect(elapsedMs).toBeLessThan(500);
+  }, ONE_PARTITION);
+
+  scenario(
+    "starts nothing after a handler has thrown, and leaves the rest to the next loop",
+    async (t) => {
+      appendKeys(t, "abcab");
+      const reader = await t.connect(EAGER);
+      const { reading, end, running } = readByHand(t, reader, "key");
+      await t.until(() => running().length === 3);
+      await end(1, new Error("no"));
+      await end(0);
+      expect(running()).toEqual([2]);
+      await end(2);
+      await expect(reading).rejects.toThrow("no");
+      expect(await commit(t, reader)).toBe(1);
+      for await (const record of reader.consumer) if (reader.records.push(record) === 6) break;
+      expect(listDeliveries(reader).slice(3)).toEqual(["1#2", "3#1", "4#1"]);
+    },
+  );
+
+  scenario("gives a record that waits its own bytes", async (t) => {
+    t.cluster.appendRecords("orders", range(0, 2).map(() => ({ key: "a", value: "xy" })));
+    const reader = await t.connect({ until: "end" });
+    await reader.read(() => t.sleep(10), 2, "key");
+    const { value } = reader.records[1]!;
+    expect([reader.records[1]!.text(), value!.buffer.byteLength]).toEqual(["xy", 2]);
+  }, ONE_PARTITION);
+
+  scenario("waits for the old handlers of a partition that it has lost and regained", async (t) => {
+    appendKeys(t, "ab");
+    const reader = await t.connect({ ...EAGER, heartbeatIntervalMs: 500 });
+    const { end, running } = readByHand(t, reader, "key");
+    await t.until(() => running().length === 2);
+    t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+    await t.sleep(5_000);
+    await end(1);
+    expect(running()).toEqual([0]);
+    await end(0);
+    expect([running(), await commit(t, reader)]).toEqual([[0, 1], 0]);
+  });
+});
+
+describe("a partition with a stuck record", () => {
+  for (const ordering of ["key", "unordered"] as const) {
+    scenario(`gets 5,000 records ahead of it with ordering "${ordering}"`, async (t) => {
+      t.cluster.appendRecords(
+        "orders",
+        range(0, 6_000).map((i) => ({ partition: 0, key: `${i}` })),
+      );
+      t.append(1, 1);
+      const stuck = t.sleep(20_000);
+      const handler = ({ offset, partition }: ConsumerRecord) => !partition && !offset && stuck;
+      const reader = await t.start(EAGER, handler, 10, ordering);
+      await t.sleep(15_000);
+      expect([reader.offsets().length, t.committed(0), t.committed(1)]).toEqual([5_000, 0, 1]);
+      await t.until(() => t.committed() === 6_000);
+    });
+  }
+
+  scenario("gets 64 MiB ahead of it, and the other partitions keep their share", async (t) => {
+    const value = new Uint8Array(1 << 19);
+    for (const _ of range(0, 140)) t.cluster.appendRecords("orders", [{ partition: 0, value }]);
+    const reader = await t.start({}, ({ offset }) => offset === 0n && hang(), 10, "unordered");
+    await t.sleep(5_000);
+    t.append(10, 1);
+    await t.sleep(5_000);
+    expect([reader.offsets(0).length, reader.offsets(1).length]).toEqual([128, 10]);
+  });
+});
+
+describeGroups("a rebalance during concurrent processing", (group) => {
+  scenario(
+    "finishes the records below the highest started, so that none is repeated",
+    async (t) => {
+      for (const partition of [0, 1]) {
+        const keys = range(0, 3_000).map((i) => i % 3 === 0 ? "hot" : `${i}`);
+        t.cluster.appendRecords("orders", keys.map((key) => ({ partition, key })));
+      }
+      const a = await t.start(group, () => t.sleep(25), 4, "key");
+      await t.until(() => a.records.length > 0);
+      const b = await t.start(group, () => t.sleep(25), 4, "key");
+      await t.until(() => t.committed(0) === 3_000 && t.committed(1) === 3_000, 100_000);
+      expect([b.records.length > 0, a.records.length + b.records.length]).toEqual([true, 6_000]);
+    },
+  );
+
+  scenario("is not held up by a retry, with which the next owner starts", async (t) => {
+    for (const partition of [0, 1]) t.append(3, partition);
+    const a = await t.start(group, (record) => {
+      if (record.offset === 1n) a.consumer.retry(record, { delayMs: 100_000 });
+    });
+    await t.until(() => a.records.length === 4);
+    const b = await t.start(group);
+    await t.until(() => b.records.length === 2, 10_000);
+    expect(listDeliveries(b)).toEqual(["1#1", "2#1"]);
+  });
+
+  scenario("waits for acknowledgements, but only for a few seconds", async (t) => {
+    for (const partition of [0, 1]) t.append(3, partition);
+    const a = await t.connect({ ...group, acknowledgementMode: "explicit" });
+    const loop = a.consumer[Symbol.asyncIterator]();
+    for (const _ of range(0, 6)) a.records.push((await loop.next()).value);
+    const b = await t.start(group);
+    await t.sleep(4_500);
+    a.consumer.acknowledge(a.records.filter(({ offset }) => offset !== 1n));
+    await t.until(() => b.records.length === 2, 8_000);
+    expect(listDeliveries(b)).toEqual(["1#1", "2#1"]);
+    const moved = a.records.filter(({ partition }) => partition === b.owned[0]);
+    a.consumer.acknowledge(moved);
+    a.consumer.retry(moved);
+  });
+});
+
+describe("close during concurrent processing", () => {
+  scenario("starts the records below the highest started, and no others", async (t) => {
+    appendKeys(t, "aaabab");
+    const reader = await t.start(EAGER, () => t.sleep(500), 2, "key");
+    await t.until(() => reader.records.length > 0, 5_000);
+    await reader.consumer.close();
+    expect([reader.offsets(), t.committed()]).toEqual([[0, 3, 1, 2], 4]);
+  });
+
+  scenario("stops starting them in time for the last to finish", async (t) => {
+    appendKeys(t, `${"a".repeat(100)}b`);
+    const reader = await t.start(EAGER, () => t.sleep(700), 2, "key");
+    await t.until(() => reader.records.length > 0, 5_000);
+    expect(await t.measure(reader.consumer.close())).toBeLessThan(5_000);
+    expect(t.committed()).toBe(reader.records.length - 1);
+  });
+
+  scenario("starts none above a record that waits for its retry", async (t) => {
+    appendKeys(t, "abbbc");
+    const reader = await t.start(
+      EAGER,
+      (record) => {
+        return record.offset ? t.sleep(500) : reader.consumer.retry(record, { delayMs: 60_000 });
+      },
+      5,
+      "key",
+    );
+    await t.until(() => reader.records.length > 0, 5_000);
+    expect(await t.measure(reader.consumer.close())).toBeLessThan(1_000);
+    expect([reader.offsets(), t.committed()]).toEqual([[0, 1, 4], 0]);
+  });
+});
+
+describe("commit during concurrent processing", () => {
+  scenario("stops at an unfinished record, and catches up when that is committed", async (t) => {
+    appendKeys(t, "aab");
+    const reader = await t.start(
+      MANUAL,
+      async (record) => {
+        await t.sleep(record.offset === 2n ? 1 : 2_000);
+        await reader.consumer.commit(record);
+      },
+      5,
+      "key",
+    );
+    const seen = new Set();
+    await t.until(() => seen.add(t.committed()).has(3), 10_000);
+    expect([...seen]).toEqual([undefined, 0, 1, 3]);
+  });
+
+  scenario("does not pass a record that has failed or is to be retried", async (t) => {
+    t.append(3);
+    const reader = await t.connect(MANUAL);
+    const { reading, end, running } = readByHand(t, reader, "unordered");
+    await t.until(() => running().length === 3);
+    reader.consumer.retry(reader.records[1]!, { delayMs: 60_000 });
+    for (const offset of [0, 1, 2]) await end(offset, offset ? undefined : new Error("no"));
+    await expect(reading).rejects.toThrow("no");
+    await reader.consumer.commit(reader.records[2]);
+    expect(t.committed()).toBe(0);
+    await reader.consumer.commit(reader.records);
+    expect(t.committed()).toBe(1);
+  });
+});
+
+describe("seek during concurrent processing", () => {
+  const targets = { "an offset": 2n, "a time": new Date(2_000) };
+  for (const [name, target] of Object.entries(targets)) {
+    scenario(`back to ${name} keeps earlier records, and ignores later deliveries`, async (t) => {
+      t.cluster.appendRecords("orders", range(0, 4).map((i) => ({ timestamp: 1_000 * i })));
+      const reader = await t.connect(EAGER);
+      const { end, running } = readByHand(t, reader, "unordered");
+      await t.until(() => running().length === 4);
+      reader.consumer.seek(P0, target);
+      await t.sleep(1_000);
+      expect(running()).toEqual([0, 1, 2, 3, 2, 3]);
+      for (const offset of [1, 2, 3]) await end(offset);
+      expect(await commit(t, reader)).toBe(0);
+      await end(0);
+      expect(await commit(t, reader)).toBe(2);
+    }, ONE_PARTITION);
+  }
+
+  scenario("makes a key wait for the handler of its old delivery", async (t) => {
+    appendKeys(t, "aa");
+    const reader = await t.connect(EAGER);
+    const { end, running } = readByHand(t, reader, "key");
+    await t.until(() => running().length === 1);
+    await end(0);
+    reader.consumer.seek(P0, "start");
+    await t.sleep(1_000);
+    expect(running()).toEqual([1]);
+    await end(1);
+    expect([running(), await commit(t, reader)]).toEqual([[0], 0]);
+  });
+
+  scenario("forward drops the unfinished records and their retries", async (t) => {
+    t.append(10);
+    const reader = await t.start(EAGER, (record) => {
+      if (record.offset === 1n) reader.consumer.retry(record, { delayMs: 5_000 });
+    });
+    await t.until(() => reader.records.length === 2, 4_000);
+    reader.consumer.seek(P0, 8n);
+    await t.sleep(10_000);
+    expect([reader.offsets(), t.committed()]).toEqual([[0, 1, 8, 9], 10]);
+  });
+
+  scenario("past the record at which a loop has thrown skips it", async (t) => {
+    t.append(3);
+    const reader = await t.connect(EAGER);
+    await expect(reader.read(({ offset }) => offset === 1n && Promise.reject(new Error("no"))))
+      .rejects.toThrow("no");
+    expect(reader.consumer.assignment()[0]).toMatchObject({ position: 1n, lag: 2n });
+    reader.consumer.seek(P0, 2n);
+    reader.read();
+    await t.until(() => t.committed() === 3);
+    expect(reader.offsets()).toEqual([0, 1, 2]);
+  });
+});
+
+describe("retry", () => {
+  const expected = {
+    partition: ["0#1", "0#2", "0#3", "1#1", "2#1"],
+    key: ["0#1", "1#1", "0#2", "0#3", "2#1"],
+    unordered: ["0#1", "1#1", "2#1", "0#2", "0#3"],
+  };
+  for (const ordering of ["partition", "key", "unordered"] as const) {
+    scenario(`holds up only what must follow with ordering "${ordering}"`, async (t) => {
+      appendKeys(t, "aba");
+      const timesMs: number[] = [];
+      const reader = await t.start(
+        { ...EAGER, maxPollIntervalMs: 10_000 },
+        (record) => {
+          if (record.offset === 0n && timesMs.push(t.clock.nowMs()) < 3) {
+            reader.consumer.retry(record, { delayMs: 40_000 });
+          }
+        },
+        1,
+        ordering,
+      );
+      await t.sleep(70_000);
+      expect(t.committed()).toBe(0);
+      await t.until(() => t.committed() === 3);
+      expect(listDeliveries(reader)).toEqual(expected[ordering]);
+      expect(timesMs[2]! - timesMs[0]!).toBeGreaterThanOrEqual(80_000);
+    });
+  }
+
+  scenario("waits for its own handler, and does not undo a pause", async (t) => {
+    t.append(1);
+    const reader = await t.start(
+      {},
+      async (record) => {
+        if (record.deliveryCount > 1) return;
+        reader.consumer.retry(record, { delayMs: 0 });
+        await t.sleep(2_000);
+        reader.consumer.pause();
+      },
+      5,
+      "unordered",
+    );
+    await t.sleep(5_000);
+    expect(listDeliveries(reader)).toEqual(["0#1"]);
+    reader.consumer.resume();
+    await t.until(() => reader.records.length === 2, 100);
+  });
+
+  scenario("keeps its delay in the next loop, and keeps `until` from ending", async (t) => {
+    t.append(2);
+    const reader = await t.connect({ until: "end" });
+    for await (const record of reader.consumer) {
+      if (record.offset === 0n) continue;
+      reader.consumer.retry(record, { delayMs: 5_000 });
+      break;
+    }
+    expect(await t.measure(reader.read())).toBeGreaterThanOrEqual(5_000);
+    expect(listDeliveries(reader)).toEqual(["1#2"]);
+  });
+
+  scenario("takes a batch or some of its records", async (t) => {
+    t.append(4);
+    const consumer = await t.connectConsumer({ until: "end" });
+    const batches: string[] = [];
+    for await (const batch of consumer.batches({ maxRecords: 3 })) {
+      batches.push(batch.records.map((it) => `${it.offset}#${it.deliveryCount}`).join());
+      if (batches.length === 1) consumer.retry(batch);
+      if (batches.length === 2) consumer.retry([batch.records[2]!, batch.records[0]!]);
+    }
+    expect(batches).toEqual(["0#1,1#1,2#1", "0#2,1#2,2#2", "0#3,2#3,3#1"]);
+  });
+
+  scenario("throws for a finished record, and for anything that is not its record", async (t) => {
+    t.append(1);
+    const [a, b] = [await t.start(), await t.start()];
+    await t.until(() => a.records.length + b.records.length === 2);
+    const [record] = a.records as [ConsumerRecord];
+    expect(() => a.consumer.retry(record)).toThrow(/offset 0 of orders-0: it is finished/);
+    expect(() => b.consumer.retry(record)).toThrow(/another consumer/);
+    expect(() => a.consumer.retry({ ...record })).toThrow(/as the consumer has delivered it/);
+    expect(() => a.consumer.retry(record, { delayMs: -1 })).toThrow(/delayMs/);
+    expect(() => a.consumer.acknowledge(record)).toThrow(/acknowledgementMode/);
+    a.consumer.seek(P0, 0n);
+    a.consumer.retry(record);
+  });
+});
+
+describe("explicit acknowledgement", () => {
+  scenario("lets a loop read ahead, and commits up to the oldest missing", async (t) => {
+    t.append(5);
+    const reader = await t.connect(EXPLICIT);
+    for await (const record of reader.consumer) if (reader.records.push(record) === 5) break;
+    reader.consumer.acknowledge(reader.records.filter(({ offset }) => offset % 2n === 0n));
+    await reader.consumer.commit(reader.records[4]);
+    expect(t.committed()).toBe(1);
+    reader.read((record) => reader.consumer.acknowledge(record));
+    await t.until(() => t.committed() === 5);
+    expect(listDeliveries(reader).slice(5)).toEqual(["1#2", "3#2"]);
+  });
+
+  scenario("ignores the acknowledgement of a delivery that has ended", async (t) => {
+    t.append(2);
+    const reader = await t.start(EXPLICIT);
+    await t.until(() => reader.records.length === 2);
+    const [first, second] = reader.records as [ConsumerRecord, ConsumerRecord];
+    reader.consumer.retry(first);
+    reader.consumer.seek(P0, 1n);
+    await t.until(() => reader.records.length === 4);
+    reader.consumer.acknowledge([first, second]);
+    expect(await commit(t, reader)).toBe(0);
+    reader.consumer.acknowledge(reader.records[2]!);
+    expect(await commit(t, reader)).toBe(1);
+  });
+
+  for (const ordering of ["partition", "key"] as const) {
+    scenario(`is what ordering "${ordering}" waits for`, async (t) => {
+      appendKeys(t, "aa");
+      const reader = await t.start(EXPLICIT, undefined, 5, ordering);
+      await t.sleep(5_000);
+      expect(reader.offsets()).toEqual([0]);
+      reader.consumer.acknowledge(reader.records[0]!);
+      await t.until(() => reader.records.length === 2, 100);
+    });
+  }
+
+  for (const options of [EXPLICIT, { acknowledgementMode: "explicit" } as const]) {
+    scenario(`that never comes ends the loop in group ${Object(options).groupId}`, async (t) => {
+      t.append(3);
+      const reader = await t.connect({ ...options, maxPollIntervalMs: 10_000 });
+      await expect(
+        reader.read((record) => record.offset !== 1n && reader.consumer.acknowledge(record)),
+      )
+        .rejects.toThrow(/offset 1 of orders-0 was not acknowledged .* Call acknowledge\(\)/);
+      expect(t.committed()).toBe("groupId" in options ? 1 : undefined);
+    });
+  }
+
+  scenario("is awaited by close", async (t) => {
+    t.append(2);
+    const reader = await t.start(EXPLICIT, (record) => {
+      t.sleep(2_000).then(() => reader.consumer.acknowledge(record));
+    });
+    await t.until(() => reader.records.length === 2, 5_000);
+    expect(await t.measure(reader.consumer.close())).toBeLessThan(3_000);
+    expect(t.committed()).toBe(2);
+  });
+
+  scenario("keeps a second loop from taking the records of a running one", async (t) => {
+    t.append(1);
+    const reader = await t.start(EXPLICIT);
+    await t.until(() => reader.records.length === 1);
+    await expect(reader.read()).rejects.toThrow(/another loop/);
+  });
+});
+
+describe("a transaction", () => {
+  scenario("rejects an input after an unfinished record, and gets it again", async (t) => {
+    t.append(4);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer({ ...EXPLICIT, enableAutoCommit: false });
+    const loop = consumer.batches({ maxRecords: 2 })[Symbol.asyncIterator]();
+    const next = async (): Promise<ConsumerBatch> => (await loop.next()).value;
+    const [first, second] = [await next(), await next()];
+    await expect(producer.transaction(() => {}, { input: second })).rejects
+      .toThrow(/offset 0 is unfinished/);
+    const again = await next();
+    expect(again.records).toMatchObject([{ offset: 2n, deliveryCount: 2 }, { offset: 3n }]);
+    await producer.transaction(() => {}, { input: [again, first] });
+    expect(t.committed()).toBe(4);
+    // The transaction has acknowledged them.
+    expect(await t.measure(consumer.close())).toBeLessThan(1_000);
+  }, WITH_OUTPUT);
+
+  scenario("rejects an input of which a record is to be retried", async (t) => {
+    t.append(2);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer(MANUAL);
+    for await (const input of consumer.batches()) {
+      consumer.retry(input.records[1]!);
+      await expect(producer.transaction(() => {}, { input })).rejects.toThrow(/offset 1 is unfin/);
+      break;
+    }
+    expect(t.committed()).toBeUndefined();
+  }, WITH_OUTPUT);
+
+  scenario("that has aborted can be retried after a delay", async (t) => {
+    t.append(2);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer(MANUAL);
+    const timesMs: number[] = [];
+    for await (const input of consumer.batches()) {
+      timesMs.push(t.clock.nowMs());
+      await producer.transaction(() => {
+        if (input.records[0]!.deliveryCount < 3) throw new Error("no");
+      }, { input }).then(() => void consumer.close(), () => consumer.retry(input));
+    }
+    expect([timesMs.length, t.committed()]).toEqual([3, 2]);
+    expect(timesMs[2]! - timesMs[0]!).toBeGreaterThanOrEqual(2_000);
+  }, WITH_OUTPUT);
+});
