@@ -150,6 +150,7 @@ class ConsumerImpl {
       if (this.#closing) this.#checkCommitted(partition, reason);
     };
     delivery.onBufferSpace = () => fetcher.handleBufferSpace();
+    delivery.onWait = () => fetcher.handleWaitingLoop();
     context.tasks.onFailure = (error) => {
       this.#failure ??= { error };
       void this.#close(DEFAULT_CLOSE_TIMEOUT_MS);

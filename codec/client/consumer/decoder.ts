@@ -17,7 +17,7 @@ export class Decoder {
   readonly partitions: Set<AssignedPartition> = new Set();
   readonly #settings: ConsumerSettings;
   /** Loops decode one at a time, because the size of a batch is known only afterwards. */
-  #lastDecode: Promise<void> = Promise.resolve();
+  #lastDecode: Promise<unknown> = Promise.resolve();
   #bytes = 0;
 
   constructor(settings: ConsumerSettings) {
@@ -35,15 +35,15 @@ export class Decoder {
     return this.#bytes;
   }
 
-  /** Tries to have `count` records of a partition ready to take, if `isAllowed` when that begins. */
-  decode(partition: AssignedPartition, count: number, isAllowed: () => boolean): Promise<void> {
+  /** Decodes a partition's batches if it has fewer than `count` records. Returns whether it has. */
+  decode(partition: AssignedPartition, count: number, isAllowed: () => boolean): Promise<boolean> {
     const { buffer, pass, stopOffset: endOffset } = partition;
     if (this.partitions.delete(partition)) this.partitions.add(partition);
-    if (!buffer?.hasBatches || buffer.decodedCount >= count) return Promise.resolve();
+    if (!buffer?.hasBatches || buffer.decodedCount >= count) return Promise.resolve(false);
     const { maxPollRecords, maxPartitionFetchBytes: maxBytes, decompressors } = this.#settings;
     const size = getMaxDecodedBytes(this.#settings);
     return this.#lastDecode = this.#lastDecode.then(async () => {
-      if (!isAllowed()) return;
+      if (!isAllowed()) return false;
       await buffer.decode(pass, { count: Math.max(count, maxPollRecords), maxBytes, endOffset }, {
         decompressors,
         limits: { decompressedBytes: size, budget: size, elements: Infinity },
@@ -51,6 +51,7 @@ export class Decoder {
       });
       this.#bytes += buffer.decodedBytes;
       this.partitions.add(partition);
+      return true;
     });
   }
 

@@ -38,8 +38,10 @@ export interface Demand<Result> {
 export class Delivery {
   /** Until when the consumer is certainly a member of its group. Later, records are held back. */
   leaseEndMs: number = Infinity;
-  /** Called when a buffer may have more free space, or a loop may be out of records. */
+  /** Called when a buffer has more free space. */
   onBufferSpace: () => void = () => {};
+  /** Called when a loop has found no record. */
+  onWait: () => void = () => {};
   /** Checked while a loop waits. If it returns `true`, the consumer is about to stop. */
   isComplete: () => boolean = () => false;
   /** Whether the application has received the result of `stop`. */
@@ -192,19 +194,21 @@ export class Delivery {
     const { clock, tasks } = this.#context;
     this.#context.checkRequest("consume");
     this.#waitingCount++;
-    this.onBufferSpace();
     tasks.notify();
     try {
       while (!tasks.isClosed && !demand.isCancelled()) {
         if (this.#isSliceOver(clock.nowMs())) await (this.#yielding ??= this.#yield());
         const partition = this.#findReadable();
         if (!partition) {
+          this.onWait();
           const hasNews = () => demand.isCancelled() || !!this.#findReadable() || this.isComplete();
           await tasks.waitUntil(hasNews).catch(() => {});
           continue;
         }
-        await this.#decoder.decode(partition, demand.maxRecords, () => this.#mayDecode);
-        this.onBufferSpace();
+        const isAllowed = () => this.#mayDecode;
+        if (await this.#decoder.decode(partition, demand.maxRecords, isAllowed)) {
+          this.onBufferSpace();
+        }
         const turn = demand.isCancelled() ? undefined : this.#tryTurn(partition, demand);
         if (turn) return demand.onTurn(turn);
       }
@@ -239,12 +243,11 @@ export class Delivery {
     const { partition } = turn;
     const outcome = hasFailed ? "returned" : this.isExplicit ? "started" : "finished";
     for (const entry of turn.entries) partition.unfinished.stop(entry, outcome);
-    partition.buffer?.releaseIfTaken();
+    this.#releaseDecoded(partition);
     this.#lastActiveMs = this.#context.clock.nowMs();
     this.#isSliceOver(this.#lastActiveMs);
     const turns = this.#turns.get(partition.key)!;
     if (turns.delete(turn) && turns.size === 0) this.#turns.delete(partition.key);
-    this.onBufferSpace();
     this.#wake(this.#assignment.find(partition));
   }
 
@@ -255,6 +258,12 @@ export class Delivery {
 
   get #mayDecode(): boolean {
     return this.isIdle || this.#decoder.bytes < this.#assignment.schedule.maxBytes;
+  }
+
+  #releaseDecoded({ buffer }: AssignedPartition): void {
+    if (!buffer?.decodedBytes || buffer.decodedCount > 0) return;
+    buffer.decodedBytes = 0;
+    this.onBufferSpace();
   }
 
   #wake(partition: AssignedPartition | undefined): void {
@@ -345,7 +354,7 @@ export class Delivery {
     for (let entry; entries.length < demand.maxRecords && (entry = unfinished.start(nowMs));) {
       entries.push(entry);
     }
-    if (entries.length === 0) return void buffer!.releaseIfTaken();
+    if (entries.length === 0) return void this.#releaseDecoded(partition);
     const turn = { partition, entries, isAwaited: demand.hasHandler || !this.isExplicit };
     this.#turns.set(key, (this.#turns.get(key) ?? new Set<Turn>()).add(turn));
     return turn;

@@ -154,9 +154,4 @@ export class FetchBuffer {
     if (this.decodedCount === 0) this.#records.length = this.#recordIndex = 0;
     return record;
   }
-
-  /** Stops counting the decoded batches if all their records have been taken. */
-  releaseIfTaken(): void {
-    if (this.decodedCount === 0) this.decodedBytes = 0;
-  }
 }

@@ -48,6 +48,8 @@ export class Fetcher {
   #isStopped = false;
   /** Whether a full buffer has kept a partition from being fetched. */
   #isHeldBack = false;
+  /** Whether it has stopped fetching altogether, because the loops have enough to do. */
+  #isSuspended = false;
 
   constructor(
     context: ConsumerContext,
@@ -67,6 +69,10 @@ export class Fetcher {
 
   handleBufferSpace(): void {
     if (this.#isHeldBack) this.wake();
+  }
+
+  handleWaitingLoop(): void {
+    if (this.#isSuspended) this.wake();
   }
 
   stop(): void {
@@ -109,6 +115,7 @@ export class Fetcher {
     const hasSpace = this.#freeSpace();
     const mayFetch = hasSpace || this.#isLoopStarved();
     this.#isHeldBack = !hasSpace;
+    this.#isSuspended = !mayFetch;
     const { groupId } = this.#context.settings;
     let wakeMs = Infinity;
     const due = [...this.#assignment].filter((partition) => {
