@@ -3,7 +3,14 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { connectCluster, type ConsumerBatch, ErrorCode, type Transaction } from "kafka-wire";
+import stream from "node:stream";
+import {
+  connectCluster,
+  type ConsumerBatch,
+  type ConsumerRecord,
+  ErrorCode,
+  type Transaction,
+} from "kafka-wire";
 import { FetchServer } from "kafka-wire/messages";
 import { readBatches } from "kafka-wire/records";
 import kafkajs from "kafkajs";
@@ -169,13 +176,29 @@ describeGuide("docs/guide/consuming.md", {
     expect([bill.calls, section.getCommitted()]).toEqual([[1], 1n]);
   },
 
-  async "Process partitions concurrently"(section) {
-    section.kafka.appendRecords("orders", ["1", "2", { partition: 1, value: "3" }]);
+  async "Process records concurrently"(section) {
+    const records = [..."aab"].map((key, i) => ({ partition: 0, key, value: `${i + 1}` }));
+    section.kafka.appendRecords("orders", records);
     const { bill, release } = createSlowHandler();
     await runUntil(section, () => {
       expect([...bill.calls].sort()).toEqual([1, 3]);
       release();
     }, { bill });
+  },
+
+  async "Read ahead, or use a stream"(section) {
+    section.examples.push(section.examples[0]!);
+    const packages = { "node:stream": stream, "node:stream/promises": stream.promises };
+    const failAt = (failing: bigint) => ({ offset }: ConsumerRecord) =>
+      offset === failing ? Promise.reject(new Error("Disk full")) : Promise.resolve();
+    // The first failure is at the last record of a quiet topic.
+    section.kafka.appendRecords("orders", ["1", "2"]);
+    await expect(section.run({ store: failAt(1n) }, packages)).rejects.toThrow("Disk full");
+    expect(section.getCommitted()).toBe(1n);
+
+    section.kafka.appendRecords("orders", Array(50).fill("3"));
+    await expect(section.run({ store: failAt(3n) }, packages)).rejects.toThrow("Disk full");
+    expect(section.getCommitted()).toBe(3n);
   },
 
   async "Process batches"(section) {
@@ -194,7 +217,7 @@ describeGuide("docs/guide/consuming.md", {
     const headers = { source: "shop", error: expect.stringContaining("orders-0 at offset 0") };
     expect(await kafka.readRecords("orders-dead")).toMatchObject([{ value: "not JSON", headers }]);
 
-    kafka.appendRecords("orders", ["2", "3"]);
+    kafka.appendRecords("orders", ["2", "3"].map((value) => ({ partition: 0, key: "a", value })));
     const flaky = createSpy(() =>
       section.lines.length > 0 || Promise.reject(new Error("Try later"))
     );
