@@ -201,7 +201,8 @@ export class Delivery {
         const partition = this.#findReadable();
         if (!partition) {
           this.onWait();
-          const hasNews = () => demand.isCancelled() || !!this.#findReadable() || this.isComplete();
+          const hasNews = () =>
+            demand.isCancelled() || !!this.#findReadable() || !this.#end && this.isComplete();
           await tasks.waitUntil(hasNews).catch(() => {});
           continue;
         }
