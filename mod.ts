@@ -23,8 +23,10 @@ export type { ProducerOptions } from "./codec/client/producer/options.ts";
 export type {
   Producer,
   ProducerEvent,
+  ProducerMetrics,
   ProducerRecord,
   RecordMetadata,
+  SendTrace,
   Transaction,
 } from "./codec/client/producer/types.ts";
 export type { Partitioner } from "./codec/client/producer/partitioner.ts";
@@ -36,10 +38,12 @@ export type {
   Consumer,
   ConsumerBatch,
   ConsumerEvent,
+  ConsumerMetrics,
   ConsumerRecord,
   ForEachOptions,
   PartitionProgress,
   Position,
+  ProcessTrace,
 } from "./codec/client/consumer/types.ts";
 export type { TopicPartition } from "./codec/client/cluster/partitions.ts";
 export type { Assignor } from "./codec/client/consumer/assignors.ts";

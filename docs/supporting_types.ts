@@ -28,7 +28,7 @@ export type {
   ClusterConnectionEvent,
 } from "../codec/client/cluster/effects.ts";
 export type { LeaderGroup } from "../codec/client/cluster/partitions.ts";
-export type { AsyncDisposal } from "../codec/client/cluster_client/client.ts";
+export type { AsyncDisposal, RequestMetrics } from "../codec/client/cluster_client/client.ts";
 export type {
   AddressFamily,
   ConnectionPhase,
@@ -42,8 +42,10 @@ export type {
   OAuthBearerOptions,
   PasswordOptions,
 } from "../codec/client/connection/sasl_options.ts";
+export type { PauseTarget } from "../codec/client/consumer/types.ts";
 export type { CommonEvent } from "../codec/client/context/events.ts";
 export type { CloseOptions, CommonOptions } from "../codec/client/context/options.ts";
+export type { RecordBytes } from "../codec/client/context/record_data.ts";
 export type { WebSocketLike } from "../codec/client/dialers/web_socket_dialer.ts";
 export type { WorkersSocket } from "../codec/client/dialers/workers_dialer.ts";
 export type { ConfigClient } from "../codec/client/dynamic_config/follow_config.ts";

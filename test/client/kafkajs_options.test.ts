@@ -4,6 +4,7 @@ import { connectConsumer, connectProducer } from "../../mod.ts";
 describe("an option of kafkajs", () => {
   for (
     const [connect, name, equivalent] of [
+      [connectProducer, "allowAutoTopicCreation", "allowAutoCreateTopics"],
       [connectProducer, "brokers", "bootstrapServers"],
       [connectProducer, "connectionTimeout", "connectTimeoutMs"],
       [connectProducer, "createPartitioner", "partitioner"],

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import stream from "node:stream";
+import { SchemaRegistry } from "@kafkajs/confluent-schema-registry";
 import {
   connectCluster,
   type ConsumerBatch,
@@ -14,7 +15,7 @@ import {
 import { FetchServer } from "kafka-wire/messages";
 import { readBatches } from "kafka-wire/records";
 import kafkajs from "kafkajs";
-import { expect } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import { eventually } from "../interop/eventually.ts";
 import { describeGuide, type Section } from "./guide_runner.ts";
 
@@ -23,11 +24,10 @@ async function runUntil(
   section: Section,
   check: () => unknown,
   variables: object,
-  packages?: object,
 ): Promise<void> {
   const consumer = await section.connectConsumer();
   await Promise.all([
-    section.run({ consumer, ...variables }, packages),
+    section.run({ consumer, ...variables }),
     eventually(check).finally(() => consumer.close()),
   ]);
 }
@@ -105,38 +105,33 @@ describeGuide("docs/guide/producing.md", {
     await expect(producer.ready()).rejects.toMatchObject({ reason: "CLOSED" });
   },
 
+  async "Send a consumed record on"(section) {
+    section.kafka.appendRecords("orders", [{ key: "42", value: "paid", headers: { id: "1" } }]);
+    const isCopied = async () =>
+      expect(await section.kafka.readRecords("invoices"))
+        .toMatchObject([{ key: "42", value: "paid", headers: { id: "1", source: "orders" } }]);
+    await runUntil(section, isCopied, { producer: await section.connectProducer() });
+  },
+
   async "Use a schema registry"(section) {
-    class SchemaRegistry {
-      getLatestSchemaId = () => Promise.resolve(7);
-      encode = (id: number, value: object) =>
-        Promise.resolve(Buffer.from(`\0\0\0\0${String.fromCharCode(id)}${JSON.stringify(value)}`));
-      decode = (buffer: Buffer) => Promise.resolve(JSON.parse(buffer.toString("utf8", 5)));
-    }
+    const fields = ["id", "status"].map((name) => ({ name, type: "string" }));
+    const schema = JSON.stringify({ type: "record", name: "Order", namespace: "shop", fields });
+    const paths = ["/subjects/orders-value/versions/latest", "/schemas/ids/7"];
+    const server = createServer(({ url }, response) => {
+      response.writeHead(paths.includes(url!) ? 200 : 404, { "content-type": "application/json" });
+      response.end(JSON.stringify({ id: 7, schema }));
+    });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    onTestFinished(() => server.close().closeAllConnections());
+    const host = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    section.examples[0] = section.examples[0]!.replace("http://localhost:8081", host);
+
     section.kafka.appendRecords("orders", [{ key: "42", value: null }]);
     const producer = await section.connectProducer();
     await section.run({ producer }, { "@kafkajs/confluent-schema-registry": { SchemaRegistry } });
     const bill = createSpy();
     const isBilled = () => expect(bill.calls).toEqual([{ id: "42", status: "paid" }]);
-    await runUntil(section, isBilled, { bill, registry: new SchemaRegistry() });
-  },
-
-  async "Pass trace context in headers"(section) {
-    type Getter = { keys(carrier: object): string[]; get(carrier: object, key: string): string };
-    const parents: string[] = [];
-    const context = {
-      active: () => "00-01",
-      with: (parent: string, run: () => unknown) => parents.push(parent) && run(),
-    };
-    const propagation = {
-      inject: (traceparent: string, carrier: object) => Object.assign(carrier, { traceparent }),
-      extract: (_: string, carrier: object, { keys, get }: Getter) =>
-        keys(carrier).map((key) => `${key}=${get(carrier, key)}`).join(),
-    };
-    const packages = { "@opentelemetry/api": { context, propagation } };
-    await section.run({ producer: await section.connectProducer() }, packages);
-    const bill = createSpy();
-    await runUntil(section, () => expect(bill.calls).toHaveLength(1), { bill }, packages);
-    expect(parents).toEqual(["traceparent=00-01"]);
+    await runUntil(section, isBilled, { bill, registry: new SchemaRegistry({ host }) });
   },
 
   async "Log retries"(section) {

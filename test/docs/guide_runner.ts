@@ -57,7 +57,7 @@ export class Section {
    * Runs the next example.
    *
    * @param variables What the example uses without declaring it.
-   * @param packages Stand-ins for other packages, by name.
+   * @param packages The other packages that it imports, by name.
    */
   async run(variables: object = {}, packages: object = {}): Promise<void> {
     const log = (...args: unknown[]) => this.lines.push(format(...args));

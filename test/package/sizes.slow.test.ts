@@ -21,7 +21,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["connectCluster", "kafka-wire", 69_000],
   ["connectProducer", "kafka-wire", 100_000],
   ["connectConsumer", "kafka-wire", 115_000],
-  ["connectProducer, connectConsumer", "kafka-wire", 132_000],
+  ["connectProducer, connectConsumer", "kafka-wire", 140_000],
   ["readClientProperties", "kafka-wire/client", 78_000],
   ["IsolationLevel", "kafka-wire/messages", 120],
   ["toKafkaUuid, randomUuid", "kafka-wire/messages", 950],

@@ -76,6 +76,18 @@ export interface Client extends AsyncDisposal {
   close(options?: { readonly drainTimeoutMs?: number }): Promise<void>;
 }
 
+/** The requests of a producer or a consumer, without those that log in and keep its routes current. */
+export interface RequestMetrics {
+  /** The requests that have received a response, even one with an error code. */
+  readonly requests: number;
+  /** The total time of those requests. That of a Fetch includes its wait for new records. */
+  readonly requestTimeMs: number;
+  /** The requests that have received no response, for example after a timeout or a disconnect. */
+  readonly requestErrors: number;
+  /** The total time for which brokers have throttled the client because of a quota. */
+  readonly throttleTimeMs: number;
+}
+
 /** A command that ends with one event, and so with one promise. */
 export type Command =
   & Extract<ClusterInput, { readonly type: "call" | "awaitRoute" | "refreshMetadata" }>
@@ -111,6 +123,7 @@ export const OTHER_REQUEST: Failure = {
  * them out. This class adds abort signals, a limit on what is pending, and the errors.
  */
 export class BaseClient {
+  readonly requestMetrics = { requests: 0, requestTimeMs: 0, requestErrors: 0, throttleTimeMs: 0 };
   readonly #machine: Cluster;
   readonly #driver: Driver<ClusterInput, MachineEvent>;
   readonly #defaultApiTimeoutMs: number;
@@ -266,12 +279,21 @@ export class BaseClient {
   #handleEvent(event: MachineEvent): void {
     switch (event.type) {
       case "callCompleted":
+        this.requestMetrics.requests++;
+        this.requestMetrics.requestTimeMs += event.latencyMs;
+        this.requestMetrics.throttleTimeMs += Math.max(
+          Object(event.response).throttleTimeMs || 0,
+          0,
+        );
         return this.#take(event.id)?.resolve(event.response);
       case "routeReady":
       case "metadataRefreshed":
         return this.#take(event.id)?.resolve(event);
       case "callFailed": {
         const operation = this.#take(event.id);
+        if (operation?.command.type === "call" && !this.#closing) {
+          this.requestMetrics.requestErrors++;
+        }
         return operation?.reject(this.#toError(operation, event));
       }
     }

@@ -1,6 +1,7 @@
 import type { ClientError } from "../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { AssignedPartition } from "./partition.ts";
+import type { PauseTarget } from "./types.ts";
 import type { Schedule } from "./unfinished_records.ts";
 
 /** The partitions that a consumer owns, and which partitions the application has paused. */
@@ -16,8 +17,8 @@ export class Assignment implements Iterable<AssignedPartition> {
   readonly schedule: Schedule;
   readonly #partitions = new Map<string, AssignedPartition>();
   #isAllPaused = false;
-  /** The keys of the partitions that are the opposite of `#isAllPaused`, assigned or not. */
-  readonly #pauseExceptions = new Set<string>();
+  /** Overrides `#isAllPaused` for a topic. Its `exceptions` are the partitions that do the opposite. */
+  readonly #pausesByTopic = new Map<string, { isPaused: boolean; exceptions: Set<number> }>();
 
   /** @param maxBytes How far all partitions together get ahead of their unfinished records. */
   constructor(maxBytes: number) {
@@ -74,20 +75,25 @@ export class Assignment implements Iterable<AssignedPartition> {
     if (this.#partitions.delete(partition.key)) this.#partitions.set(partition.key, partition);
   }
 
-  isPaused({ key }: AssignedPartition): boolean {
-    const isException = this.#pauseExceptions.size > 0 && this.#pauseExceptions.has(key);
-    return this.#isAllPaused !== isException;
+  isPaused({ topic, partition }: AssignedPartition): boolean {
+    const pauses = this.#pausesByTopic.size > 0 && this.#pausesByTopic.get(topic);
+    return pauses ? pauses.isPaused !== pauses.exceptions.has(partition) : this.#isAllPaused;
   }
 
-  /** Pauses or resumes these partitions, or all. */
-  setPaused(partitions: readonly TopicPartition[] | undefined, isPaused: boolean): void {
-    if (partitions === undefined) {
+  /** Pauses or resumes these partitions and topics, assigned or not, or else all. */
+  setPaused(targets: readonly PauseTarget[] | undefined, isPaused: boolean): void {
+    if (targets === undefined) {
       this.#isAllPaused = isPaused;
-      this.#pauseExceptions.clear();
+      this.#pausesByTopic.clear();
     }
-    for (const key of partitions?.map(formatPartition) ?? []) {
-      if (isPaused === this.#isAllPaused) this.#pauseExceptions.delete(key);
-      else this.#pauseExceptions.add(key);
+    for (const target of targets ?? []) {
+      let pauses = this.#pausesByTopic.get(target.topic);
+      if ("partition" in target) {
+        pauses ??= { isPaused: this.#isAllPaused, exceptions: new Set() };
+        if (isPaused === pauses.isPaused) pauses.exceptions.delete(target.partition);
+        else pauses.exceptions.add(target.partition);
+      } else pauses = { isPaused, exceptions: new Set() };
+      this.#pausesByTopic.set(target.topic, pauses);
     }
     this.onChange();
   }

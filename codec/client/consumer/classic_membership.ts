@@ -291,6 +291,7 @@ export class ClassicMembership extends Membership {
     this.#joined = { topics, sessionTimeoutMs };
     this.setIdentity({ memberId, generation: generationId });
     this.renewLease(sentMs, true);
+    this.parts.context.counters.rebalances++;
     rebalancer.setTarget(target);
     this.handleMetadata();
   }

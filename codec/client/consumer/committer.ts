@@ -350,6 +350,7 @@ export class Committer {
       }
     }
     [this.lastError] = errors.values();
+    if (errors.size === 0) this.#context.counters.commits++;
     const isRetriable = (error: ClientError) =>
       isIdentityError(error) || isTransient(error) && this.exists(error as TopicPartition);
     let retriedError: ClientError | undefined;
@@ -365,6 +366,7 @@ export class Committer {
   #settle(commit: Commit, error?: ClientError): void {
     this.#pending.delete(commit);
     const action = `commit offsets for group ${JSON.stringify(this.#groupId)}`;
+    if (error) this.#context.counters.commitErrors++;
     if (!error) commit.resolve();
     else commit.reject(error.offset === undefined ? addContext(action, error) : error);
     this.#context.tasks.notify();

@@ -55,13 +55,16 @@ import { Positions } from "./positions.ts";
 import { Rebalancer } from "./rebalancer.ts";
 import { FetchedRecord } from "./record.ts";
 import { Subscription } from "./subscription.ts";
+import { traceHandler } from "./tracing.ts";
 import type {
   Consumer,
   ConsumerBatch,
   ConsumerEvent,
+  ConsumerMetrics,
   ConsumerRecord,
   ForEachOptions,
   PartitionProgress,
+  PauseTarget,
   Position,
 } from "./types.ts";
 import { MAX_RECORDS_AHEAD } from "./unfinished_records.ts";
@@ -199,7 +202,8 @@ class ConsumerImpl {
     validateOptions({ handler }, { handler: required(aFunction) });
     const ordering = oneOf("partition", "key", "unordered");
     validateOptions(options, { concurrency: anInteger(1, 10_000), ordering });
-    await runHandlers(this.#delivery, handler, options);
+    const traced = traceHandler(handler, this.#context.settings.groupId);
+    await runHandlers(this.#delivery, traced, options);
   }
 
   acknowledge(finished: Records): void {
@@ -252,16 +256,16 @@ class ConsumerImpl {
     await Promise.all(partitions.map((it) => committer.commitRecords(it)));
   }
 
-  pause(partitions?: TopicPartition | readonly TopicPartition[]): void {
-    this.#assignment.setPaused(toPartitionList(partitions), true);
+  pause(targets?: PauseTarget | readonly PauseTarget[]): void {
+    this.#assignment.setPaused(toPauseTargets(targets), true);
   }
 
-  resume(partitions?: TopicPartition | readonly TopicPartition[]): void {
-    this.#assignment.setPaused(toPartitionList(partitions), false);
+  resume(targets?: PauseTarget | readonly PauseTarget[]): void {
+    this.#assignment.setPaused(toPauseTargets(targets), false);
   }
 
   seek(target: TopicPartition, position: Position): void {
-    const [{ topic, partition }] = toPartitionList([target]) as [TopicPartition];
+    const { topic, partition } = toPartition(target);
     validateOptions({ position }, { position: required(aPosition) });
     const assigned = this.#assignment.find(target);
     if (!assigned) {
@@ -275,6 +279,24 @@ class ConsumerImpl {
     }
     assigned.seek(position);
     this.#assignment.onChange();
+  }
+
+  metrics(): ConsumerMetrics {
+    const { counters, client } = this.#context;
+    const { recordsConsumed, bytesReceived, rebalances, commits, commitErrors } = counters;
+    let bufferedBytes = 0;
+    for (const { buffer } of this.#assignment) {
+      if (buffer) bufferedBytes += buffer.bytes + Math.round(buffer.decodedBytes);
+    }
+    const own = {
+      recordsConsumed,
+      bytesReceived,
+      bufferedBytes,
+      rebalances,
+      commits,
+      commitErrors,
+    };
+    return { ...own, ...client.requestMetrics };
   }
 
   assignment(): PartitionProgress[] {
@@ -453,13 +475,20 @@ function toRecords(action: string, given: Records): readonly FetchedRecord[] {
   );
 }
 
-function toPartitionList(
-  partitions: TopicPartition | readonly TopicPartition[] | undefined,
-): TopicPartition[] | undefined {
-  return partitions === undefined ? undefined : [partitions].flat().map((item) => {
-    const { topic, partition } = Object(item);
-    const checks = { topic: required(aTopicName), partition: required(anInteger(0)) };
-    validateOptions({ topic, partition }, checks);
-    return { topic, partition };
+function toPartition(target: unknown): TopicPartition {
+  const { topic, partition } = Object(target);
+  const checks = { topic: required(aTopicName), partition: required(anInteger(0)) };
+  validateOptions({ topic, partition }, checks);
+  return { topic, partition };
+}
+
+function toPauseTargets(
+  targets: PauseTarget | readonly PauseTarget[] | undefined,
+): PauseTarget[] | undefined {
+  return targets === undefined ? undefined : [targets].flat().map((target) => {
+    if (typeof target !== "object" || "partition" in Object(target)) return toPartition(target);
+    // Any other field, such as the `partitions` of kafkajs, shows that not the whole topic is meant.
+    validateOptions(target, { topic: required(aTopicName) });
+    return target;
   });
 }

@@ -123,6 +123,7 @@ export class ConsumerMembership extends Membership {
     }
     if (errorCode !== ErrorCode.NONE) throw createResponseError(errorCode, errorMessage);
     this.#memberId = memberId ?? this.#memberId;
+    if (memberEpoch !== this.#memberEpoch) context.counters.rebalances++;
     this.#memberEpoch = memberEpoch;
     this.#heartbeatIntervalMs = Math.max(response.heartbeatIntervalMs, 1);
     this.#unreleasedSinceMs = undefined;

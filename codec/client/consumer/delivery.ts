@@ -234,6 +234,7 @@ export class Delivery {
     const entry = mayStart ? unfinished.start(nowMs) : undefined;
     if (!entry) return void entries.pop();
     entries[0] = entry;
+    this.#context.counters.recordsConsumed++;
     // If that was the oldest record, it has made room for many.
     if (this.#isConcurrent && this.isWaiting) this.#wake(partition);
     return entry.record;
@@ -356,6 +357,7 @@ export class Delivery {
       entries.push(entry);
     }
     if (entries.length === 0) return void this.#releaseDecoded(partition);
+    this.#context.counters.recordsConsumed += entries.length;
     const turn = { partition, entries, isAwaited: demand.hasHandler || !this.isExplicit };
     this.#turns.set(key, (this.#turns.get(key) ?? new Set<Turn>()).add(turn));
     return turn;

@@ -2,6 +2,7 @@ import type { Batch } from "../../protocol/records/batch.ts";
 import { type FetchedPartition, scanBatches } from "../../protocol/records/fetched_records.ts";
 import { decompressAndRead } from "../../protocol/records/open_batch.ts";
 import type { OpenBatchOptions } from "../../protocol/records/options.ts";
+import { RecordBytes } from "../context/record_data.ts";
 import { FetchedRecord, getSize, isIntact, type Pass, TRANSFERRED } from "./record.ts";
 
 /** Roughly what a response takes besides its records, so that many small ones are bounded too. */
@@ -114,7 +115,7 @@ export class FetchBuffer {
         const { batch, isVisible } = response.batches.next().value!;
         if (batch.lastOffset < this.#decodedOffset) continue;
         const bytesBefore = newBytes;
-        const records = isVisible ? decompressAndRead(batch, options) : [];
+        const records = isVisible ? decompressAndRead(batch, options, RecordBytes) : [];
         for (const record of records instanceof Promise ? await records : records) {
           if (record.offset < this.#decodedOffset) continue;
           if (endOffset !== undefined && record.offset >= endOffset) break;

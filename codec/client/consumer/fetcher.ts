@@ -263,7 +263,8 @@ export class Fetcher {
       partition.isSought = false;
       partition.hasUsedOffset = true;
       if (records?.length) {
-        buffer.add(result, ({ partitionLeaderEpoch, baseOffset }) => {
+        buffer.add(result, ({ partitionLeaderEpoch, baseOffset, bytes }) => {
+          this.#context.counters.bytesReceived += bytes.length;
           partition.recordEpoch(partitionLeaderEpoch, baseOffset);
         });
         this.#assignment.readable.add(partition);

@@ -1,6 +1,9 @@
+import { anObject, required, validateOptions } from "../../protocol/options/validate.ts";
 import type { LogRecord } from "../../protocol/records/batch.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
+import { aTopicName } from "../cluster/validate_input.ts";
+import { type RecordBytes, replaceHeaders } from "../context/record_data.ts";
 import type { ConsumerRecord } from "./types.ts";
 
 /**
@@ -48,8 +51,8 @@ export class FetchedRecord implements ConsumerRecord {
   readonly partition: number;
   readonly offset: bigint;
   readonly timestamp: number;
-  readonly key: Uint8Array | null;
-  readonly value: Uint8Array | null;
+  readonly key: RecordBytes | null;
+  readonly value: RecordBytes | null;
   readonly headers: ConsumerRecord["headers"];
   readonly deliveryCount: number;
   readonly #pass: Pass;
@@ -60,9 +63,9 @@ export class FetchedRecord implements ConsumerRecord {
     this.partition = pass.owner.partition;
     this.offset = record.offset;
     this.timestamp = Number(record.timestamp);
-    this.key = record.key;
-    this.value = record.value;
-    this.headers = record.headers;
+    this.key = record.key as RecordBytes | null;
+    this.value = record.value as RecordBytes | null;
+    this.headers = record.headers as ConsumerRecord["headers"];
     this.deliveryCount = deliveryCount;
     this.#pass = pass;
   }
@@ -126,6 +129,14 @@ export class FetchedRecord implements ConsumerRecord {
   header(key: string): string | undefined {
     const value = this.headers.filter((header) => header.key === key).at(-1)?.value;
     return value ? decoder.decode(value) : undefined;
+  }
+
+  toProducerRecord(
+    ...[topic, headers = {}]: Parameters<ConsumerRecord["toProducerRecord"]>
+  ): ReturnType<ConsumerRecord["toProducerRecord"]> {
+    validateOptions({ topic, headers }, { topic: required(aTopicName), headers: anObject() });
+    const { key, value } = this;
+    return { topic, key, value, headers: replaceHeaders(this.headers, headers) };
   }
 }
 

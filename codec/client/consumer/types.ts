@@ -3,7 +3,8 @@
 import type { ClientError } from "../errors/client_error.ts";
 import type { CommonEvent } from "../context/events.ts";
 import type { CloseOptions } from "../context/options.ts";
-import type { AsyncDisposal } from "../cluster_client/client.ts";
+import type { RecordBytes } from "../context/record_data.ts";
+import type { AsyncDisposal, RequestMetrics } from "../cluster_client/client.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
 
 /** A consumed record. Its bytes are views of a whole response, so copy those that you keep. */
@@ -12,16 +13,16 @@ export interface ConsumerRecord extends TopicPartition {
   readonly offset: bigint;
   /** The time in epoch milliseconds, or -1. */
   readonly timestamp: number;
-  /** The key. */
-  readonly key: Uint8Array | null;
+  /** The key. Its `toString()` returns the text, like those of the value and the header values. */
+  readonly key: RecordBytes | null;
   /**
    * The value, or `null` for a tombstone. Like the key and the headers, it shares its `buffer` with
    * other records, so transferring that makes the loop fail. To transfer it to a worker, or to keep
    * it for long, copy it with `slice()`.
    */
-  readonly value: Uint8Array | null;
+  readonly value: RecordBytes | null;
   /** The headers, in order. A key can occur more than once. */
-  readonly headers: readonly { readonly key: string; readonly value: Uint8Array | null }[];
+  readonly headers: readonly { readonly key: string; readonly value: RecordBytes | null }[];
   /**
    * 1 for the first delivery, and more after `retry` or after a loop has ended without finishing it.
    * It starts again after a `seek`, and with each assignment of the partition.
@@ -43,7 +44,51 @@ export interface ConsumerRecord extends TopicPartition {
   json(): any;
   /** Returns the last header with this key as UTF-8 text, or `undefined` if it has no value. */
   header(key: string): string | undefined;
+  /**
+   * Returns a record for `producer.send` that has this key, value and headers. It has no partition
+   * or timestamp, so the producer chooses new ones.
+   *
+   * @param headers Each replaces the headers that have its key. `undefined` only removes them.
+   * @throws {OptionsError} If `topic` is not a name, or `headers` is not a plain object.
+   */
+  toProducerRecord(
+    topic: string,
+    headers?: { readonly [key: string]: string | Uint8Array | null | undefined },
+  ): Pick<ConsumerRecord, "topic" | "key" | "value"> & {
+    headers: { readonly key: string; readonly value: string | Uint8Array | null }[];
+  };
 }
+
+/** The message of the tracing channel `kafka-wire:process`: one call of a `forEach` handler. */
+export interface ProcessTrace {
+  /** The record. */
+  readonly record: ConsumerRecord;
+  /** The consumer's group, if it has one. */
+  readonly groupId: string | undefined;
+  /** The function to call. A subscriber to `start` can wrap it, to run it in another context. */
+  handler: (record: ConsumerRecord) => unknown;
+  /** What the handler has thrown, from the `error` event on. */
+  readonly error?: unknown;
+}
+
+/** What a consumer has done since it connected. Only `bufferedBytes` can decrease. */
+export interface ConsumerMetrics extends RequestMetrics {
+  /** The deliveries to the application. A record that is delivered again counts again. */
+  readonly recordsConsumed: number;
+  /** The size of the fetched batches, before decompression. */
+  readonly bytesReceived: number;
+  /** Roughly the memory that the fetched records take until they are delivered. */
+  readonly bufferedBytes: number;
+  /** How often the group has given this member an assignment. */
+  readonly rebalances: number;
+  /** The OffsetCommit requests that have succeeded. Transactions are not included. */
+  readonly commits: number;
+  /** The commits that have failed after all retries, whether automatic or not. */
+  readonly commitErrors: number;
+}
+
+/** A partition, or without `partition`, all partitions of a topic. */
+export type PauseTarget = TopicPartition | { readonly topic: string };
 
 /** Records of one partition, in order. */
 export interface ConsumerBatch extends TopicPartition {
@@ -170,12 +215,13 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    */
   commit(finished?: ConsumerRecord | readonly ConsumerRecord[] | ConsumerBatch): Promise<void>;
   /**
-   * Stops delivering the records of these partitions, or of all, until `resume`. That outlasts a
-   * rebalance. A record or a batch stands for its partition.
+   * Stops delivering the records of these partitions or topics, or of all, until `resume`. That
+   * outlasts a rebalance, and includes partitions that are assigned later. A record or a batch stands
+   * for its partition, and `{ topic }` for a whole topic.
    */
-  pause(partitions?: TopicPartition | readonly TopicPartition[]): void;
-  /** Undoes `pause` for these partitions, or for all. */
-  resume(partitions?: TopicPartition | readonly TopicPartition[]): void;
+  pause(targets?: PauseTarget | readonly PauseTarget[]): void;
+  /** Undoes `pause` for these partitions or topics, or for all. */
+  resume(targets?: PauseTarget | readonly PauseTarget[]): void;
   /**
    * Continues a partition at another position. In a group, call it from `onPartitionsAssigned` or
    * from the loop. A seek forward skips the unfinished records. A seek back keeps those before its
@@ -186,6 +232,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   seek(partition: TopicPartition, position: Position): void;
   /** Returns the assigned partitions, with the position and the lag of each. */
   assignment(): PartitionProgress[];
+  /** Returns the current counters and gauges. The lag is in `assignment`. */
+  metrics(): ConsumerMetrics;
   /** Returns the events from now until the consumer is closed, as `Client.events` does. */
   events(): AsyncIterableIterator<ConsumerEvent>;
   /**

@@ -28,6 +28,18 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
   readonly random: Random;
   readonly tasks: Tasks;
   readonly cluster: ClusterWatcher;
+  /** What the parts count for `metrics()`. Each client reports those that apply to it. */
+  readonly counters = {
+    recordsSent: 0,
+    recordErrors: 0,
+    recordRetries: 0,
+    bytesSent: 0,
+    recordsConsumed: 0,
+    bytesReceived: 0,
+    rebalances: 0,
+    commits: 0,
+    commitErrors: 0,
+  };
   /** Called when a call has ended. It can throw another error in place of the call's. */
   onResult: (api: { readonly name: string }, route: Route, error?: ClientError) => void = () => {};
   readonly #events = new EventHub<Event | CommonEvent>();

@@ -51,7 +51,8 @@ const NO_SOCKETS = "this runtime has no sockets that the library can find. " +
 export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Dialer, "secure">> {
   if (!hasSockets()) throwOnErrors([settingError("REQUIRED", "dialer", NO_SOCKETS)]);
   throwOnErrors(findOptionIssues(tls, TLS_CHECKS, "tls"));
-  const { ca, verifyHostname = true, minVersion = "TLSv1.2", maxVersion = "TLSv1.3" } = tls;
+  const { ca, servername, verifyHostname = true, minVersion = "TLSv1.2", maxVersion = "TLSv1.3" } =
+    tls;
   if (minVersion > maxVersion) throw tlsError("minVersion", "it is newer than tls.maxVersion");
   const settings = {
     ...(ca && { ca: [ca].flat().map(toText) }),
@@ -97,9 +98,9 @@ export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Diale
       const socket = connectTls({
         ...settings,
         socket: tcpSocket,
-        servername: serverName ?? undefined,
+        servername: servername ?? serverName ?? undefined,
         checkServerIdentity: (_: string, certificate: unknown) =>
-          verifyHostname ? checkServerIdentity(verifyName, certificate) : undefined,
+          verifyHostname ? checkServerIdentity(servername ?? verifyName, certificate) : undefined,
       });
       return await waitUntilOpen(socket, "secureConnect", signal).catch((error) => {
         throw isCertificateError(error?.code) ? untrustedCertificate(error.code, error) : error;

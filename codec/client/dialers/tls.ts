@@ -11,6 +11,7 @@ import {
 } from "../../protocol/options/validate.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../errors/client_error.ts";
+import { parseHost } from "../redirect/host.ts";
 
 /** TLS settings for Node, Bun and Deno. Certificates and keys are PEM, as text or as bytes. */
 export interface TlsOptions {
@@ -22,6 +23,11 @@ export interface TlsOptions {
   readonly key?: string | Uint8Array;
   /** The password of `key`, if it is encrypted (`ssl.key.password`). */
   readonly passphrase?: string;
+  /**
+   * The host name to send to every broker as SNI, and to verify its certificate against. By default
+   * it is each broker's advertised host, or the name that a redirect rule has chosen.
+   */
+  readonly servername?: string;
   /**
    * Set to `false` to accept a trusted certificate that was issued for another host, like an empty
    * `ssl.endpoint.identification.algorithm`. Any holder of such a certificate can then impersonate
@@ -54,6 +60,10 @@ export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {
     cert: aCertificate,
     key: aPem("PRIVATE KEY"),
     passphrase: { ...aString, secret: true },
+    servername: {
+      expected: "a host name, without a port and not an IP address",
+      test: (value) => typeof value === "string" && Object(parseHost(value)).kind === "name",
+    },
     verifyHostname: aBoolean,
     minVersion: aVersion,
     maxVersion: aVersion,

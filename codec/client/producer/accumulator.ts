@@ -1,3 +1,4 @@
+import { findTracingChannel, hasSubscribers } from "../../platform/tracing.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { Metadata } from "../../protocol/messages/metadata.ts";
 import { estimateBatchSize } from "../../protocol/records/batch_builder.ts";
@@ -23,12 +24,15 @@ import {
   serializeRecord,
 } from "./record.ts";
 import { StringEncoder } from "./string_encoder.ts";
-import type { ProducerRecord, RecordMetadata } from "./types.ts";
+import type { ProducerRecord, RecordMetadata, SendTrace } from "./types.ts";
 
 /** Only the strings of unusually large records need more. */
 const STRING_BUFFER_BYTES = 64 << 10;
 
-/** A known topic or partition counts as deleted after this long. Less could be a broker's lag. */
+/**
+ * A topic or partition that was known, or that the producer may not create, counts as deleted after
+ * this long. Less could be a broker's lag.
+ */
 const MAX_MISSING_MS = 10_000;
 
 /** A record that waits for the metadata of its topic. */
@@ -59,12 +63,14 @@ export class Accumulator implements QueueOwner {
   readonly epochs: ProducerEpochs;
   readonly buffers: BufferPool = new BufferPool();
   readonly maxRetries: number;
+  readonly counters: QueueOwner["counters"];
   readonly activeQueues: Set<PartitionQueue> = new Set();
   usedMemory = 0;
   /** Called when a batch may have become ready to send. */
   onBatch: () => void = () => {};
   readonly #context: ProducerContext;
   readonly #strings: StringEncoder;
+  readonly #channel = findTracingChannel("kafka-wire:send");
   readonly #topics = new Map<string, Topic>();
   /** The topics whose metadata the cluster client keeps up to date. */
   readonly #topicsInUse = new Set<Topic>();
@@ -77,6 +83,7 @@ export class Accumulator implements QueueOwner {
     this.#context = context;
     this.epochs = epochs;
     this.maxRetries = context.settings.retries;
+    this.counters = context.counters;
     // A partitioner may keep the key and the value, or call `send`, so it cannot share a buffer.
     this.#strings = new StringEncoder(context.settings.partitioner ? 0 : STRING_BUFFER_BYTES);
   }
@@ -93,36 +100,25 @@ export class Accumulator implements QueueOwner {
     return this.#context.getBackoffMs(failures, errorCode);
   }
 
-  /** Validates and copies a record, and returns the promise of its delivery. */
-  append(input: ProducerRecord): Promise<RecordMetadata> {
+  /**
+   * Validates and copies a record, and returns the promise of its delivery. Every `send` passes here,
+   * so that it is traced and counted.
+   *
+   * @param checkOpen Throws if the producer or the transaction accepts no records.
+   */
+  append(input: ProducerRecord, checkOpen: () => void): Promise<RecordMetadata> {
+    const channel = this.#channel;
     return new Promise((resolve, reject) => {
-      const { settings, clock } = this.#context;
-      const record = serializeRecord(input, this.#strings);
-      const size = this.#checkSize(record);
-      const nowMs = clock.nowMs();
-      const deadlineMs = nowMs + settings.deliveryTimeoutMs;
-      const receipt = {
-        id: ++this.#lastId,
-        deadlineMs,
-        timestamp: record.timestamp,
-        resolve,
-        reject,
-      };
-      const topic = this.#topics.get(record.topic) ?? this.#addTopic(record.topic);
-      topic.lastUsedMs = nowMs;
-      // A partition that seems not to exist may have been added since the last refresh.
-      if (topic.waiting.length === 0 && (record.partition ?? 0) < topic.queues.length) {
-        return this.#enqueue(topic, record, receipt, nowMs);
-      }
-      const memory = size + RECEIPT_BYTES;
-      this.usedMemory += memory;
-      topic.waiting.push({
-        record: copyRecord(record),
-        receipt,
-        memory,
-        deadlineMs: Math.min(deadlineMs, nowMs + settings.maxBlockMs),
-      });
-      this.#startLookUp(topic);
+      if (!channel || !hasSubscribers(channel)) return this.#add(input, checkOpen, resolve, reject);
+      const trace: SendTrace = { record: Object(input), headers: {} };
+      // The caller does not get the promise of `tracePromise`, which could settle after `flush`.
+      const run = () =>
+        new Promise<RecordMetadata>((resolveTrace, rejectTrace) => {
+          const resolveBoth = (result: RecordMetadata) => (resolveTrace(result), resolve(result));
+          const rejectBoth = (error: unknown) => (rejectTrace(error), reject(error));
+          this.#add(input, checkOpen, resolveBoth, rejectBoth, trace.headers);
+        });
+      channel.tracePromise(run, trace).catch(() => {});
     });
   }
 
@@ -174,6 +170,48 @@ export class Accumulator implements QueueOwner {
     }
     if (this.#topicsInUse.size < countBefore) {
       client.useTopics(Array.from(this.#topicsInUse, ({ name }) => name));
+    }
+  }
+
+  #add(
+    input: ProducerRecord,
+    checkOpen: () => void,
+    resolve: Receipt["resolve"],
+    reject: Receipt["reject"],
+    traceHeaders?: SendTrace["headers"],
+  ): void {
+    try {
+      checkOpen();
+      const { settings, clock } = this.#context;
+      const record = serializeRecord(input, this.#strings, traceHeaders);
+      const size = this.#checkSize(record);
+      const nowMs = clock.nowMs();
+      const deadlineMs = nowMs + settings.deliveryTimeoutMs;
+      const receipt = {
+        id: ++this.#lastId,
+        deadlineMs,
+        timestamp: record.timestamp,
+        resolve,
+        reject,
+      };
+      const topic = this.#topics.get(record.topic) ?? this.#addTopic(record.topic);
+      topic.lastUsedMs = nowMs;
+      // A partition that seems not to exist may have been added since the last refresh.
+      if (topic.waiting.length === 0 && (record.partition ?? 0) < topic.queues.length) {
+        return this.#enqueue(topic, record, receipt, nowMs);
+      }
+      const memory = size + RECEIPT_BYTES;
+      this.usedMemory += memory;
+      topic.waiting.push({
+        record: copyRecord(record),
+        receipt,
+        memory,
+        deadlineMs: Math.min(deadlineMs, nowMs + settings.maxBlockMs),
+      });
+      this.#startLookUp(topic);
+    } catch (error) {
+      this.counters.recordErrors++;
+      reject(error);
     }
   }
 
@@ -284,7 +322,7 @@ export class Accumulator implements QueueOwner {
       } catch (thrown) {
         const error = topic.lastError = toClientError(thrown);
         failedAtMs = clock.nowMs();
-        const isMissing = topic.allQueues.length > 0 &&
+        const isMissing = (topic.allQueues.length > 0 || !settings.allowAutoCreateTopics) &&
           error.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
         missingSinceMs = isMissing ? Math.min(missingSinceMs, failedAtMs) : Infinity;
         const isDeleted = failedAtMs >= missingSinceMs + MAX_MISSING_MS;
@@ -304,7 +342,10 @@ export class Accumulator implements QueueOwner {
   async #loadMetadata(topic: Topic): Promise<void> {
     const context = this.#context;
     const { name } = topic;
-    const request = { topics: [{ name }], allowAutoTopicCreation: true };
+    const request = {
+      topics: [{ name }],
+      allowAutoTopicCreation: context.settings.allowAutoCreateTopics,
+    };
     const { topics: [found] } = await context.call(Metadata, request, "any");
     if (found?.errorCode !== ErrorCode.NONE || found.partitions.length === 0) {
       throw createResponseError(found?.errorCode || ErrorCode.LEADER_NOT_AVAILABLE);
@@ -327,6 +368,7 @@ export class Accumulator implements QueueOwner {
       try {
         this.#enqueue(topic, record, receipt, nowMs);
       } catch (error) {
+        this.counters.recordErrors++;
         receipt.reject(error);
       }
     }
@@ -347,6 +389,7 @@ export class Accumulator implements QueueOwner {
     ) {
       this.usedMemory -= memory;
       const details = { topic: topic.name, partition: record.partition, sent: "no" } as const;
+      this.counters.recordErrors++;
       receipt.reject(addContext(`send to ${describePartition(record)}`, error, details));
     }
     this.#context.tasks.notify();

@@ -50,6 +50,11 @@ export interface ProducerOptions extends CommonOptions {
   readonly maxRequestSize?: number;
   /** How long to wait for a topic or a transaction coordinator, in milliseconds. Default 60000. */
   readonly maxBlockMs?: number;
+  /**
+   * Whether sending to a missing topic creates it, if the broker's configuration allows that. With
+   * `false`, its records fail after about 10 seconds. Default `true`.
+   */
+  readonly allowAutoCreateTopics?: boolean;
   /** Chooses the partition of records that have none. By default it depends on the key. */
   readonly partitioner?: Partitioner;
   /** Enables transactions. Connecting fences any other producer that has the same ID. */
@@ -89,6 +94,7 @@ export const PRODUCER_OPTIONS: OptionTable<ProducerSettings> = /* @__PURE__ */ (
   bufferMemory: property("buffer.memory", anInteger(1, Number.MAX_SAFE_INTEGER), 32 << 20),
   maxRequestSize: property("max.request.size", anInteger(1), 1 << 20),
   maxBlockMs: property("max.block.ms", anInteger(1), 60_000),
+  allowAutoCreateTopics: property("allow.auto.create.topics", aBoolean, true),
   partitioner: aFunction,
   transactionalId: property("transactional.id", anId),
   transactionTimeoutMs: property("transaction.timeout.ms", anInteger(1), 60_000),

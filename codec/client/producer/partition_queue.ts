@@ -34,6 +34,7 @@ export interface QueueOwner {
   readonly epochs: ProducerEpochs;
   readonly buffers: BufferPool;
   readonly maxRetries: number;
+  readonly counters: { recordsSent: number; recordErrors: number };
   /** The queues that have batches. */
   readonly activeQueues: Set<PartitionQueue>;
   /** The bytes that count against `bufferMemory`. */
@@ -251,6 +252,7 @@ export class PartitionQueue {
     batch.seal();
     for (; batch.expiredCount < receipts.length; batch.expiredCount++) {
       if (batch.first.deadlineMs > expiryMs) return;
+      this.#owner.counters.recordErrors++;
       batch.first.reject(error);
     }
     if (producer) this.#owner.epochs.abandon(this.#producerId);
@@ -267,7 +269,8 @@ export class PartitionQueue {
   #completeAcknowledged(): void {
     const { topic, partition } = this;
     while (this.#batches[0]?.state === "acknowledged") {
-      const { receipts, acknowledgement } = this.#removeOldest();
+      const { receipts, acknowledgement, expiredCount } = this.#removeOldest();
+      this.#owner.counters.recordsSent += receipts.length - expiredCount;
       this.#isGapFinal = false;
       const appendTime = Number(acknowledgement!.logAppendTimeMs);
       let offset = acknowledgement!.baseOffset;

@@ -4,7 +4,8 @@ import { isBytes } from "../../protocol/wire/mod.ts";
  * Chooses the partition of a record from its serialized key and value. It returns a partition, or a
  * list if any of several will do. The producer then applies sticky partitioning among those.
  *
- * `partitionCount` includes the topic's partitions that have no leader.
+ * The `toString()` of the key and the value returns their text. `partitionCount` includes the
+ * topic's partitions that have no leader.
  */
 export type Partitioner = (
   record: {

@@ -43,6 +43,7 @@ import { TransactionManager } from "./transactions.ts";
 import type {
   Producer,
   ProducerEvent,
+  ProducerMetrics,
   ProducerRecord,
   RecordMetadata,
   Transaction,
@@ -162,20 +163,18 @@ class ProducerImpl {
   }
 
   send(record: ProducerRecord): Promise<RecordMetadata> {
-    try {
-      this.#checkUsable("send");
-      if (this.#transactions) {
-        throw new ClientError("a producer with a transactionalId sends only in a transaction", {
-          reason: "INVALID_RECORD",
-          action: "send",
-          advice: "Use producer.transaction((transaction) => transaction.send(record)).",
-        });
-      }
-      return this.#accumulator.append(record);
-    } catch (error) {
-      return Promise.reject(error);
-    }
+    return this.#accumulator.append(record, this.#checkSend);
   }
+
+  readonly #checkSend = (): void => {
+    this.#checkUsable("send");
+    if (!this.#transactions) return;
+    throw new ClientError("a producer with a transactionalId sends only in a transaction", {
+      reason: "INVALID_RECORD",
+      action: "send",
+      advice: "Use producer.transaction((transaction) => transaction.send(record)).",
+    });
+  };
 
   /** Callers resume one at a time, so that each has sent its record before the next is checked. */
   ready(): Promise<void> {
@@ -189,6 +188,14 @@ class ProducerImpl {
       if (!this.#transactions || !isClosing) this.#checkUsable("send");
     };
     return this.#lastReady = this.#lastReady.then(wait, wait);
+  }
+
+  metrics(): ProducerMetrics {
+    const { counters, client } = this.#context;
+    const { recordsSent, recordErrors, recordRetries, bytesSent } = counters;
+    const bufferedBytes = this.#accumulator.usedMemory;
+    const own = { recordsSent, recordErrors, recordRetries, bytesSent, bufferedBytes };
+    return { ...own, ...client.requestMetrics };
   }
 
   async flush(): Promise<void> {

@@ -7,8 +7,9 @@ import { isBytes } from "../../protocol/wire/mod.ts";
 import { describePartition } from "../cluster/partitions.ts";
 import { ClientError, type ErrorDetails } from "../errors/client_error.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
+import { replaceHeaders } from "../context/record_data.ts";
 import type { StringEncoder } from "./string_encoder.ts";
-import type { ProducerRecord, RecordMetadata } from "./types.ts";
+import type { ProducerRecord, RecordMetadata, SendTrace } from "./types.ts";
 
 /** A record between `send` and its batch. */
 export interface OutgoingRecord extends SerializedRecord {
@@ -31,9 +32,17 @@ const FIELDS: readonly string[] = ["topic", "key", "value", "headers", "partitio
 /** The longest name that Kafka accepts. */
 const MAX_TOPIC_LENGTH = 249;
 
-/** @throws {ClientError} With the reason `INVALID_RECORD`. */
-export function serializeRecord(record: ProducerRecord, strings: StringEncoder): OutgoingRecord {
-  const { topic, key = null, value, headers, partition, timestamp = Date.now() } = Object(record);
+/**
+ * @param traceHeaders The headers that a subscriber of the tracing channel has added.
+ * @throws {ClientError} With the reason `INVALID_RECORD`.
+ */
+export function serializeRecord(
+  record: ProducerRecord,
+  strings: StringEncoder,
+  traceHeaders?: SendTrace["headers"],
+): OutgoingRecord {
+  const { topic, key = null, value, headers, timestamp = Date.now() } = Object(record);
+  const partition = record?.partition ?? undefined;
   if (!aTopicName.test(topic) || topic.length > MAX_TOPIC_LENGTH) {
     const problem = "it must be an object whose topic is the name of a topic";
     throw new ClientError(problem, { reason: "INVALID_RECORD", action: "send a record" });
@@ -41,7 +50,10 @@ export function serializeRecord(record: ProducerRecord, strings: StringEncoder):
   for (const name in record) {
     if (FIELDS.includes(name)) continue;
     const problem = `${quote(name)} is not one of ${FIELDS.join(", ")}`;
-    const advice = name === "messages" ? "Call send() once for each record." : undefined;
+    let advice = name === "messages" ? "Call send() once for each record." : undefined;
+    if ("offset" in record) {
+      advice = "To send a consumed record, use record.toProducerRecord(topic).";
+    }
     throw createRecordError(record, problem, { advice });
   }
   if (partition !== undefined && !(Number.isInteger(partition) && partition >= 0)) {
@@ -52,13 +64,14 @@ export function serializeRecord(record: ProducerRecord, strings: StringEncoder):
     throw createRecordError(record, "timestamp must be an integer in epoch milliseconds");
   }
   // No getter runs after this. It could transfer bytes that have been validated, or call `send`.
-  const entries = headers === undefined ? undefined : listHeaders(record, headers);
+  let list = headers === undefined ? undefined : listHeaders(record, headers);
+  if (traceHeaders) list = replaceHeaders(list ?? [], traceHeaders);
   strings.reset();
   return {
     topic,
     partition,
     timestamp: time,
-    headers: entries?.map(([key, value]) => ({
+    headers: list?.map(({ key, value }) => ({
       key: strings.encode(key),
       value: toBytes(record, strings, "value", value, key),
     })) ?? [],
@@ -84,8 +97,9 @@ export function createRecordError(
   problem: string,
   details?: Partial<ErrorDetails>,
 ): ClientError {
-  const { topic, partition } = destination;
-  const action = `send to ${describePartition(destination)}`;
+  const { topic } = destination;
+  const partition = destination.partition ?? undefined;
+  const action = `send to ${describePartition({ topic, partition })}`;
   return new ClientError(problem, {
     reason: "INVALID_RECORD",
     action,
@@ -95,7 +109,7 @@ export function createRecordError(
   });
 }
 
-function listHeaders(record: ProducerRecord, headers: unknown): [string, unknown][] {
+function listHeaders(record: ProducerRecord, headers: unknown): { key: string; value: unknown }[] {
   // A Map or a Headers object has no entries as properties, so its headers would be dropped.
   const isObject = typeof headers === "object" && headers && !(Symbol.iterator in headers);
   if (!isObject && !Array.isArray(headers)) {
@@ -104,12 +118,14 @@ function listHeaders(record: ProducerRecord, headers: unknown): [string, unknown
       "headers must be a plain object, or an array of { key, value }",
     );
   }
-  if (!Array.isArray(headers)) return Object.entries(headers);
+  if (!Array.isArray(headers)) return replaceHeaders([], headers as Record<string, unknown>);
   return Array.from(headers, (header) => {
     const { key, value } = Object(header);
     if (typeof key !== "string") throw createRecordError(record, "a header's key must be a string");
-    return [key, value];
-  });
+    // Without the field, the value probably has another name, and would be lost.
+    if (!("value" in header)) throw createRecordError(record, `header ${quote(key)} has no value`);
+    return { key, value };
+  }).filter(({ value }) => value !== undefined);
 }
 
 function toBytes(

@@ -325,7 +325,9 @@ export class Sender {
       const result = getResult(entry);
       if (result instanceof ClientError) {
         queue.handleFailure(batch, result, nowMs);
-        if (batch.state === "queued") retriedError ??= result;
+        if (batch.state !== "queued") continue;
+        retriedError ??= result;
+        context.counters.recordRetries += batch.receipts.length - batch.expiredCount;
       } else queue.handleSuccess(batch, result, nowMs);
     }
     if (retriedError) context.emit({ type: "retrying", error: retriedError });
@@ -338,13 +340,17 @@ export class Sender {
   }
 
   #createRequest(entries: readonly Entry[]) {
-    const { settings } = this.#context;
+    const { settings, counters } = this.#context;
     const { compressionType, transactionalId = null, requestTimeoutMs: timeoutMs } = settings;
     const acks = this.#getAcks();
     const topicIds = new Map(entries.map(({ topic, topicId }) => [topic, topicId]));
     const topicData = nestByTopic(
       entries,
-      ({ partition, batch }) => ({ index: partition, records: batch.encode(compressionType) }),
+      ({ partition, batch }) => {
+        const records = batch.encode(compressionType);
+        counters.bytesSent += records.length;
+        return { index: partition, records };
+      },
       // Without a response, a stale ID would go unnoticed.
       (name, partitionData) => ({
         name,

@@ -1,4 +1,5 @@
 import { isBytes } from "../../protocol/wire/mod.ts";
+import { RecordBytes } from "../context/record_data.ts";
 import { ADVICE } from "../errors/advice.ts";
 import type { Random } from "../machine/random.ts";
 import { partitionForKey } from "./partitioner.ts";
@@ -57,7 +58,7 @@ export class TopicPartitioner {
     if (!partitioner) return key && partitionForKey(key, count);
     let choice: number | readonly number[];
     try {
-      choice = partitioner({ topic, key, value }, count) ?? NaN;
+      choice = partitioner({ topic, key: toView(key), value: toView(value) }, count) ?? NaN;
     } catch (cause) {
       throw createRecordError(record, "the partitioner threw the cause of this error", { cause });
     }
@@ -84,6 +85,11 @@ export class TopicPartitioner {
     let rest = this.#random.draw() * candidates.reduce((sum, queue) => sum + weigh(queue), 0);
     return candidates.find((queue) => (rest -= weigh(queue)) < 0)!;
   }
+}
+
+/** A partitioner that hashes `key.toString()` must see the text, whatever was passed to `send`. */
+function toView(bytes: Uint8Array | null): RecordBytes | null {
+  return bytes && new RecordBytes(bytes.buffer as ArrayBuffer, bytes.byteOffset, bytes.length);
 }
 
 function getQueue(

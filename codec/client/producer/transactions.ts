@@ -334,17 +334,15 @@ class OpenTransaction implements SendPolicy {
   }
 
   #send(record: ProducerRecord): Promise<RecordMetadata> {
-    const sending = (async () => {
+    const sending = this.#parts.accumulator.append(record, () => {
       if (this.#failure) throw this.#createAbortError();
-      if (this.#state === "open") {
-        return await this.#parts.accumulator.append(record);
-      }
+      if (this.#state === "open") return;
       throw new ClientError("the transaction has ended", {
         reason: "TRANSACTION_ABORTED",
         action: "send",
         advice: "Make its callback wait for all work.",
       });
-    })();
+    });
     // Once the commit has begun, a record cannot abort it, so its failure must not be hidden.
     if (this.#state === "ended" && !this.#failure) return sending;
     this.#pendingCount++;

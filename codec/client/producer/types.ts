@@ -3,7 +3,7 @@
 import type { CommonEvent } from "../context/events.ts";
 import type { CloseOptions } from "../context/options.ts";
 import type { ConsumerBatch } from "../consumer/types.ts";
-import type { AsyncDisposal } from "../cluster_client/client.ts";
+import type { AsyncDisposal, RequestMetrics } from "../cluster_client/client.ts";
 
 /** A key, a value or a header value. A string is encoded as UTF-8. */
 export type RecordData = string | Uint8Array | null;
@@ -16,13 +16,13 @@ export interface ProducerRecord {
   readonly key?: RecordData | undefined;
   /** The value, or `null` for a tombstone. */
   readonly value: RecordData;
-  /** The headers, as an object or as a list such as the `headers` of a consumed record. */
+  /** The headers, as an object or as a list. One whose value is `undefined` is left out. */
   readonly headers?:
-    | { readonly [key: string]: RecordData }
-    | readonly { readonly key: string; readonly value: RecordData }[]
+    | { readonly [key: string]: RecordData | undefined }
+    | readonly { readonly key: string; readonly value: RecordData | undefined }[]
     | undefined;
-  /** The partition. By default the partitioner chooses one. */
-  readonly partition?: number | undefined;
+  /** The partition. If it is `null` or missing, the partitioner chooses one. */
+  readonly partition?: number | null | undefined;
   /** The time in epoch milliseconds. Defaults to now. */
   readonly timestamp?: number | bigint | undefined;
 }
@@ -37,6 +37,32 @@ export interface RecordMetadata {
   readonly offset: bigint;
   /** The record's time in epoch milliseconds, or the broker's if the topic has `LogAppendTime`. */
   readonly timestamp: number;
+}
+
+/** The message of the tracing channel `kafka-wire:send`: one call of `send`. */
+export interface SendTrace {
+  /** The caller's record, which has not been validated yet. Do not modify it. */
+  readonly record: ProducerRecord;
+  /** A subscriber to `start` can add headers here. They replace the record's with the same key. */
+  readonly headers: { [key: string]: RecordData | undefined };
+  /** Where the record was written, from the `asyncStart` event on. */
+  readonly result?: RecordMetadata;
+  /** Why `send` has failed, from the `error` event on. */
+  readonly error?: unknown;
+}
+
+/** What a producer has done since it connected. Only `bufferedBytes` can decrease. */
+export interface ProducerMetrics extends RequestMetrics {
+  /** The acknowledged records, each counted once, even if its transaction is aborted later. */
+  readonly recordsSent: number;
+  /** The calls of `send` that have rejected. */
+  readonly recordErrors: number;
+  /** How often a record has returned to its queue after a failed attempt. */
+  readonly recordRetries: number;
+  /** The size of the batches in all Produce requests, after compression and including retries. */
+  readonly bytesSent: number;
+  /** How much of `bufferMemory` the unacknowledged records take. */
+  readonly bufferedBytes: number;
 }
 
 /** A transaction in progress. It can be used until its callback has finished. */
@@ -99,6 +125,8 @@ export interface Producer extends AsyncDisposal {
     callback: (transaction: Transaction) => Result | Promise<Result>,
     options?: TransactionOptions,
   ): Promise<Result>;
+  /** Returns the current counters and gauges. */
+  metrics(): ProducerMetrics;
   /** Returns the events from now until the producer is closed, as `Client.events` does. */
   events(): AsyncIterableIterator<ProducerEvent>;
   /**

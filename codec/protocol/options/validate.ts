@@ -30,6 +30,7 @@ const MAX_INT32 = 2_147_483_647;
 
 /** The equivalents of those kafkajs options for which spelling suggests nothing, or the wrong one. */
 const KAFKAJS_OPTIONS: { readonly [name: string]: string } = {
+  allowAutoTopicCreation: "allowAutoCreateTopics",
   autoCommit: "enableAutoCommit",
   brokers: "bootstrapServers",
   connectionTimeout: "connectTimeoutMs",

@@ -7,7 +7,7 @@ import { findNativeDecompressor, ZSTD_RUNTIMES } from "./compression/native.ts";
 import { clampOutputLimit, describeOutputLimit } from "./compression/output.ts";
 import { decompressSnappy, detectSnappyFraming } from "./compression/snappy.ts";
 import { checkBatchOptions, type OpenBatchOptions } from "./options.ts";
-import { decodeRecords } from "./read_records.ts";
+import { decodeRecords, type ViewClass } from "./read_records.ts";
 
 const BUILT_IN: { readonly [codec in Codec]?: Decompress } = {
   gzip: decompressGzip,
@@ -51,9 +51,12 @@ export async function openBatch(
 export function decompressAndRead(
   batch: Batch,
   options: OpenBatchOptions,
+  View?: ViewClass,
 ): readonly LogRecord[] | Promise<readonly LogRecord[]> {
-  if (batch.codec === "none") return decodeRecords(batch, batch.bytes, options);
-  return decompressBatch(batch, options).then((bytes) => decodeRecords(batch, bytes, options));
+  if (batch.codec === "none") return decodeRecords(batch, batch.bytes, options, View);
+  return decompressBatch(batch, options).then((bytes) =>
+    decodeRecords(batch, bytes, options, View)
+  );
 }
 
 /** Returns the input for `decodeRecords`: the decompressed block, or else the whole batch. */

@@ -8,7 +8,6 @@ import {
   decodeCachedText,
   DecodeError,
   EMPTY,
-  emptyBytes,
   formatByteCount,
   type Reader,
   readNullableBytes,
@@ -33,6 +32,9 @@ const VIEW_COST = 208;
 const MIN_RECORD_SIZE = 7;
 const MIN_HEADER_SIZE = 2;
 
+/** `Uint8Array`, or a subclass. */
+export type ViewClass = new (buffer: ArrayBuffer, offset: number, length: number) => Uint8Array;
+
 /**
  * Returns the records of an uncompressed batch. Unlike `openBatch`, it is synchronous and does not
  * add the compression codecs to a bundle. Keys and values are views of the batch.
@@ -50,20 +52,26 @@ export function readRecords(
   throw missingDecompressorError(batch.codec, "Use openBatch() to read compressed batches.");
 }
 
-/** Decodes records from `bytes`: the whole batch if uncompressed, or else its decompressed block. */
+/**
+ * Decodes records from `bytes`: the whole batch if uncompressed, or else its decompressed block.
+ *
+ * @param View The class of the keys and values. Converting them afterwards would double their cost.
+ */
 export function decodeRecords(
   batch: Batch,
   bytes: Uint8Array,
   options: OpenBatchOptions,
+  View: ViewClass = Uint8Array,
 ): readonly LogRecord[] {
   const { limits = {}, replaceInvalidUtf8 = false } = options;
   const isCompressed = batch.codec !== "none";
   const read = (r: Reader) => {
     if (batch.magic < 2) {
-      return isCompressed ? readMessageSet(r, batch, options) : [readMessage(r, 0, batch)];
+      if (isCompressed) return readMessageSet(r, batch, options, View);
+      return [readMessage(r, 0, batch, View)];
     }
     r.position = isCompressed ? 0 : V2_HEADER_SIZE;
-    return new RecordReader(r, batch, replaceInvalidUtf8).readRecords();
+    return new RecordReader(r, batch, replaceInvalidUtf8, View).readRecords();
   };
   try {
     return runDecode("Batch", 0, 0, read, bytes, 0, { limits });
@@ -82,14 +90,16 @@ class RecordReader {
   readonly #batch: Batch;
   readonly #replaceInvalidUtf8: boolean;
   // Views are the main cost of a record, and `subarray` takes twice as long as using these.
-  readonly #buffer: ArrayBufferLike;
+  readonly #View: ViewClass;
+  readonly #buffer: ArrayBuffer;
   readonly #byteOffset: number;
 
-  constructor(r: Reader, batch: Batch, replaceInvalidUtf8: boolean) {
+  constructor(r: Reader, batch: Batch, replaceInvalidUtf8: boolean, View: ViewClass) {
     this.#r = r;
     this.#batch = batch;
     this.#replaceInvalidUtf8 = replaceInvalidUtf8;
-    this.#buffer = r.view.buffer;
+    this.#View = View;
+    this.#buffer = r.view.buffer as ArrayBuffer;
     this.#byteOffset = r.view.byteOffset;
   }
 
@@ -139,9 +149,9 @@ class RecordReader {
     const n = readVarint(r);
     if (n === -1) return null;
     if (n < 0 || n > r.end - r.position) throw createLengthError(r, start, n, "bytes");
-    if (n === 0) return emptyBytes(r);
+    if (n === 0) return r.empty ??= new this.#View(new ArrayBuffer(0), 0, 0);
     r.charge(VIEW_COST, 0);
-    return new Uint8Array(this.#buffer, this.#byteOffset + r.take(n, "bytes"), n);
+    return new this.#View(this.#buffer, this.#byteOffset + r.take(n, "bytes"), n);
   }
 
   #readHeaders(): readonly RecordHeader[] {
@@ -195,20 +205,29 @@ function setAppendTime(r: Reader, record: MutableRecord, appendTime: bigint): vo
 type MutableRecord = { -readonly [K in keyof LogRecord]: LogRecord[K] };
 
 /** Reads the message of magic 0 or 1 that starts at `start`. */
-function readMessage(r: Reader, start: number, message: Batch): MutableRecord {
+function readMessage(r: Reader, start: number, message: Batch, View: ViewClass): MutableRecord {
+  const readBytes = (key: string) => {
+    const bytes = readNullableBytes(r, key, CLASSIC);
+    return bytes && new View(bytes.buffer as ArrayBuffer, bytes.byteOffset, bytes.length);
+  };
   r.position = start + getLegacyKeyOffset(message.magic);
   return {
     offset: message.baseOffset,
     timestamp: message.baseTimestamp,
     sequence: -1,
-    key: readNullableBytes(r, "key", CLASSIC),
-    value: readNullableBytes(r, "value", CLASSIC),
+    key: readBytes("key"),
+    value: readBytes("value"),
     headers: EMPTY,
   };
 }
 
 /** Reads the decompressed message set of a wrapper message. */
-function readMessageSet(r: Reader, wrapper: Batch, options: OpenBatchOptions): LogRecord[] {
+function readMessageSet(
+  r: Reader,
+  wrapper: Batch,
+  options: OpenBatchOptions,
+  View: ViewClass,
+): LogRecord[] {
   const records: MutableRecord[] = [];
   const messages = new BatchReader(r.bytes, options);
   r.at("records");
@@ -220,7 +239,7 @@ function readMessageSet(r: Reader, wrapper: Batch, options: OpenBatchOptions): L
       throw fieldError(r, "limit", offset, "nested compression is not supported");
     }
     r.charge(RECORD_COST, 1);
-    const record = readMessage(r, offset, message);
+    const record = readMessage(r, offset, message, View);
     if (magic === 1 && wrapper.timestampType === "logAppend") {
       setAppendTime(r, record, wrapper.baseTimestamp);
     }

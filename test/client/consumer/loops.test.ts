@@ -11,6 +11,7 @@ import {
   P1,
   range,
   scenario,
+  TWO_TOPICS,
 } from "./harness.ts";
 
 function failAt(failing: bigint): (record: ConsumerRecord) => void {
@@ -27,7 +28,8 @@ describe("a record", () => {
     const reader = await t.connect({ until: "end" });
     await reader.read();
     const [json, tombstone, text] = reader.records as [ConsumerRecord, ...ConsumerRecord[]];
-    expect(json).toMatchObject({ ...P0, offset: 0n, timestamp: 9, key: Uint8Array.of(107) });
+    expect(json).toMatchObject({ ...P0, offset: 0n, timestamp: 9 });
+    expect([...json.key!]).toEqual([107]);
     expect([json.json(), json.header("h"), json.header("n")]).toEqual([{ a: 1 }, "v", undefined]);
     expect([tombstone!.value, tombstone!.text(), tombstone!.json()]).toEqual([null, "", null]);
     expect(() => text!.json()).toThrow(/^The value of the record in orders-0 at offset 2 is not/);
@@ -230,8 +232,36 @@ describe("pause, resume and seek", () => {
     expect(reader.offsets()).toEqual([0, 1, 2, 7, ...range(0, 10)]);
   });
 
+  scenario("take a whole topic, which includes partitions that are assigned later", async (t) => {
+    const reader = await t.start({
+      ...EAGER,
+      topics: ["orders", "refunds"],
+      metadataMaxAgeMs: 1_000,
+    });
+    const listPaused = () => reader.consumer.assignment().map(({ isPaused }) => +isPaused).join("");
+    reader.consumer.pause({ topic: "orders" });
+    t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
+    t.append(1, 2);
+    t.append(1, 0, { topic: "refunds" });
+    await t.until(() => listPaused() === "1110");
+    await t.sleep(1_000);
+    expect(reader.records.map(({ topic }) => topic)).toEqual(["refunds"]);
+
+    reader.consumer.resume(P1);
+    expect(listPaused()).toBe("1010");
+    reader.consumer.pause([{ topic: "orders" }]);
+    expect(listPaused()).toBe("1110");
+    reader.consumer.pause();
+    reader.consumer.resume({ topic: "orders" });
+    expect(listPaused()).toBe("0001");
+    await t.until(() => reader.offsets(2).length === 1);
+  }, TWO_TOPICS);
+
   scenario("reject invalid arguments", async (t) => {
     const consumer = await t.connectConsumer();
+    for (const part of [{ partitions: [0] }, { partition: undefined }]) {
+      expect(() => consumer.pause([{ topic: "orders", ...part }])).toThrow(/partition/);
+    }
     expect(() => consumer.seek({ ...P0, partition: 5 }, 0n)).toThrow(
       /orders-5 .*: it is not assigned/,
     );

@@ -91,6 +91,15 @@ describe("socketDialer", () => {
     }
   });
 
+  it("sends and verifies the servername option in place of the broker's names", async () => {
+    const withName = (servername: string) =>
+      new Probe(socketDialer({ ca: readPem("ca"), servername }), ports);
+    expect(await withName("localhost").echoOverTls({ serverName: null, verifyName: "10.0.0.1" }))
+      .toEqual({ text: "secret", serverName: "localhost" });
+    expect(await getFailure(withName("other.example").openTls("tls")))
+      .toEqual(untrusted("ERR_TLS_CERT_ALTNAME_INVALID"));
+  });
+
   it("reports a certificate with the wrong name, issuer or date as untrusted", async () => {
     expect(await getFailure(probe.openTls("tls", { ...LOCALHOST, verifyName: "other.example" })))
       .toEqual(untrusted("ERR_TLS_CERT_ALTNAME_INVALID"));
@@ -217,6 +226,8 @@ describe("the tls option", () => {
       [new Map([["ca", cert]]), "tls: expected true or false, or an object, found a Map"],
       [new TextEncoder().encode(key), "tls: expected true or false, or an object, found bytes"],
       [{ ca: "ca.pem" }, "tls.ca: expected the contents of a PEM file"],
+      [{ servername: "10.0.0.1" }, "tls.servername: expected a host name"],
+      [{ servername: "broker:9093" }, "tls.servername: expected a host name"],
       [{ ca: [] }, "tls.ca: expected"],
       [{ ca: key }, "tls.ca: expected"],
       [{ cert }, "tls.key: it is required"],

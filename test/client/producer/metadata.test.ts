@@ -6,6 +6,7 @@ import { type MetadataRequest, MetadataServer } from "kafka-wire/messages/metada
 import { FakeCluster } from "kafka-wire/testing";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 import {
+  AUTO_CREATION,
   catchError,
   findPartitions,
   NO_CREATION,
@@ -43,6 +44,16 @@ describe("a record that waits for metadata", () => {
   it("has all of maxBlockMs for a topic that has never existed", () =>
     withProducer({ cluster: NO_CREATION }, async (t) => {
       t.clock.schedule(20_000, () => t.cluster.createTopic({ name: "new" }));
+      expect(await t.send("a", { topic: "new" })).toEqual([0]);
+    }));
+
+  it("does not create its topic without allowAutoCreateTopics, and waits only briefly for it", () =>
+    withProducer({ cluster: AUTO_CREATION, allowAutoCreateTopics: false }, async (t) => {
+      const sending = t.send("a", { topic: "new" });
+      expect(await t.measure(sending)).toBeLessThan(15_000);
+      expect(await sending).toEqual(["UNKNOWN_TOPIC_OR_PARTITION no"]);
+      expect(t.cluster.topic("new")).toBeUndefined();
+      t.clock.schedule(3_000, () => t.cluster.createTopic({ name: "new" }));
       expect(await t.send("a", { topic: "new" })).toEqual([0]);
     }));
 

@@ -34,6 +34,25 @@ describe("a record's fields", () => {
       expect(await t.readLog()).toBe([..."abc"].map((it) => it.repeat(5_000)).join(""));
     }));
 
+  it("mean none if the partition is null, or a header is undefined", () =>
+    withProducer({ cluster: placeOn(1, 2), partitioner: () => 1 }, async (t) => {
+      const lists = [{ a: undefined, b: null }, [{ key: "a", value: undefined }, {
+        key: "b",
+        value: null,
+      }]];
+      for (const headers of lists) await t.producer.send({ ...ORDER, partition: null, headers });
+      expect(
+        (await t.cluster.readRecords("orders")).map((
+          it,
+        ) => [it.partition, Object.keys(it.headers)]),
+      )
+        .toEqual([[1, ["b"]], [1, ["b"]]]);
+      const error = await catchError(
+        t.producer.send({ ...ORDER, partition: null, key: 1 as never }),
+      );
+      expect([error.partition, error.action]).toEqual([undefined, 'send to topic "orders"']);
+    }));
+
   it("are rejected at once, with the reason and the destination", () =>
     withProducer({}, async (t) => {
       for (
@@ -74,7 +93,7 @@ describe("a record's key", () => {
       },
     }, async (t) => {
       const { cause } = await catchError(t.producer.send({ ...ORDER, key: "k" }));
-      expect(cause).toEqual({ topic: "orders", key: Uint8Array.of(107), value: Uint8Array.of(97) });
+      expect(Object.entries(cause!).join(" ")).toBe("topic,orders key,k value,a");
     }));
 });
 

@@ -280,7 +280,7 @@ describe("a producer's records", () => {
       ["an unknown field", { header: ["secret"] }, /"header" is not one of/],
       ["a list of messages", { messages: ["secret"] }, /Call send\(\) once for each record/],
       ["a list as a header", { headers: { id: ["secret"] } }, /header "id" .* repeat its key/],
-      ["an undefined header", { headers: { id: undefined } }, /header "id" must be/],
+      ["a misspelled header", { headers: [{ key: "id", val: "secret" }] }, /"id" has no value/],
       [
         "a huge value",
         { value: "secret".repeat(200_000) },

@@ -55,7 +55,8 @@ export async function checkRoundTrip(options) {
     const group = { groupId: "billing", groupProtocol, topics: ["events"] };
     const consumer = await connectConsumer({ ...options, ...group });
     for await (const record of consumer) {
-      received.push(`${record.offset} ${record.json().groupProtocol} ${record.header("currency")}`);
+      const { groupProtocol } = JSON.parse(record.value.slice());
+      received.push(`${record.offset} ${groupProtocol} ${record.headers[0].value}`);
       await consumer.commit(record);
       break;
     }

@@ -1,0 +1,59 @@
+// The bytes and the headers of a record, as the producer and the consumer share them.
+
+import { formatBase64 } from "../../protocol/wire/base64.ts";
+
+/** Keeps a byte order mark, as a Node.js `Buffer` does. */
+const decoder = /* @__PURE__ */ new TextDecoder("utf-8", { ignoreBOM: true });
+
+/**
+ * A key, a value or a header value. It is a `Uint8Array` that converts to its text, like a Node.js
+ * `Buffer`, and not to a list of numbers. It has no other method of `Buffer`.
+ */
+export class RecordBytes extends Uint8Array {
+  /** Returns a copy that shares no memory with other records. */
+  declare slice: (start?: number, end?: number) => RecordBytes;
+  /** Returns a view of the same memory. */
+  declare subarray: (start?: number, end?: number) => RecordBytes;
+
+  /**
+   * Returns the bytes from `start` to before `end` as text. The default is all of them, in UTF-8.
+   *
+   * @throws {TypeError} For any other encoding.
+   */
+  override toString(
+    encoding: "utf8" | "utf-8" | "hex" | "base64" = "utf8",
+    start: number = 0,
+    end: number = this.length,
+  ): string {
+    const isWhole = start === 0 && end === this.length;
+    const bytes = isWhole ? this : this.subarray(Math.max(start, 0), Math.max(end, 0));
+    switch (String(encoding).toLowerCase()) {
+      case "utf8":
+      case "utf-8":
+        return decoder.decode(bytes);
+      case "hex":
+        return bytes.reduce((hex, byte) => hex + byte.toString(16).padStart(2, "0"), "");
+      case "base64":
+        return formatBase64(bytes);
+    }
+    throw new TypeError(
+      'Cannot convert bytes to text: the encoding must be "utf8", "hex" or "base64". ' +
+        "For another, use a TextDecoder, or copy the bytes to a Buffer first.",
+    );
+  }
+}
+
+/**
+ * Returns a list in which each of `changes` replaces the headers that have its key. A change whose
+ * value is `undefined` only removes them.
+ */
+export function replaceHeaders<Value>(
+  headers: readonly { readonly key: string; readonly value: Value }[],
+  changes: { readonly [key: string]: Value | undefined },
+): { readonly key: string; readonly value: Value }[] {
+  const result = headers.filter(({ key }) => !Object.hasOwn(changes, key));
+  for (const [key, value] of Object.entries(changes)) {
+    if (value !== undefined) result.push({ key, value });
+  }
+  return result;
+}
