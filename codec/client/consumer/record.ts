@@ -73,7 +73,7 @@ export class FetchedRecord implements ConsumerRecord {
   /** Returns a delivery of the same record that shares no memory with other records. */
   static copy(record: FetchedRecord, pass: Pass, deliveryCount: number): FetchedRecord {
     if (!isIntact(record)) throw new TypeError(TRANSFERRED);
-    const copy = (bytes: Uint8Array | null) => bytes && new Uint8Array(bytes);
+    const copy = (bytes: RecordBytes | null) => bytes && bytes.slice();
     const headers = record.headers.map(({ key, value }) => ({ key, value: copy(value) }));
     const content = { ...record, key: copy(record.key), value: copy(record.value), headers };
     const delivery = new FetchedRecord(pass, content, deliveryCount);
