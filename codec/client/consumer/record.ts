@@ -41,9 +41,8 @@ const decoder = /* @__PURE__ */ new TextDecoder();
 export const TRANSFERRED: string = "The buffer of a record has been transferred, and records " +
   "share their buffers. Transfer a copy, such as record.value.slice().";
 
-type Content = Pick<LogRecord, "offset" | "key" | "value"> & {
+type Content = Pick<LogRecord, "offset" | "key" | "value" | "headers"> & {
   readonly timestamp: bigint | number;
-  readonly headers: ConsumerRecord["headers"];
 };
 
 export class FetchedRecord implements ConsumerRecord {
@@ -63,6 +62,7 @@ export class FetchedRecord implements ConsumerRecord {
     this.partition = pass.owner.partition;
     this.offset = record.offset;
     this.timestamp = Number(record.timestamp);
+    // `FetchBuffer` has the decoder create this class.
     this.key = record.key as RecordBytes | null;
     this.value = record.value as RecordBytes | null;
     this.headers = record.headers as ConsumerRecord["headers"];
