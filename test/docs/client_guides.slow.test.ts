@@ -217,7 +217,7 @@ describeGuide("docs/guide/consuming.md", {
       section.lines.length > 0 || Promise.reject(new Error("Try later"))
     );
     await runUntil(section, () => expect(flaky.calls).toEqual([2, 2, 3]), { bill: flaky });
-    expect([section.lines, section.getCommitted()]).toEqual([["Try later"], 4n]);
+    expect([section.lines, section.getCommitted()]).toEqual([["Error: Try later"], 4n]);
   },
 
   async "Handle rebalances"(section) {

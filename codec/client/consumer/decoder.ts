@@ -17,7 +17,7 @@ export class Decoder {
   readonly partitions: Set<AssignedPartition> = new Set();
   readonly #settings: ConsumerSettings;
   /** Loops decode one at a time, because the size of a batch is known only afterwards. */
-  #lastDecode: Promise<unknown> = Promise.resolve();
+  #lastDecode: Promise<boolean> = Promise.resolve(false);
   #bytes = 0;
 
   constructor(settings: ConsumerSettings) {

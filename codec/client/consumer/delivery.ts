@@ -1,4 +1,4 @@
-import { ClientError } from "../errors/client_error.ts";
+import type { ClientError } from "../errors/client_error.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
 import { Decoder } from "./decoder.ts";

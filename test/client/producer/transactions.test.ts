@@ -156,8 +156,8 @@ for (const transactionVersion of [1, 2] as const) {
           ]);
           expect([outcomes, listCommitted(t)])
             .toEqual([["NOT_ASSIGNED no", "Error: mistake"], []]);
-          const input = await read();
-          expect(input.records.map(({ offset }) => offset)).toEqual([0n, 1n]);
+          const input = [await read(), await read()];
+          expect(input.flatMap(({ records }) => records.map((it) => it.offset))).toEqual([0n, 1n]);
           expect(await transact(t.producer, "ab", { input })).toBe("committed");
         }));
     }
