@@ -22,7 +22,6 @@ export { connectProducer } from "./codec/client/producer/producer.ts";
 export type { ProducerOptions } from "./codec/client/producer/options.ts";
 export type {
   Producer,
-  ProducerEvent,
   ProducerMetrics,
   ProducerRecord,
   RecordMetadata,
@@ -37,7 +36,6 @@ export type { ConsumerOptions, RebalanceListener } from "./codec/client/consumer
 export type {
   Consumer,
   ConsumerBatch,
-  ConsumerEvent,
   ConsumerMetrics,
   ConsumerRecord,
   ForEachOptions,
@@ -59,11 +57,15 @@ export {
   type BrokerOptions,
   connectBroker,
 } from "./codec/client/cluster_client/broker_client.ts";
-export type { Client, ClientEvent } from "./codec/client/cluster_client/client.ts";
+export type { Client } from "./codec/client/cluster_client/client.ts";
 export type { CallOptions } from "./codec/client/cluster_client/options.ts";
 export type { Route } from "./codec/client/cluster/inputs.ts";
 export type { ClusterNode, ClusterPartition, ClusterView } from "./codec/client/cluster/view.ts";
 export type { VersionTable } from "./codec/client/connection/effects.ts";
+
+// Watch a client
+export type { ClientEvent } from "./codec/client/cluster_client/events.ts";
+export type { ClientStatus } from "./codec/client/context/status.ts";
 
 // Configure the network, security and time
 export type { ClientOptions } from "./codec/client/cluster_client/options.ts";

@@ -43,12 +43,10 @@ export type {
   PasswordOptions,
 } from "../codec/client/connection/sasl_options.ts";
 export type { PauseTarget } from "../codec/client/consumer/types.ts";
-export type { CommonEvent } from "../codec/client/context/events.ts";
 export type { CloseOptions, CommonOptions } from "../codec/client/context/options.ts";
 export type { RecordBytes } from "../codec/client/context/record_data.ts";
 export type { WebSocketLike } from "../codec/client/dialers/web_socket_dialer.ts";
 export type { WorkersSocket } from "../codec/client/dialers/workers_dialer.ts";
-export type { ConfigClient } from "../codec/client/dynamic_config/follow_config.ts";
 export type { FatalReason } from "../codec/client/machine/failure.ts";
 export type { RejectionReason, Tick } from "../codec/client/machine/machine.ts";
 export type { RecordData, TransactionOptions } from "../codec/client/producer/types.ts";

@@ -184,11 +184,11 @@ describe("dynamic configuration", () => {
   it("leaves the acks of an idempotent producer at all, and reports that", () =>
     run(async (deployment, store) => {
       const producer = await deployment.connectProducer(shop);
-      const events = producer.events();
+      const events = deployment.events.get(producer)!;
       expect(await sendWithAcks(deployment, store, producer, ["1", "0"])).toEqual([-1, -1]);
       await producer.close();
       const details = [];
-      for await (const event of events) if (event.type === "dynamicConfig") details.push(event);
+      for (const event of events) if (event.type === "dynamicConfig") details.push(event);
       expect(details[0]?.detail).toMatchObject({ type: "ignored", key: "acks", reason: "locked" });
     }));
 

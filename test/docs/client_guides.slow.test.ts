@@ -47,6 +47,13 @@ function createSlowHandler() {
 
 const runAlone = (section: Section) => section.run();
 
+/** Returns a logger that adds each message to `lines`, after its level. */
+function createLogger(lines: string[]): object {
+  return new Proxy({}, {
+    get: (_, level: string) => (text: string) => lines.push(`${level} ${text}`),
+  });
+}
+
 describeGuide("README.md", {
   async "Produce and consume"(section) {
     const running = section.run();
@@ -134,15 +141,11 @@ describeGuide("docs/guide/producing.md", {
     await runUntil(section, isBilled, { bill, registry: new SchemaRegistry({ host }) });
   },
 
-  async "Log retries"(section) {
-    const producer = await section.connectProducer();
-    const logging = section.run({ producer });
-    const errorCode = ErrorCode.NOT_ENOUGH_REPLICAS;
-    section.kafka.injectFault({ kind: "error", api: "Produce", errorCode });
-    await producer.send({ topic: "orders", value: "paid" });
-    await producer.close();
-    await logging;
-    expect(section.lines).toEqual([expect.stringContaining("NOT_ENOUGH_REPLICAS")]);
+  async "Notice an outage"(section) {
+    const { kafka: { bootstrapServers }, lines } = section;
+    const connectProducer = section.connectProducer.bind(section);
+    await section.run({ connectProducer, bootstrapServers, log: createLogger(lines) });
+    expect(lines[0]).toMatch(/^debug Connected to/);
   },
 
   "Test a producer": runAlone,
@@ -261,17 +264,18 @@ describeGuide("docs/guide/consuming.md", {
   async "Log events"(section) {
     const { kafka, lines } = section;
     for (const value of ["created", "paid"]) kafka.appendRecords("orders", [value]);
-    const errorCode = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
-    kafka.injectFault({ kind: "error", api: "OffsetFetch", errorCode, times: 3 });
-    const consumer = await section.connectConsumer();
-    const running = Promise.all([section.run({ consumer }), consumer.forEach(() => {})]);
+    const { bootstrapServers } = kafka;
+    const connectConsumer = section.connectConsumer.bind(section);
+    await section.run({ connectConsumer, bootstrapServers, log: createLogger(lines) });
+    const consumer = section.consumers[0]!;
+    const running = consumer.forEach(() => {});
     await eventually(() => expect(consumer.assignment()[0]?.position).toBe(2n));
     kafka.truncate("orders", 0, 1n);
     kafka.setLeader("orders", 0, kafka.findLeader("orders", 0) % 3 + 1);
-    await eventually(() => expect(lines).toContain("orders-0 moved from 2 to 1"));
+    await eventually(() => expect(lines.join("\n")).toMatch(/^error orders-0 was truncated/m));
     await consumer.close();
     await running;
-    expect(lines.join("\n")).toMatch(/^assigned .*COORDINATOR_LOAD_IN_PROGRESS.*\nrevoked /s);
+    expect(lines.join("\n")).toMatch(/\ninfo Assigned .*\ninfo Revoked /s);
   },
 
   "Test a consumer": runAlone,

@@ -28,7 +28,8 @@ function listAnchors(page: string): string[] {
 describe("the Markdown pages", () => {
   it("link only to files and headings that exist", () => {
     expect(pages.length).toBeGreaterThan(20);
-    expect(findInvalid(/\]\((?!https?:)([^)\s]+)\)/g, (link, page) => {
+    // In an example, `log[level](message)` is a call.
+    expect(findInvalid(/(?<!\w\[[\w.]+)\]\((?!https?:)([^)\s]+)\)/g, (link, page) => {
       const [path, anchor] = link.split("#");
       const target = path ? join(dirname(page), path) : page;
       return existsSync(target) && (!anchor || listAnchors(target).includes(anchor));

@@ -389,14 +389,24 @@ describe("BrokerClient timeouts", () => {
 for (const enabled of ["auto", true] as const) {
   it(`followConfig with enabled: ${enabled} disables itself`, async () => {
     const client = await connect();
-    const events = followConfig(client, { clientId: "shop", role: "consumer", config: {}, enabled })
-      .events();
-    if (enabled === true) {
-      expect((await events.next()).value).toMatchObject({
-        code: "UNSUPPORTED",
-      });
-    }
-    expect((await events.next()).value).toMatchObject({ type: "disabled", reason: "unsupported" });
+    const details: object[] = [];
+    await new Promise<void>((resolve) =>
+      followConfig(client, {
+        clientId: "shop",
+        role: "consumer",
+        config: {},
+        enabled,
+        onEvent(event) {
+          if (event.type !== "dynamicConfig") return;
+          details.push(event.detail);
+          if (event.detail.type === "disabled") resolve();
+        },
+      })
+    );
+    expect(details).toMatchObject([
+      ...enabled === true ? [{ code: "UNSUPPORTED" }] : [],
+      { type: "disabled", reason: "unsupported" },
+    ]);
     await client.close();
   });
 }

@@ -313,7 +313,6 @@ describe("ClusterClient", () => {
   for (const [name, fault] of Object.entries(FAULTS)) {
     it(`loses and duplicates no records while the partition leader is ${name}`, async () => {
       const clients = { producer: await connect(), consumer: await connect() };
-      const logs = Object.values(clients).map((client) => new EventLog(client));
       const leader = findOtherNode(await findActiveController());
       const topics = [`${name}-idempotent`, `${name}-plain`] as const;
       await createTopics(clients.consumer, leader, ...topics);
@@ -331,7 +330,6 @@ describe("ClusterClient", () => {
       expect(idempotent.failed).toEqual([]);
 
       await Promise.all(Object.values(clients).map((client) => client.close()));
-      for (const log of logs) await log.closed;
     });
   }
 

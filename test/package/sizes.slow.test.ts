@@ -28,7 +28,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["partitionForKey, groupByLeader", "kafka-wire/client", 1_300],
   ["throwOnError", "kafka-wire", 4_400],
   ["webSocketDialer, workersDialer", "kafka-wire/client", 2_400],
-  ["followConfig", "kafka-wire/dynamic-config", 13_600],
+  ["followConfig", "kafka-wire/dynamic-config", 14_000],
   ["canaryPartitioner", "kafka-wire/pods", 2_450],
 ];
 

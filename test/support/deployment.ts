@@ -1,6 +1,7 @@
 // A fake cluster with producers and consumers on the simulated network, in virtual time.
 
 import {
+  type ClientEvent,
   connectConsumer,
   connectProducer,
   type Consumer,
@@ -16,6 +17,8 @@ export class Deployment {
   readonly clock: VirtualClock = new VirtualClock();
   readonly cluster: FakeCluster;
   readonly networks: Map<Producer | Consumer, Network> = new Map();
+  /** The events of each client that has no `onEvent` of its own. */
+  readonly events: Map<Producer | Consumer, ClientEvent[]> = new Map();
 
   /** By default it has three brokers, and a topic `orders` with one partition. */
   constructor(options: FakeClusterOptions = {}) {
@@ -64,12 +67,15 @@ export class Deployment {
     const { brokers, bootstrapServers } = this.cluster;
     const seed = this.networks.size + 1;
     const network = new Network(brokers, { seed, latencyMs: 1, clock: this.clock });
+    const events: ClientEvent[] = [];
     const client = await connect({
       bootstrapServers,
       dialer: network.dial,
       clock: network.clientClock,
       seed,
+      onEvent: (event) => events.push(event),
     });
+    this.events.set(client, events);
     this.networks.set(client, network);
     return client;
   }

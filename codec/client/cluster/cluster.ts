@@ -41,7 +41,7 @@ import { EffectQueue } from "./effect_queue.ts";
 import type { ClusterEffect } from "./effects.ts";
 import { ClusterEngine, type Timer, TIMERS } from "./engine.ts";
 import { collectErrorCodes, getThrottleMs, isStaleMetadataError } from "./error_codes.ts";
-import type { ClusterInput } from "./inputs.ts";
+import type { ClusterInput, Route } from "./inputs.ts";
 import { MetadataCache } from "./metadata_cache.ts";
 import { MetadataUpdater, type RefreshFailure } from "./metadata_updater.ts";
 import { isInternalEffect, type NodeConnection } from "./node_connection.ts";
@@ -52,6 +52,7 @@ import { listPartitionResults } from "./partition_results.ts";
 import { RedirectMonitor } from "./redirect_monitor.ts";
 import { RefreshSchedule } from "./refresh_schedule.ts";
 import { RequestQueue } from "./request_queue.ts";
+import { resolveRoute } from "./routes.ts";
 import { validateInput } from "./validate_input.ts";
 import type { ClusterView } from "./view.ts";
 
@@ -188,6 +189,14 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     // The negative IDs of bootstrap addresses also stand for "no leader".
     const connection = this.#state === "open" && nodeId >= 0 ? this.#pool.find(nodeId) : undefined;
     return connection && this.#dispatcher.isReady(connection) ? connection.versions : undefined;
+  }
+
+  /** @internal Returns the node that a route leads to, or that a call with that route has chosen. */
+  findNodeId(route: Route): number | undefined {
+    const destination = resolveRoute(route, this.#cache, this.#settings.usesControllers);
+    if (destination.type === "node") return destination.node.id;
+    return [...this.#queue.all()].find((it) => it.route === route && it.nodeId !== undefined)
+      ?.nodeId;
   }
 
   /** @internal Why the last metadata refresh failed, if it did. */

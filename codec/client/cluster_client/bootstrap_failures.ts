@@ -19,6 +19,15 @@ export class BootstrapFailures {
     this.#retryConnect = retryConnect;
   }
 
+  /**
+   * Whether to start again after a timeout. A server that rejects the client counts only then, because
+   * the others may be about to return, but one that stays down must not hide a wrong password for ever.
+   */
+  get shouldRetry(): boolean {
+    return this.#retryConnect &&
+      [...this.#failures.values()].every(({ reason }) => isRetriable(reason));
+  }
+
   /** Returns a failure if all servers have failed and, with `retryConnect`, none in a retriable way. */
   handleEvent(event: ClusterEvent | ClusterConnectionEvent): Failure | undefined {
     if (event.type === "allNodesDown") this.#areAllDown = true;

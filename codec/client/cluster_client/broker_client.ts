@@ -6,7 +6,7 @@ import type { Failure } from "../errors/causes.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { type OptionTable, pickOptions } from "../machine/options.ts";
 import { BootstrapFailures } from "./bootstrap_failures.ts";
-import { BaseClient, type Client, type ClientEvent } from "./client.ts";
+import { BaseClient, type Client } from "./client.ts";
 import {
   CLIENT_OPTIONS,
   type ClientOptions,
@@ -77,12 +77,15 @@ export async function connectBroker(
 class BrokerClientImpl extends BaseClient {
   #versions: VersionTable = {};
 
-  get versions(): VersionTable {
-    return this.#versions;
+  constructor(machine: Cluster, settings: ClientSettings) {
+    super(machine, settings);
+    this.observe((event) => {
+      if (event.type === "ready") this.#versions = event.versions;
+    });
   }
 
-  protected override observe(event: ClientEvent): void {
-    if (event.type === "ready") this.#versions = event.versions;
+  get versions(): VersionTable {
+    return this.#versions;
   }
 
   /** With one connection and no routes, what has ended the connection is the reason itself. */

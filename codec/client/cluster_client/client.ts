@@ -2,16 +2,19 @@ import { trackRequest } from "../../platform/workers.ts";
 import { aNumber, validateOptions } from "../../protocol/options/validate.ts";
 import { type Api, EncodeError } from "../../protocol/wire/mod.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import type { CallFailedEvent, ClusterConnectionEvent, ClusterEvent } from "../cluster/effects.ts";
+import type { CallFailedEvent } from "../cluster/effects.ts";
 import type { ClusterInput, Route } from "../cluster/inputs.ts";
+import type { Clock } from "../driver/clock.ts";
 import { Driver } from "../driver/driver.ts";
-import { EventHub } from "../driver/event_hub.ts";
 import { createFailureError, type Failure } from "../errors/causes.ts";
+import { ClientError } from "../errors/client_error.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { AbortListeners } from "./abort_listeners.ts";
 import type { BootstrapFailures } from "./bootstrap_failures.ts";
 import { createCallCommand, estimateSize } from "./call_command.ts";
+import { createEmitter, type MachineEvent, type NewEvent, toClientEvent } from "./events.ts";
 import type { CallOptions, ClientSettings } from "./options.ts";
+import { StallMonitor } from "./stall_monitor.ts";
 
 /** Supports `await using`, if the compiler's libraries declare `Symbol.asyncDispose`. */
 export type AsyncDisposal = SymbolConstructor extends
@@ -25,14 +28,6 @@ export function makeDisposable<T extends { close(): Promise<void> }>(target: T):
   const disposal: object = { [asyncDispose]: () => target.close() };
   return Object.assign(target, disposal as AsyncDisposal);
 }
-
-/**
- * An event of a client. Events of its connections have a `connection` field. The end of a call is not
- * an event, because its promise reports that.
- */
-export type ClientEvent = Exclude<ClusterEvent, { readonly id: number }> | ClusterConnectionEvent;
-
-type MachineEvent = ClusterEvent | ClusterConnectionEvent;
 
 /** What a broker client and a cluster client have in common. */
 export interface Client extends AsyncDisposal {
@@ -61,11 +56,6 @@ export interface Client extends AsyncDisposal {
    * @throws {TypeError} For any other request.
    */
   send<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<void>;
-  /**
-   * Returns the client's events from now until it is closed. A reader that falls behind by more than
-   * 1,000 events loses the oldest ones, which shows as a gap in `seq`.
-   */
-  events(): AsyncIterableIterator<ClientEvent>;
   /**
    * Closes all connections and fails the pending calls. It can be called more than once. A socket
    * that does not close within a second is destroyed.
@@ -124,11 +114,15 @@ export const OTHER_REQUEST: Failure = {
  */
 export class BaseClient {
   readonly requestMetrics = { requests: 0, requestTimeMs: 0, requestErrors: 0, throttleTimeMs: 0 };
+  /** Passes an event to the application. */
+  readonly emit: (event: NewEvent) => void;
+  readonly stalls: StallMonitor;
+  readonly #clock: Clock;
   readonly #machine: Cluster;
   readonly #driver: Driver<ClusterInput, MachineEvent>;
   readonly #defaultApiTimeoutMs: number;
   readonly #isOtherRequest = trackRequest();
-  readonly #events = new EventHub<ClientEvent>();
+  readonly #observers = new Set<(event: MachineEvent) => void>();
   readonly #operations = new Map<number, Operation>();
   readonly #abortListeners = new AbortListeners((ids, signal) => this.#abort(ids, toAbort(signal)));
   #connecting: { readonly id: number; readonly failures: BootstrapFailures } | undefined;
@@ -138,6 +132,9 @@ export class BaseClient {
   #pendingBytes = 0;
 
   constructor(machine: Cluster, settings: ClientSettings) {
+    this.emit = createEmitter(settings);
+    this.stalls = new StallMonitor(settings.clock, this.emit);
+    this.#clock = settings.clock;
     this.#machine = machine;
     this.#driver = new Driver<ClusterInput, MachineEvent>(
       machine,
@@ -154,13 +151,26 @@ export class BaseClient {
     signal: AbortSignal | undefined,
   ): Promise<this & AsyncDisposal> {
     this.#connecting = { id: command.id, failures };
+    const sinceMs = this.#clock.nowMs();
+    const unwatch = this.stalls.watch(() => {
+      const seconds = Math.round((this.#clock.nowMs() - sinceMs) / 1000);
+      const problem = `there has been no progress for ${seconds} s`;
+      return this.#createError(command, { reason: "STALLED", problem });
+    });
     try {
-      await this.start(command, signal);
-      return makeDisposable(this);
-    } catch (error) {
-      await this.close();
-      throw error;
+      for (;;) {
+        try {
+          await this.start(command, signal);
+          return makeDisposable(this);
+        } catch (error) {
+          const isTimeout = error instanceof ClientError && error.reason === "CALL_TIMEOUT";
+          if (isTimeout && failures.shouldRetry) continue;
+          await this.close();
+          throw error;
+        }
+      }
     } finally {
+      unwatch();
       this.#connecting = undefined;
     }
   }
@@ -188,8 +198,15 @@ export class BaseClient {
     await this.start(command, options?.signal);
   }
 
-  events(): AsyncIterableIterator<ClientEvent> {
-    return this.#events.subscribe();
+  /**
+   * Passes the machine's events to another part of the library, until the returned function is
+   * called. Each arrives in a microtask, when the driver has finished with the machine. An
+   * observer that comes too late still receives `closed`.
+   */
+  observe(observer: (event: MachineEvent) => void): () => void {
+    if (this.#closing) void Promise.resolve({ type: "closed", seq: 0 } as const).then(observer);
+    this.#observers.add(observer);
+    return () => this.#observers.delete(observer);
   }
 
   close(options: { readonly drainTimeoutMs?: number } = {}): Promise<void> {
@@ -199,6 +216,7 @@ export class BaseClient {
     } catch (error) {
       return Promise.reject(error);
     }
+    this.stalls.close();
     this.#closing ??= new Promise<void>((resolve) => this.#onMachineClosed = resolve)
       .then(() => this.#driver.waitForTransports());
     const timeoutMs = Math.min(options.drainTimeoutMs ?? 0, MAX_TIMEOUT_MS);
@@ -214,9 +232,6 @@ export class BaseClient {
   protected handle(input: ClusterInput): void {
     this.#driver.handle(input);
   }
-
-  /** Observes the client's events as they occur. */
-  protected observe(_event: ClientEvent): void {}
 
   /** Returns the failure of a call in the terms of this kind of client. */
   protected describe(failure: Failure, route: Route | undefined): Failure {
@@ -297,14 +312,12 @@ export class BaseClient {
         return operation?.reject(this.#toError(operation, event));
       }
     }
-    this.#events.emit(event);
-    this.observe(event);
+    const clientEvent = toClientEvent(event, this.#clock.nowMs());
+    if (clientEvent) this.emit(clientEvent);
+    for (const observer of this.#observers) void Promise.resolve(event).then(observer);
     const failure = this.#connecting?.failures.handleEvent(event);
     if (failure) this.#abort([this.#connecting!.id], failure);
-    if (event.type === "closed" && event.connection === undefined) {
-      this.#events.end();
-      this.#onMachineClosed();
-    }
+    if (event.type === "closed" && event.connection === undefined) this.#onMachineClosed();
   }
 
   #toError({ command, abortedBy }: Operation, event: CallFailedEvent): unknown {
@@ -336,7 +349,7 @@ export class BaseClient {
     return { ...failure, ...details, problem };
   }
 
-  #createError(command: Command, failure: Failure): Error {
+  #createError(command: Command, failure: Failure): ClientError {
     if (this.#connecting) {
       return createFailureError("connect", this.#connecting.failures.addTo(failure));
     }

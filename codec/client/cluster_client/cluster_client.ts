@@ -91,7 +91,8 @@ export interface ClusterClient extends Client {
  * Connects to a cluster and fetches its metadata from one of the bootstrap servers. Connections to
  * the other brokers are opened when a call needs them.
  *
- * @throws {ClientError} If every bootstrap server fails, or after `defaultApiTimeoutMs`.
+ * @throws {ClientError} If every bootstrap server fails, or after `defaultApiTimeoutMs`. With
+ *   `retryConnect`, only if a failure is not retriable.
  * @throws {OptionsError} If an option is unknown or invalid, or the runtime needs a `dialer`.
  * @example
  * ```ts
@@ -150,6 +151,11 @@ export class ClusterClientImpl extends BaseClient {
   /** Returns the API versions of a node, if `ready` would resolve at once. */
   findVersionsIfReady(nodeId: number, nowMs: number): VersionTable | undefined {
     return this.#machine.findVersionsIfReady(nodeId, nowMs);
+  }
+
+  /** Returns the node that the calls with this route wait for, if that is known. */
+  findNodeId(route: Route): number | undefined {
+    return this.#machine.findNodeId(route);
   }
 
   async ready(

@@ -42,6 +42,7 @@ import {
 } from "../machine/options.ts";
 import type { Redirector } from "../redirect/decision.ts";
 import { parseRedirector } from "../redirect/parse.ts";
+import type { ClientEvent } from "./events.ts";
 
 /** The options that `connectBroker` and `connectCluster` add to those of their state machine. */
 export interface ClientOptions {
@@ -71,10 +72,15 @@ export interface ClientOptions {
    */
   readonly sasl?: SaslOptions;
   /**
-   * Keeps trying to connect, with backoff, as long as the failures are retriable. A cluster client
-   * stops after `defaultApiTimeoutMs`, and a broker client when `signal` aborts. Default `false`.
+   * Keeps trying to connect, with backoff, until `signal` aborts or a failure is not retriable, such
+   * as a wrong password. Default `false`.
    */
   readonly retryConnect?: boolean;
+  /**
+   * Receives the client's events, including those of connecting. Its failures do not affect the
+   * client. Without it, warnings and errors go to `console.warn`, each at most once a minute.
+   */
+  readonly onEvent?: (event: ClientEvent) => unknown;
   /** Aborts connecting. It has no effect once the client is connected. */
   readonly signal?: AbortSignal;
   /** The source of time and timers, for tests. Defaults to the runtime's. */
@@ -126,7 +132,7 @@ export const CALL_OPTIONS: Checks<CallOptions> = /* @__PURE__ */ (() => ({
 export interface ClientSettings
   extends
     Omit<SharedSettings, "transport" | "tls" | "sasl">,
-    Resolved<Omit<ClientOptions, "redirector" | "dialer">, "sasl" | "signal"> {
+    Resolved<Omit<ClientOptions, "redirector" | "dialer">, "sasl" | "signal" | "onEvent"> {
   readonly dialer: Dialer;
 }
 
@@ -169,6 +175,7 @@ export const CLIENT_OPTIONS: OptionTable<ClientSettings> = /* @__PURE__ */ (() =
       },
     },
     retryConnect: withDefault(aBoolean, false),
+    onEvent: aFunction,
     signal: aSignal,
     clock: withDefault(aClock, createClientClock),
   };

@@ -1,4 +1,5 @@
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ApiVersions } from "../../protocol/messages/api-versions.ts";
 import { DescribeGroups } from "../../protocol/messages/describe-groups.ts";
 import { Heartbeat } from "../../protocol/messages/heartbeat.ts";
 import { JoinGroup, type JoinGroupResponse } from "../../protocol/messages/join-group.ts";
@@ -6,6 +7,7 @@ import { LeaveGroup } from "../../protocol/messages/leave-group.ts";
 import { SyncGroup } from "../../protocol/messages/sync-group.ts";
 import { quote } from "../../protocol/wire/escape.ts";
 import { formatPartition } from "../cluster/partitions.ts";
+import { SOFTWARE } from "../connection/version_negotiator.ts";
 import { ADVICE } from "../errors/advice.ts";
 import { followDynamicConfig } from "../context/dynamic_config.ts";
 import { ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
@@ -25,6 +27,8 @@ import { Membership, type MembershipParts } from "./membership.ts";
 
 /** Added to the wait for a JoinGroup response, which can come just as a session expires. */
 const JOIN_MARGIN_MS = 5_000;
+/** How often a member checks that the coordinator is alive while a rebalance goes on. */
+const PROBE_INTERVAL_MS = 5_000;
 /** How long a member that leaves waits for the response to its first JoinGroup. */
 const MEMBER_ID_WAIT_MS = 1_000;
 /** The first version of JoinGroup with static members (KIP-345). */
@@ -186,16 +190,38 @@ export class ClassicMembership extends Membership {
       const hadId = this.#memberId !== "";
       this.#isJoining = true;
       try {
-        await (this.#lastJoin = this.#join());
+        const joining = this.#lastJoin = this.#join();
+        this.#probeDuring(joining).catch(() => {});
+        await joining;
+        this.endWait();
         failures = 0;
       } catch (error) {
         if (term !== this.term) continue;
         // A new ID could expire during a backoff.
         if (hasErrorCode(error, ErrorCode.MEMBER_ID_REQUIRED) && !hadId && this.#memberId) continue;
         if (this.#handleJoinError(error)) {
+          this.endWait();
           await context.tasks.sleep(failures++ && context.getBackoffMs(failures));
         } else await this.backOff(error, failures++);
       }
+    }
+  }
+
+  /**
+   * A coordinator holds a JoinGroup until all members have sent theirs, which can take minutes. Only
+   * another request shows whether it is waiting or frozen.
+   */
+  async #probeDuring(joining: Promise<void>): Promise<void> {
+    const { context } = this.parts;
+    const { tasks, clock, settings } = context;
+    const probe = async () => {
+      // It may have to wait behind a Fetch.
+      this.startWait(clock.nowMs() + settings.fetchMaxWaitMs);
+      await context.call(ApiVersions, SOFTWARE, await this.findRoute(settings.requestTimeoutMs));
+      this.endWait();
+    };
+    while (!await tasks.waitFor(joining, clock.nowMs() + PROBE_INTERVAL_MS)) {
+      await probe().catch(() => {});
     }
   }
 
@@ -333,7 +359,7 @@ export class ClassicMembership extends Membership {
         action: `assign partitions to member ${quote(memberId)} of group ${quote(this.groupId)}`,
         cause,
       });
-      context.emit({ type: "memberIgnored", error });
+      context.emit({ type: "memberIgnored", level: "warn", error });
     };
     const isLeader = joined.leader === joined.memberId;
     const members = isLeader ? decodeMembers(joined.members, reportInvalid) : [];

@@ -146,7 +146,7 @@ export class Committer {
       );
     } catch (error) {
       if (!(error instanceof ClientError) || context.tasks.isClosed) throw error;
-      context.emit({ type: "commitFailed", error });
+      context.emit({ type: "commitFailed", level: "warn", error });
       if (error.errorCode === ErrorCode.GROUP_AUTHORIZATION_FAILED) context.tasks.onFailure(error);
       if (error.errorCode !== ErrorCode.TOPIC_AUTHORIZATION_FAILED) return;
       // The application can pause this partition, and continue with the others.
@@ -397,11 +397,13 @@ export class Committer {
     const listWaiting = () => [...this.#assignment].filter(isWaiting);
     for (;;) {
       await context.tasks.waitUntil(this.#assignment.watch(isWaiting));
+      const action = `read the offsets of group ${JSON.stringify(this.#groupId)}`;
       try {
-        await context.retry((timeoutMs) => this.#fetch(listWaiting(), timeoutMs));
+        const work = { action, route: this.#membership.coordinator };
+        await context.retry(work, (timeoutMs) => this.#fetch(listWaiting(), timeoutMs));
       } catch (error) {
         if (!(error instanceof ClientError)) throw error;
-        throw addContext(`read the offsets of group ${JSON.stringify(this.#groupId)}`, error);
+        throw addContext(action, error);
       }
     }
   }

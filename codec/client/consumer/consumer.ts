@@ -29,6 +29,7 @@ import { Context } from "../context/context.ts";
 import { addContext } from "../errors/causes.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import { type CloseOptions, validateCloseOptions } from "../context/options.ts";
+import type { ClientStatus } from "../context/status.ts";
 import { transactionInputs } from "../context/transaction_input.ts";
 import { timerDelayMs } from "../machine/machine.ts";
 import { settingError } from "../machine/options.ts";
@@ -59,7 +60,6 @@ import { traceHandler } from "./tracing.ts";
 import type {
   Consumer,
   ConsumerBatch,
-  ConsumerEvent,
   ConsumerMetrics,
   ConsumerRecord,
   ForEachOptions,
@@ -107,12 +107,15 @@ export async function connectConsumer(options: ConsumerOptions): Promise<Consume
   const settings = resolveClientOptions(options, CONSUMER_OPTIONS, findConsumerConflicts);
   return await Context.open(settings, async (context: ConsumerContext) => {
     const { groupId, groupProtocol } = settings;
-    if (groupId !== undefined) await MEMBERSHIPS[groupProtocol].checkSupport(context);
+    if (groupId !== undefined) {
+      await context.retryConnect(() => MEMBERSHIPS[groupProtocol].checkSupport(context));
+    }
     limitDisconnects(context);
     const subscription = new Subscription(context);
-    await subscription.load();
+    await context.retryConnect(() => subscription.load());
     const first = subscription.listPartitions();
-    return new ConsumerImpl(context, subscription, await Positions.load(context, first), first);
+    const positions = await context.retryConnect(() => Positions.load(context, first));
+    return new ConsumerImpl(context, subscription, positions, first);
   });
 }
 
@@ -308,8 +311,13 @@ class ConsumerImpl {
     });
   }
 
-  events(): AsyncIterableIterator<ConsumerEvent> {
-    return this.#context.events();
+  status(): ClientStatus {
+    const state = this.#closing
+      ? "closed"
+      : this.#group?.membership.isSettled === false
+      ? "joining"
+      : "running";
+    return this.#context.getStatus(state, this.#delivery.oldestDeliveryMs, this.#failure?.error);
   }
 
   close(options: CloseOptions = {}): Promise<void> {

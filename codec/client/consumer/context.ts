@@ -1,5 +1,4 @@
 import type { Context } from "../context/context.ts";
 import type { ConsumerSettings } from "./options.ts";
-import type { ConsumerEvent } from "./types.ts";
 
-export type ConsumerContext = Context<ConsumerSettings, ConsumerEvent>;
+export type ConsumerContext = Context<ConsumerSettings>;

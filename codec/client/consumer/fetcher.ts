@@ -5,6 +5,8 @@ import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { toClientError } from "../errors/causes.ts";
 import { coalesce } from "../context/coalesce.ts";
+import type { Work } from "../context/status.ts";
+import { describePartition } from "../cluster/partitions.ts";
 import { DeadlineTimer } from "../driver/clock.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import type { Assignment } from "./assignment.ts";
@@ -43,7 +45,10 @@ export class Fetcher {
   readonly #positions: Positions;
   readonly #delivery: Delivery;
   readonly #timer: DeadlineTimer;
-  readonly #busyNodes = new Set<number>();
+  /** The leaders with a request in flight, and when its response is due. */
+  readonly #busyNodes = new Map<number, number>();
+  /** Since when each partition has been waiting for a request to succeed. */
+  readonly #waits = new WeakMap<AssignedPartition, Pick<Work, "sinceMs" | "error">>();
   readonly #lastFetchMs = new Map<number, number>();
   #isStopped = false;
   /** Whether a full buffer has kept a partition from being fetched. */
@@ -62,6 +67,7 @@ export class Fetcher {
     this.#assignment = assignment;
     this.#positions = positions;
     this.#timer = new DeadlineTimer(context.clock, () => this.#run());
+    context.watch((overdueMs) => this.#findOverdue(overdueMs));
   }
 
   /** Looks for work once the current code has finished. */
@@ -135,7 +141,7 @@ export class Fetcher {
       else if (unknown.length > 0) this.#lookUp(nodeId, unknown);
       else if (unconfirmed.length > 0) this.#validate(nodeId, unconfirmed);
       else {
-        wakeMs = Math.min(wakeMs, this.#maybeRefreshEnds(nodeId, partitions, nowMs));
+        wakeMs = Math.min(wakeMs, this.#maybeRefreshEnds(nodeId, partitions, nowMs, hasSpace));
         if (!mayFetch || this.#busyNodes.has(nodeId)) continue;
         wakeMs = Math.min(wakeMs, this.#maybeFetch(nodeId, partitions, nowMs, hasSpace));
       }
@@ -143,6 +149,34 @@ export class Fetcher {
     this.#timer.set(wakeMs);
     this.#assignment.revision++;
     this.#context.tasks.notify();
+  }
+
+  /** Finds a partition whose requests keep failing, or whose leader has not responded. */
+  #findOverdue(overdueMs: number): Work | undefined {
+    for (const partition of this.#assignment) {
+      const { status, leaderId, lookup } = partition;
+      const isIdle = status === "revoking" || partition.error || partition.isFetched ||
+        lookup?.type === "committed" || this.#assignment.isPaused(partition);
+      if (isIdle || this.#isStopped || leaderId < 0 && !this.#isExpected(partition)) {
+        this.#waits.delete(partition);
+        continue;
+      }
+      const wait = this.#waits.get(partition);
+      const sinceMs = Math.min(
+        wait?.sinceMs ?? Infinity,
+        this.#busyNodes.get(leaderId) ?? Infinity,
+      );
+      if (sinceMs > overdueMs) continue;
+      const action = `read ${describePartition(partition)}`;
+      return { action, route: { node: leaderId }, sinceMs, error: wait?.error };
+    }
+  }
+
+  /** Notes that a request for these partitions is in flight, which a broker may hold for `maxWaitMs`. */
+  #startRequest(nodeId: number, partitions: readonly AssignedPartition[], maxWaitMs: number): void {
+    const sinceMs = this.#context.clock.nowMs() + maxWaitMs;
+    this.#busyNodes.set(nodeId, sinceMs);
+    for (const it of partitions) if (!this.#waits.has(it)) this.#waits.set(it, { sinceMs });
   }
 
   /** Returns whether the buffers are below `fetchMaxBytes`, after dropping paused ones if needed. */
@@ -174,6 +208,7 @@ export class Fetcher {
     nodeId: number,
     partitions: readonly AssignedPartition[],
     nowMs: number,
+    hasSpace: boolean,
   ): number {
     const outdated: AssignedPartition[] = [];
     let wakeMs = Infinity;
@@ -190,12 +225,16 @@ export class Fetcher {
       { topic, partition, leaderEpoch, timestamp: OffsetSpec.LATEST }
     ));
     const sending = listOffsets(this.#context, { node: nodeId }, queries);
+    // The end is no progress for a partition whose Fetch has failed and will be repeated.
+    const { maxPartitionFetchBytes } = this.#context.settings;
+    const isProgress = (it: AssignedPartition) =>
+      !this.#waits.get(it)?.error || !hasSpace || (it.buffer?.bytes ?? 0) >= maxPartitionFetchBytes;
     this.#handleResponse(nodeId, outdated, sending, (partition, { offset }) => {
       // Unlike that of a Fetch, this end goes back only if records are gone (KIP-207).
       if (offset < (partition.stopOffset ?? -1n)) partition.stopOffset = offset;
       partition.endOffset = offset;
       partition.endOffsetMs = this.#context.clock.nowMs();
-    });
+    }, { isProgress });
     return wakeMs;
   }
 
@@ -283,20 +322,15 @@ export class Fetcher {
         : maxWaitMs === 0 && fetchOffset < partition.endOffset && !hasRecords(results);
       if (isStuck) this.#backOff(partition);
       else partition.failures = 0;
-    });
+    }, { maxWaitMs });
   }
 
   /** Refreshes the metadata, which would otherwise show a new leader only after `metadataMaxAgeMs`. */
   #findLeaders(nodeId: number, partitions: readonly AssignedPartition[]): void {
     const context = this.#context;
-    const { cluster: { view }, settings } = context;
-    // Without a group, a deleted topic that a pattern has matched stays assigned for ever.
-    const isExpected = ({ topic }: AssignedPartition) =>
-      settings.groupId !== undefined || settings.until || view.errorCodeOf(topic) !== undefined ||
-      view.topics.includes(topic);
-    const expected = partitions.filter(isExpected);
+    const expected = partitions.filter((it) => this.#isExpected(it));
     if (expected.length === 0) return;
-    this.#busyNodes.add(nodeId);
+    this.#startRequest(nodeId, expected, 0);
     context.tasks.spawn(async () => {
       const error = await context.cluster.refreshMetadata().catch(toClientError);
       for (const partition of expected.filter(({ leaderId }) => leaderId < 0)) {
@@ -306,6 +340,13 @@ export class Fetcher {
       this.#busyNodes.delete(nodeId);
       this.wake();
     });
+  }
+
+  /** Without a group, a deleted topic that a pattern has matched stays assigned for ever. */
+  #isExpected({ topic }: AssignedPartition): boolean {
+    const { cluster: { view }, settings } = this.#context;
+    return settings.groupId !== undefined || !!settings.until ||
+      view.errorCodeOf(topic) !== undefined || view.topics.includes(topic);
   }
 
   /** A reader cannot do without a partition that it has listed, or whose end it waits for. */
@@ -360,20 +401,26 @@ export class Fetcher {
       result: Result,
       results: Results<Result>,
     ) => ClientError | void,
+    { maxWaitMs = 0, isProgress = (_: AssignedPartition): boolean => true } = {},
   ): void {
     const context = this.#context;
     const states = partitions.map(({ lookup, buffer, leaderEpoch }) => (
       { lookup, buffer, leaderEpoch }
     ));
-    this.#busyNodes.add(nodeId);
+    this.#startRequest(nodeId, partitions, maxWaitMs);
     context.tasks.spawn(async () => {
       const results = await sending.catch(toClientError);
+      const nowMs = context.clock.nowMs();
       let retriedError: ClientError | undefined;
       for (const [i, partition] of partitions.entries()) {
         const { lookup, buffer, leaderEpoch } = states[i]!;
         const hasMoved = partition.lookup !== lookup || partition.buffer !== buffer;
-        if (!results || hasMoved || partition.leaderEpoch !== leaderEpoch) continue;
-        const result = getResult(results, partition);
+        const result = results && getResult(results, partition);
+        if (isTransient(result)) {
+          const sinceMs = Math.min(this.#waits.get(partition)?.sinceMs ?? nowMs, nowMs);
+          this.#waits.set(partition, { sinceMs, error: result });
+        } else if (isProgress(partition)) this.#waits.delete(partition);
+        if (!result || hasMoved || partition.leaderEpoch !== leaderEpoch) continue;
         const error = result instanceof ClientError
           ? result
           : apply(partition, result, results as Results<Result>);
@@ -381,7 +428,7 @@ export class Fetcher {
           retriedError ??= describeReadError(partition, error);
         }
       }
-      if (retriedError) context.emit({ type: "retrying", error: retriedError });
+      if (retriedError) context.emit({ type: "retrying", level: "debug", error: retriedError });
       this.#busyNodes.delete(nodeId);
       this.wake();
     });

@@ -2,6 +2,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { addContext, describeCause, toClientError } from "../errors/causes.ts";
+import type { Work } from "../context/status.ts";
 import type { CommitAuthority, MemberIdentity } from "../context/transaction_input.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
@@ -33,10 +34,10 @@ const MIN_HEARTBEAT_TIMEOUT_MS = 1_000;
  * begun.
  */
 export abstract class Membership implements CommitAuthority {
+  readonly coordinator: Route;
   protected readonly parts: MembershipParts;
   protected readonly groupId: string;
   protected readonly groupInstanceId: string | null;
-  protected readonly coordinator: Route;
   /** Changes when the member leaves, which makes the responses to earlier requests irrelevant. */
   protected term = 0;
   #isActive = false;
@@ -47,6 +48,8 @@ export abstract class Membership implements CommitAuthority {
   #sentCount = 0;
   /** The number of the last heartbeat that the coordinator has responded to. */
   #respondedCount = 0;
+  /** Since when the member has been waiting for the coordinator to accept a request. */
+  #wait: Pick<Work, "sinceMs" | "error"> | undefined;
 
   constructor(parts: MembershipParts) {
     const { groupId, groupInstanceId = null } = parts.context.settings;
@@ -72,6 +75,11 @@ export abstract class Membership implements CommitAuthority {
   /** Called when the subscription or the metadata has changed. */
   abstract handleMetadata(): void;
 
+  /** Whether it is a member, and has no part in a rebalance. */
+  get isSettled(): boolean {
+    return this.#identity !== undefined && !this.isRebalancing && this.parts.rebalancer.isSettled;
+  }
+
   /** Whether it is, or is trying to become, a member. */
   protected get isActive(): boolean {
     return this.#isActive;
@@ -84,12 +92,18 @@ export abstract class Membership implements CommitAuthority {
   /** Starts the background tasks, and joins the group. */
   start(): void {
     this.parts.context.tasks.spawn(() => this.#sendHeartbeats());
+    this.parts.context.watch((overdueMs) =>
+      this.#isActive && this.#wait && this.#wait.sinceMs <= overdueMs
+        ? { ...this.#describeWork("consume in"), ...this.#wait }
+        : undefined
+    );
     this.resume();
   }
 
   /** Joins the group again after `leave`. */
   resume(): void {
     this.#isActive = true;
+    this.endWait();
     this.requestHeartbeat();
   }
 
@@ -100,7 +114,8 @@ export abstract class Membership implements CommitAuthority {
     this.#isActive = false;
     this.term++;
     this.setIdentity(undefined);
-    await context.retry((timeoutMs) => this.sendLeave(timeoutMs), deadlineMs).catch(() => {});
+    const work = this.#describeWork("leave");
+    await context.retry(work, (timeoutMs) => this.sendLeave(timeoutMs), deadlineMs).catch(() => {});
   }
 
   /** Drops the partitions without a commit. */
@@ -122,10 +137,11 @@ export abstract class Membership implements CommitAuthority {
     commit: (member: MemberIdentity, timeoutMs: number) => Promise<unknown>,
     deadlineMs: number,
   ): Promise<void> {
+    const work = this.#describeWork("commit offsets for");
     for (;;) {
       let used: MemberIdentity | undefined;
       try {
-        return void await this.parts.context.retry((timeoutMs) => {
+        return void await this.parts.context.retry(work, (timeoutMs) => {
           if ((used = this.#identity)) return commit(used, timeoutMs);
           const problem = "the consumer is no longer a member of its group";
           throw new ClientError(problem, { reason: "NOT_ASSIGNED" });
@@ -161,20 +177,32 @@ export abstract class Membership implements CommitAuthority {
     context.tasks.notify();
   }
 
+  /** Notes that a response is due from `sinceMs` on. If none ends the wait, the consumer is stalled. */
+  protected startWait(sinceMs: number): void {
+    this.#wait = { ...this.#wait, sinceMs: Math.min(sinceMs, this.#wait?.sinceMs ?? Infinity) };
+  }
+
+  protected endWait(): void {
+    this.#wait = undefined;
+  }
+
   /** Reports a failed request and waits before the next. It throws if a retry cannot help. */
   protected async backOff(thrown: unknown, failures: number): Promise<void> {
     const { context } = this.parts;
-    const error = addContext(
-      `consume in group ${JSON.stringify(this.groupId)}`,
-      toClientError(thrown),
-    );
+    const error = addContext(this.#describeWork("consume in").action, toClientError(thrown));
     if (!this.isRetriable(error)) throw error;
-    context.emit({ type: "retrying", error });
+    this.startWait(context.clock.nowMs());
+    this.#wait = { ...this.#wait!, error };
+    context.emit({ type: "retrying", level: "debug", error });
     await context.tasks.sleep(context.getBackoffMs(failures));
   }
 
   protected isRetriable(error: ClientError): boolean {
     return isTransient(error);
+  }
+
+  #describeWork(verb: string): Pick<Work, "action" | "route"> {
+    return { action: `${verb} group ${JSON.stringify(this.groupId)}`, route: this.coordinator };
   }
 
   async #sendHeartbeats(): Promise<never> {
@@ -197,10 +225,12 @@ export abstract class Membership implements CommitAuthority {
         remainingMs,
         settings.requestTimeoutMs,
       );
+      this.startWait(sentMs);
       try {
         if (await this.sendHeartbeat(Math.max(limitMs, MIN_HEARTBEAT_TIMEOUT_MS))) {
           this.renewLease(sentMs, !this.isRebalancing);
         }
+        this.endWait();
         failures = 0;
         this.#respondedCount = number;
         const intervalMs = Math.min(this.heartbeatIntervalMs, settings.maxPollIntervalMs / 3);

@@ -217,10 +217,17 @@ export class Positions {
 
   #emit(
     type: "truncated" | "offsetReset",
-    { topic, partition }: AssignedPartition,
+    { topic, partition, key }: AssignedPartition,
     from: bigint,
     to: bigint,
   ): void {
-    this.#context.emit({ type, topic, partition, from, to });
+    const [level, problem] = type === "truncated"
+      ? [
+        "error",
+        `was truncated: its new leader lacks the records from offset ${to} to ${from - 1n}`,
+      ] as const
+      : ["warn", `has no offset ${from}`] as const;
+    const message = `${key} ${problem}. Continuing at offset ${to}.`;
+    this.#context.emit({ type, level, message, topic, partition, from, to });
   }
 }

@@ -81,7 +81,7 @@ export class Rebalancer {
     if (owned.length === 0) return;
     const partitions = listPartitions(owned);
     this.#lost.push(...partitions);
-    this.#context.emit({ type: "lost", partitions, error });
+    this.#context.emit({ type: "lost", level: "warn", partitions, error });
     for (const partition of owned) this.#assignment.remove(partition, error);
     this.#context.tasks.notify();
     this.#start();
@@ -128,7 +128,8 @@ export class Rebalancer {
   async #assign(partitions: readonly TopicPartition[]): Promise<void> {
     const added = partitions.map((partition) => this.#assignment.add(partition));
     this.#hooks.onAdded(added);
-    this.#context.emit({ type: "assigned", partitions });
+    const message = `Assigned ${partitions.map(formatPartition).join(", ")}.`;
+    this.#context.emit({ type: "assigned", level: "info", message, partitions });
     await this.#call("onPartitionsAssigned", partitions);
     for (const partition of added) if (partition.status === "starting") partition.status = "active";
     this.#assignment.onChange();
@@ -150,7 +151,8 @@ export class Rebalancer {
     if (isLost()) return;
     const reason = new ClientError("the partition was revoked", { reason: "NOT_ASSIGNED" });
     for (const partition of revoked) this.#assignment.remove(partition, reason);
-    this.#context.emit({ type: "revoked", partitions });
+    const message = `Revoked ${partitions.map(formatPartition).join(", ")}.`;
+    this.#context.emit({ type: "revoked", level: "info", message, partitions });
     this.#assignment.onChange();
   }
 

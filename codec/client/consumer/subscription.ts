@@ -4,15 +4,13 @@ import { ClientError } from "../errors/client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
 import { addContext, addLastFailure } from "../errors/causes.ts";
 import { describePartition, type TopicPartition } from "../cluster/partitions.ts";
+import type { Work } from "../context/status.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import type { ConsumerContext } from "./context.ts";
 
 /** As in the Java consumer, patterns do not match these. */
 const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
-/**
- * A topic that has just been created can take a moment to reach the metadata of every broker. With
- * `retryConnect`, the wait is `defaultApiTimeoutMs` instead.
- */
+/** A topic that has just been created can take a moment to reach the metadata of every broker. */
 const MISSING_TOPIC_WAIT_MS = 2_000;
 
 /** The topics that a consumer reads, and those whose metadata it needs. */
@@ -21,8 +19,8 @@ export class Subscription {
   readonly #names: readonly string[];
   readonly #patterns: readonly RegExp[];
   #topics: readonly string[] = [];
-  /** The named topics that were missing at the last update. */
-  #missing: readonly string[] = [];
+  /** The named topics that were missing at the last update, and since when. */
+  #missing: ReadonlyMap<string, number> = new Map();
 
   constructor(context: ConsumerContext) {
     const { topics, partitions = [] } = context.settings;
@@ -85,17 +83,14 @@ export class Subscription {
         const error = this.#findError();
         return !error || isFatalLookupError(error.errorCode!);
       };
-      const { retryConnect } = settings;
-      await context.tasks.waitUntil(
-        isFinal,
-        retryConnect ? deadlineMs : clock.nowMs() + MISSING_TOPIC_WAIT_MS,
-      );
+      await context.tasks.waitUntil(isFinal, clock.nowMs() + MISSING_TOPIC_WAIT_MS);
       const error = this.#findError();
       if (error) throw error;
     }
     this.watch([]);
     if (this.#patterns.length > 0) await context.cluster.refreshMetadata();
     this.update();
+    if (!settings.until) context.watch((overdueMs) => this.#findOverdue(overdueMs));
     if (this.#patterns.length === 0 && !settings.until) {
       context.tasks.spawn(() => this.#failIfAllDeleted());
     }
@@ -104,7 +99,7 @@ export class Subscription {
   /** While one topic is left the consumer has work, and a deleted one may soon be created again. */
   async #failIfAllDeleted(): Promise<never> {
     const context = this.#context;
-    const hasTopic = () => this.#missing.length < this.#names.length;
+    const hasTopic = () => this.#missing.size < this.#names.length;
     for (;;) {
       await context.tasks.waitUntil(() => !hasTopic());
       const deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
@@ -125,9 +120,12 @@ export class Subscription {
     for (const topic of missing) {
       const error = this.#createError(topic);
       if (isFatalLookupError(error.errorCode!)) return error;
-      if (!this.#missing.includes(topic)) this.#context.emit({ type: "retrying", error });
+      if (!this.#missing.has(topic)) {
+        this.#context.emit({ type: "retrying", level: "debug", error });
+      }
     }
-    this.#missing = missing;
+    const nowMs = this.#context.clock.nowMs();
+    this.#missing = new Map(missing.map((topic) => [topic, this.#missing.get(topic) ?? nowMs]));
     // Unlike `test`, `search` ignores the position that a global pattern remembers.
     const matches = view.topics.filter((topic) =>
       !INTERNAL_TOPICS.includes(topic) &&
@@ -136,6 +134,14 @@ export class Subscription {
     const topics = [...new Set([...this.#names, ...matches])].sort();
     if (topics.join() !== this.#topics.join()) this.#topics = topics;
     return undefined;
+  }
+
+  #findOverdue(overdueMs: number): Work | undefined {
+    for (const [topic, sinceMs] of this.#missing) {
+      if (sinceMs > overdueMs) continue;
+      const error = this.#createError(topic);
+      return { action: error.action!, route: "any", sinceMs, error };
+    }
   }
 
   #findError(): ClientError | undefined {

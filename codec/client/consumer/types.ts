@@ -1,10 +1,9 @@
 // The consumer's public interface.
 
-import type { ClientError } from "../errors/client_error.ts";
-import type { CommonEvent } from "../context/events.ts";
 import type { CloseOptions } from "../context/options.ts";
 import type { RecordBytes } from "../context/record_data.ts";
 import type { AsyncDisposal, RequestMetrics } from "../cluster_client/client.ts";
+import type { ClientStatus } from "../context/status.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
 
 /** A consumed record. Its bytes are views of a whole response, so copy those that you keep. */
@@ -128,36 +127,6 @@ export interface PartitionProgress extends TopicPartition {
   readonly isPaused: boolean;
 }
 
-/** An event of a consumer. */
-export type ConsumerEvent =
-  | CommonEvent
-  | (
-    & { readonly seq: number }
-    & (
-      /** The consumer has received partitions, or has finished with them and released them. */
-      | { readonly type: "assigned" | "revoked"; readonly partitions: readonly TopicPartition[] }
-      /** Partitions were taken away before their offsets could be committed. */
-      | {
-        readonly type: "lost";
-        readonly partitions: readonly TopicPartition[];
-        readonly error: ClientError;
-      }
-      /** An automatic commit has failed. Unless a later one succeeds, records are delivered again. */
-      | { readonly type: "commitFailed"; readonly error: ClientError }
-      /** As the group's leader, the consumer could not read the subscription of another member. */
-      | { readonly type: "memberIgnored"; readonly error: ClientError }
-      /**
-       * The position was no longer in the log, and has moved: `truncated` after a new leader dropped
-       * records (KIP-320), and `offsetReset` after they were deleted.
-       */
-      | TopicPartition & {
-        readonly type: "truncated" | "offsetReset";
-        readonly from: bigint;
-        readonly to: bigint;
-      }
-    )
-  );
-
 /**
  * Reads records from Kafka. Create one with `connectConsumer`, and iterate over it.
  *
@@ -234,8 +203,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   assignment(): PartitionProgress[];
   /** Returns the current counters and gauges. The lag is in `assignment`. */
   metrics(): ConsumerMetrics;
-  /** Returns the events from now until the consumer is closed, as `Client.events` does. */
-  events(): AsyncIterableIterator<ConsumerEvent>;
+  /** Returns whether the consumer is making progress, as a health check needs. It sends no request. */
+  status(): ClientStatus;
   /**
    * Ends the loop, commits the finished records, leaves the group and closes the connections, all
    * within `timeoutMs` (default 10000). It first waits for the records in progress, for half of that

@@ -1,11 +1,14 @@
 import { ORDERLY_DISCONNECTS } from "../cluster/cluster.ts";
 import type { ClusterView } from "../cluster/view.ts";
-import type { ClientEvent } from "../cluster_client/client.ts";
 import type { ClusterClientImpl } from "../cluster_client/cluster_client.ts";
+import type { MachineEvent } from "../cluster_client/events.ts";
 import type { FailureDetail } from "../connection/effects.ts";
 import { findAdvice } from "../errors/advice.ts";
+import { addLastFailure, createFailureError } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
+import { formatAddress } from "../machine/address.ts";
 import type { FailureReason } from "../machine/failure.ts";
+import type { Work } from "./status.ts";
 import type { Tasks } from "./tasks.ts";
 
 const MAX_REMEMBERED_FAILURES = 100;
@@ -51,7 +54,30 @@ export class ClusterWatcher {
     ).at(-1);
   }
 
-  handleEvent(event: ClientEvent, nowMs: number): void {
+  /** Returns the error that says which broker some work is waiting for, and why. */
+  explainStall({ action, route, sinceMs, error }: Work, nowMs: number): ClientError {
+    const isToNode = typeof route === "object" && "node" in route;
+    const wantedId = isToNode ? route.node : this.#client.findNodeId(route);
+    const node = this.#view.nodes.find(({ nodeId }) => nodeId === wantedId);
+    const { nodeId } = node ?? {};
+    const { errorCode } = error ?? {};
+    const name = node && `node ${nodeId} at ${formatAddress(node)}`;
+    let why = `${name ?? "the cluster"} has not responded`;
+    if (errorCode !== undefined) {
+      why = error!.problem + (name && route !== "any" ? `. It is waiting for ${name}` : "");
+    } else if (!node && route !== "any") why = `no ${isToNode ? "leader" : "coordinator"} is known`;
+    const problem = `there has been no progress for ${
+      Math.round((nowMs - sinceMs) / 1000)
+    } s: ${why}`;
+    const details = { nodeId, errorCode, cause: error };
+    const stall = createFailureError(action, { reason: "STALLED", problem, ...details });
+    if (errorCode !== undefined) return stall;
+    // After a rebootstrap, the client tries the bootstrap servers instead of the node.
+    const triedId = this.#client.view().nodes.length > 0 ? nodeId : undefined;
+    return addLastFailure(stall, this.findConnectionFailure(sinceMs, triedId));
+  }
+
+  handleEvent(event: MachineEvent, nowMs: number): void {
     if (event.type === "topicsChanged") this.#updateView();
     else if (event.type === "disconnected" && !ORDERLY_DISCONNECTS.includes(event.reason)) {
       const failure = { ...event.detail, reason: event.reason, atMs: nowMs };

@@ -4,24 +4,23 @@ import type { Api } from "../../protocol/wire/mod.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { type AsyncDisposal, makeDisposable, OTHER_REQUEST } from "../cluster_client/client.ts";
 import { type ClusterClientImpl, connectClusterClient } from "../cluster_client/cluster_client.ts";
+import type { NewEvent } from "../cluster_client/events.ts";
 import type { Clock } from "../driver/clock.ts";
-import { EventHub } from "../driver/event_hub.ts";
 import { createFailureError, toClientError } from "../errors/causes.ts";
-import { type ClientError, isTransient } from "../errors/client_error.ts";
+import { ClientError, isTransient } from "../errors/client_error.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
-import type { Unnumbered } from "../machine/engine.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { Random } from "../machine/random.ts";
 import { ClusterWatcher } from "./cluster_watcher.ts";
-import type { CommonEvent } from "./events.ts";
 import type { CommonSettings } from "./options.ts";
+import type { ClientStatus, Work } from "./status.ts";
 import { Tasks } from "./tasks.ts";
 
 /** A coordinator needs only a few milliseconds to finish the previous transaction (KAFKA-5477). */
 const CONCURRENT_TRANSACTIONS_BACKOFF_MS = 20;
 
 /** Holds what the parts of one producer or consumer share, and makes their requests. */
-export class Context<Settings extends CommonSettings, Event extends { readonly seq: number }> {
+export class Context<Settings extends CommonSettings> {
   readonly settings: Settings;
   readonly client: ClusterClientImpl;
   readonly clock: Clock;
@@ -42,7 +41,6 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
   };
   /** Called when a call has ended. It can throw another error in place of the call's. */
   onResult: (api: { readonly name: string }, route: Route, error?: ClientError) => void = () => {};
-  readonly #events = new EventHub<Event | CommonEvent>();
   readonly #isOtherRequest = trackRequest();
 
   /**
@@ -51,17 +49,13 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
    */
   static async open<
     Settings extends CommonSettings,
-    Event extends { readonly seq: number },
     Client extends { close(): Promise<void> },
   >(
     settings: Settings,
-    start: (context: Context<Settings, Event>) => Promise<Client>,
+    start: (context: Context<Settings>) => Promise<Client>,
   ): Promise<Client & AsyncDisposal> {
     const { signal } = settings;
-    const context = new Context<Settings, Event>(
-      settings,
-      await connectClusterClient(settings),
-    );
+    const context = new Context(settings, await connectClusterClient(settings));
     let client: Client | undefined;
     const close = () => void (client ?? context).close().catch(() => {});
     signal?.addEventListener("abort", close);
@@ -86,10 +80,11 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
     this.random = new Random(settings.seed);
     this.tasks = new Tasks(this.clock);
     this.cluster = new ClusterWatcher(client, this.tasks);
-    this.tasks.spawn(async () => {
-      for await (const event of client.events()) {
-        this.#events.emit(event);
+    client.observe((event) => {
+      try {
         this.cluster.handleEvent(event, this.clock.nowMs());
+      } catch (error) {
+        this.tasks.onFailure(error);
       }
     });
   }
@@ -99,12 +94,27 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
     if (this.#isOtherRequest()) throw createFailureError(action, OTHER_REQUEST);
   }
 
-  emit(event: Unnumbered<Event | CommonEvent>): void {
-    this.#events.emit(event);
+  emit(event: NewEvent): void {
+    if (!this.tasks.isClosed) this.client.emit(event);
   }
 
-  events(): AsyncIterableIterator<Event | CommonEvent> {
-    return this.#events.subscribe();
+  /**
+   * Makes the client count as stalled while `findOverdue` returns some work that has made no progress
+   * since `overdueMs`. Returns a function that ends this.
+   */
+  watch(findOverdue: (overdueMs: number) => Work | undefined): () => void {
+    return this.client.stalls.watch((overdueMs) => {
+      const work = findOverdue(overdueMs);
+      return work && this.cluster.explainStall(work, this.clock.nowMs());
+    });
+  }
+
+  /** Returns the status of a client that is in `state` unless it is stalled. */
+  getStatus(state: ClientStatus["state"], oldestRecordMs: number, failure?: unknown): ClientStatus {
+    const oldestRecordAgeMs = Math.max(this.clock.nowMs() - oldestRecordMs, 0);
+    const error = state === "closed" ? failure : this.client.stalls.error;
+    if (!(error instanceof ClientError)) return { state, oldestRecordAgeMs };
+    return { state: state === "closed" ? state : "stalled", error, oldestRecordAgeMs };
   }
 
   /** Returns the delay before the next attempt, after `failures` earlier failures in a row. */
@@ -144,34 +154,52 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
 
   /**
    * Repeats `attempt` with backoff while it fails with a transient error, and throws the last error
-   * at the deadline. `attempt` receives the timeout for its call.
+   * at the deadline. `attempt` receives the timeout for its call. If this takes long, the client is
+   * stalled, and `work` describes that.
    */
   async retry<Result>(
+    work: Pick<Work, "action" | "route">,
     attempt: (timeoutMs: number) => Promise<Result>,
     deadlineMs: number = Infinity,
   ): Promise<Result> {
     let lastError: ClientError | undefined;
-    for (let failures = 0;; failures++) {
-      const remainingMs = Math.max(deadlineMs - this.clock.nowMs(), 1);
-      try {
-        return await attempt(Math.min(remainingMs, this.settings.requestTimeoutMs));
-      } catch (error) {
-        if (!isTransient(error)) throw error;
-        const delayMs = this.getBackoffMs(failures, error.errorCode);
-        if (this.clock.nowMs() + delayMs >= deadlineMs) {
-          // The last attempt may have timed out only because it had so little time.
-          throw error.reason === "CALL_TIMEOUT" && lastError?.sent === "maybe" ? lastError : error;
+    const sinceMs = this.clock.nowMs();
+    const unwatch = this.watch((overdueMs) =>
+      sinceMs <= overdueMs ? { ...work, sinceMs, error: lastError } : undefined
+    );
+    try {
+      for (let failures = 0;; failures++) {
+        const remainingMs = Math.max(deadlineMs - this.clock.nowMs(), 1);
+        try {
+          return await attempt(Math.min(remainingMs, this.settings.requestTimeoutMs));
+        } catch (error) {
+          if (!isTransient(error)) throw error;
+          const delayMs = this.getBackoffMs(failures, error.errorCode);
+          if (this.clock.nowMs() + delayMs >= deadlineMs) {
+            // The last attempt may have timed out only because it had so little time.
+            throw error.reason === "CALL_TIMEOUT" && lastError?.sent === "maybe"
+              ? lastError
+              : error;
+          }
+          lastError = error;
+          this.emit({ type: "retrying", level: "debug", error });
+          await this.tasks.sleep(delayMs);
         }
-        lastError = error;
-        this.emit({ type: "retrying", error });
-        await this.tasks.sleep(delayMs);
       }
+    } finally {
+      unwatch();
     }
+  }
+
+  /** Runs a step of connecting. With `retryConnect`, it is repeated while it fails in a transient way. */
+  retryConnect<Result>(step: () => Promise<Result>): Promise<Result> {
+    return this.settings.retryConnect
+      ? this.retry({ action: "connect", route: "any" }, step)
+      : step();
   }
 
   /** Ends all waits and calls, and closes the connections. */
   async close(): Promise<void> {
-    this.#events.end();
     this.tasks.close();
     await this.client.close();
   }

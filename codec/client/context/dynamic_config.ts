@@ -4,8 +4,8 @@ import type { Context } from "./context.ts";
 import type { CommonSettings } from "./options.ts";
 
 /** Follows the dynamic configuration (KIP-649) until the context closes. */
-export function followDynamicConfig<Event extends { readonly seq: number }>(
-  context: Context<CommonSettings, Event>,
+export function followDynamicConfig(
+  context: Context<CommonSettings>,
   options: Pick<FollowConfigOptions, "role" | "config">,
   onEvent: () => void = () => {},
 ): ConfigFollower {
@@ -20,13 +20,12 @@ export function followDynamicConfig<Event extends { readonly seq: number }>(
     retryBackoffMaxMs: settings.retryBackoffMaxMs,
     clock: context.clock,
     seed: context.random.state,
+    onEvent(event) {
+      if (tasks.isClosed) return;
+      context.emit(event);
+      onEvent();
+    },
   });
   tasks.onClose(() => follower.stop());
-  tasks.spawn(async () => {
-    for await (const detail of follower.events()) {
-      context.emit({ type: "dynamicConfig", detail });
-      onEvent();
-    }
-  });
   return follower;
 }

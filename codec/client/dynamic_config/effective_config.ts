@@ -1,7 +1,6 @@
 import type { DescribeConfigsResponseResourceResult } from "../../protocol/messages/describe-configs.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
-import type { Unnumbered } from "../machine/engine.ts";
-import type { DynamicConfigEvent, EventOf } from "./events.ts";
+import type { DynamicConfigEvent, EventOf } from "../cluster_client/config_event.ts";
 import {
   type ConfigKey,
   HEARTBEAT_INTERVAL,
@@ -43,7 +42,7 @@ const MAX_TEXT_LENGTH = 99;
  * flip `acks`. The session timeout and the heartbeat interval change together.
  */
 export class EffectiveConfig {
-  private readonly emit: (event: Unnumbered<DynamicConfigEvent>) => void;
+  private readonly emit: (event: DynamicConfigEvent) => void;
   private readonly config: Required<StaticConfig>;
   /** The keys of this role. For a consumer, the session timeout comes first. */
   private readonly keys: readonly ConfigKey[];
@@ -60,7 +59,7 @@ export class EffectiveConfig {
   constructor(
     role: Role,
     staticConfig: StaticConfig,
-    emit: (event: Unnumbered<DynamicConfigEvent>) => void,
+    emit: (event: DynamicConfigEvent) => void,
   ) {
     const config = resolveOptions(staticConfig, STATIC_CONFIG);
     validateStaticConfig(role, config);

@@ -1,66 +1,36 @@
-/** An event of a {@linkcode ConfigFollower}. A gap in `seq` means that the reader lost events. */
-export type DynamicConfigEvent =
-  & { readonly seq: number }
-  & (
-    /**
-     * New values are in effect. Times are in milliseconds, and `acks=all` is -1. `source` is the
-     * client ID's config, the default for all clients, or the application's static config.
-     */
-    | {
-      readonly type: "applied";
-      readonly changes: readonly {
-        readonly key: string;
-        readonly oldValue: number;
-        readonly newValue: number;
-        readonly source: "client" | "default" | "static";
-      }[];
-    }
-    /**
-     * An entry has no effect. `source` means that it is not a client config, `parse` that its value
-     * is invalid, `locked` that idempotence requires `acks=all`, and `broker-managed` that the
-     * consumer uses `group.protocol=consumer`.
-     */
-    | {
-      readonly type: "ignored";
-      readonly key: string;
-      readonly reason:
-        | "unknown"
-        | "sensitive"
-        | "null"
-        | "source"
-        | "parse"
-        | "locked"
-        | "broker-managed";
-    }
-    /**
-     * The session timeout and heartbeat interval in `candidate` are invalid together, or the group
-     * coordinator rejected them (`join-rejected`).
-     */
-    | {
-      readonly type: "rejected";
-      readonly reason:
-        | "parse"
-        | "heartbeat-not-positive"
-        | "heartbeat-not-below-session"
-        | "join-rejected";
-      readonly candidate: { readonly [key: string]: number | string };
-    }
-    /** The follower has stopped, so these keys have returned to their static values. */
-    | { readonly type: "reverted"; readonly keys: readonly string[] }
-    /** The session timeout has changed. Send JoinGroup again, after any that is in flight. */
-    | { readonly type: "rejoin" }
-    /**
-     * Polling has stopped until the client rebootstraps, and the current values stay. The broker
-     * does not support client configs, denied the probe, or described another resource.
-     */
-    | { readonly type: "disabled"; readonly reason: "unsupported" | "denied" | "other-resource" }
-    /** Something worth logging, described in `detail`. */
-    | {
-      readonly type: "warning";
-      readonly code: "ACKS_0" | "UNSUPPORTED" | "DESCRIBE_ERROR";
-      readonly detail: string;
-    }
-  );
+import type { DynamicConfigEvent } from "../cluster_client/config_event.ts";
+import type { NewEvent } from "../cluster_client/events.ts";
 
-/** The event of one type. */
-export type EventOf<Type> = Extract<DynamicConfigEvent, { readonly type: Type }>;
+/** Returns the event that tells the application about `detail`. */
+export function toConfigEvent(detail: DynamicConfigEvent): NewEvent {
+  const [level, text] = describe(detail);
+  return { type: "dynamicConfig", level, message: `Dynamic configuration: ${text}.`, detail };
+}
+
+function describe(event: DynamicConfigEvent): [level: NewEvent["level"], text: string] {
+  switch (event.type) {
+    case "applied": {
+      const format = (value: number) => value === -1 ? "all" : value;
+      const changes = event.changes.map(({ key, oldValue, newValue }) =>
+        `${key} has changed from ${format(oldValue)} to ${format(newValue)}`
+      );
+      return ["info", changes.join(", and ")];
+    }
+    case "ignored":
+      return event.reason === "locked"
+        ? ["info", `${event.key} is ignored, because enable.idempotence is true`]
+        : ["debug", `${event.key} is ignored (${event.reason})`];
+    case "rejected": {
+      const values = Object.entries(event.candidate).map((entry) => entry.join("="));
+      return ["warn", `${values.join(" with ")} was rejected`];
+    }
+    case "reverted":
+      return ["debug", `the static values of ${event.keys.join(" and ")} apply again`];
+    case "rejoin":
+      return ["debug", "the new session timeout needs a rebalance"];
+    case "disabled":
+      return ["debug", `polling has stopped (${event.reason})`];
+    case "warning":
+      return ["warn", event.detail];
+  }
+}

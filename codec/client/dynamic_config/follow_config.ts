@@ -12,13 +12,19 @@ import { ClientError } from "../errors/client_error.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import { timerDelayMs } from "../machine/machine.ts";
 import { Random } from "../machine/random.ts";
-import type { Client } from "../cluster_client/client.ts";
+import type { BaseClient, Client } from "../cluster_client/client.ts";
+import type { DynamicConfigEvent, EventOf } from "../cluster_client/config_event.ts";
+import { createEmitter } from "../cluster_client/events.ts";
 import { DeadlineTimer, sleep } from "../driver/clock.ts";
-import { EventHub } from "../driver/event_hub.ts";
 import { EffectiveConfig } from "./effective_config.ts";
-import type { DynamicConfigEvent, EventOf } from "./events.ts";
+import { toConfigEvent } from "./events.ts";
 import { resolveOptions } from "../machine/options.ts";
-import { FOLLOW_OPTIONS, type FollowConfigOptions, type StaticConfig } from "./options.ts";
+import {
+  FOLLOW_OPTIONS,
+  type FollowConfigOptions,
+  type FollowSettings,
+  type StaticConfig,
+} from "./options.ts";
 
 /** The longest time that a consumer's first JoinGroup waits for its configuration. */
 const GATE_TIMEOUT_MS = 3_000;
@@ -34,22 +40,14 @@ export interface ConfigFollower {
    * consumer with `enabled: true`, which waits up to three seconds for the first response.
    */
   readonly gate: Promise<void>;
-  /**
-   * Returns the events. The first iterator starts with the events since the follower was created;
-   * later ones start at the time of the call. Unread events are buffered up to a limit.
-   */
-  events(): AsyncIterableIterator<DynamicConfigEvent>;
   /** Reports a JoinGroup error. `INVALID_SESSION_TIMEOUT` undoes the last session timeout change. */
   joinRejected(errorCode: number): void;
   /**
-   * Aborts the pending request, stops polling, reverts to the static config and ends the events.
+   * Aborts the pending request, stops polling and reverts to the static config.
    * Closing the client has the same effect.
    */
   stop(): void;
 }
-
-/** The broker or cluster client through which {@linkcode followConfig} sends its requests. */
-export type ConfigClient = Pick<Client, "call" | "events">;
 
 /**
  * Polls the cluster for a client's configuration (KIP-649) over the client's own connections.
@@ -63,14 +61,17 @@ export type ConfigClient = Pick<Client, "call" | "events">;
  * @throws {RangeError} If the static config is inconsistent, for example because the heartbeat
  *   interval is not less than the session timeout.
  */
-export function followConfig(client: ConfigClient, options: FollowConfigOptions): ConfigFollower {
-  if (typeof client?.call !== "function" || typeof client.events !== "function") {
+export function followConfig(
+  client: Pick<Client, "call">,
+  options: FollowConfigOptions,
+): ConfigFollower {
+  if (typeof client?.call !== "function" || typeof (client as BaseClient).observe !== "function") {
     throw new TypeError(
       "The first argument of followConfig() must be a client. Await connectBroker() or " +
         "connectCluster() to get one.",
     );
   }
-  return new Follower(client, resolveOptions(options, FOLLOW_OPTIONS));
+  return new Follower(client as BaseClient, resolveOptions(options, FOLLOW_OPTIONS));
 }
 
 /** The result of one request: a response that is not final, no response, or why polling ends. */
@@ -78,39 +79,35 @@ type Outcome = { readonly errorCode: number } | "failed" | EventOf<"disabled">["
 
 class Follower implements ConfigFollower {
   readonly gate: Promise<void>;
-  readonly #client: ConfigClient;
-  readonly #clientEvents: ReturnType<ConfigClient["events"]>;
-  readonly #options: Required<FollowConfigOptions>;
+  readonly #client: BaseClient;
+  readonly #stopObserving: () => void;
+  readonly #options: FollowSettings;
   readonly #config: EffectiveConfig;
   readonly #random: Random;
-  readonly #events = new EventHub<DynamicConfigEvent>();
-  #firstSubscription: AsyncIterableIterator<DynamicConfigEvent> | undefined;
+  readonly #emit: (event: DynamicConfigEvent) => void;
   #openGate = () => {};
   /** Aborts the current run of `#follow`. It is `null` once the follower has stopped. */
   #run: AbortController | null = new AbortController();
 
-  constructor(client: ConfigClient, options: Required<FollowConfigOptions>) {
+  constructor(client: BaseClient, options: FollowSettings) {
     const { role, config, enabled } = options;
     this.#client = client;
     this.#options = options;
-    this.#config = new EffectiveConfig(role, config, (event) => this.#events.emit(event));
+    const emit = createEmitter(options);
+    this.#emit = (detail) => emit(toConfigEvent(detail));
+    this.#config = new EffectiveConfig(role, config, this.#emit);
     this.#random = new Random(options.seed);
-    this.#firstSubscription = this.#events.subscribe();
     const hasGate = enabled === true && role === "consumer" && config.groupProtocol !== "consumer";
     this.gate = hasGate ? this.#closeGate() : Promise.resolve();
-    this.#clientEvents = client.events();
-    void this.#watchClient();
+    this.#stopObserving = client.observe(({ type, connection }) => {
+      if (type === "rebootstrapped") this.#restart();
+      else if (type === "closed" && connection === undefined) this.stop();
+    });
     this.#restart();
   }
 
   get values(): ConfigFollower["values"] {
     return this.#config.values;
-  }
-
-  events(): AsyncIterableIterator<DynamicConfigEvent> {
-    const subscription = this.#firstSubscription ?? this.#events.subscribe();
-    this.#firstSubscription = undefined;
-    return subscription;
   }
 
   joinRejected(errorCode: number): void {
@@ -122,8 +119,7 @@ class Follower implements ConfigFollower {
     this.#run = null;
     this.#config.revert();
     this.#openGate();
-    this.#events.end();
-    void this.#clientEvents.return?.();
+    this.#stopObserving();
   }
 
   #closeGate(): Promise<void> {
@@ -139,13 +135,6 @@ class Follower implements ConfigFollower {
         resolve();
       };
     });
-  }
-
-  async #watchClient(): Promise<void> {
-    for await (const { type } of this.#clientEvents) {
-      if (type === "rebootstrapped") this.#restart();
-    }
-    this.stop();
   }
 
   /** Starts again as if the cluster were unknown. The current values stay in effect. */
@@ -178,7 +167,7 @@ class Follower implements ConfigFollower {
         if (enabled === true) {
           this.#warn("UNSUPPORTED", "The broker does not support dynamic client configuration");
         }
-        return this.#events.emit({ type: "disabled", reason: outcome });
+        return this.#emit({ type: "disabled", reason: outcome });
       }
       const { errorCode } = outcome;
       failures = 0;
@@ -241,7 +230,7 @@ class Follower implements ConfigFollower {
   }
 
   #warn(code: EventOf<"warning">["code"], detail: string): void {
-    this.#events.emit({ type: "warning", code, detail });
+    this.#emit({ type: "warning", code, detail });
   }
 }
 

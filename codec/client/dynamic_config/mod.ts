@@ -11,4 +11,4 @@
 // Follow a client's dynamic configuration
 export { type ConfigFollower, followConfig } from "./follow_config.ts";
 export type { FollowConfigOptions, StaticConfig } from "./options.ts";
-export type { DynamicConfigEvent } from "./events.ts";
+export type { DynamicConfigEvent } from "../cluster_client/config_event.ts";

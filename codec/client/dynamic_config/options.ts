@@ -1,15 +1,23 @@
 import { ConfigResourceType } from "../../protocol/enums.ts";
 import {
   aBoolean,
+  aFunction,
   anInteger,
   anObject,
   type Check,
   oneOf,
   required,
 } from "../../protocol/options/validate.ts";
+import type { ClientEvent } from "../cluster_client/events.ts";
 import { SEED_OPTION } from "../cluster_client/options.ts";
 import { aClock, type Clock, createClientClock } from "../driver/clock.ts";
-import { aProtocolString, type OptionTable, property, withDefault } from "../machine/options.ts";
+import {
+  aProtocolString,
+  type OptionTable,
+  property,
+  type Resolved,
+  withDefault,
+} from "../machine/options.ts";
 import { CLIENT_RESOURCE_TYPE } from "./keys.ts";
 
 /** The options of {@linkcode followConfig}. Times are in milliseconds. */
@@ -38,6 +46,8 @@ export interface FollowConfigOptions {
   readonly retryBackoffMs?: number;
   /** `retry.backoff.max.ms`: the longest delay after a failed request. Defaults to 1,000. */
   readonly retryBackoffMaxMs?: number;
+  /** Receives the `dynamicConfig` events. Without it, warnings go to `console.warn`. */
+  readonly onEvent?: (event: ClientEvent) => unknown;
   /** Seeds the jitter. Defaults to a random seed. */
   readonly seed?: number;
   /** The source of time and timers. Defaults to the system clock. */
@@ -82,7 +92,9 @@ export const STATIC_CONFIG: OptionTable<Required<StaticConfig>> = /* @__PURE__ *
   groupProtocol: withDefault(oneOf("classic", "consumer"), "classic"),
 }))();
 
-export const FOLLOW_OPTIONS: OptionTable<Required<FollowConfigOptions>> = /* @__PURE__ */ (() => ({
+export type FollowSettings = Resolved<FollowConfigOptions, "onEvent">;
+
+export const FOLLOW_OPTIONS: OptionTable<FollowSettings> = /* @__PURE__ */ (() => ({
   role: required(oneOf("producer", "consumer")),
   config: required(anObject(STATIC_CONFIG)),
   clientId: required(aProtocolString),
@@ -93,6 +105,7 @@ export const FOLLOW_OPTIONS: OptionTable<Required<FollowConfigOptions>> = /* @__
   metadataMaxAgeMs: withDefault(anInteger(0), 300_000),
   retryBackoffMs: withDefault(anInteger(0), 100),
   retryBackoffMaxMs: withDefault(anInteger(0), 1_000),
+  onEvent: aFunction,
   seed: SEED_OPTION,
   clock: withDefault(aClock, createClientClock),
 }))();

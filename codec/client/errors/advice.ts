@@ -64,6 +64,7 @@ const BY_REASON: { readonly [Reason in ClientErrorReason]?: string } = /* @__PUR
   REQUEST_TIMEOUT: ADVICE.requestTimeout,
   CALL_TIMEOUT: ADVICE.callTimeout,
   DELIVERY_TIMEOUT: ADVICE.deliveryTimeout,
+  STALLED: "Check the brokers and the network.",
   OUTCOME_UNKNOWN: ADVICE.markIdempotent,
   NODE_GONE: ADVICE.checkRoute,
   ALL_NODES_DOWN: "Check the bootstrap addresses.",
@@ -95,6 +96,7 @@ const CONSEQUENCES: readonly ClientErrorReason[] = [
   "DELIVERY_TIMEOUT",
   "RETRIES_EXHAUSTED",
   "ALL_NODES_DOWN",
+  "STALLED",
 ];
 
 /** Returns the advice for a Kafka error code. */

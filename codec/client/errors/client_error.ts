@@ -24,6 +24,7 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `OTHER_REQUEST` | In a Cloudflare Worker, the client belongs to another request. |
  * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. |
  * | `CLOSED` | The client is closed. |
+ * | `STALLED` | Work has made no progress for ten seconds. It is reported by `status()` and `onEvent`, and never thrown. |
  * | `INVALID_RECORD` | A record is malformed, or its partition cannot be chosen. |
  * | `RECORD_TOO_LARGE` | A record exceeds `maxRequestSize` or `bufferMemory`. |
  * | `DELIVERY_TIMEOUT` | A record was not acknowledged within `deliveryTimeoutMs`. |
@@ -49,6 +50,7 @@ export type ClientErrorReason =
   | "OTHER_REQUEST"
   | "ABORTED"
   | "CLOSED"
+  | "STALLED"
   | "INVALID_RECORD"
   | "RECORD_TOO_LARGE"
   | "DELIVERY_TIMEOUT"

@@ -9,6 +9,7 @@ import { ADVICE } from "../errors/advice.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
 import { addContext, addLastFailure, toClientError } from "../errors/causes.ts";
+import type { Work } from "../context/status.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import { RECEIPT_BYTES } from "./batch.ts";
 import { BatchSizeLimit } from "./batch_size.ts";
@@ -54,6 +55,8 @@ interface Topic {
   /** While records wait here, later ones do too, so that they keep their order. */
   waiting: WaitingRecord[];
   lastUsedMs: number;
+  /** When its current lookup began. */
+  lookupMs: number;
   /** Why its current lookup has not succeeded. */
   lastError?: ClientError;
 }
@@ -86,6 +89,7 @@ export class Accumulator implements QueueOwner {
     this.counters = context.counters;
     // A partitioner may keep the key and the value, or call `send`, so it cannot share a buffer.
     this.#strings = new StringEncoder(context.settings.partitioner ? 0 : STRING_BUFFER_BYTES);
+    context.watch((overdueMs) => this.#findOverdue(overdueMs));
   }
 
   get isFull(): boolean {
@@ -94,6 +98,16 @@ export class Accumulator implements QueueOwner {
 
   get flushedId(): number {
     return this.#flushedId;
+  }
+
+  /** When `append` received the oldest record that has not settled, or `Infinity`. */
+  get oldestRecordMs(): number {
+    const receipts = [
+      ...Array.from(this.activeQueues, ({ batches }) => batches[0]!.first),
+      ...[...this.#topicsBeingLookedUp].flatMap(({ waiting }) => waiting[0]?.receipt ?? []),
+    ];
+    return receipts.reduce((min, { deadlineMs }) => Math.min(min, deadlineMs), Infinity) -
+      this.#context.settings.deliveryTimeoutMs;
   }
 
   getBackoffMs(failures: number, errorCode: number | undefined): number {
@@ -215,6 +229,26 @@ export class Accumulator implements QueueOwner {
     }
   }
 
+  /** Finds records that wait for metadata, or for a partition that acknowledges nothing. */
+  #findOverdue(overdueMs: number): Work | undefined {
+    for (const topic of this.#topicsBeingLookedUp) {
+      const { name, lookupMs: sinceMs, lastError: error } = topic;
+      if (sinceMs > overdueMs || !needsMetadata(topic)) continue;
+      return {
+        action: `send to ${describePartition({ topic: name })}`,
+        route: "any",
+        sinceMs,
+        error,
+      };
+    }
+    for (const queue of this.activeQueues) {
+      const sinceMs = queue.progressMs + (this.#context.settings.lingerMs ?? 0);
+      if (sinceMs > overdueMs) continue;
+      const action = `send to ${describePartition(queue)}`;
+      return { action, route: { node: queue.leaderId }, sinceMs, error: queue.lastError };
+    }
+  }
+
   #checkSize(record: OutgoingRecord): number {
     const { maxRequestSize, bufferMemory } = this.#context.settings;
     const size = estimateBatchSize(record);
@@ -245,6 +279,7 @@ export class Accumulator implements QueueOwner {
       topicId: undefined,
       waiting: [],
       lastUsedMs: 0,
+      lookupMs: 0,
     };
     this.#topics.set(name, topic);
     return topic;
@@ -300,7 +335,7 @@ export class Accumulator implements QueueOwner {
     const maxWaitMs = Math.min(settings.maxBlockMs, settings.deliveryTimeoutMs);
     const getDeadlineMs = () => topic.waiting[0]?.deadlineMs ?? clock.nowMs() + maxWaitMs;
     topic.lastError = createMetadataTimeout();
-    let failedAtMs = clock.nowMs();
+    let failedAtMs = topic.lookupMs = clock.nowMs();
     let missingSinceMs = Infinity;
     // A request outlasts the records that expire, or a steady stream of them would end each one.
     const expireDuring = async (promise: Promise<void>) => {
@@ -329,7 +364,7 @@ export class Accumulator implements QueueOwner {
         if (isDeleted) { for (const queue of listMissingQueues(topic)) queue.failAll(error); }
         this.#failWaiting(topic, error, isTransient(error) && !isDeleted ? failedAtMs : Infinity);
         if (!needsMetadata(topic)) break;
-        context.emit({ type: "retrying", error });
+        context.emit({ type: "retrying", level: "debug", error });
         await expireDuring(context.tasks.sleep(context.getBackoffMs(failures)));
       }
     }

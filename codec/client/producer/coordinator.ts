@@ -16,6 +16,7 @@ import { TxnOffsetCommit } from "../../protocol/messages/txn-offset-commit.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
+import type { Work } from "../context/status.ts";
 import { nestByTopic, toCommitTopics } from "../context/topics.ts";
 import type { MemberIdentity, PartitionOffset } from "../context/transaction_input.ts";
 import { SOFTWARE } from "../connection/version_negotiator.ts";
@@ -39,6 +40,8 @@ const LAST_CLIENT_VERSION = 3;
 
 /** Sends the requests of one transactional ID, and keeps its producer ID and epoch. */
 export class TransactionCoordinator {
+  /** Describes its requests if they stall. */
+  readonly work: Pick<Work, "action" | "route">;
   readonly #context: ProducerContext;
   readonly #transactionalId: string;
   readonly #route: Route;
@@ -52,6 +55,8 @@ export class TransactionCoordinator {
     this.#context = context;
     this.#transactionalId = transactionalId;
     this.#route = { coordinator: "transaction", key: transactionalId };
+    const action = `use the transactional ID ${JSON.stringify(transactionalId)}`;
+    this.work = { action, route: this.#route };
   }
 
   get id(): ProducerId {
@@ -80,7 +85,7 @@ export class TransactionCoordinator {
   async init(deadlineMs: number): Promise<void> {
     const context = this.#context;
     const { transactionTimeoutMs } = context.settings;
-    await context.retry(async (timeoutMs) => {
+    await context.retry(this.work, async (timeoutMs) => {
       const { apiKeys, finalizedFeatures } = await this.#call(ApiVersions, SOFTWARE, timeoutMs);
       const getMaxVersion = (key: number) =>
         apiKeys.find(({ apiKey }) => apiKey === key)?.maxVersion ?? 0;
@@ -93,6 +98,7 @@ export class TransactionCoordinator {
     }, deadlineMs);
     const request = { ...this.#fields, transactionTimeoutMs };
     await context.retry(
+      this.work,
       async (timeoutMs) => this.#setId(await this.#call(InitProducerId, request, timeoutMs)),
       deadlineMs,
     );
@@ -152,7 +158,7 @@ export class TransactionCoordinator {
   async end(committed: boolean): Promise<void> {
     const request = { ...this.#fields, committed };
     let wasRepeated = false;
-    await this.#context.retry(async (timeoutMs) => {
+    await this.#context.retry(this.work, async (timeoutMs) => {
       try {
         const response = await this.#call(this.#limit(EndTxn), request, timeoutMs);
         if (this.#version === 2) this.#setId(response);

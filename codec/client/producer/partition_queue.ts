@@ -51,6 +51,8 @@ export class PartitionQueue {
   readonly partition: number;
   /** The error that was last retried, unless a batch has succeeded since. */
   lastError: ClientError | undefined;
+  /** When a batch was last acknowledged, or the queue last stopped being empty. */
+  progressMs = 0;
   readonly #owner: QueueOwner;
   readonly #sizeLimit: BatchSizeLimit;
   readonly #batches: ProducerBatch[] = [];
@@ -105,6 +107,7 @@ export class PartitionQueue {
       return false;
     }
     last?.seal();
+    if (!last) this.progressMs = nowMs;
     const batch = new ProducerBatch(nowMs, this.#owner.buffers);
     batch.tryAppend(record, receipt, maxSize);
     if (batch.size >= maxSize) batch.seal();
@@ -178,6 +181,7 @@ export class PartitionQueue {
       this.#pipelineUntilMs = nowMs + MAX_IDLE_MS;
     }
     this.#failures = 0;
+    this.progressMs = nowMs;
     this.lastError = undefined;
     this.#completeAcknowledged();
   }

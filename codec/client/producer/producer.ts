@@ -23,6 +23,7 @@ import { followDynamicConfig } from "../context/dynamic_config.ts";
 import { addContext, addLastFailure, toClientError } from "../errors/causes.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import { type CloseOptions, validateCloseOptions } from "../context/options.ts";
+import type { ClientStatus } from "../context/status.ts";
 import { type TransactionInput, transactionInputs } from "../context/transaction_input.ts";
 import { settingError } from "../machine/options.ts";
 import { throwOnError } from "../errors/response_errors.ts";
@@ -42,7 +43,6 @@ import { Sender } from "./sender.ts";
 import { TransactionManager } from "./transactions.ts";
 import type {
   Producer,
-  ProducerEvent,
   ProducerMetrics,
   ProducerRecord,
   RecordMetadata,
@@ -81,7 +81,7 @@ export async function connectProducer(options: ProducerOptions): Promise<Produce
   const compression = selectCompression(settings);
   return await Context.open(settings, async (context: ProducerContext) => {
     const producer = new ProducerImpl(context, compression);
-    await producer.start();
+    await context.retryConnect(() => producer.start());
     return producer;
   });
 }
@@ -224,8 +224,11 @@ class ProducerImpl {
     return await this.#transactions.run(callback, inputs);
   }
 
-  events(): AsyncIterableIterator<ProducerEvent> {
-    return this.#context.events();
+  status(): ClientStatus {
+    const failure = this.#failure;
+    const error = failure?.reason === "CLOSED" && !failure.cause ? undefined : failure;
+    const state = failure ? "closed" : "running";
+    return this.#context.getStatus(state, this.#accumulator.oldestRecordMs, error);
   }
 
   async close(options: CloseOptions = {}): Promise<void> {
@@ -265,6 +268,7 @@ class ProducerImpl {
     const context = this.#context;
     const request = { transactionalId: null, transactionTimeoutMs: 0 };
     this.#epochs.current = await context.retry(
+      { action: "get a producer ID", route: "any" },
       async (timeoutMs) =>
         readProducerId(throwOnError(await context.call(InitProducerId, request, "any", timeoutMs))),
       deadlineMs,

@@ -234,7 +234,7 @@ export class Sender {
     } catch (thrown) {
       const error = toClientError(thrown);
       if (!isTransient(error)) return void this.#failQueues(nodeId, error);
-      context.emit({ type: "retrying", error });
+      context.emit({ type: "retrying", level: "debug", error });
       await context.tasks.sleep(context.getBackoffMs(0));
       return undefined;
     }
@@ -330,7 +330,7 @@ export class Sender {
         context.counters.recordRetries += batch.receipts.length - batch.expiredCount;
       } else queue.handleSuccess(batch, result, nowMs);
     }
-    if (retriedError) context.emit({ type: "retrying", error: retriedError });
+    if (retriedError) context.emit({ type: "retrying", level: "debug", error: retriedError });
   }
 
   #countInFlight(nodeId: number, change: number): void {

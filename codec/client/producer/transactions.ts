@@ -373,7 +373,7 @@ class OpenTransaction implements SendPolicy {
     await undefined; // The sender may find more partitions in this turn.
     const queues = [...this.#partitions].filter(([, state]) => state === "new").map(([it]) => it);
     try {
-      await context.retry(async (timeoutMs) => {
+      await context.retry(coordinator.work, async (timeoutMs) => {
         if (this.#state !== "ended") await coordinator.addPartitions(queues, timeoutMs);
       }, this.#deadlineMs);
       for (const queue of queues) this.#partitions.set(queue, "added");

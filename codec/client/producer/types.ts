@@ -1,7 +1,7 @@
 // The producer's public interface.
 
-import type { CommonEvent } from "../context/events.ts";
 import type { CloseOptions } from "../context/options.ts";
+import type { ClientStatus } from "../context/status.ts";
 import type { ConsumerBatch } from "../consumer/types.ts";
 import type { AsyncDisposal, RequestMetrics } from "../cluster_client/client.ts";
 
@@ -84,9 +84,6 @@ export interface TransactionOptions {
   readonly input?: ConsumerBatch | readonly ConsumerBatch[];
 }
 
-/** An event of a producer. */
-export type ProducerEvent = CommonEvent;
-
 /** Sends records to Kafka. Create one with `connectProducer`, and share it within the process. */
 export interface Producer extends AsyncDisposal {
   /**
@@ -127,8 +124,8 @@ export interface Producer extends AsyncDisposal {
   ): Promise<Result>;
   /** Returns the current counters and gauges. */
   metrics(): ProducerMetrics;
-  /** Returns the events from now until the producer is closed, as `Client.events` does. */
-  events(): AsyncIterableIterator<ProducerEvent>;
+  /** Returns whether the producer is making progress, as a health check needs. It sends no request. */
+  status(): ClientStatus;
   /**
    * Rejects new records, waits for the buffered ones and for running transactions, and closes the
    * connections. What is unfinished after `timeoutMs` fails with `CLOSED`. That limit defaults to

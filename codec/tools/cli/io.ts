@@ -1,3 +1,4 @@
+import type { Clock } from "../../client/driver/clock.ts";
 import type { ByteSource } from "../../protocol/records/byte_source.ts";
 
 /**
@@ -23,6 +24,8 @@ export interface CliIo {
   onInterrupt?(listener: () => void): void;
   /** Returns a monotonic time in milliseconds. */
   nowMs(): number;
+  /** The clock of a producer or a consumer, for tests. */
+  readonly clock?: Clock;
 }
 
 /** An input that has been opened. */

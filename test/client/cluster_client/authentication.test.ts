@@ -11,7 +11,7 @@ import { Metadata } from "kafka-wire/messages/metadata";
 import { FakeBroker } from "kafka-wire/testing";
 import type { OAuthBearerOptions } from "../../../codec/client/connection/sasl_options.ts";
 import { Network } from "../../support/network.ts";
-import { getRejection, never } from "./kit.ts";
+import { collect, getRejection, never } from "./kit.ts";
 
 const CHALLENGE = '{"status":"invalid_token"}';
 
@@ -139,8 +139,10 @@ describe("a host name with control characters in metadata", () => {
     it(`is escaped in errors and events if it ${name}`, async () => {
       const { clock, dial } = new Network([new FakeBroker({ host })]);
       let dials = 0;
+      const texts: unknown[] = [];
       const client = await clock.run(
         connectCluster({
+          onEvent: ({ message }) => texts.push(message),
           dialer: (target, signal) =>
             dials++ ? Promise.reject({ code: host }) : dial({ ...target, host }, signal),
           bootstrapServers: "localhost:9092",
@@ -149,12 +151,12 @@ describe("a host name with control characters in metadata", () => {
           ...options,
         }),
       );
-      const events = client.events();
+      const events = collect(client);
       const call = client.call(Metadata, { topics: [] }, { route: { node: 1 }, timeoutMs: 300 });
       const error = await getError(clock.run(call));
       await clock.run(client.close());
-      const texts: unknown[] = [error.message, error.code];
-      for await (const event of events) {
+      texts.push(error.message, error.code);
+      for (const event of events) {
         const { message, detail } = Object(event);
         texts.push(message, detail?.message ?? detail, detail?.code);
       }

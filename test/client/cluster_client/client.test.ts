@@ -427,17 +427,6 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       await close();
     });
 
-    it("ends the event stream, whose events are numbered without gaps", async () => {
-      const { clock, client, call, close } = await setUp();
-      const iterator = client.events() as AsyncIterable<{ type: string; seq: number }>;
-      await clock.run(call());
-      await close();
-      const events: { type: string; seq: number }[] = [];
-      for await (const event of iterator) events.push(event);
-      expect(events.at(-1)!.type).toBe("closed");
-      expect(events.map(({ seq }) => seq - events[0]!.seq)).toEqual([...events.keys()]);
-    });
-
     it("is called by `await using`", async () => {
       const { world, clock, client } = await setUp();
       await clock.run(client[Symbol.asyncDispose]());

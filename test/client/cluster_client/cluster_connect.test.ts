@@ -108,10 +108,10 @@ describe("connectCluster when the bootstrap servers fail", () => {
       broker.injectFault({ kind: "refuse", times: Infinity })
     );
     const connecting = track(world.connecting({ retryConnect: true }));
-    await world.clock.advance(20_000);
+    await world.clock.advance(130_000);
     expect(connecting.state).toBe("pending");
-    expect(world.dialled.length).toBeGreaterThan(20);
-    expect(world.dialled.length).toBeLessThan(3 * 60); // reconnect.backoff.max.ms is 1000
+    expect(world.dialled.length).toBeGreaterThan(130);
+    expect(world.dialled.length).toBeLessThan(3 * 260); // reconnect.backoff.max.ms is 1000
     for (const repair of repaired) repair();
     await world.clock.advance(1_500);
     expect(connecting.state).toBe("resolved");
@@ -119,33 +119,32 @@ describe("connectCluster when the bootstrap servers fail", () => {
     expectNothingLeft(world);
   });
 
-  it("rejects after defaultApiTimeoutMs, with or without retryConnect", async () => {
-    for (const retryConnect of [true, false]) {
-      const world = new ClusterWorld();
-      for (const broker of world.brokers) {
-        broker.injectFault({ kind: "silence", api: "Metadata", times: Infinity });
-      }
-      const failure = await world.failure(
-        world.connecting({ defaultApiTimeoutMs: 12_345, retryConnect }),
-      );
-      expect(world.clock.nowMs()).toBeCloseTo(12_345, -2);
-      expect(failure).toEqual({
-        reason: "CALL_TIMEOUT",
-        sent: "no",
-      });
-      expectNothingLeft(world);
+  it("rejects after defaultApiTimeoutMs without retryConnect", async () => {
+    const world = new ClusterWorld();
+    for (const broker of world.brokers) {
+      broker.injectFault({ kind: "silence", api: "Metadata", times: Infinity });
     }
+    const failure = await world.failure(
+      world.connecting({ defaultApiTimeoutMs: 12_345 }),
+    );
+    expect(world.clock.nowMs()).toBeCloseTo(12_345, -2);
+    expect(failure).toEqual({
+      reason: "CALL_TIMEOUT",
+      sent: "no",
+    });
+    expectNothingLeft(world);
   });
 
   it("lists the servers' failures after a timeout too", async () => {
-    const world = faulty("refuse", 1, 2, 3);
+    const world = faulty("refuse", 1, 2);
+    world.broker(3).injectFault({ kind: "silence", times: Infinity });
     const message = String(
       await getRejection(world.run(
-        world.connecting({ retryConnect: true, defaultApiTimeoutMs: 500 }),
+        world.connecting({ defaultApiTimeoutMs: 500 }),
       )),
     );
     expect(message).toContain("no response within 500 ms");
-    expect(new Set(message.match(/b\d:909\d/g)).size).toBe(3);
+    expect(message).toMatch(/Connection failures: .*b[12]:909[12]/);
     expectNothingLeft(world);
   });
 });
@@ -183,6 +182,16 @@ describe("connectCluster with SASL", () => {
     await world.clock.advance(2_000);
     expect(connecting.state).toBe("resolved");
     await world.run(connecting.value!.close());
+    expectNothingLeft(world);
+  });
+
+  it("rejects a wrong password with retryConnect although one server stays down", async () => {
+    const world = withSasl({}, {}, {});
+    world.broker(3).injectFault({ kind: "refuse", times: Infinity });
+    const failure = await world.failure(
+      world.connecting({ ...plain("wrong"), retryConnect: true }),
+    );
+    expect(failure).toMatchObject({ lastFailure: "AUTH_FAILED" });
     expectNothingLeft(world);
   });
 

@@ -1,105 +1,110 @@
 import { describe, expect, it } from "vitest";
 import type { ClientEvent } from "kafka-wire";
-import { EventHub } from "../../../codec/client/driver/event_hub.ts";
-import { collect, connected, Echo, flush, track, type World } from "./kit.ts";
+import { captureWarnings } from "../../support/warnings.ts";
+import {
+  ClusterWorld,
+  connected,
+  createNetwork,
+  Echo,
+  end,
+  expectNothingLeft,
+  track,
+} from "./kit.ts";
 
-function types(events: readonly ClientEvent[]): string[] {
-  return events.map((event) => event.type === "stateChanged" ? `to ${event.to}` : event.type);
+function summarize(events: readonly ClientEvent[]): string[] {
+  return events.map(({ level, type }) => `${level} ${type}`);
 }
 
-/** Causes one `throttled` event after another. */
-async function throttle({ client, network, clock }: World, count: number): Promise<void> {
-  network.held.clear();
-  const api = { ...Echo, throttlesFrom: 0, decodeResponse: () => ({ throttleTimeMs: 1 }) };
-  for (let i = 0; i < count; i++) await clock.run(client.call(api, `${i}`));
+function refuseAll(world: ClusterWorld): () => void {
+  const repairs = world.brokers.map((it) => it.injectFault({ kind: "refuse", times: Infinity }));
+  return () => repairs.forEach((repair) => repair());
 }
 
-describe("Client.events", () => {
-  it("yields the same events to readers of different speeds", async () => {
-    const world = await connected();
-    const { client } = world;
-    const slow = client.events();
-    const fast = collect(client);
-    await throttle(world, 3);
-    const late = client.events();
-    await client.close();
-    await flush();
-    expect(types(fast)).toEqual([
-      "throttled",
-      "throttled",
-      "throttled",
-      "to closed",
-      "closed",
-      "closed",
-    ]);
-    const read: ClientEvent[] = [];
-    for await (const event of slow) read.push(event);
-    expect(read).toEqual(fast);
-    const lateEvents: ClientEvent[] = [];
-    for await (const event of late) lateEvents.push(event);
-    expect(lateEvents).toEqual(fast.slice(3));
+describe("onEvent", () => {
+  it("receives the events of connecting, throttling and a lost connection", async () => {
+    const events: ClientEvent[] = [];
+    const world = await connected({ onEvent: (event) => events.push(event) });
+    const { client, clock, network } = world;
+    network.held.clear();
+    const api = { ...Echo, throttlesFrom: 0, decodeResponse: () => ({ throttleTimeMs: 7 }) };
+    await clock.run(client.call(api, "a"));
+    await clock.advance(10);
+    network.held.add(Echo.name);
+    track(client.call(Echo, "b"));
+    await clock.advance(1);
+    network.listOpenSockets()[0]!.cut("ECONNRESET");
+    await clock.advance(1);
+    await end(world);
+    expect(summarize(events)).toEqual(["debug connected", "info throttled", "info disconnected"]);
+    expect(events[1]!.message).toContain("for 7 ms");
+    expect(events[2]!.message).toMatch(/b1.internal:9092.*reset the connection/);
   });
 
-  it("ends only the iterator that returns", async () => {
-    const world = await connected();
-    const { client } = world;
-    const others = collect(client);
-    const events = client.events();
-    await throttle(world, 2);
-    for await (const event of events) {
-      expect(event.type).toBe("throttled");
-      break; // calls `return`
+  it("can call the client, and close it", async () => {
+    const network = createNetwork();
+    network.held.clear();
+    const results: unknown[] = [];
+    const world = await connected({
+      async onEvent({ type }) {
+        if (type !== "throttled") return;
+        results.push(await world.client.call(Echo, "inner"), await world.client.close());
+      },
+    }, network);
+    const api = { ...Echo, throttlesFrom: 0, decodeResponse: () => ({ throttleTimeMs: 1 }) };
+    await world.clock.run(world.client.call(api, "outer"));
+    await world.clock.advance(100);
+    expect(results).toEqual(["inner", undefined]);
+    expectNothingLeft(world);
+  });
+
+  it("is reported once a minute if it throws or rejects, and does not affect the client", async () => {
+    const fail = () => {
+      throw new Error("mistake");
+    };
+    for (const onEvent of [fail, () => Promise.resolve().then(fail)]) {
+      const world = new ClusterWorld();
+      world.clock.schedule(5_000, refuseAll(world));
+      const warnings = await captureWarnings(() => world.begin({ onEvent, retryConnect: true }));
+      expect(warnings).toEqual(["kafka-wire: The onEvent listener has failed: mistake"]);
+      await world.end();
     }
-    await throttle(world, 1);
-    expect(await events.next()).toEqual({ done: true, value: undefined });
-    expect(await events.return!()).toEqual({ done: true, value: undefined });
-    await flush();
-    expect(others.length).toBe(3);
-    await client.close();
   });
 
-  it("resolves pending reads when the iterator returns or the client closes", async () => {
-    const { client } = await connected();
-    const leaving = client.events();
-    const staying = client.events();
-    const waits = [leaving.next(), leaving.next(), ...[1, 2, 3, 4].map(() => staying.next())]
-      .map(track);
-    await leaving.return!();
-    await flush();
-    expect(waits.map(({ state }) => state)).toEqual([
-      "resolved",
-      "resolved",
-      "pending",
-      "pending",
-      "pending",
-      "pending",
-    ]);
-    await client.close();
-    await flush();
-    expect(waits.map(({ value }) => value?.done ? "done" : value?.value.type)).toEqual([
-      "done",
-      "done",
-      "stateChanged",
-      "closed",
-      "closed",
-      "done",
-    ]);
+  it("shows why retryConnect has not succeeded, and when it has", async () => {
+    const events: ClientEvent[] = [];
+    const world = new ClusterWorld();
+    world.clock.schedule(100_000, refuseAll(world));
+    await world.begin({ onEvent: (event) => events.push(event), retryConnect: true });
+    expect(events[0]).toMatchObject({ type: "disconnected", reason: "CONNECT_REFUSED" });
+    const others = events.filter(({ type }) => !type.endsWith("connected"));
+    expect(summarize(others)).toEqual(["warn stalled", "warn stalled", "info recovered"]);
+    expect(others[0]!.message).toMatch(/^Cannot connect .* 10 s.*b1:9091.*Check that the broker/);
+    await world.end();
+  });
+});
+
+describe("a client without onEvent", () => {
+  const options = { onEvent: undefined as never, retryConnect: true };
+
+  it("prints nothing for a short outage, and a warning a minute for a long one", async () => {
+    for (const [outageMs, count] of [[8_000, 0], [150_000, 3]] as const) {
+      const world = new ClusterWorld();
+      world.clock.schedule(outageMs, refuseAll(world));
+      expect(await captureWarnings(() => world.begin(options))).toHaveLength(count);
+      await world.end();
+    }
   });
 
-  it("drops the oldest events of a reader that is more than 1,000 behind", async () => {
-    const hub = new EventHub();
-    const events = hub.subscribe();
-    for (let i = 0; i < 1000; i++) hub.emit({ seq: 0 });
-    expect((await events.next()).value).toEqual({ seq: 0 });
-    for (let i = 0; i < 3; i++) hub.emit({ seq: 0 });
-    expect((await events.next()).value).toEqual({ seq: 3 });
-  });
-
-  it("yields nothing after the client is closed", async () => {
-    const { client } = await connected();
-    await client.close();
-    const events = client.events();
-    expect(await events.next()).toEqual({ done: true, value: undefined });
-    expect(events[Symbol.asyncIterator]()).toBe(events);
+  it("stops warning when the signal aborts", async () => {
+    const world = new ClusterWorld();
+    const controller = new AbortController();
+    refuseAll(world);
+    world.clock.schedule(65_000, () => controller.abort());
+    const warnings = await captureWarnings(async () => {
+      const connecting = world.connecting({ ...options, signal: controller.signal });
+      expect(await world.failure(connecting)).toMatchObject({ reason: "ABORTED" });
+    });
+    expect(warnings).toHaveLength(1);
+    expectNothingLeft(world);
   });
 });

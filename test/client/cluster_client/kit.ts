@@ -7,7 +7,6 @@ import {
   type BrokerOptions,
   type Client,
   ClientError,
-  type ClientEvent,
   type ClusterClient,
   type ClusterClientOptions,
   connectBroker,
@@ -17,6 +16,8 @@ import {
 } from "kafka-wire";
 import { type Api, EncodeError, type ServerApi } from "kafka-wire/runtime";
 import { FakeBroker, FakeCluster, type VirtualClock } from "kafka-wire/testing";
+import type { BaseClient } from "../../../codec/client/cluster_client/client.ts";
+import type { MachineEvent } from "../../../codec/client/cluster_client/events.ts";
 import type { FakeNodeOptions } from "../../../codec/testing/node_options.ts";
 import { Network, type Socket } from "../../support/network.ts";
 
@@ -52,6 +53,8 @@ export const ADDRESS = "10.0.0.1";
 
 /** Options without jitter: every backoff is 50 ms and every setup timeout is 10 s. */
 const NO_JITTER = { reconnectBackoffMs: 50, socketConnectionSetupTimeoutMaxMs: 10_000, seed: 1 };
+/** Keeps warnings out of the output of the tests. */
+const QUIET = { onEvent() {} };
 
 /** Returns a network on which every address leads to one broker. Its `Echo` responses are held. */
 export function createNetwork(broker: FakeBroker = new FakeBroker()): Network {
@@ -81,6 +84,7 @@ export async function connecting(
   const promise = connectBroker({
     ...ADVERTISED,
     ...NO_JITTER,
+    ...QUIET,
     dialer: dial,
     clock: clientClock,
     ...options,
@@ -172,8 +176,8 @@ export class ClusterWorld {
   readonly brokers: FakeBroker[] = [];
   readonly network: Network = new Network(this.brokers);
   readonly clock: VirtualClock = this.network.clock;
-  /** The client's events so far. */
-  events: ClientEvent[] = [];
+  /** The events of the client's machine so far. */
+  events: MachineEvent[] = [];
   client!: ClusterClient;
 
   constructor(options: FakeNodeOptions = {}, nodes: readonly FakeNodeOptions[] = [{}, {}, {}]) {
@@ -195,7 +199,14 @@ export class ClusterWorld {
   /** Calls `connectCluster` without advancing the clock. */
   connecting(options: Partial<ClusterClientOptions> = {}): Promise<ClusterClient> {
     const { dial: dialer, clientClock: clock } = this.network;
-    return connectCluster({ bootstrapServers: SERVERS, ...NO_JITTER, dialer, clock, ...options });
+    return connectCluster({
+      bootstrapServers: SERVERS,
+      ...NO_JITTER,
+      ...QUIET,
+      dialer,
+      clock,
+      ...options,
+    });
   }
 
   /** Connects the client. */
@@ -306,12 +317,9 @@ export async function getFailure(promise: Promise<unknown>): Promise<Record<stri
   return getDetails(await getRejection(promise));
 }
 
-/** Returns an array that fills with the client's events. */
-export function collect(client: Client): ClientEvent[] {
-  const events: ClientEvent[] = [];
-  const take = async () => {
-    for await (const event of client.events()) events.push(event);
-  };
-  take();
+/** Returns an array that fills with the events of the client's machine. */
+export function collect(client: Client): MachineEvent[] {
+  const events: MachineEvent[] = [];
+  (client as unknown as BaseClient).observe((event) => events.push(event));
   return events;
 }

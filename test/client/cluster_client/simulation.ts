@@ -91,6 +91,9 @@ class Run {
       dialer: this.#network.dialer,
       clock: this.#network.clientClock,
       seed: random.uint32(),
+      onEvent: ({ type, message }) => {
+        if (/undefined|NaN/.test(message)) this.#violations.push(`${type} says ${message}`);
+      },
       retryConnect: random.chance(50),
       requestTimeoutMs: random.one([this.#isCalm ? 5_000 : 50, 1_000, 30_000]),
       connectTimeoutMs: random.one([null, 100, 5_000]),
@@ -102,7 +105,6 @@ class Run {
   }
 
   async #use(client: AnyClient): Promise<void> {
-    const events = this.#follow(client);
     const calls: Promise<void>[] = [];
     for (let i = 0; i < STEPS; i++) {
       if (this.#random.chance(60)) calls.push(this.#call(client));
@@ -119,7 +121,6 @@ class Run {
     await this.#clock.advance(0);
     for (const number of this.#open) this.#violations.push(`call ${number} is open after close`);
     await Promise.all(calls);
-    await events;
   }
 
   /** The application may continue before the client's timers and sockets, as in a serverless function. */
@@ -129,18 +130,6 @@ class Run {
     this.#resumeMs = this.#clock.nowMs() + ms;
     this.#network.pause(ms);
     await this.#clock.advance(this.#random.one([ms - 1, ms]));
-  }
-
-  /** Events are numbered and end with `closed`. */
-  async #follow(client: AnyClient): Promise<void> {
-    let last = -1;
-    let type = "";
-    for await (const event of client.events()) {
-      if (event.seq <= last) this.#violations.push(`event ${event.seq} follows ${last}`);
-      last = event.seq;
-      type = event.type;
-    }
-    if (type !== "closed") this.#violations.push(`the last event is ${type}`);
   }
 
   async #call(client: AnyClient): Promise<void> {

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import type { ClientEvent } from "kafka-wire";
 
 import {
   collect,
@@ -16,7 +15,7 @@ import {
 } from "./kit.ts";
 import { createSocketError } from "../../support/network.ts";
 
-function disconnects(events: readonly ClientEvent[]): readonly unknown[] {
+function disconnects(events: readonly { type: string }[]): readonly unknown[] {
   return events.filter(({ type }) => type === "disconnected");
 }
 

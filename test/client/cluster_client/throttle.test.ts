@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { BrokerOptions, ClientEvent } from "kafka-wire";
+import type { BrokerOptions } from "kafka-wire";
 import type { Api } from "kafka-wire/runtime";
 import { collect, connected, Echo, end, flush, track } from "./kit.ts";
 
@@ -14,7 +14,7 @@ const Throttled: Api<string, { text: string; throttleTimeMs: number }> = {
   },
 };
 
-function throttled(events: readonly ClientEvent[]): unknown[] {
+function throttled(events: readonly { type: string }[]): unknown[] {
   return events.filter(({ type }) => type === "throttled");
 }
 

@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from "vitest";
 import {
+  type ClientEvent,
   type Consumer,
-  type ConsumerEvent,
   type ConsumerOptions,
   type ConsumerRecord,
   ErrorCode,
@@ -38,14 +38,12 @@ export class Reader {
   readonly consumer: Consumer;
   readonly network: Network;
   readonly records: ConsumerRecord[] = [];
-  readonly #events: ConsumerEvent[] = [];
+  readonly #events: readonly ClientEvent[];
 
-  constructor(consumer: Consumer, network: Network) {
+  constructor(consumer: Consumer, network: Network, events: readonly ClientEvent[]) {
     this.consumer = consumer;
     this.network = network;
-    (async () => {
-      for await (const event of consumer.events()) this.#events.push(event);
-    })();
+    this.#events = events;
   }
 
   /** The indexes of the assigned partitions. */
@@ -72,7 +70,7 @@ export class Reader {
       .map(({ offset }) => Number(offset));
   }
 
-  events(type: ConsumerEvent["type"]): ConsumerEvent[] {
+  events(type: ClientEvent["type"]): ClientEvent[] {
     return this.#events.filter((event) => event.type === type);
   }
 
@@ -109,7 +107,7 @@ export class Scenario extends Deployment {
 
   async connect(options: ConsumerOptions = {}): Promise<Reader> {
     const consumer = await this.connectConsumer(options);
-    return new Reader(consumer, this.networks.get(consumer)!);
+    return new Reader(consumer, this.networks.get(consumer)!, this.events.get(consumer)!);
   }
 
   /** Connects a consumer, and reads in the background. */

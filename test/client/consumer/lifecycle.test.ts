@@ -73,10 +73,10 @@ describe("connectConsumer", () => {
   }, { defaultConfigs: { "auto.create.topics.enable": "true" } });
 
   scenario("waits for a topic that is late with retryConnect", async (t) => {
-    t.sleep(20_000).then(() => t.cluster.createTopic({ name: "refunds" }));
+    t.sleep(80_000).then(() => t.cluster.createTopic({ name: "refunds" }));
     const reader = await t.start({ topics: ["refunds"], retryConnect: true });
     await t.until(() => reader.owned.length === 1);
-    await expect(t.connect({ topics: ["order"], retryConnect: true })).rejects.toThrow(/UNKNOWN/);
+    expect(reader.events("stalled")[0]!.message).toMatch(/UNKNOWN_TOPIC.*Check that the topic/);
   });
 
   scenario("stops when its signal is aborted", async (t) => {

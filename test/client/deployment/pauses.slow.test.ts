@@ -91,7 +91,9 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
 it("a config follower reads the response that arrived during a pause before it opens its gate", async () => {
   const client = await CLIENTS.connectBroker(await start(), {});
   await setImmediate();
+  const events: unknown[] = [];
   const follower = followConfig(client, {
+    onEvent: (event) => events.push(event),
     role: "consumer",
     config: {},
     clientId: "a",
@@ -101,8 +103,7 @@ it("a config follower reads the response that arrived during a pause before it o
   pause(700);
   await follower.gate;
   follower.stop();
-  const types = [];
-  for await (const { type } of follower.events()) types.push(type);
-  expect(types).toEqual(["warning", "disabled"]);
+  await setImmediate();
+  expect(events).toMatchObject([{ detail: { type: "warning" } }, { detail: { type: "disabled" } }]);
   await client.close();
 });

@@ -28,7 +28,6 @@ class Fixture {
   readonly store = new ClientConfigStore();
   readonly broker: FakeBroker;
   readonly events: DynamicConfigEvent[] = [];
-  hasEnded = false;
   isGateOpen = false;
   client!: BrokerClient;
   follower!: ConfigFollower;
@@ -43,10 +42,12 @@ class Fixture {
     const dialer = memoryDial(this.broker, { clock });
     this.client = await connectBroker({ dialer, host: "localhost", port: 9092, clock });
     const defaults = { seed: 1, clientId: "shop", role, config: STATIC, clock };
-    this.follower = followConfig(this.client, { ...defaults, ...options });
+    this.follower = followConfig(this.client, {
+      ...defaults,
+      onEvent: (event) => event.type === "dynamicConfig" && this.events.push(event.detail),
+      ...options,
+    });
     void this.follower.gate.then(() => this.isGateOpen = true);
-    await clock.advance(0);
-    void this.#listen(); // The first iterator also returns the earlier events.
     await clock.advance(0);
     return this;
   }
@@ -55,7 +56,7 @@ class Fixture {
   async end(): Promise<void> {
     await this.clock.run(this.client.close());
     await this.clock.advance(0);
-    expect([this.hasEnded, this.clock.pending]).toEqual([true, 0]);
+    expect(this.clock.pending).toBe(0);
   }
 
   /** Advances the clock past the next poll. */
@@ -69,11 +70,6 @@ class Fixture {
 
   get eventTypes(): string[] {
     return this.events.map(({ type }) => type);
-  }
-
-  async #listen(): Promise<void> {
-    for await (const event of this.follower.events()) this.events.push(event);
-    this.hasEnded = true;
   }
 }
 
@@ -218,7 +214,7 @@ describe("followConfig with enabled: auto", () => {
       const fixture = await new Fixture(broker).start("consumer", { clientIdGenerated: true });
       await fixture.poll();
       expect(fixture.requests).toEqual(requests);
-      expect(fixture.events).toEqual([{ type: "disabled", reason, seq: 0 }]);
+      expect(fixture.events).toEqual([{ type: "disabled", reason }]);
       await fixture.end();
     });
   }
@@ -297,7 +293,7 @@ describe("Stopping a config follower", () => {
     follower.stop();
     follower.stop();
     await fixture.poll();
-    expect([follower.values.acks, fixture.hasEnded]).toEqual([1, true]);
+    expect(follower.values.acks).toBe(1);
     expect(fixture.eventTypes).toEqual(["applied", "reverted"]);
     expect(fixture.requests).toEqual([PROBE, DESCRIBE]);
     await fixture.end();
@@ -307,14 +303,19 @@ describe("Stopping a config follower", () => {
       const { client, clock, brokers } = await new ClusterWorld().begin();
       for (const broker of brokers) broker.injectFault({ kind: "silence" });
       const calls: Promise<unknown>[] = [];
-      const follower = followConfig({
-        events: () => client.events(),
-        call(api, message, options) {
-          const call = client.call(api, message, options);
-          calls.push(call.catch((error) => error));
-          return call;
-        },
-      }, { clientId: "shop", role: "consumer", config: {}, enabled, clock });
+      const call = client.call.bind(client);
+      client.call = (api, message, options) => {
+        const calling = call(api, message, options);
+        calls.push(calling.catch((error) => error));
+        return calling;
+      };
+      const follower = followConfig(client, {
+        clientId: "shop",
+        role: "consumer",
+        config: {},
+        enabled,
+        clock,
+      });
       follower.stop();
       await follower.gate;
       expect(await clock.run(Promise.all(calls))).toMatchObject([{ reason: "ABORTED" }]);
@@ -351,7 +352,7 @@ describe("followConfig with invalid arguments", () => {
   };
   const options = { clientId: "shop", role: "consumer", config: STATIC } as const;
   const follow = (fields: object) => () =>
-    followConfig({ call: fail, events: fail }, { ...options, ...fields });
+    followConfig({ call: fail, observe: fail } as never, { ...options, ...fields });
 
   it("rejects anything other than a client", () => {
     for (const client of [undefined, Promise.resolve(), { call: fail }]) {

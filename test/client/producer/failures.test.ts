@@ -246,12 +246,11 @@ describe("a producer's retries", () => {
 
   it("are reported as events", () =>
     withProducer({}, async (t) => {
-      const events = t.producer.events();
       t.fail("Produce", "NOT_ENOUGH_REPLICAS");
       await t.send("a");
       await t.producer.close();
       const errors = [];
-      for await (const event of events) if (event.type === "retrying") errors.push(event.error);
+      for (const event of t.producerEvents) if (event.type === "retrying") errors.push(event.error);
       expect(errors.map(summarize)).toEqual(["NOT_ENOUGH_REPLICAS no"]);
     }));
 
@@ -627,9 +626,8 @@ describe("a record for a broker that cannot be reached", () => {
       connectTimeoutMs: 300,
       cluster: AUTO_CREATION,
     }, async (t) => {
-      const events = t.producer.events();
       const failure = catchError(t.producer.send({ topic: "new", value: "a" }));
-      for await (const event of events) if (event.type === "retrying") break;
+      while (!t.producerEvents.some(({ type }) => type === "retrying")) await t.sleep(1);
       for (const id of [1, 2, 3]) t.network.listener(`broker-${id}:9092`).mode = "blackHole";
       for (const socket of t.network.listOpenSockets()) socket.cut();
       const error = await failure;

@@ -3,6 +3,7 @@
 import { expect } from "vitest";
 import {
   ClientError,
+  type ClientEvent,
   ErrorCode,
   type Producer,
   type ProducerOptions,
@@ -46,6 +47,10 @@ export class Setup extends Deployment {
 
   get network(): Network {
     return this.networks.get(this.producer)!;
+  }
+
+  get producerEvents(): ClientEvent[] {
+    return this.events.get(this.producer)!;
   }
 
   /** The leader of `orders-0`. */

@@ -1,28 +1,11 @@
 // A producer's defaults, its events, and the limits of connecting and closing.
 
 import { describe, expect, it } from "vitest";
-import { ErrorCode, type ProducerEvent } from "kafka-wire";
+import { type ClientEvent, ErrorCode } from "kafka-wire";
 import { InitProducerIdServer } from "kafka-wire/messages/init-producer-id";
-import {
-  catchError,
-  NO_CREATION,
-  ORDER,
-  placeOn,
-  range,
-  type Setup,
-  summarize,
-  withProducer,
-} from "./kit.ts";
+import { catchError, NO_CREATION, ORDER, placeOn, range, summarize, withProducer } from "./kit.ts";
 
-function recordEvents(t: Setup): ProducerEvent[] {
-  const events: ProducerEvent[] = [];
-  (async () => {
-    for await (const event of t.producer.events()) events.push(event);
-  })();
-  return events;
-}
-
-function listRetried(events: ProducerEvent[]): string[] {
+function listRetried(events: ClientEvent[]): string[] {
   return events.flatMap((it) => it.type === "retrying" ? [summarize(it.error)] : []);
 }
 
@@ -72,7 +55,7 @@ describe("a producer's options", () => {
 describe("a producer's events", () => {
   it("include those of its connections, but not single calls or final failures", () =>
     withProducer({}, async (t) => {
-      const events = recordEvents(t);
+      const events = t.producerEvents;
       t.cluster.injectFault({ kind: "close", api: "Produce" });
       t.fail("Produce", "TOPIC_AUTHORIZATION_FAILED");
       await t.send("a");
@@ -85,7 +68,7 @@ describe("a producer's events", () => {
 
   it("report the retries of a lookup, and of a coordinator's request", () =>
     withProducer({ transactionalId: "t" }, async (t) => {
-      const events = recordEvents(t);
+      const events = t.producerEvents;
       t.clock.schedule(50, t.fail("Metadata", "LEADER_NOT_AVAILABLE", { times: Infinity }));
       t.fail("EndTxn", "CONCURRENT_TRANSACTIONS");
       await t.producer.transaction((it) => it.send({ topic: "orders", value: "a" }));
@@ -96,7 +79,7 @@ describe("a producer's events", () => {
   it("report each timeout of the wait for a leader's connection once", () =>
     withProducer({ cluster: placeOn(2), requestTimeoutMs: 1_000, batchSize: 0 }, async (t) => {
       await t.send("a");
-      const events = recordEvents(t);
+      const events = t.producerEvents;
       t.network.listener("broker-2:9092").mode = "blackHole";
       t.listRequests("Produce")[0]!.socket.cut();
       await t.sleep(10);

@@ -144,7 +144,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "waits for ever for a deleted topic",
     file: "consumer/subscription.ts",
-    correct: "this.#missing.length < this.#names.length",
+    correct: "this.#missing.size < this.#names.length",
     wrong: "true",
     kinds: ["noProgress"],
     isRelevant: readsDuring("deletedTopic"),

@@ -129,6 +129,8 @@ async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<voi
     if (cluster.transactions.deadlineMs < Infinity) return "a transaction is open";
     if (activeCount === 0) return undefined;
     if (mustStop) return "a consumer does not report the permanent change";
+    const [stall] = [...world.processes].flatMap((it) => it.isRunning ? it.listStalls() : []);
+    if (stall && !world.permanent) return `a client stays stalled: ${stall.message}`;
     return findUnconsumed(world, groups[0]!, isLastCheck);
   };
   const deadlineMs = clock.nowMs() + MAX_RECOVERY_MS;

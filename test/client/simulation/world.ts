@@ -1,7 +1,13 @@
 // The cluster, the client processes and the history of one run.
 
 import { isTransient } from "../../../codec/client/errors/client_error.ts";
-import { ClientError, type ConsumerOptions, type ProducerOptions } from "../../../mod.ts";
+import {
+  ClientError,
+  type ClientEvent,
+  type ClientStatus,
+  type ConsumerOptions,
+  type ProducerOptions,
+} from "../../../mod.ts";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
 import { ConsumerGroupHeartbeatServer } from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";
@@ -270,7 +276,7 @@ export class World {
 
 interface Client {
   close(options?: { timeoutMs?: number }): Promise<void>;
-  events(): AsyncIterable<{ readonly type: string; readonly error?: unknown }>;
+  status(): ClientStatus;
 }
 
 /** One life of an application, with its own network and clock. */
@@ -306,6 +312,12 @@ export class Process {
     return this.state === "running";
   }
 
+  /** Why its clients are stalled. */
+  listStalls(): ClientError[] {
+    return this.#clients.map((client) => client.status())
+      .flatMap(({ state, error }) => state === "stalled" ? error! : []);
+  }
+
   /** Connects a client with the options that producers and consumers share. */
   async connect<Result extends Client>(
     connect: (common: ProducerOptions & ConsumerOptions) => Promise<Result>,
@@ -317,6 +329,7 @@ export class Process {
       clientId: this.name,
       dialer: this.network.dial,
       clock: { nowMs: this.#nowMs, schedule: this.#schedule },
+      onEvent: (event) => this.#handleEvent(event),
       seed: world.random.uint32(),
       requestTimeoutMs: world.random.one([2_000, 5_000, 30_000]),
       enableDynamicConfig: world.random.chance(10) && "auto",
@@ -329,7 +342,6 @@ export class Process {
     });
     this.#isConnecting = false;
     this.#clients.push(client);
-    void this.#watch(client);
     return client;
   }
 
@@ -424,18 +436,13 @@ export class Process {
     return () => (end(), cancel());
   };
 
-  async #watch(client: Client): Promise<void> {
+  #handleEvent(event: ClientEvent): void {
     const world = this.#world;
-    for await (const event of client.events()) {
-      const { type, error } = event;
-      world.seen.add(`event:${type}`);
-      if (error instanceof ClientError) world.seen.add(`errorCode:${error.errorCode}`);
-      if (error instanceof ClientError && error.sent === "maybe") {
-        this.record({ type: "interrupted", client: this.name });
-      }
-      if (type === "routeReady") continue;
-      world.trace(() => `${this.name} event ${error ? `${type} ${error}` : toJson(event)}`);
-    }
+    world.seen.add(`event:${event.type}`);
+    world.trace(() => `${this.name} event ${event.type} ${event.message}`);
+    if (!("error" in event)) return;
+    world.seen.add(`errorCode:${event.error.errorCode}`);
+    if (event.error.sent === "maybe") this.record({ type: "interrupted", client: this.name });
   }
 }
 

@@ -1,23 +1,19 @@
-import type { ClientEvent, ClusterClient } from "kafka-wire";
+import type { ClusterClient } from "kafka-wire";
+import type { BaseClient } from "../../../codec/client/cluster_client/client.ts";
+import type { MachineEvent } from "../../../codec/client/cluster_client/events.ts";
 
-/** Records a client's events. */
+/** Records the events of a client's machine. */
 export class EventLog {
-  /** Resolves when the client has closed. */
-  readonly closed: Promise<void>;
-  readonly #events: ClientEvent[] = [];
+  readonly #events: MachineEvent[] = [];
 
   constructor(client: ClusterClient) {
-    this.closed = this.#record(client);
+    (client as unknown as BaseClient).observe((event) => this.#events.push(event));
   }
 
   /** Returns the events of one type. */
-  filter<T extends ClientEvent["type"]>(type: T) {
-    return this.#events.filter((event): event is Extract<ClientEvent, { type: T }> =>
+  filter<T extends MachineEvent["type"]>(type: T) {
+    return this.#events.filter((event): event is Extract<MachineEvent, { type: T }> =>
       event.type === type
     );
-  }
-
-  async #record(client: ClusterClient): Promise<void> {
-    for await (const event of client.events()) this.#events.push(event);
   }
 }

@@ -3,11 +3,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   ClientError,
+  type ClientEvent,
   connectConsumer,
   connectProducer,
   type Consumer,
   type ConsumerRecord,
-  type Producer,
   type RecordMetadata,
 } from "../../../mod.ts";
 import type { Observation, Partition } from "../../client/history/history.ts";
@@ -35,8 +35,8 @@ export interface Context {
 /** Sends records to all partitions of a topic until the signal aborts. */
 export async function produce(context: Context, topic: string, signal: AbortSignal): Promise<void> {
   const { name, partitions, record } = context;
-  const producer = await connectProducer({ ...context.options, compressionType: "gzip" });
-  recordErrors(context, name, producer);
+  const onEvent = recordErrors(context, name);
+  const producer = await connectProducer({ ...context.options, compressionType: "gzip", onEvent });
   for (let count = 0; !signal.aborted; await sleep(250)) {
     for (const partition of [...partitions, ...partitions]) {
       const id = `${count++}`;
@@ -72,9 +72,9 @@ export async function consume(
     onPartitionsAssigned: listen("assigned"),
     onPartitionsRevoked: listen("revoked"),
     onPartitionsLost: listen("lost"),
+    onEvent: recordErrors(context, client),
     signal,
   });
-  recordErrors(context, client, consumer);
   if (copiesTo !== undefined) {
     return await copy(context, consumer, `${group}-${slot}`, client, copiesTo, observe);
   }
@@ -95,12 +95,13 @@ async function copy(
   observe: (type: "delivered" | "finished", record: ConsumerRecord) => void,
 ): Promise<void> {
   const { partitions, record, work } = context;
-  const connect = async () => {
-    const options = { ...context.options, transactionalId, transactionTimeoutMs: 20_000 };
-    const producer = await connectProducer(options);
-    recordErrors(context, `${client}/producer`, producer);
-    return producer;
-  };
+  const connect = () =>
+    connectProducer({
+      ...context.options,
+      transactionalId,
+      transactionTimeoutMs: 20_000,
+      onEvent: recordErrors(context, `${client}/producer`),
+    });
   const onPurpose = new Error("Aborted on purpose.");
   let producer = await connect();
   let count = 0;
@@ -140,15 +141,11 @@ async function copy(
   await producer.close();
 }
 
-async function recordErrors(
-  { record }: Context,
-  client: string,
-  source: Producer | Consumer,
-): Promise<void> {
-  for await (const event of source.events()) {
-    if (event.type !== "retrying" && event.type !== "commitFailed") continue;
-    record({ type: "note", client, what: event.type, message: event.error.message });
-  }
+function recordErrors({ record }: Context, client: string): (event: ClientEvent) => void {
+  return ({ type, message }) => {
+    if (type !== "retrying" && type !== "commitFailed") return;
+    record({ type: "note", client, what: type, message });
+  };
 }
 
 function recordResult(

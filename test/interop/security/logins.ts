@@ -109,11 +109,9 @@ export async function runLogins(setup: Setup): Promise<Report> {
     password: "alice-secret",
   } as const;
   const [broker, cluster, password] = await Promise.all([
-    runLoad(await connect("broker", host, ports.saslSsl, expiring)),
-    runLoad(await connect("cluster", host, ports.saslSsl, expiring)),
-    runLoad(
-      await connect("broker", host, ports.saslPlaintext, { tls: false, sasl: scram }),
-    ),
+    runLoad("broker", host, ports.saslSsl, expiring),
+    runLoad("cluster", host, ports.saslSsl, expiring),
+    runLoad("broker", host, ports.saslPlaintext, { tls: false, sasl: scram }),
   ]);
   return { logins, renewals: { broker, cluster, password } };
 }
@@ -122,7 +120,7 @@ function connect(
   kind: "broker" | "cluster",
   host: string,
   port: number,
-  options: Security & Pick<BrokerOptions, "redirector" | "retryConnect">,
+  options: Security & Pick<BrokerOptions, "redirector" | "retryConnect" | "onEvent">,
 ): Promise<BrokerClient | ClusterClient> {
   const signal = AbortSignal.timeout(30_000);
   if (kind === "broker") return connectBroker({ host, port, signal, ...options });
@@ -141,12 +139,11 @@ async function tryLogin(
   const visible: unknown[] = [];
   let outcome = { reason: "OK", message: "" };
   try {
-    const options = { ...security, redirector, retryConnect: true };
+    const onEvent = (event: unknown) => visible.push(event);
+    const options = { ...security, redirector, retryConnect: true, onEvent };
     const client = await connect(kind, advertisedHost, port, options);
-    const events = client.events();
     visible.push(print(client));
     await client.call(Metadata, { topics: [] }).finally(() => client.close());
-    for await (const event of events) visible.push(event);
   } catch (error) {
     const { reason, message } = error as ClientError;
     outcome = { reason, message };
@@ -179,14 +176,15 @@ async function createDelegationToken({ ports, ca }: Setup) {
 }
 
 /** Keeps 10 calls pending for more than two session lifetimes. */
-async function runLoad(client: BrokerClient | ClusterClient) {
-  await client.call(Metadata, { topics: [] });
+async function runLoad(...[kind, host, port, options]: Parameters<typeof connect>) {
   const result = { calls: 0, errors: [] as string[], disconnects: [] as string[] };
-  const watching = (async () => {
-    for await (const event of client.events()) {
-      if (event.type === "disconnected") result.disconnects.push(event.detail.message);
-    }
-  })();
+  const client = await connect(kind, host, port, {
+    ...options,
+    onEvent: ({ type, message }) => type === "disconnected" && result.disconnects.push(message),
+  });
+  await client.call(Metadata, { topics: [] });
+  // A cluster client has closed its bootstrap connection by now.
+  result.disconnects = [];
   const endMs = Date.now() + 2.2 * TOKEN_LIFETIME_MS;
   await Promise.all(Array.from({ length: 10 }, async () => {
     while (Date.now() < endMs) {
@@ -195,6 +193,5 @@ async function runLoad(client: BrokerClient | ClusterClient) {
     }
   }));
   await client.close();
-  await watching;
   return result;
 }

@@ -1,12 +1,21 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { connectProducer, ErrorCode } from "kafka-wire";
+import { type Clock, connectProducer, ErrorCode } from "kafka-wire";
 import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
 import { eventually } from "../../interop/eventually.ts";
 import { runCli, splitLines, systemError, utf8 } from "./run_cli.ts";
 
 const GROUP = "--topic orders --group billing --from-beginning";
+
+/** Makes the ten seconds until a stall pass in a third of one. */
+const FAST_CLOCK: Clock = {
+  nowMs: () => 30 * performance.now(),
+  schedule(delayMs, callback) {
+    const timer = setTimeout(callback, delayMs / 30);
+    return () => clearTimeout(timer);
+  },
+};
 
 /** Starts a cluster, and returns functions that run the commands against it in this process. */
 async function setUp(options: StartClusterOptions = {}) {
@@ -277,7 +286,7 @@ describe("kafka-wire consume", () => {
       api: "Heartbeat",
       errorCode: ErrorCode.UNKNOWN_MEMBER_ID,
     });
-    await eventually(() => expect(printed.err).toContain("Lost orders-0, so records may be"));
+    await eventually(() => expect(printed.err).toContain("Records may be printed again."));
     await stop();
   });
 
@@ -295,30 +304,27 @@ describe("kafka-wire consume", () => {
   it("reports an outage, and continues after it", async () => {
     const { cluster, follow } = await setUp();
     cluster.appendRecords("orders", ["a"]);
-    const { printed, stop } = follow("--topic orders --from-beginning");
+    const { printed, stop } = follow("--topic orders --from-beginning", { clock: FAST_CLOCK });
     await eventually(() => expect(printed.out).toBe("a\n"));
     cluster.stop(1);
     await eventually(() =>
-      expect(printed.err).toMatch(/No broker is reachable.* Last failure: .*127\.0\.0\.1/)
+      expect(printed.err).toMatch(/^Cannot read topic "orders", .*STALLED.* node 1 at 127\.0\.0\.1/)
     );
     cluster.start(1);
     cluster.appendRecords("orders", ["b"]);
     await eventually(() => expect(printed.out).toBe("a\nb\n"));
-    expect(printed.err).toContain("Connected to 127.0.0.1");
+    await eventually(() => expect(printed.err).toContain("no longer stalled"));
     await stop();
   });
 
-  it("reports retries only once they have gone on for a while", async () => {
-    const { cluster, follow, listRequests } = await setUp();
+  it("fails if no record has arrived within --timeout-ms because it is stalled", async () => {
+    const { cluster, consume } = await setUp();
     const errorCode = ErrorCode.KAFKA_STORAGE_ERROR;
     cluster.injectFault({ kind: "error", api: "Fetch", errorCode, times: Infinity });
-    let nowMs = 0;
-    const { printed, stop } = follow("--topic orders", { nowMs: () => nowMs });
-    await eventually(() => expect(listRequests("Fetch").length).toBeGreaterThan(2));
-    expect(printed.err).toBe("");
-    nowMs = 10_000;
-    await eventually(() => expect(printed.err).toMatch(/^Still retrying: .*KAFKA_STORAGE_ERROR/));
-    await stop();
+    const { status, err } = await consume("--topic orders --timeout-ms 1000", {
+      clock: FAST_CLOCK,
+    });
+    expect([status, err]).toEqual([1, expect.stringContaining("KAFKA_STORAGE_ERROR")]);
   });
 });
 

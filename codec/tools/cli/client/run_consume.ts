@@ -1,10 +1,5 @@
-import { formatPartition } from "../../../client/cluster/partitions.ts";
 import { connectConsumer } from "../../../client/consumer/consumer.ts";
-import {
-  CONSUMER_OPTIONS,
-  type ConsumerOptions,
-  type RebalanceListener,
-} from "../../../client/consumer/options.ts";
+import { CONSUMER_OPTIONS, type ConsumerOptions } from "../../../client/consumer/options.ts";
 import type { ConsumerRecord } from "../../../client/consumer/types.ts";
 import { canaryAssignor } from "../../../proposals/pods/assignor.ts";
 import { type Arguments, MAX_INT32 } from "../arguments.ts";
@@ -23,7 +18,8 @@ export function runConsume(args: Arguments, io: CliIo, output: Output): Promise<
   validateRecordArguments(args);
   const options = {
     ...readConsumerOptions(args),
-    ...args.has("verbose") && createListeners(output),
+    ...io.clock && { clock: io.clock },
+    onEvent: reportEvents(output, args.has("verbose")),
   };
   const commits = options.groupId !== undefined && options.enableAutoCommit !== false;
   const [maxMessages = Infinity] = args.getIntegers("max-messages", 1, Number.MAX_SAFE_INTEGER);
@@ -37,9 +33,14 @@ export function runConsume(args: Arguments, io: CliIo, output: Output): Promise<
     const connect = (signal: AbortSignal) => connectConsumer({ ...options, signal });
     const consumer = await connectUnlessStopped(connect, stop.signal);
     if (!consumer) return ExitStatus.SUCCESS;
-    void reportEvents(consumer.events(), io, output);
 
-    const startIdleTimer = () => idleMs && setTimeout(() => stop.abort(), idleMs);
+    // An outage must not look like a topic without records.
+    let stall: Error | undefined;
+    const handleIdle = () => {
+      stall = consumer.status().error;
+      stop.abort();
+    };
+    const startIdleTimer = () => idleMs && setTimeout(handleIdle, idleMs);
     const printAll = async () => {
       let remaining = maxMessages;
       let timer = startIdleTimer();
@@ -65,15 +66,10 @@ export function runConsume(args: Arguments, io: CliIo, output: Output): Promise<
     if (printed.status === "rejected" && !(printed.reason instanceof BrokenPipeError)) {
       rethrowAsCliError(printed.reason);
     }
+    if (stall) rethrowAsCliError(stall);
     if (closed.status === "rejected") rethrowAsCliError(closed.reason);
     return ExitStatus.SUCCESS;
   });
-}
-
-function createListeners(output: Output): ConsumerOptions {
-  const report = (verb: string): RebalanceListener => (partitions) =>
-    output.printError(`${verb} ${partitions.map(formatPartition).join(", ")}.`);
-  return { onPartitionsAssigned: report("Assigned"), onPartitionsRevoked: report("Revoked") };
 }
 
 function readConsumerOptions(args: Arguments): ConsumerOptions {

@@ -25,13 +25,16 @@ type LineParser = (line: Uint8Array) => ProducerRecord | undefined;
 export function runProduce(args: Arguments, io: CliIo, output: Output): Promise<number> {
   validateRecordArguments(args);
   const parse = createLineParser(args);
-  const options = readProducerOptions(args);
+  const options = {
+    ...readProducerOptions(args),
+    ...io.clock && { clock: io.clock },
+    onEvent: reportEvents(output),
+  };
   const { maxRequestSize = PRODUCER_OPTIONS.maxRequestSize.defaultValue as number } = options;
   return runInterruptibly(async (stop) => {
     const connect = (signal: AbortSignal) => connectProducer({ ...options, signal });
     const producer = await connectUnlessStopped(connect, stop.signal);
     if (!producer) return ExitStatus.INTERRUPTED;
-    void reportEvents(producer.events(), io, output);
     const sender = new LineSender(producer, stop);
     await Promise.race([
       sender.sendAll(readLines(readStandardInput(io), MAX_EXPANSION * maxRequestSize), parse),

@@ -1,0 +1,128 @@
+// What a client tells the application. The state machines have many more events, for their drivers.
+
+import { escapeControls } from "../../protocol/wire/escape.ts";
+import { ORDERLY_DISCONNECTS } from "../cluster/cluster.ts";
+import type { ClusterConnectionEvent, ClusterEvent } from "../cluster/effects.ts";
+import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
+import type { Clock } from "../driver/clock.ts";
+import type { ClientError } from "../errors/client_error.ts";
+import { formatAddress } from "../machine/address.ts";
+import { type FailureReason, getMessage } from "../machine/failure.ts";
+import type { DynamicConfigEvent } from "./config_event.ts";
+
+/** What the `onEvent` option of a client receives. Some types have more fields than these. */
+export type ClientEvent = EventDetails & {
+  /** The level to log it at. A fault that a retry cures within a few seconds is below `"warn"`. */
+  readonly level: "debug" | "info" | "warn" | "error";
+  /** One line for a log, without secrets. Its wording can change, so branch on `type`. */
+  readonly message: string;
+};
+
+type EventDetails =
+  /** A connection is ready. `nodeId` is `null` for a bootstrap server. */
+  | { readonly type: "connected"; readonly nodeId: number | null }
+  /** A connection has ended, or an attempt to connect has failed. */
+  | { readonly type: "disconnected"; readonly reason: FailureReason }
+  /** A quota makes the client wait before its next request to a broker (KIP-219). */
+  | { readonly type: "throttled" }
+  /** The addresses of these nodes seem to lead to other brokers. */
+  | { readonly type: "misrouted"; readonly nodeIds: readonly number[] }
+  /** A request has failed, and will be sent again. */
+  | { readonly type: "retrying"; readonly error: ClientError }
+  /** Work has made no progress for ten seconds. It is repeated every minute until `recovered`. */
+  | { readonly type: "stalled"; readonly error: ClientError }
+  /** The client is no longer stalled. */
+  | { readonly type: "recovered" }
+  /** The cluster has set an option, or a value was not applied (KIP-649). */
+  | { readonly type: "dynamicConfig"; readonly detail: DynamicConfigEvent }
+  /** A consumer has received partitions, or has finished with them and released them. */
+  | { readonly type: "assigned" | "revoked"; readonly partitions: readonly TopicPartition[] }
+  /** Partitions were taken away before their offsets could be committed. */
+  | {
+    readonly type: "lost";
+    readonly partitions: readonly TopicPartition[];
+    readonly error: ClientError;
+  }
+  /** An automatic commit has failed. Unless a later one succeeds, records are delivered again. */
+  | { readonly type: "commitFailed"; readonly error: ClientError }
+  /** As the group's leader, a consumer could not read the subscription of another member. */
+  | { readonly type: "memberIgnored"; readonly error: ClientError }
+  /**
+   * A consumer's position was no longer in the log, and has moved: `truncated` after a new leader
+   * dropped records (KIP-320), and `offsetReset` after they were deleted.
+   */
+  | TopicPartition & {
+    readonly type: "truncated" | "offsetReset";
+    readonly from: bigint;
+    readonly to: bigint;
+  };
+
+/** An event as a part of a client reports it. The message defaults to that of its `error`. */
+export type NewEvent =
+  & EventDetails
+  & Pick<ClientEvent, "level">
+  & ({ readonly message: string } | { readonly error: ClientError });
+
+export type MachineEvent = ClusterEvent | ClusterConnectionEvent;
+
+/** How often a problem that lasts is reported. */
+export const REMINDER_MS = 60_000;
+
+/**
+ * Returns the function that passes a client's events to `onEvent`, or else its warnings to the
+ * console. The listener runs in a microtask, so it never finds the client in the middle of a change.
+ */
+export function createEmitter(
+  { onEvent, clock }: { readonly onEvent?: (event: ClientEvent) => unknown; readonly clock: Clock },
+): (event: NewEvent) => void {
+  const printedMs = new Map<string, number>();
+  const print = (subject: string, message: string) => {
+    if (clock.nowMs() < (printedMs.get(subject) ?? -Infinity) + REMINDER_MS) return;
+    printedMs.set(subject, clock.nowMs());
+    console.warn(`kafka-wire: ${message}`);
+  };
+  return (event) => {
+    const message = "message" in event ? event.message : event.error.message;
+    if (onEvent) {
+      Promise.resolve({ ...event, message }).then(onEvent).catch((error) =>
+        print("onEvent", `The onEvent listener has failed: ${getMessage(error)}`)
+      );
+    } else if (event.level === "warn" || event.level === "error") {
+      print("topic" in event ? `${event.type} ${formatPartition(event)}` : event.type, message);
+    }
+  };
+}
+
+/** Returns what the application is told about an event of the `Cluster` machine, if anything. */
+export function toClientEvent(event: MachineEvent, nowMs: number): NewEvent | undefined {
+  switch (event.type) {
+    case "ready": {
+      const { nodeId } = event.identity;
+      const node = nodeId === null ? "the broker" : `node ${nodeId}`;
+      const message = escapeControls(`Connected to ${node} at ${event.remote}.`);
+      return { type: "connected", level: "debug", message, nodeId };
+    }
+    case "disconnected": {
+      const { type, reason, detail } = event;
+      const level = ORDERLY_DISCONNECTS.includes(reason) ? "debug" : "info";
+      return { type, level, message: `No connection to ${detail.message}.`, reason };
+    }
+    case "throttled": {
+      const delayMs = Math.max(Math.round(event.untilMs - nowMs), 0);
+      const message = `A broker has throttled the client for ${delayMs} ms, because of a quota.`;
+      return { type: "throttled", level: "info", message };
+    }
+    // Neither is a warning: a gateway can serve many brokers, and a broker's metadata can lag.
+    case "redirectCollapse": {
+      const { nodeIds, target } = event;
+      const message = `Nodes ${nodeIds.join(", ")} are all redirected to ${formatAddress(target)}.`;
+      return { type: "misrouted", level: "info", message: escapeControls(message), nodeIds };
+    }
+    case "misrouteSuspected": {
+      const { nodeId, dialled } = event;
+      const message = `The broker at ${formatAddress(dialled)} seems not to be node ${nodeId}.`;
+      const nodeIds = [nodeId];
+      return { type: "misrouted", level: "info", message: escapeControls(message), nodeIds };
+    }
+  }
+}

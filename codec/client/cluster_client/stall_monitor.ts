@@ -1,0 +1,79 @@
+import type { Clock } from "../driver/clock.ts";
+import type { ClientError } from "../errors/client_error.ts";
+import { type NewEvent, REMINDER_MS } from "./events.ts";
+
+/** Returns the error for some work that has made no progress since `overdueMs`, if there is any. */
+export type StallCheck = (overdueMs: number) => ClientError | undefined;
+
+const CHECK_INTERVAL_MS = 1_000;
+const CHECKS_UNTIL_STALLED = 10;
+
+/**
+ * Decides whether a client is stalled, for both its status and its warnings. It asks the client's
+ * parts, and does not wait for errors, because a frozen broker causes none until a timeout.
+ *
+ * Work is overdue when it is older than the last ten checks. Counting checks instead of seconds
+ * leaves out the time in which the process was paused or blocked, and could not read its sockets.
+ */
+export class StallMonitor {
+  readonly #clock: Clock;
+  readonly #emit: (event: NewEvent) => void;
+  /** Newest first, because a step knows more about its problem than the work that it is part of. */
+  #checks: readonly StallCheck[] = [];
+  /** The times of the latest checks, oldest first. */
+  #checkedMs: number[] = [];
+  #stall: { readonly error: ClientError; readonly reportedMs: number } | undefined;
+  #cancelTimer = () => {};
+  #isClosed = false;
+
+  constructor(clock: Clock, emit: (event: NewEvent) => void) {
+    this.#clock = clock;
+    this.#emit = emit;
+  }
+
+  /** Why the client is stalled, if it is. */
+  get error(): ClientError | undefined {
+    return this.#stall?.error;
+  }
+
+  /** Runs a check every second, until the returned function is called. */
+  watch(check: StallCheck): () => void {
+    if (this.#checks.length === 0 && !this.#isClosed) {
+      this.#checkedMs = [];
+      this.#tick();
+    }
+    this.#checks = [check, ...this.#checks];
+    return () => {
+      this.#checks = this.#checks.filter((it) => it !== check);
+      if (this.#checks.length > 0 || this.#isClosed) return;
+      this.#cancelTimer();
+      this.#update(undefined);
+    };
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#cancelTimer();
+  }
+
+  #tick(): void {
+    this.#cancelTimer = this.#clock.schedule(CHECK_INTERVAL_MS, () => this.#tick());
+    if (this.#checkedMs.push(this.#clock.nowMs()) <= CHECKS_UNTIL_STALLED) return;
+    const overdueMs = this.#checkedMs.shift()!;
+    let error: ClientError | undefined;
+    for (const check of this.#checks) error ??= check(overdueMs);
+    this.#update(error);
+  }
+
+  #update(error: ClientError | undefined): void {
+    const nowMs = this.#clock.nowMs();
+    let reportedMs = this.#stall?.reportedMs ?? -Infinity;
+    if (error && nowMs >= reportedMs + REMINDER_MS) {
+      reportedMs = nowMs;
+      this.#emit({ type: "stalled", level: "warn", error });
+    } else if (!error && this.#stall) {
+      this.#emit({ type: "recovered", level: "info", message: "The client is no longer stalled." });
+    }
+    this.#stall = error && { error, reportedMs };
+  }
+}
