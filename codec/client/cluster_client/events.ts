@@ -11,57 +11,57 @@ import { type FailureReason, getMessage } from "../machine/failure.ts";
 import type { DynamicConfigEvent } from "./config_event.ts";
 
 /** What the `onEvent` option of a client receives. Some types have more fields than these. */
-export type ClientEvent = EventDetails & {
-  /** The level to log it at. A fault that a retry cures within a few seconds is below `"warn"`. */
-  readonly level: "debug" | "info" | "warn" | "error";
-  /** One line for a log, without secrets. Its wording can change, so branch on `type`. */
-  readonly message: string;
-};
-
-type EventDetails =
-  /** A connection is ready. `nodeId` is `null` for a bootstrap server. */
-  | { readonly type: "connected"; readonly nodeId: number | null }
-  /** A connection has ended, or an attempt to connect has failed. */
-  | { readonly type: "disconnected"; readonly reason: FailureReason }
-  /** A quota makes the client wait before its next request to a broker (KIP-219). */
-  | { readonly type: "throttled" }
-  /** The addresses of these nodes seem to lead to other brokers. */
-  | { readonly type: "misrouted"; readonly nodeIds: readonly number[] }
-  /** A request has failed, and will be sent again. */
-  | { readonly type: "retrying"; readonly error: ClientError }
-  /** Work has made no progress for ten seconds. It is repeated every minute until `recovered`. */
-  | { readonly type: "stalled"; readonly error: ClientError }
-  /** The client is no longer stalled. */
-  | { readonly type: "recovered" }
-  /** The cluster has set an option, or a value was not applied (KIP-649). */
-  | { readonly type: "dynamicConfig"; readonly detail: DynamicConfigEvent }
-  /** A consumer has received partitions, or has finished with them and released them. */
-  | { readonly type: "assigned" | "revoked"; readonly partitions: readonly TopicPartition[] }
-  /** Partitions were taken away before their offsets could be committed. */
-  | {
-    readonly type: "lost";
-    readonly partitions: readonly TopicPartition[];
-    readonly error: ClientError;
+export type ClientEvent =
+  & {
+    /** The level to log it at. A fault that a retry cures within a few seconds is below `"warn"`. */
+    readonly level: "debug" | "info" | "warn" | "error";
+    /** One line for a log, without secrets. Its wording can change, so branch on `type`. */
+    readonly message: string;
   }
-  /** An automatic commit has failed. Unless a later one succeeds, records are delivered again. */
-  | { readonly type: "commitFailed"; readonly error: ClientError }
-  /** As the group's leader, a consumer could not read the subscription of another member. */
-  | { readonly type: "memberIgnored"; readonly error: ClientError }
-  /**
-   * A consumer's position was no longer in the log, and has moved: `truncated` after a new leader
-   * dropped records (KIP-320), and `offsetReset` after they were deleted.
-   */
-  | TopicPartition & {
-    readonly type: "truncated" | "offsetReset";
-    readonly from: bigint;
-    readonly to: bigint;
-  };
+  & (
+    /** A connection is ready. `nodeId` is `null` for a bootstrap server. */
+    | { readonly type: "connected"; readonly nodeId: number | null }
+    /** A connection has ended, or an attempt to connect has failed. */
+    | { readonly type: "disconnected"; readonly reason: FailureReason }
+    /** A quota makes the client wait before its next request to a broker (KIP-219). */
+    | { readonly type: "throttled" }
+    /** The addresses of these nodes seem to lead to other brokers. */
+    | { readonly type: "misrouted"; readonly nodeIds: readonly number[] }
+    /** A request has failed, and will be sent again. */
+    | { readonly type: "retrying"; readonly error: ClientError }
+    /** Work has made no progress for ten seconds. It is repeated every minute until `recovered`. */
+    | { readonly type: "stalled"; readonly error: ClientError }
+    /** The client is no longer stalled. */
+    | { readonly type: "recovered" }
+    /** The cluster has set an option, or a value was not applied (KIP-649). */
+    | { readonly type: "dynamicConfig"; readonly detail: DynamicConfigEvent }
+    /** A consumer has received partitions, or has finished with them and released them. */
+    | { readonly type: "assigned" | "revoked"; readonly partitions: readonly TopicPartition[] }
+    /** Partitions were taken away before their offsets could be committed. */
+    | {
+      readonly type: "lost";
+      readonly partitions: readonly TopicPartition[];
+      readonly error: ClientError;
+    }
+    /** An automatic commit has failed. Unless a later one succeeds, records are delivered again. */
+    | { readonly type: "commitFailed"; readonly error: ClientError }
+    /** As the group's leader, a consumer could not read the subscription of another member. */
+    | { readonly type: "memberIgnored"; readonly error: ClientError }
+    /**
+     * A consumer's position was no longer in the log, and has moved: `truncated` after a new leader
+     * dropped records (KIP-320), and `offsetReset` after they were deleted.
+     */
+    | TopicPartition & {
+      readonly type: "truncated" | "offsetReset";
+      readonly from: bigint;
+      readonly to: bigint;
+    }
+  );
 
-/** An event as a part of a client reports it. The message defaults to that of its `error`. */
-export type NewEvent =
-  & EventDetails
-  & Pick<ClientEvent, "level">
-  & ({ readonly message: string } | { readonly error: ClientError });
+/** An event as a part of a client reports it. One with an `error` takes its message from that. */
+export type NewEvent<Event = ClientEvent> = Event extends { readonly error: ClientError }
+  ? Omit<Event, "message">
+  : Event;
 
 export type MachineEvent = ClusterEvent | ClusterConnectionEvent;
 
@@ -82,7 +82,7 @@ export function createEmitter(
     console.warn(`kafka-wire: ${message}`);
   };
   return (event) => {
-    const message = "message" in event ? event.message : event.error.message;
+    const message = "error" in event ? event.error.message : event.message;
     if (onEvent) {
       Promise.resolve({ ...event, message }).then(onEvent).catch((error) =>
         print("onEvent", `The onEvent listener has failed: ${getMessage(error)}`)
