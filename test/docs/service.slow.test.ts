@@ -51,7 +51,7 @@ it("the service waits for Kafka, retries, gives up, reports and shuts down", asy
     BILLING_URL: `http://127.0.0.1:${billingPort}`,
     PORT: `${port}`,
   });
-  await eventually(() => expect(service.lines.join() + service.stderr).toMatch(/refused/));
+  await eventually(() => expect(service.lines.join() + service.stderr).toMatch(/ECONNREFUSED/));
   expect(await probe()).toEqual([503, 200]);
 
   kafka.start(1);

@@ -28,6 +28,7 @@ const GLOBALS = `
   declare const expect: typeof import("vitest").expect;
   declare const startBilling: (servers: string) => Promise<{ close: Work }>;
   declare const cert: string, key: string, ca: string;
+  declare const log: Console;
   declare const cache: Record<"load" | "save" | "discard", Work>;
 `;
 

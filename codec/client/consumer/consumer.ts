@@ -222,7 +222,7 @@ class ConsumerImpl {
 
   retry(unfinished: Records, options: { readonly delayMs?: number } = {}): void {
     validateOptions(options, { delayMs: aNumber(0) });
-    const { clock } = this.#context;
+    const { clock, counters } = this.#context;
     const delayMs = timerDelayMs(options.delayMs ?? DEFAULT_RETRY_DELAY_MS, 0);
     for (const record of toRecords("retry", unfinished)) {
       const partition = this.#findPartition("retry", record);
@@ -233,10 +233,10 @@ class ConsumerImpl {
             "committed. Call retry() while the record is in progress.",
         );
       }
-      partition?.unfinished.retry(
-        record,
-        (onDue) => clock.schedule(delayMs, () => (onDue(), this.#delivery.notify())),
-      );
+      partition?.unfinished.retry(record, (onDue) => {
+        counters.recordRetries++;
+        return clock.schedule(delayMs, () => (onDue(), this.#delivery.notify()));
+      });
     }
   }
 
@@ -286,20 +286,14 @@ class ConsumerImpl {
 
   metrics(): ConsumerMetrics {
     const { counters, client } = this.#context;
-    const { recordsConsumed, bytesReceived, rebalances, commits, commitErrors } = counters;
+    const { recordsConsumed, recordRetries, bytesReceived, rebalances, commits, commitErrors } =
+      counters;
     let bufferedBytes = 0;
     for (const { buffer } of this.#assignment) {
       if (buffer) bufferedBytes += buffer.bytes + Math.round(buffer.decodedBytes);
     }
-    const own = {
-      recordsConsumed,
-      bytesReceived,
-      bufferedBytes,
-      rebalances,
-      commits,
-      commitErrors,
-    };
-    return { ...own, ...client.requestMetrics };
+    const records = { recordsConsumed, recordRetries, bytesReceived, bufferedBytes };
+    return { ...records, rebalances, commits, commitErrors, ...client.requestMetrics };
   }
 
   assignment(): PartitionProgress[] {

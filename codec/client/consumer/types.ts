@@ -74,6 +74,8 @@ export interface ProcessTrace {
 export interface ConsumerMetrics extends RequestMetrics {
   /** The deliveries to the application. A record that is delivered again counts again. */
   readonly recordsConsumed: number;
+  /** How often `retry` has put off a record. */
+  readonly recordRetries: number;
   /** The size of the fetched batches, before decompression. */
   readonly bytesReceived: number;
   /** Roughly the memory that the fetched records take until they are delivered. */
