@@ -143,8 +143,7 @@ describeGuide("docs/guide/producing.md", {
 
   async "Notice an outage"(section) {
     const { kafka: { bootstrapServers }, lines } = section;
-    const connectProducer = section.connectProducer.bind(section);
-    await section.run({ connectProducer, bootstrapServers, log: createLogger(lines) });
+    await section.run({ bootstrapServers, log: createLogger(lines) });
     expect(lines[0]).toMatch(/^debug Connected to/);
   },
 
@@ -265,8 +264,7 @@ describeGuide("docs/guide/consuming.md", {
     const { kafka, lines } = section;
     for (const value of ["created", "paid"]) kafka.appendRecords("orders", [value]);
     const { bootstrapServers } = kafka;
-    const connectConsumer = section.connectConsumer.bind(section);
-    await section.run({ connectConsumer, bootstrapServers, log: createLogger(lines) });
+    await section.run({ bootstrapServers, log: createLogger(lines) });
     const consumer = section.consumers[0]!;
     const running = consumer.forEach(() => {});
     await eventually(() => expect(consumer.assignment()[0]?.position).toBe(2n));
