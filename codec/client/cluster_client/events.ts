@@ -31,12 +31,14 @@ export type ClientEvent =
     | { readonly type: "retrying"; readonly error: ClientError }
     /** Work has made no progress for ten seconds. It is repeated every minute until `recovered`. */
     | { readonly type: "stalled"; readonly error: ClientError }
-    /** The client is no longer stalled. */
+    /** The stalled work has succeeded, or has been given up. */
     | { readonly type: "recovered" }
     /** The cluster has set an option, or a value was not applied (KIP-649). */
     | { readonly type: "dynamicConfig"; readonly detail: DynamicConfigEvent }
     /** A consumer has received partitions, or has finished with them and released them. */
     | { readonly type: "assigned" | "revoked"; readonly partitions: readonly TopicPartition[] }
+    /** It has released these partitions while a handler was running or an acknowledgement missing. */
+    | { readonly type: "abandoned"; readonly partitions: readonly TopicPartition[] }
     /** Partitions were taken away before their offsets could be committed. */
     | {
       readonly type: "lost";

@@ -72,7 +72,8 @@ export class StallMonitor {
       reportedMs = nowMs;
       this.#emit({ type: "stalled", level: "warn", error });
     } else if (!error && this.#stall) {
-      this.#emit({ type: "recovered", level: "info", message: "The client is no longer stalled." });
+      const message = `No longer waiting to ${this.#stall.error.action}.`;
+      this.#emit({ type: "recovered", level: "info", message });
     }
     this.#stall = error && { error, reportedMs };
   }

@@ -384,7 +384,8 @@ interface Progress {
   readonly deliveredMs: number;
 }
 
-function listStarted({ unfinished }: AssignedPartition): Entry[] {
+/** Returns the records that the application has received, and has not settled. */
+export function listStarted({ unfinished }: AssignedPartition): Entry[] {
   return [...unfinished].filter(({ state }) => state === "started");
 }
 

@@ -87,13 +87,13 @@ export class Fetcher {
   }
 
   /** Returns how far a partition is behind its end, unless no recent response has shown that. */
-  getLag(
-    { loopPosition: position, endOffset, endOffsetMs }: AssignedPartition,
-  ): bigint | undefined {
+  getLag({ position, unfinished, endOffset, endOffsetMs }: AssignedPartition): bigint | undefined {
     const { clock, settings } = this.#context;
     const maxAgeMs = 2 * MAX_END_OFFSET_AGE_MS + settings.fetchMaxWaitMs;
     if (position === undefined || clock.nowMs() > endOffsetMs + maxAgeMs) return undefined;
-    return endOffset! > position ? endOffset! - position : 0n;
+    const { offset = position } =
+      [...unfinished].find((it) => it.record && it.state !== "started") ?? {};
+    return endOffset! > offset ? endOffset! - offset : 0n;
   }
 
   /** Copies the leaders from the metadata to these partitions. */

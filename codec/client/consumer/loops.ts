@@ -16,6 +16,7 @@ export class Loop<Item> implements AsyncIterableIterator<Item, undefined> {
   readonly #continueTurn: (turn: Turn) => Item | undefined;
   #state: "idle" | "waiting" | "ended" = "idle";
   #turn: Turn | undefined;
+  #lastNext: Promise<IteratorResult<Item, undefined>> = Promise.resolve(DONE);
 
   /** Returns a loop over single records. */
   static ofRecords(delivery: Delivery): Loop<FetchedRecord> {
@@ -45,6 +46,13 @@ export class Loop<Item> implements AsyncIterableIterator<Item, undefined> {
   }
 
   next(): Promise<IteratorResult<Item, undefined>> {
+    if (!this.#delivery.isExplicit) return this.#next();
+    // A library such as p-map requests several at once.
+    const next = () => this.#next();
+    return this.#lastNext = this.#lastNext.then(next, next);
+  }
+
+  #next(): Promise<IteratorResult<Item, undefined>> {
     const value = this.#turn && this.#state === "idle" ? this.#continueTurn(this.#turn) : undefined;
     return value ? Promise.resolve({ done: false, value }) : this.#startTurn();
   }
@@ -60,8 +68,8 @@ export class Loop<Item> implements AsyncIterableIterator<Item, undefined> {
   async #startTurn(): Promise<IteratorResult<Item, undefined>> {
     if (this.#state === "waiting") {
       throw new TypeError(
-        "Cannot request a record before the previous one has arrived. To process records " +
-          "concurrently, use forEach().",
+        "Cannot request a record before the previous one has arrived, because that would mark it " +
+          'as finished. To read ahead, use forEach() or acknowledgementMode: "explicit".',
       );
     }
     if (this.#state === "ended") return DONE;

@@ -2,7 +2,7 @@ import { ClientError } from "../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { type Assignment, listPartitions } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
-import type { Delivery } from "./delivery.ts";
+import { type Delivery, listStarted } from "./delivery.ts";
 import type { AssignedPartition } from "./partition.ts";
 import type { Consumer } from "./types.ts";
 
@@ -149,11 +149,23 @@ export class Rebalancer {
     if (!isLost()) await this.#call("onPartitionsRevoked", partitions);
     if (!isLost()) await this.#hooks.commit();
     if (isLost()) return;
+    this.#reportAbandoned(revoked);
     const reason = new ClientError("the partition was revoked", { reason: "NOT_ASSIGNED" });
     for (const partition of revoked) this.#assignment.remove(partition, reason);
     const message = `Revoked ${partitions.map(formatPartition).join(", ")}.`;
     this.#context.emit({ type: "revoked", level: "info", message, partitions });
     this.#assignment.onChange();
+  }
+
+  #reportAbandoned(revoked: readonly AssignedPartition[]): void {
+    const busy = revoked.filter((it) => listStarted(it).length > 0);
+    if (!busy[0] || this.#context.settings.groupId === undefined) return;
+    const missing = this.#delivery.isExplicit ? "acknowledged" : "finished";
+    const message =
+      `Offset ${listStarted(busy[0])[0]!.offset} of ${busy[0].key} was not ${missing} ` +
+      "in time. The partition's next owner repeats the records from there on.";
+    const partitions = listPartitions(busy);
+    this.#context.emit({ type: "abandoned", level: "warn", message, partitions });
   }
 
   /** If a listener throws, the consumer fails and commits nothing more. */

@@ -123,7 +123,10 @@ export interface PartitionProgress extends TopicPartition {
   readonly position: bigint | undefined;
   /** The group's committed offset. */
   readonly committed: bigint | undefined;
-  /** The offsets from `position` to the readable end, if a leader has reported that in the last 10 s. */
+  /**
+   * The offsets from `position`, or from an earlier record that waits for its key or a retry, to the
+   * readable end. It is known only if a leader has reported that end in the last 10 s.
+   */
   readonly lag: bigint | undefined;
   /** Whether `pause` applies to it. */
   readonly isPaused: boolean;

@@ -23,7 +23,8 @@ export function registerMetrics(role: "producer" | "consumer", client: Producer 
 export function registerLag(consumer: Consumer): void {
   new Gauge({
     name: "kafka_consumer_lag",
-    help: "The offsets between the consumer's position and the end of the partition",
+    help:
+      "The offsets from the oldest record that is still to be delivered to the end of the partition",
     labelNames: ["topic", "partition"],
     collect() {
       this.reset();

@@ -352,7 +352,7 @@ describe("retry", () => {
         ordering,
       );
       await t.sleep(70_000);
-      expect(t.committed()).toBe(0);
+      expect([t.committed(), reader.consumer.assignment()[0]!.lag]).toEqual([0, 3n]);
       await t.until(() => t.committed() === 3);
       expect(listDeliveries(reader)).toEqual(expected[ordering]);
       expect(timesMs[2]! - timesMs[0]!).toBeGreaterThanOrEqual(80_000);
@@ -467,6 +467,32 @@ describe("explicit acknowledgement", () => {
     });
   }
 
+  scenario("serves several requests for a record in their order", async (t) => {
+    const loop = (await t.connectConsumer(EXPLICIT))[Symbol.asyncIterator]();
+    const results = range(0, 4).map(() => loop.next());
+    t.append(3);
+    await results[2];
+    await loop.return!();
+    expect((await Promise.all(results)).map(({ value }) => value?.offset))
+      .toEqual([0n, 1n, 2n, undefined]);
+  });
+
+  scenario("that is missing is a warning at close", async (t) => {
+    t.append(3);
+    const reader = await t.start(
+      EXPLICIT,
+      (it) => it.offset !== 1n && reader.consumer.acknowledge(it),
+    );
+    await t.until(() => reader.records.length === 3);
+    await reader.consumer.close();
+    const message = expect.stringMatching(/^Offset 1 of orders-0 was not acknowledged in time/);
+    expect(reader.events("abandoned")).toMatchObject([{
+      level: "warn",
+      message,
+      partitions: [P0],
+    }]);
+  });
+
   scenario("is awaited by close", async (t) => {
     t.append(2);
     const reader = await t.start(EXPLICIT, (record) => {
@@ -474,7 +500,7 @@ describe("explicit acknowledgement", () => {
     });
     await t.until(() => reader.records.length === 2, 5_000);
     expect(await t.measure(reader.consumer.close())).toBeLessThan(3_000);
-    expect(t.committed()).toBe(2);
+    expect([t.committed(), reader.events("abandoned")]).toEqual([2, []]);
   });
 
   scenario("keeps a second loop from taking the records of a running one", async (t) => {

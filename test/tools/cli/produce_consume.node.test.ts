@@ -313,7 +313,7 @@ describe("kafka-wire consume", () => {
     cluster.start(1);
     cluster.appendRecords("orders", ["b"]);
     await eventually(() => expect(printed.out).toBe("a\nb\n"));
-    await eventually(() => expect(printed.err).toContain("no longer stalled"));
+    await eventually(() => expect(printed.err).toContain("No longer waiting to"));
     await stop();
   });
 
