@@ -251,7 +251,8 @@ class ConsumerImpl {
     const { committer } = this.#group;
     if (finished === undefined) return await committer.commitFinished();
     let records = toRecords("commit", finished);
-    if (finished instanceof FetchedRecord) {
+    // In explicit mode, the earlier records of its batch may still be in progress.
+    if (finished instanceof FetchedRecord && !this.#delivery.isExplicit) {
       const { batch } = FetchedRecord.getEntry(finished);
       if (batch?.includes(finished)) records = batch.slice(0, batch.indexOf(finished) + 1);
     }

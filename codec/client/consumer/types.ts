@@ -178,8 +178,9 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
     options?: { readonly delayMs?: number },
   ): void;
   /**
-   * Finishes records, or one record and those before it in its batch, and commits their partitions up
-   * to them. An earlier record that is still unfinished holds that back until it is committed too.
+   * Finishes records, and commits their partitions up to them. An earlier record that is still
+   * unfinished holds that back until it is committed too. In implicit mode, a single record also
+   * stands for those before it in its batch.
    * Without an argument, it commits the finished records of all partitions. Inside the loop,
    * that leaves out the current record or batch, so pass it. It also leaves out a partition
    * that is still looking up the position of a `seek`. Concurrent calls share a request.

@@ -430,6 +430,17 @@ describe("explicit acknowledgement", () => {
     expect(listDeliveries(reader).slice(5)).toEqual(["1#2", "3#2"]);
   });
 
+  scenario("keeps a commit from passing the earlier records of a batch", async (t) => {
+    t.append(3);
+    const consumer = await t.connectConsumer(EXPLICIT);
+    for await (const { records } of consumer.batches()) {
+      consumer.acknowledge(records[0]!);
+      await consumer.commit(records[2]);
+      break;
+    }
+    expect(t.committed()).toBe(1);
+  });
+
   scenario("ignores the acknowledgement of a delivery that has ended", async (t) => {
     t.append(2);
     const reader = await t.start(EXPLICIT);
