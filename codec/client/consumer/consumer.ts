@@ -390,8 +390,8 @@ class ConsumerImpl {
     const records = entries.map(({ record }) => record!);
     for (const entry of entries) entry.batch = records;
     const { topic, partition, signal } = assigned;
-    // The application may sort or empty its array.
     const batch = { topic, partition, records: [...records], signal };
+    batchRecords.set(batch, records);
     if (this.#group) {
       transactionInputs.set(batch, this.#group.committer.createTransactionInput(assigned, records));
     }
@@ -470,8 +470,12 @@ class ConsumerImpl {
 
 type Records = ConsumerRecord | readonly ConsumerRecord[] | ConsumerBatch;
 
+/** The records that each batch was delivered with. The application may sort or empty its array. */
+const batchRecords = /* @__PURE__ */ new WeakMap<object, readonly FetchedRecord[]>();
+
 function toRecords(action: string, given: Records): readonly FetchedRecord[] {
-  const records = given instanceof FetchedRecord ? [given] : Object(given).records ?? given;
+  if (given instanceof FetchedRecord) return [given];
+  const records = batchRecords.get(given) ?? Object(given).records ?? given;
   if (Array.isArray(records) && records.every((it) => it instanceof FetchedRecord)) return records;
   throw new TypeError(
     `Cannot ${action}: pass a record or a batch as the consumer has delivered it.`,

@@ -402,6 +402,17 @@ describe("retry", () => {
     expect(batches).toEqual(["0#1,1#1,2#1", "0#2,1#2,2#2", "0#3,2#3,3#1"]);
   });
 
+  scenario("takes all of a batch whose array the application has emptied", async (t) => {
+    t.append(2);
+    const consumer = await t.connectConsumer({ until: "end" });
+    const counts: number[] = [];
+    for await (const batch of consumer.batches()) {
+      const taken = (batch.records as ConsumerRecord[]).splice(0);
+      if (counts.push(taken.length) === 1) consumer.retry(batch);
+    }
+    expect(counts).toEqual([2, 2]);
+  });
+
   scenario("throws for a finished record, and for anything that is not its record", async (t) => {
     t.append(1);
     const [a, b] = [await t.start(), await t.start()];
