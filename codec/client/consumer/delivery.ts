@@ -313,11 +313,11 @@ export class Delivery {
 
   /** Returns whether a partition has a record or an error for a loop. */
   #hasWork(partition: AssignedPartition): boolean {
-    const { error, buffer, unfinished, key } = partition;
+    const { error, buffer, unfinished } = partition;
     if (this.isBlocked(partition)) return false;
     if (error || unfinished.nextReady || buffer?.isEmpty === false) return true;
     // The application may seek past a damaged batch, so the records before it are finished first.
-    return buffer?.error !== undefined && !this.#turns.has(key) && !unfinished.hasDelayed;
+    return buffer?.error !== undefined && unfinished.isEmpty;
   }
 
   /**

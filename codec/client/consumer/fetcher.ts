@@ -436,7 +436,7 @@ export class Fetcher {
 
   /** Returns whether the request will be repeated. */
   #handleError(partition: AssignedPartition, error: ClientError): boolean {
-    const { buffer } = partition;
+    const { buffer, unfinished } = partition;
     const isOutOfRange = error.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE && buffer !== undefined;
     // The records that are buffered already are delivered first.
     if (isOutOfRange && buffer.isEmpty) {
@@ -446,7 +446,9 @@ export class Fetcher {
     }
     // Kafka marks CORRUPT_MESSAGE as retriable, but in a Fetch it means that the log is damaged.
     const isCorrupt = error.errorCode === ErrorCode.CORRUPT_MESSAGE;
-    if (isOutOfRange || isTransient(error) && !isCorrupt || buffer?.isEmpty === false) {
+    // The application may seek past the error, which would drop the unfinished records.
+    const hasWork = buffer && !(buffer.isEmpty && unfinished.isEmpty);
+    if (isOutOfRange || isTransient(error) && !isCorrupt || hasWork) {
       this.#backOff(partition);
       return true;
     }

@@ -64,6 +64,10 @@ export class UnfinishedRecords {
     for (let entry = this.#oldest; entry; entry = entry.next) yield entry;
   }
 
+  get isEmpty(): boolean {
+    return this.#oldest === undefined;
+  }
+
   get oldestOffset(): bigint | undefined {
     return this.#oldest?.offset;
   }
@@ -77,10 +81,6 @@ export class UnfinishedRecords {
     return position;
   }
 
-  get hasDelayed(): boolean {
-    return this.#timers.size > 0;
-  }
-
   /** The entry that starts next, unless the next record comes from the buffer. */
   get nextReady(): Entry | undefined {
     while (this.#ready.length > 0 && !isPending(this.#ready[0]!)) this.#ready.shift();
@@ -92,7 +92,7 @@ export class UnfinishedRecords {
     const { ordering } = this.#schedule;
     const next = this.nextReady;
     if (ordering === "partition") return next !== this.#oldest;
-    return ordering === undefined && this.hasDelayed || !next && this.#isFull;
+    return ordering === undefined && this.#timers.size > 0 || !next && this.#isFull;
   }
 
   get #isFull(): boolean {

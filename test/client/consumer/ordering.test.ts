@@ -2,9 +2,12 @@
 
 import { describe, expect } from "vitest";
 import { type ConsumerBatch, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import { FetchServer } from "kafka-wire/messages/fetch";
+import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import {
   describeGroups,
   EAGER,
+  encodeOffsets,
   hang,
   MANUAL,
   ONE_PARTITION,
@@ -329,6 +332,34 @@ describe("seek during concurrent processing", () => {
     await t.until(() => t.committed() === 3);
     expect(reader.offsets()).toEqual([0, 1, 2]);
   });
+});
+
+describe("a damaged log is reported only after", () => {
+  scenario("the records that wait for their key", async (t) => {
+    appendKeys(t, "aaaa");
+    const reader = await t.connect();
+    const reading = reader.read(() => t.sleep(2_000), 10, "key");
+    await t.until(() => reader.records.length === 1);
+    t.fail("Fetch", ErrorCode.CORRUPT_MESSAGE, Infinity);
+    await expect(reading).rejects.toMatchObject({ errorCode: ErrorCode.CORRUPT_MESSAGE });
+    expect(reader.offsets()).toEqual([0, 1, 2, 3]);
+  }, ONE_PARTITION);
+
+  scenario("the acknowledgement of the records before it", async (t) => {
+    t.append(2);
+    const records = concatBytes([encodeOffsets([0]), encodeOffsets([1]).fill(0xff, 17, 21)]);
+    t.on(FetchServer, (request, next) => {
+      const response = next(request)!;
+      Object.assign(response.responses[0]!.partitions[0]!, { records });
+      return response;
+    });
+    const reader = await t.connect(EXPLICIT);
+    const reading = reader.read((record) => {
+      t.sleep(2_000).then(() => reader.consumer.acknowledge(record));
+    });
+    await expect(reading).rejects.toMatchObject({ reason: "CORRUPT_BATCH", offset: 1n });
+    expect(await commit(t, reader)).toBe(1);
+  }, ONE_PARTITION);
 });
 
 describe("retry", () => {
