@@ -67,7 +67,7 @@ import type {
   PauseTarget,
   Position,
 } from "./types.ts";
-import { MAX_RECORDS_AHEAD } from "./unfinished_records.ts";
+import { findOpenEntry, MAX_RECORDS_AHEAD } from "./unfinished_records.ts";
 
 const MEMBERSHIPS = { classic: ClassicMembership, consumer: ConsumerMembership };
 const DEFAULT_CLOSE_TIMEOUT_MS = 10_000;
@@ -224,6 +224,8 @@ class ConsumerImpl {
     validateOptions(options, { delayMs: aNumber(0) });
     const { clock, counters } = this.#context;
     const delayMs = timerDelayMs(options.delayMs ?? DEFAULT_RETRY_DELAY_MS, 0);
+    const setTimer = (onDue: () => void) =>
+      clock.schedule(delayMs, () => (onDue(), this.#delivery.notify()));
     for (const record of toRecords("retry", unfinished)) {
       const partition = this.#findPartition("retry", record);
       const isFinished = FetchedRecord.getEntry(record).state === "finished";
@@ -233,10 +235,8 @@ class ConsumerImpl {
             "committed. Call retry() while the record is in progress.",
         );
       }
-      partition?.unfinished.retry(record, (onDue) => {
-        counters.recordRetries++;
-        return clock.schedule(delayMs, () => (onDue(), this.#delivery.notify()));
-      });
+      if (findOpenEntry(record)) counters.recordRetries++;
+      partition?.unfinished.retry(record, setTimer);
     }
   }
 

@@ -19,6 +19,12 @@ import type { ForEachOptions } from "./types.ts";
 /** How far a partition gets ahead of its oldest unfinished record. A crash repeats up to this many. */
 export const MAX_RECORDS_AHEAD = 5_000;
 
+/** Starts the delay of a retry, and returns a function that cancels it. */
+type SetTimer = (callback: () => void) => () => void;
+
+/** The deliveries that `retry` has ended, in case a transaction that aborts restores them. */
+const retries = /* @__PURE__ */ new WeakMap<FetchedRecord, SetTimer>();
+
 /** What the partitions of one consumer share. */
 export interface Schedule {
   /** Without one, records are delivered in order, but none waits for an acknowledgement. */
@@ -140,12 +146,13 @@ export class UnfinishedRecords {
   }
 
   /** Delivers a record again when `setTimer` calls back, unless that delivery of it has ended. */
-  retry(record: FetchedRecord, setTimer: (callback: () => void) => () => void): void {
+  retry(record: FetchedRecord, setTimer: SetTimer): void {
     const entry = findOpenEntry(record);
     if (!entry) return;
     entry.record = this.#copy(entry, 1);
     entry.batch = undefined;
     entry.state = "delayed";
+    retries.set(record, setTimer);
     const onDue = () => {
       this.#timers.delete(entry);
       this.#update(entry, "due");
@@ -154,9 +161,16 @@ export class UnfinishedRecords {
     this.#timers.set(entry, setTimer(onDue));
   }
 
-  /** Adds records that were dropped, as if their loop had ended. They must be the newest. */
+  /**
+   * Adds records that were dropped, as if their loop had ended. They must be the newest. The delay of
+   * one that was retried starts again.
+   */
   restore(records: readonly FetchedRecord[]): void {
-    for (const record of records) this.#enqueue(this.#append(record, "returned"));
+    for (const record of records) {
+      this.#enqueue(this.#append(record, "returned"));
+      const setTimer = retries.get(record);
+      if (setTimer) this.retry(record, setTimer);
+    }
     this.#onChange();
   }
 

@@ -594,6 +594,23 @@ describe("a transaction", () => {
     expect(t.committed()).toBeUndefined();
   }, WITH_OUTPUT);
 
+  scenario("that aborts keeps the delay of a retry in its callback", async (t) => {
+    t.append(2);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer(MANUAL);
+    const timesMs: number[] = [];
+    for await (const input of consumer.batches()) {
+      if (timesMs.push(t.clock.nowMs()) === 2) {
+        await producer.transaction(() => {}, { input });
+        break;
+      }
+      const retry = () => consumer.retry(input, { delayMs: 5_000 });
+      await expect(producer.transaction(retry, { input })).rejects.toThrow(/unfinished/);
+    }
+    expect(timesMs[1]! - timesMs[0]!).toBeGreaterThanOrEqual(5_000);
+    expect([t.committed(), consumer.metrics().recordRetries]).toEqual([2, 2]);
+  }, WITH_OUTPUT);
+
   scenario("that has aborted can be retried after a delay", async (t) => {
     t.append(2);
     const producer = await t.connectProducer({ transactionalId: "copy" });
