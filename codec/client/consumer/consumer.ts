@@ -462,7 +462,15 @@ class ConsumerImpl {
         throw new ClientError(problem, { reason: "NOT_ASSIGNED", action: "continue", advice });
       }
       await membership.leave(clock.nowMs() + LEAVE_TIMEOUT_MS);
+      // Nothing else shows a health check that the application's loop has ended for good.
+      const stall = new ClientError(why, {
+        reason: "STALLED",
+        action: "stay in the group",
+        advice,
+      });
+      const unwatch = context.client.stalls.watch(() => stall);
       await context.tasks.waitUntil(() => getRemainingMs() > 0 && !this.#closing);
+      unwatch();
       membership.resume();
     }
   }

@@ -97,6 +97,13 @@ describe("a consumer is stalled", () => {
     await expectRecovery(t, reader);
   }, TWO_TOPICS);
 
+  scenario("while it stays out of its group, because no loop is running", async (t) => {
+    const reader = await t.connect({ ...EAGER, maxPollIntervalMs: 10_000 });
+    expect(await expectStall(t, reader)).toContain("no record has been requested within 10000 ms");
+    reader.read();
+    await expectRecovery(t, reader);
+  });
+
   scenario("if the coordinator freezes while it holds a JoinGroup", async (t) => {
     t.cluster.setCoordinator("g", 3);
     t.append(1);
