@@ -193,9 +193,14 @@ export class Context<Settings extends CommonSettings> {
 
   /** Runs a step of connecting. With `retryConnect`, it is repeated while it fails in a transient way. */
   retryConnect<Result>(step: () => Promise<Result>): Promise<Result> {
-    return this.settings.retryConnect
-      ? this.retry({ action: "connect", route: "any" }, step)
-      : step();
+    if (!this.settings.retryConnect) return step();
+    const work = { action: "connect", route: "any" as const };
+    return this.retry(work, () =>
+      step().catch((error) => {
+        // Only the step's own action names what is missing, such as a topic.
+        work.action = error.action ?? work.action;
+        throw error;
+      }));
   }
 
   /** Ends all waits and calls, and closes the connections. */

@@ -104,6 +104,14 @@ describe("a consumer is stalled", () => {
     await expectRecovery(t, reader);
   });
 
+  scenario("while retryConnect waits for a topic, which the warning names", async (t) => {
+    const warnings = await captureWarnings(async () => {
+      t.sleep(15_000).then(() => t.cluster.createTopic({ name: "refunds" }));
+      await t.connect({ topics: ["refunds"], retryConnect: true, onEvent: undefined as never });
+    });
+    expect(warnings).toEqual([expect.stringMatching(/"refunds".*UNKNOWN_TOPIC/)]);
+  });
+
   scenario("if the coordinator freezes while it holds a JoinGroup", async (t) => {
     t.cluster.setCoordinator("g", 3);
     t.append(1);
