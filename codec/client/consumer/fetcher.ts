@@ -446,8 +446,8 @@ export class Fetcher {
     }
     // Kafka marks CORRUPT_MESSAGE as retriable, but in a Fetch it means that the log is damaged.
     const isCorrupt = error.errorCode === ErrorCode.CORRUPT_MESSAGE;
-    // The application may seek past the error, which would drop the unfinished records.
-    const hasWork = buffer && !(buffer.isEmpty && unfinished.isEmpty);
+    // The application may seek past the damage, which would drop the unfinished records.
+    const hasWork = buffer?.isEmpty === false || isCorrupt && !unfinished.isEmpty;
     if (isOutOfRange || isTransient(error) && !isCorrupt || hasWork) {
       this.#backOff(partition);
       return true;

@@ -15,7 +15,7 @@ function log({ level, message }: { level: string; message: string }): void {
   if (level !== "debug") console.log(JSON.stringify({ time: new Date(), level, message }));
 }
 
-let clients: { producer: Producer; consumer: Consumer } | undefined;
+let clients: { producer: Producer; consumer: Consumer } | undefined = undefined;
 
 // The server starts first, so that the probes get a response while Kafka is down.
 const server = createServer(async ({ url }, response) => {
