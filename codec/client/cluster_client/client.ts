@@ -14,7 +14,7 @@ import type { BootstrapFailures } from "./bootstrap_failures.ts";
 import { createCallCommand, estimateSize } from "./call_command.ts";
 import { createEmitter, type MachineEvent, type NewEvent, toClientEvent } from "./events.ts";
 import type { CallOptions, ClientSettings } from "./options.ts";
-import { StallMonitor } from "./stall_monitor.ts";
+import { describeStall, StallMonitor } from "./stall_monitor.ts";
 
 /** Supports `await using`, if the compiler's libraries declare `Symbol.asyncDispose`. */
 export type AsyncDisposal = SymbolConstructor extends
@@ -153,8 +153,7 @@ export class BaseClient {
     this.#connecting = { id: command.id, failures };
     const sinceMs = this.#clock.nowMs();
     const unwatch = this.stalls.watch(() => {
-      const seconds = Math.round((this.#clock.nowMs() - sinceMs) / 1000);
-      const problem = `there has been no progress for ${seconds} s`;
+      const problem = describeStall(this.#clock.nowMs() - sinceMs);
       return this.#createError(command, { reason: "STALLED", problem });
     });
     try {

@@ -8,6 +8,11 @@ export type StallCheck = (overdueMs: number) => ClientError | undefined;
 const CHECK_INTERVAL_MS = 1_000;
 const CHECKS_UNTIL_STALLED = 10;
 
+/** Returns the `problem` of an error with the reason `STALLED`. */
+export function describeStall(durationMs: number): string {
+  return `there has been no progress for ${Math.round(durationMs / 1000)} s`;
+}
+
 /**
  * Decides whether a client is stalled, for both its status and its warnings. It asks the client's
  * parts, and does not wait for errors, because a frozen broker causes none until a timeout.

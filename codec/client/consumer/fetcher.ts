@@ -5,7 +5,7 @@ import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { toClientError } from "../errors/causes.ts";
 import { coalesce } from "../context/coalesce.ts";
-import type { Work } from "../context/status.ts";
+import type { Wait, Work } from "../context/status.ts";
 import { describePartition } from "../cluster/partitions.ts";
 import { DeadlineTimer } from "../driver/clock.ts";
 import { createResponseError } from "../errors/response_errors.ts";
@@ -48,7 +48,7 @@ export class Fetcher {
   /** The leaders with a request in flight, and when its response is due. */
   readonly #busyNodes = new Map<number, number>();
   /** Since when each partition has been waiting for a request to succeed. */
-  readonly #waits = new WeakMap<AssignedPartition, Pick<Work, "sinceMs" | "error">>();
+  readonly #waits = new WeakMap<AssignedPartition, Wait>();
   readonly #lastFetchMs = new Map<number, number>();
   #isStopped = false;
   /** Whether a full buffer has kept a partition from being fetched. */
@@ -67,7 +67,7 @@ export class Fetcher {
     this.#assignment = assignment;
     this.#positions = positions;
     this.#timer = new DeadlineTimer(context.clock, () => this.#run());
-    context.watch((overdueMs) => this.#findOverdue(overdueMs));
+    context.watch(() => this.#listWaiting());
   }
 
   /** Looks for work once the current code has finished. */
@@ -151,8 +151,8 @@ export class Fetcher {
     this.#context.tasks.notify();
   }
 
-  /** Finds a partition whose requests keep failing, or whose leader has not responded. */
-  #findOverdue(overdueMs: number): Work | undefined {
+  /** Lists the partitions whose last request has failed, or whose leader has yet to respond. */
+  *#listWaiting(): Iterable<Work & Wait> {
     for (const partition of this.#assignment) {
       const { status, leaderId, lookup } = partition;
       const isIdle = status === "revoking" || partition.error || partition.isFetched ||
@@ -162,13 +162,10 @@ export class Fetcher {
         continue;
       }
       const wait = this.#waits.get(partition);
-      const sinceMs = Math.min(
-        wait?.sinceMs ?? Infinity,
-        this.#busyNodes.get(leaderId) ?? Infinity,
-      );
-      if (sinceMs > overdueMs) continue;
+      const dueMs = this.#busyNodes.get(leaderId) ?? Infinity;
+      const sinceMs = Math.min(wait?.sinceMs ?? Infinity, dueMs);
       const action = `read ${describePartition(partition)}`;
-      return { action, route: { node: leaderId }, sinceMs, error: wait?.error };
+      yield { action, route: { node: leaderId }, sinceMs, error: wait?.error };
     }
   }
 

@@ -139,28 +139,23 @@ export async function findEnds(
     leaderEpoch: -1,
     timestamp: OffsetSpec.LATEST,
   }));
-  await context.retry(
-    { action: "find the ends of the partitions", route: "any" },
-    async (timeoutMs) => {
-      const remaining = queries.filter((query) => !ends.has(formatPartition(query)));
-      const errors: unknown[] = [];
-      await Promise.all(
-        groupByLeader(context.cluster.view, remaining).map(async ({ route, topics }) => {
-          const ofLeader = topics.flatMap(({ partitions }) => partitions);
-          const results = await listOffsets(context, route, ofLeader, timeoutMs).catch(
-            toClientError,
-          );
-          for (const query of ofLeader) {
-            const result = getResult(results, query);
-            if (result instanceof ClientError) errors.push(describeReadError(query, result));
-            else ends.set(formatPartition(query), result);
-          }
-        }),
-      );
-      if (errors.length > 0) throw errors[0];
-    },
-    deadlineMs,
-  );
+  const work = { action: "find the ends of the partitions", route: "any" } as const;
+  await context.retry(work, async (timeoutMs) => {
+    const remaining = queries.filter((query) => !ends.has(formatPartition(query)));
+    const errors: unknown[] = [];
+    await Promise.all(
+      groupByLeader(context.cluster.view, remaining).map(async ({ route, topics }) => {
+        const ofLeader = topics.flatMap(({ partitions }) => partitions);
+        const results = await listOffsets(context, route, ofLeader, timeoutMs).catch(toClientError);
+        for (const query of ofLeader) {
+          const result = getResult(results, query);
+          if (result instanceof ClientError) errors.push(describeReadError(query, result));
+          else ends.set(formatPartition(query), result);
+        }
+      }),
+    );
+    if (errors.length > 0) throw errors[0];
+  }, deadlineMs);
 }
 
 /** Returns the entry of a partition, or its error. */

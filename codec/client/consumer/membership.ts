@@ -2,7 +2,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { addContext, describeCause, toClientError } from "../errors/causes.ts";
-import type { Work } from "../context/status.ts";
+import type { Wait, Work } from "../context/status.ts";
 import type { CommitAuthority, MemberIdentity } from "../context/transaction_input.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
@@ -49,7 +49,7 @@ export abstract class Membership implements CommitAuthority {
   /** The number of the last heartbeat that the coordinator has responded to. */
   #respondedCount = 0;
   /** Since when the member has been waiting for the coordinator to accept a request. */
-  #wait: Pick<Work, "sinceMs" | "error"> | undefined;
+  #wait: Wait | undefined;
 
   constructor(parts: MembershipParts) {
     const { groupId, groupInstanceId = null } = parts.context.settings;
@@ -92,10 +92,9 @@ export abstract class Membership implements CommitAuthority {
   /** Starts the background tasks, and joins the group. */
   start(): void {
     this.parts.context.tasks.spawn(() => this.#sendHeartbeats());
-    this.parts.context.watch((overdueMs) =>
-      this.#isActive && this.#wait && this.#wait.sinceMs <= overdueMs
-        ? { ...this.#describeWork("consume in"), ...this.#wait }
-        : undefined
+    const work = this.#describeWork("consume in");
+    this.parts.context.watch(() =>
+      this.#isActive && this.#wait ? [{ ...work, ...this.#wait }] : []
     );
     this.resume();
   }
@@ -178,8 +177,8 @@ export abstract class Membership implements CommitAuthority {
   }
 
   /** Notes that a response is due from `sinceMs` on. If none ends the wait, the consumer is stalled. */
-  protected startWait(sinceMs: number): void {
-    this.#wait = { ...this.#wait, sinceMs: Math.min(sinceMs, this.#wait?.sinceMs ?? Infinity) };
+  protected startWait(sinceMs: number, error: ClientError | undefined = this.#wait?.error): void {
+    this.#wait = { sinceMs: Math.min(sinceMs, this.#wait?.sinceMs ?? Infinity), error };
   }
 
   protected endWait(): void {
@@ -191,8 +190,7 @@ export abstract class Membership implements CommitAuthority {
     const { context } = this.parts;
     const error = addContext(this.#describeWork("consume in").action, toClientError(thrown));
     if (!this.isRetriable(error)) throw error;
-    this.startWait(context.clock.nowMs());
-    this.#wait = { ...this.#wait!, error };
+    this.startWait(context.clock.nowMs(), error);
     context.emit({ type: "retrying", level: "debug", error });
     await context.tasks.sleep(context.getBackoffMs(failures));
   }
@@ -201,7 +199,7 @@ export abstract class Membership implements CommitAuthority {
     return isTransient(error);
   }
 
-  #describeWork(verb: string): Pick<Work, "action" | "route"> {
+  #describeWork(verb: string): Work {
     return { action: `${verb} group ${JSON.stringify(this.groupId)}`, route: this.coordinator };
   }
 

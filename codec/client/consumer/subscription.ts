@@ -4,7 +4,7 @@ import { ClientError } from "../errors/client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
 import { addContext, addLastFailure } from "../errors/causes.ts";
 import { describePartition, type TopicPartition } from "../cluster/partitions.ts";
-import type { Work } from "../context/status.ts";
+import type { Wait, Work } from "../context/status.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import type { ConsumerContext } from "./context.ts";
 
@@ -90,7 +90,7 @@ export class Subscription {
     this.watch([]);
     if (this.#patterns.length > 0) await context.cluster.refreshMetadata();
     this.update();
-    if (!settings.until) context.watch((overdueMs) => this.#findOverdue(overdueMs));
+    if (!settings.until) context.watch(() => this.#listWaiting());
     if (this.#patterns.length === 0 && !settings.until) {
       context.tasks.spawn(() => this.#failIfAllDeleted());
     }
@@ -136,11 +136,10 @@ export class Subscription {
     return undefined;
   }
 
-  #findOverdue(overdueMs: number): Work | undefined {
+  *#listWaiting(): Iterable<Work & Wait> {
     for (const [topic, sinceMs] of this.#missing) {
-      if (sinceMs > overdueMs) continue;
       const error = this.#createError(topic);
-      return { action: error.action!, route: "any", sinceMs, error };
+      yield { action: error.action!, route: "any", sinceMs, error };
     }
   }
 

@@ -2,13 +2,14 @@ import { ORDERLY_DISCONNECTS } from "../cluster/cluster.ts";
 import type { ClusterView } from "../cluster/view.ts";
 import type { ClusterClientImpl } from "../cluster_client/cluster_client.ts";
 import type { MachineEvent } from "../cluster_client/events.ts";
+import { describeStall } from "../cluster_client/stall_monitor.ts";
 import type { FailureDetail } from "../connection/effects.ts";
 import { findAdvice } from "../errors/advice.ts";
 import { addLastFailure, createFailureError } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { formatAddress } from "../machine/address.ts";
 import type { FailureReason } from "../machine/failure.ts";
-import type { Work } from "./status.ts";
+import type { Wait, Work } from "./status.ts";
 import type { Tasks } from "./tasks.ts";
 
 const MAX_REMEMBERED_FAILURES = 100;
@@ -55,20 +56,20 @@ export class ClusterWatcher {
   }
 
   /** Returns the error that says which broker some work is waiting for, and why. */
-  explainStall({ action, route, sinceMs, error }: Work, nowMs: number): ClientError {
-    const isToNode = typeof route === "object" && "node" in route;
-    const wantedId = isToNode ? route.node : this.#client.findNodeId(route);
+  explainStall({ action, route, sinceMs, error }: Work & Wait, nowMs: number): ClientError {
+    const isToLeader = typeof route === "object" && "node" in route;
+    const wantedId = isToLeader ? route.node : this.#client.findNodeId(route);
     const node = this.#view.nodes.find(({ nodeId }) => nodeId === wantedId);
-    const { nodeId } = node ?? {};
-    const { errorCode } = error ?? {};
-    const name = node && `node ${nodeId} at ${formatAddress(node)}`;
-    let why = `${name ?? "the cluster"} has not responded`;
+    const nodeId = node?.nodeId;
+    const name = node ? `node ${nodeId} at ${formatAddress(node)}` : "the cluster";
+    const errorCode = error?.errorCode;
+    let why: string;
     if (errorCode !== undefined) {
-      why = error!.problem + (name && route !== "any" ? `. It is waiting for ${name}` : "");
-    } else if (!node && route !== "any") why = `no ${isToNode ? "leader" : "coordinator"} is known`;
-    const problem = `there has been no progress for ${
-      Math.round((nowMs - sinceMs) / 1000)
-    } s: ${why}`;
+      why = error!.problem;
+      if (node && route !== "any") why += `. It is waiting for ${name}`;
+    } else if (node || route === "any") why = `${name} has not responded`;
+    else why = `no ${isToLeader ? "leader" : "coordinator"} is known`;
+    const problem = `${describeStall(nowMs - sinceMs)}: ${why}`;
     const details = { nodeId, errorCode, cause: error };
     const stall = createFailureError(action, { reason: "STALLED", problem, ...details });
     if (errorCode !== undefined) return stall;

@@ -13,7 +13,7 @@ import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { Random } from "../machine/random.ts";
 import { ClusterWatcher } from "./cluster_watcher.ts";
 import type { CommonSettings } from "./options.ts";
-import type { ClientStatus, Work } from "./status.ts";
+import type { ClientStatus, Wait, Work } from "./status.ts";
 import { Tasks } from "./tasks.ts";
 
 /** A coordinator needs only a few milliseconds to finish the previous transaction (KAFKA-5477). */
@@ -99,13 +99,14 @@ export class Context<Settings extends CommonSettings> {
   }
 
   /**
-   * Makes the client count as stalled while `findOverdue` returns some work that has made no progress
-   * since `overdueMs`. Returns a function that ends this.
+   * Makes the client count as stalled while `listWaiting` includes work that has waited too long.
+   * Returns a function that ends this.
    */
-  watch(findOverdue: (overdueMs: number) => Work | undefined): () => void {
+  watch(listWaiting: () => Iterable<Work & Wait>): () => void {
     return this.client.stalls.watch((overdueMs) => {
-      const work = findOverdue(overdueMs);
-      return work && this.cluster.explainStall(work, this.clock.nowMs());
+      for (const work of listWaiting()) {
+        if (work.sinceMs <= overdueMs) return this.cluster.explainStall(work, this.clock.nowMs());
+      }
     });
   }
 
@@ -158,15 +159,13 @@ export class Context<Settings extends CommonSettings> {
    * stalled, and `work` describes that.
    */
   async retry<Result>(
-    work: Pick<Work, "action" | "route">,
+    work: Work,
     attempt: (timeoutMs: number) => Promise<Result>,
     deadlineMs: number = Infinity,
   ): Promise<Result> {
     let lastError: ClientError | undefined;
     const sinceMs = this.clock.nowMs();
-    const unwatch = this.watch((overdueMs) =>
-      sinceMs <= overdueMs ? { ...work, sinceMs, error: lastError } : undefined
-    );
+    const unwatch = this.watch(() => [{ ...work, sinceMs, error: lastError }]);
     try {
       for (let failures = 0;; failures++) {
         const remainingMs = Math.max(deadlineMs - this.clock.nowMs(), 1);
@@ -177,9 +176,8 @@ export class Context<Settings extends CommonSettings> {
           const delayMs = this.getBackoffMs(failures, error.errorCode);
           if (this.clock.nowMs() + delayMs >= deadlineMs) {
             // The last attempt may have timed out only because it had so little time.
-            throw error.reason === "CALL_TIMEOUT" && lastError?.sent === "maybe"
-              ? lastError
-              : error;
+            const isCutShort = error.reason === "CALL_TIMEOUT" && lastError?.sent === "maybe";
+            throw isCutShort ? lastError : error;
           }
           lastError = error;
           this.emit({ type: "retrying", level: "debug", error });

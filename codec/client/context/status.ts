@@ -19,13 +19,17 @@ export interface ClientStatus {
   readonly oldestRecordAgeMs: number;
 }
 
-/** Work that waits for a broker. */
+/** Work that needs a broker. */
 export interface Work {
   /** What it does, in the words of `ClientError.action`. */
   readonly action: string;
   /** Where its requests go. Node -1 is a leader that is unknown. */
   readonly route: Route;
-  /** Since when it should have made progress. */
+}
+
+/** How long some work has been waiting, and why. */
+export interface Wait {
+  /** Since when the work should have made progress. */
   readonly sinceMs: number;
   /** Why its last attempt has failed. */
   readonly error?: ClientError | undefined;

@@ -9,7 +9,7 @@ import { ADVICE } from "../errors/advice.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
 import { addContext, addLastFailure, toClientError } from "../errors/causes.ts";
-import type { Work } from "../context/status.ts";
+import type { Wait, Work } from "../context/status.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import { RECEIPT_BYTES } from "./batch.ts";
 import { BatchSizeLimit } from "./batch_size.ts";
@@ -89,7 +89,7 @@ export class Accumulator implements QueueOwner {
     this.counters = context.counters;
     // A partitioner may keep the key and the value, or call `send`, so it cannot share a buffer.
     this.#strings = new StringEncoder(context.settings.partitioner ? 0 : STRING_BUFFER_BYTES);
-    context.watch((overdueMs) => this.#findOverdue(overdueMs));
+    context.watch(() => this.#listWaiting());
   }
 
   get isFull(): boolean {
@@ -229,23 +229,17 @@ export class Accumulator implements QueueOwner {
     }
   }
 
-  /** Finds records that wait for metadata, or for a partition that acknowledges nothing. */
-  #findOverdue(overdueMs: number): Work | undefined {
+  /** Lists the topics that wait for metadata, and the partitions that wait for an acknowledgement. */
+  *#listWaiting(): Iterable<Work & Wait> {
     for (const topic of this.#topicsBeingLookedUp) {
-      const { name, lookupMs: sinceMs, lastError: error } = topic;
-      if (sinceMs > overdueMs || !needsMetadata(topic)) continue;
-      return {
-        action: `send to ${describePartition({ topic: name })}`,
-        route: "any",
-        sinceMs,
-        error,
-      };
+      if (!needsMetadata(topic)) continue;
+      const action = `send to ${describePartition({ topic: topic.name })}`;
+      yield { action, route: "any", sinceMs: topic.lookupMs, error: topic.lastError };
     }
     for (const queue of this.activeQueues) {
       const sinceMs = queue.progressMs + (this.#context.settings.lingerMs ?? 0);
-      if (sinceMs > overdueMs) continue;
       const action = `send to ${describePartition(queue)}`;
-      return { action, route: { node: queue.leaderId }, sinceMs, error: queue.lastError };
+      yield { action, route: { node: queue.leaderId }, sinceMs, error: queue.lastError };
     }
   }
 
