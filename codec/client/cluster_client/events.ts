@@ -84,7 +84,7 @@ export function createEmitter(
     console.warn(`kafka-wire: ${message}`);
   };
   return (event) => {
-    const message = "error" in event ? event.error.message : event.message;
+    const message = "error" in event ? event.error.message : escapeControls(event.message);
     if (onEvent) {
       Promise.resolve({ ...event, message }).then(onEvent).catch((error) =>
         print("onEvent", `The onEvent listener has failed: ${getMessage(error)}`)
@@ -101,7 +101,7 @@ export function toClientEvent(event: MachineEvent, nowMs: number): NewEvent | un
     case "ready": {
       const { nodeId } = event.identity;
       const node = nodeId === null ? "the broker" : `node ${nodeId}`;
-      const message = escapeControls(`Connected to ${node} at ${event.remote}.`);
+      const message = `Connected to ${node} at ${event.remote}.`;
       return { type: "connected", level: "debug", message, nodeId };
     }
     case "disconnected": {
@@ -118,13 +118,12 @@ export function toClientEvent(event: MachineEvent, nowMs: number): NewEvent | un
     case "redirectCollapse": {
       const { nodeIds, target } = event;
       const message = `Nodes ${nodeIds.join(", ")} are all redirected to ${formatAddress(target)}.`;
-      return { type: "misrouted", level: "info", message: escapeControls(message), nodeIds };
+      return { type: "misrouted", level: "info", message, nodeIds };
     }
     case "misrouteSuspected": {
       const { nodeId, dialled } = event;
       const message = `The broker at ${formatAddress(dialled)} seems not to be node ${nodeId}.`;
-      const nodeIds = [nodeId];
-      return { type: "misrouted", level: "info", message: escapeControls(message), nodeIds };
+      return { type: "misrouted", level: "info", message, nodeIds: [nodeId] };
     }
   }
 }

@@ -221,12 +221,10 @@ export class Positions {
     from: bigint,
     to: bigint,
   ): void {
-    const [level, problem] = type === "truncated"
-      ? [
-        "error",
-        `was truncated: its new leader lacks the records from offset ${to} to ${from - 1n}`,
-      ] as const
-      : ["warn", `has no offset ${from}`] as const;
+    const level = type === "truncated" ? "error" : "warn";
+    const problem = type === "truncated"
+      ? `was truncated: its new leader lacks the records from offset ${to} to ${from - 1n}`
+      : `has no offset ${from}`;
     const message = `${key} ${problem}. Continuing at offset ${to}.`;
     this.#context.emit({ type, level, message, topic, partition, from, to });
   }
