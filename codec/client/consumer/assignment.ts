@@ -17,8 +17,8 @@ export class Assignment implements Iterable<AssignedPartition> {
   readonly schedule: Schedule;
   readonly #partitions = new Map<string, AssignedPartition>();
   #isAllPaused = false;
-  /** Overrides `#isAllPaused` for a topic. Its `exceptions` are the partitions that do the opposite. */
-  readonly #pausesByTopic = new Map<string, { isPaused: boolean; exceptions: Set<number> }>();
+  /** Overrides `#isAllPaused` for a topic (`"all"`), which its partitions can override in turn. */
+  readonly #pauses = new Map<string, Map<number | "all", boolean>>();
 
   /** @param maxBytes How far all partitions together get ahead of their unfinished records. */
   constructor(maxBytes: number) {
@@ -76,24 +76,25 @@ export class Assignment implements Iterable<AssignedPartition> {
   }
 
   isPaused({ topic, partition }: AssignedPartition): boolean {
-    const pauses = this.#pausesByTopic.size > 0 && this.#pausesByTopic.get(topic);
-    return pauses ? pauses.isPaused !== pauses.exceptions.has(partition) : this.#isAllPaused;
+    if (this.#pauses.size === 0) return this.#isAllPaused;
+    const pauses = this.#pauses.get(topic);
+    return pauses?.get(partition) ?? pauses?.get("all") ?? this.#isAllPaused;
   }
 
   /** Pauses or resumes these partitions and topics, assigned or not, or else all. */
   setPaused(targets: readonly PauseTarget[] | undefined, isPaused: boolean): void {
     if (targets === undefined) {
       this.#isAllPaused = isPaused;
-      this.#pausesByTopic.clear();
+      this.#pauses.clear();
     }
     for (const target of targets ?? []) {
-      let pauses = this.#pausesByTopic.get(target.topic);
-      if ("partition" in target) {
-        pauses ??= { isPaused: this.#isAllPaused, exceptions: new Set() };
-        if (isPaused === pauses.isPaused) pauses.exceptions.delete(target.partition);
-        else pauses.exceptions.add(target.partition);
-      } else pauses = { isPaused, exceptions: new Set() };
-      this.#pausesByTopic.set(target.topic, pauses);
+      const pauses = this.#pauses.get(target.topic) ?? new Map();
+      if ("partition" in target) pauses.set(target.partition, isPaused);
+      else {
+        pauses.clear();
+        pauses.set("all", isPaused);
+      }
+      this.#pauses.set(target.topic, pauses);
     }
     this.onChange();
   }
