@@ -291,23 +291,21 @@ export class BaseClient {
   }
 
   #handleEvent(event: MachineEvent): void {
+    const metrics = this.requestMetrics;
     switch (event.type) {
-      case "callCompleted":
-        this.requestMetrics.requests++;
-        this.requestMetrics.requestTimeMs += event.latencyMs;
-        this.requestMetrics.throttleTimeMs += Math.max(
-          Object(event.response).throttleTimeMs || 0,
-          0,
-        );
+      case "callCompleted": {
+        const { throttleTimeMs } = Object(event.response);
+        metrics.requests++;
+        metrics.requestTimeMs += event.latencyMs;
+        if (throttleTimeMs > 0) metrics.throttleTimeMs += throttleTimeMs;
         return this.#take(event.id)?.resolve(event.response);
+      }
       case "routeReady":
       case "metadataRefreshed":
         return this.#take(event.id)?.resolve(event);
       case "callFailed": {
         const operation = this.#take(event.id);
-        if (operation?.command.type === "call" && !this.#closing) {
-          this.requestMetrics.requestErrors++;
-        }
+        if (operation?.command.type === "call" && !this.#closing) metrics.requestErrors++;
         return operation?.reject(this.#toError(operation, event));
       }
     }

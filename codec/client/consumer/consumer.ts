@@ -307,11 +307,8 @@ class ConsumerImpl {
   }
 
   status(): ClientStatus {
-    const state = this.#closing
-      ? "closed"
-      : this.#group?.membership.isSettled === false
-      ? "joining"
-      : "running";
+    const isJoining = this.#group && !this.#group.membership.isSettled;
+    const state = this.#closing ? "closed" : isJoining ? "joining" : "running";
     return this.#context.getStatus(state, this.#delivery.oldestDeliveryMs, this.#failure?.error);
   }
 
@@ -438,6 +435,7 @@ class ConsumerImpl {
       await context.tasks.sleep(getRemainingMs());
       if (this.#closing) return;
       if (getRemainingMs() > 0) continue;
+      // A missing acknowledgement expires at the same time, and is the better explanation.
       this.#checkAcknowledgements();
       const isInListener = this.#rebalancer.listenerSinceMs !== Infinity;
       const busy = isInListener ? undefined : this.#delivery.findBusiest();

@@ -35,7 +35,7 @@ export class Decoder {
     return this.#bytes;
   }
 
-  /** Decodes a partition's batches if it has fewer than `count` records. Returns whether it has. */
+  /** Decodes more batches if fewer than `count` records are decoded. Returns whether it did. */
   decode(partition: AssignedPartition, count: number, isAllowed: () => boolean): Promise<boolean> {
     const { buffer, pass, stopOffset: endOffset } = partition;
     if (this.partitions.delete(partition)) this.partitions.add(partition);

@@ -62,7 +62,7 @@ export class FetchedRecord implements ConsumerRecord {
     this.partition = pass.owner.partition;
     this.offset = record.offset;
     this.timestamp = Number(record.timestamp);
-    // `FetchBuffer` has the decoder create this class.
+    // `FetchBuffer` tells the decoder to create `RecordBytes`.
     this.key = record.key as RecordBytes | null;
     this.value = record.value as RecordBytes | null;
     this.headers = record.headers as ConsumerRecord["headers"];
@@ -132,7 +132,8 @@ export class FetchedRecord implements ConsumerRecord {
   }
 
   toProducerRecord(
-    ...[topic, headers = {}]: Parameters<ConsumerRecord["toProducerRecord"]>
+    topic: string,
+    headers: Parameters<ConsumerRecord["toProducerRecord"]>[1] = {},
   ): ReturnType<ConsumerRecord["toProducerRecord"]> {
     validateOptions({ topic, headers }, { topic: required(aTopicName), headers: anObject() });
     const { key, value } = this;
@@ -146,6 +147,7 @@ export function isIntact({ key, value, headers }: FetchedRecord): boolean {
     (headers.length === 0 || headers.every(({ value }) => !value || isBytes(value)));
 }
 
+/** Returns roughly how many bytes of memory a decoded record takes. */
 export function getSize({ key, value, headers }: Content): number {
   let size = (key?.length ?? 0) + (value?.length ?? 0) + (1 + headers.length) * OBJECT_OVERHEAD;
   for (const header of headers) size += header.key.length + (header.value?.length ?? 0);

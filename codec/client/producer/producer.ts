@@ -226,7 +226,8 @@ class ProducerImpl {
 
   status(): ClientStatus {
     const failure = this.#failure;
-    const error = failure?.reason === "CLOSED" && !failure.cause ? undefined : failure;
+    const isClosedByCaller = failure?.reason === "CLOSED" && !failure.cause;
+    const error = isClosedByCaller ? undefined : failure;
     const state = failure ? "closed" : "running";
     return this.#context.getStatus(state, this.#accumulator.oldestRecordMs, error);
   }
