@@ -121,6 +121,30 @@ describe('forEach with ordering "key"', () => {
     },
   );
 
+  scenario("lets no handler take another record just after one has thrown", async (t) => {
+    appendKeys(t, "abc");
+    const reader = await t.connect({ until: "end" });
+    const fail = () => Promise.reject(new Error("no"));
+    const handler = ({ offset }: ConsumerRecord) => offset ? t.sleep(10) : t.sleep(5).then(fail);
+    await expect(reader.read(handler, 2, "key")).rejects.toThrow("no");
+    expect(reader.offsets()).toEqual([0, 1]);
+  });
+
+  scenario("continues with a key that a plain loop has worked on meanwhile", async (t) => {
+    appendKeys(t, "aaa");
+    const reader = await t.connect({ until: "end" });
+    const fail = () => t.sleep(10).then(() => Promise.reject(new Error("no")));
+    await expect(reader.read(fail, 2, "key")).rejects.toThrow("no");
+    for await (const { offset } of reader.consumer) if (offset === 1n) break;
+    await reader.read(undefined, 2, "key");
+    expect(reader.offsets()).toEqual([0, 1, 2]);
+  });
+
+  scenario("keeps a second loop from changing the ordering", async (t) => {
+    const reader = await t.start({}, undefined, 2, "key");
+    await expect(reader.read(undefined, 2, "unordered")).rejects.toThrow(/another loop/);
+  });
+
   scenario("gives a record that waits its own bytes", async (t) => {
     t.cluster.appendRecords("orders", range(0, 2).map(() => ({ key: "a", value: "xy" })));
     const reader = await t.connect({ until: "end" });
@@ -160,14 +184,30 @@ describe("a partition with a stuck record", () => {
     });
   }
 
+  scenario("counts the records that wait for its key", async (t) => {
+    appendKeys(t, `${"a".repeat(5_000)}b`);
+    const reader = await t.start({}, hang, 2, "key");
+    await t.sleep(1_000);
+    expect(reader.offsets()).toEqual([0]);
+  });
+
+  scenario("uses its other handlers again as soon as that has finished", async (t) => {
+    appendKeys(t, "-".repeat(5_002));
+    const handler = ({ offset }: ConsumerRecord) =>
+      offset ? offset === 5_000n && hang() : t.sleep(50);
+    const reader = await t.start({}, handler, 2, "unordered");
+    await t.until(() => reader.records.length === 5_002, 1_000);
+  });
+
   scenario("gets 64 MiB ahead of it, and the other partitions keep their share", async (t) => {
     const value = new Uint8Array(1 << 19);
     for (const _ of range(0, 140)) t.cluster.appendRecords("orders", [{ partition: 0, value }]);
-    const reader = await t.start({}, ({ offset }) => offset === 0n && hang(), 10, "unordered");
+    // The two records before it no longer count.
+    const reader = await t.start({}, ({ offset }) => offset === 2n && hang(), 10, "unordered");
     await t.sleep(5_000);
     t.append(10, 1);
     await t.sleep(5_000);
-    expect([reader.offsets(0).length, reader.offsets(1).length]).toEqual([128, 10]);
+    expect([reader.offsets(0).length, reader.offsets(1).length]).toEqual([130, 10]);
   });
 });
 
@@ -231,6 +271,30 @@ describe("close during concurrent processing", () => {
     expect(t.committed()).toBe(reader.records.length - 1);
   });
 
+  scenario("does not start a retry that is due", async (t) => {
+    t.append(2);
+    const handler = (record: ConsumerRecord) => {
+      if (record.offset) return;
+      reader.consumer.retry(record, { delayMs: 0 });
+      return t.sleep(500);
+    };
+    const reader = await t.start(EAGER, handler, 2, "unordered");
+    await t.until(() => reader.records.length === 2, 5_000);
+    await reader.consumer.close();
+    expect(listDeliveries(reader)).toEqual(["0#1", "1#1"]);
+  });
+
+  scenario("does not wait for the records that a failed forEach has left", async (t) => {
+    t.append(2);
+    const reader = await t.connect(EAGER);
+    const { reading, end, running } = readByHand(t, reader, "unordered");
+    await t.until(() => running().length === 2);
+    await end(1);
+    await end(0, new Error("no"));
+    await expect(reading).rejects.toThrow("no");
+    expect(await t.measure(reader.consumer.close())).toBeLessThan(1_000);
+  });
+
   scenario("starts none above a record that waits for its retry", async (t) => {
     appendKeys(t, "abbbc");
     const reader = await t.start(
@@ -262,6 +326,17 @@ describe("commit during concurrent processing", () => {
     const seen = new Set();
     await t.until(() => seen.add(t.committed()).has(3), 10_000);
     expect([...seen]).toEqual([undefined, 0, 1, 3]);
+  });
+
+  scenario("does not catch up with a commit from before a seek back", async (t) => {
+    t.append(3);
+    const reader = await t.start(MANUAL);
+    await t.until(() => reader.records.length === 3);
+    await reader.consumer.commit(reader.records[2]);
+    reader.consumer.seek(P0, 0n);
+    await t.until(() => reader.records.length === 6);
+    await reader.consumer.commit(reader.records[3]);
+    expect(t.committed()).toBe(1);
   });
 
   scenario("does not pass a record that has failed or is to be retried", async (t) => {
@@ -556,6 +631,31 @@ describe("explicit acknowledgement", () => {
     expect([t.committed(), reader.events("abandoned")]).toEqual([2, []]);
   });
 
+  scenario("is awaited by close after the loop has ended, and has an age meanwhile", async (t) => {
+    t.append(1);
+    const consumer = await t.connectConsumer(EXPLICIT);
+    for await (const record of consumer) {
+      t.sleep(3_000).then(() => consumer.acknowledge(record));
+      break;
+    }
+    await t.sleep(1_000);
+    expect(consumer.status().oldestRecordAgeMs).toBe(1_000);
+    await consumer.close();
+    expect(t.committed()).toBe(1);
+  });
+
+  scenario("does not shorten the wait of a rebalance for a running handler", async (t) => {
+    t.append(1);
+    const a = await t.start(EXPLICIT, async (record) => {
+      await t.sleep(12_000);
+      a.consumer.acknowledge(record);
+    });
+    await t.until(() => a.records.length === 1);
+    const b = await t.start(EAGER);
+    await t.until(() => t.committed() === 1);
+    expect([a.offsets(), b.offsets()]).toEqual([[0], []]);
+  });
+
   scenario("keeps a second loop from taking the records of a running one", async (t) => {
     t.append(1);
     const reader = await t.start(EXPLICIT);
@@ -580,6 +680,18 @@ describe("a transaction", () => {
     expect(t.committed()).toBe(4);
     // The transaction has acknowledged them.
     expect(await t.measure(consumer.close())).toBeLessThan(1_000);
+  }, WITH_OUTPUT);
+
+  scenario("commits no further than a batch that is smaller the second time", async (t) => {
+    t.append(4);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer(MANUAL);
+    for await (const _ of consumer.batches()) break;
+    for await (const input of consumer.batches({ maxRecords: 2 })) {
+      await producer.transaction(() => {}, { input });
+      break;
+    }
+    expect(t.committed()).toBe(2);
   }, WITH_OUTPUT);
 
   scenario("rejects an input of which a record is to be retried", async (t) => {
