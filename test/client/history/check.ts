@@ -1,11 +1,14 @@
 // Compares what clients observed with what the logs hold. It knows nothing of how they work.
 
 import { checkCauses } from "./causes.ts";
+import { checkDeliveries, mustFollow } from "./deliveries.ts";
 import {
   type Entry,
+  formatPlace,
   type Group,
   type History,
   type Log,
+  type Ordering,
   type Partition,
   type Report,
   select,
@@ -22,6 +25,7 @@ export function checkHistory(unsorted: History): Violation[] {
   for (const group of history.groups) {
     const inputs = history.logs.filter(({ topic }) => group.topics.includes(topic));
     const demands = inputs.flatMap((log) => checkReads(history, group, log, report));
+    checkDeliveries(history.events, group, report);
     if (group.copiesTo !== undefined) checkCopy(history, group, demands, report);
   }
   return violations;
@@ -126,10 +130,10 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
     truncations.reduce((at, it) => at <= it.endOffset ? Math.min(at, it.offset) : at, position);
   const visible = log.records.filter((record) => record.isCommitted || group.readsUncommitted);
   const unfinished = new Set(visible.map((record) => record.offset));
-  const findUnfinished = (end: number, except?: Set<number>) => {
+  const findUnfinished = (end: number, isRelevant = (_offset: number) => true) => {
     for (const offset of unfinished) {
       if (offset >= end) return;
-      if (!except?.has(offset)) return offset;
+      if (isRelevant(offset)) return offset;
     }
   };
   const demands = new Map(visible.map(({ offset, id }) => [offset, { id, min: 1, max: 1 }]));
@@ -140,6 +144,9 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
     for (const demand of listDemands(from, to)) demand.min = 0;
   };
   const owners = new Map<string, Ownership>();
+  const keys = new Map(select(events, "send").map(({ id, key }) => [id, key]));
+  /** The members whose order within an assignment is left to `checkDeliveries`. */
+  const orderings = new Map<string, Ordering>();
   let committed = 0;
   let deliveredEnd = 0;
   // A commit that names its topic can be meant for a predecessor, and mislead the next reader.
@@ -173,13 +180,16 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
         if (owner) Object.assign(owner, { floor: 0, hasPosition: false });
         if (owner) skip(0, misleadingOffset);
         break;
+      case "loopStarted":
+        orderings.set(client, event.ordering);
+        break;
       case "sought":
-        skip(committed, event.offset);
+        if (!event.isBack) skip(committed, event.offset);
         for (const demand of listDemands(event.offset, deliveredEnd)) demand.max++;
         if (!owner) break;
-        owner.delivered.clear();
+        for (const it of owner.delivered) if (it >= event.offset) owner.delivered.delete(it);
         Object.assign(owner, {
-          floor: event.offset,
+          floor: event.isBack ? Math.min(owner.floor, event.offset) : event.offset,
           hasPosition: true,
           soughtOffset: event.offset,
         });
@@ -202,13 +212,21 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
           fail("abortedRead", "which is not committed");
         }
         if (!owner) break;
-        const skipped = findUnfinished(event.offset, owner.delivered);
+        const ordering = orderings.get(client);
+        const isMissing = (offset: number) =>
+          !owner.delivered.has(offset) &&
+          mustFollow(
+            ordering ?? "partition",
+            keys.get(event.id),
+            keys.get(records.get(offset)!.id),
+          );
+        const skipped = findUnfinished(event.offset, isMissing);
         if (skipped !== undefined && !isTruncated(event)) {
           fail("skipped", `but not offset ${skipped}`);
         }
         const unrepeated = owner.soughtOffset !== undefined &&
           visible.find(({ offset }) =>
-            offset >= owner.soughtOffset! && offset < event.offset && !owner.delivered.has(offset)
+            offset >= owner.soughtOffset! && offset < event.offset && isMissing(offset)
           );
         if (unrepeated) fail("skipped", `but not offset ${unrepeated.offset} after its seek`);
         if (event.offset < cutBack(owner.floor)) {
@@ -217,7 +235,8 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
         }
         owner.delivered.add(event.offset);
         deliveredEnd = Math.max(deliveredEnd, event.offset + 1);
-        Object.assign(owner, { floor: event.offset + 1, hasPosition: true });
+        if (!ordering) owner.floor = event.offset + 1;
+        owner.hasPosition = true;
         break;
       }
       case "finished":
@@ -273,8 +292,4 @@ function isSameEntry(a: Entry, b: Entry): boolean {
 
 function getId({ id }: Entry): string {
   return id;
-}
-
-function formatPlace({ topic, partition }: Partition, offset: number): string {
-  return `${topic}-${partition}@${offset}`;
 }

@@ -37,6 +37,16 @@ export interface Obstacle {
   readonly graceMs?: { readonly [operation in Operation]?: number };
 }
 
+/** That of `forEach`, or `"delivery"`: in order, but without waiting for a record to finish. */
+export type Ordering = "partition" | "key" | "unordered" | "delivery";
+
+/** A record as a member has received it. After `loopStarted`, each `delivery` has its own number. */
+interface Delivery extends Partition, Entry {
+  readonly client: string;
+  readonly group: string;
+  readonly delivery?: number;
+}
+
 /** `client` names one producer or consumer. After a restart it has another name. */
 export type Observation =
   // Producers. Record `send` before the call. One that never settles may or may not be written.
@@ -44,6 +54,7 @@ export type Observation =
     readonly type: "send";
     readonly client: string;
     readonly id: string;
+    readonly key?: string | null;
     /** Unless it is `false`, retries must not duplicate or reorder the record. */
     readonly isIdempotent?: boolean;
     readonly transaction?: string;
@@ -81,17 +92,29 @@ export type Observation =
     readonly group: string;
     readonly partitions: readonly Partition[];
   }
+  /** A member that does not record this must receive each record once and in order, until `rewound`. */
+  | {
+    readonly type: "loopStarted";
+    readonly client: string;
+    readonly group: string;
+    readonly ordering: Ordering;
+    /** Only for `forEach`, whose handlers record `handlerEnded`. */
+    readonly concurrency?: number | undefined;
+  }
+  | { readonly type: "delivered"; readonly deliveryCount?: number } & Delivery
   /** In a transaction, a record is finished at the end of the callback. */
-  | { readonly type: "delivered" | "finished"; readonly client: string; readonly group: string }
-    & Partition
-    & Entry
-  /** Records may be delivered again, because a handler has thrown or a transaction has failed. */
+  | { readonly type: "finished" } & Delivery
+  | { readonly type: "retried"; readonly delayMs: number } & Delivery
+  | { readonly type: "handlerEnded"; readonly hasFailed: boolean } & Delivery
+  /** Records may be delivered again, because a transaction has failed. */
   | { readonly type: "rewound"; readonly client: string }
   | {
     readonly type: "sought";
     readonly client: string;
     readonly group: string;
     readonly offset: number;
+    /** Whether the position was at `offset` or later, so that earlier records still have to finish. */
+    readonly isBack?: boolean;
   } & Partition
   /** Record `closed` before the call of `close`. */
   | { readonly type: "closed" | "crashed"; readonly client: string }
@@ -125,6 +148,10 @@ export function select<Type extends HistoryEvent["type"]>(
   return events.filter((event): event is EventOf<Type> => types.includes(event.type as Type));
 }
 
+export function formatPlace({ topic, partition }: Partition, offset: number): string {
+  return `${topic}-${partition}@${offset}`;
+}
+
 export interface LogRecord extends Entry {
   /** Whether `read_committed` returns it. */
   readonly isCommitted: boolean;
@@ -148,6 +175,8 @@ export interface Group {
   readonly readsUncommitted?: boolean;
   /** Whether its members have stopped for good, so that it has read only up to its commits. */
   readonly hasStopped?: boolean;
+  /** Whether nothing has failed or paused, so that no record may be repeated or start late. */
+  readonly isUndisturbed?: boolean;
   /** The topic to which it copies each record exactly once. */
   readonly copiesTo?: string;
 }
@@ -171,6 +200,10 @@ export interface Violation {
     | "partialTransaction"
     | "commitBeyondProcessed"
     | "twoOwners"
+    | "startedEarly"
+    | "startedLate"
+    | "tooManyHandlers"
+    | "wrongDeliveryCount"
     | "wrongCause";
   readonly message: string;
 }

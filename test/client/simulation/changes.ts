@@ -68,9 +68,7 @@ function deleteTopic(world: World, duration: "temporary" | "permanent") {
 /** Writes to the new input topic at once, so that a position in the old one is not out of range. */
 function refill(world: World): void {
   for (const { index: partition } of world.cluster.topic(INPUT)!.partitions) {
-    const ids = Array.from({ length: world.random.below(20) }, () => world.createId("r"));
-    for (const id of ids) world.record({ type: "send", client: "operator", id });
-    world.cluster.appendRecords(INPUT, ids.map((id) => ({ partition, key: "a", value: id })));
+    world.append(partition, world.random.below(20));
   }
 }
 

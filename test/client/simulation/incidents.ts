@@ -168,6 +168,17 @@ export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
   },
   crashedClient: inProcess((process) => process.crash()),
   closedClient: inProcess((process, { random }) => process.close(random.one([0, 500, 10_000]))),
+  /** A member gets a backlog, and another one may be restarted while it is busy with that. */
+  async busyGroup(world) {
+    const { random, cluster, processes } = world;
+    const members = [...processes].filter(({ role }) => role === "consumer");
+    if (members.length === 0) return;
+    for (const { index, leaderId } of cluster.topic(INPUT)?.partitions ?? []) {
+      if (leaderId >= 0) world.append(index, random.one([0, 8, 25]));
+    }
+    await world.sleep(random.below(300));
+    if (random.chance(world.isUndisturbed ? 60 : 10)) await random.one(members).close(60_000);
+  },
   stoppedBroker: (world) => takeDown(world, "stop"),
   frozenBroker: (world) => takeDown(world, "freeze"),
   leaderMove({ cluster, random, partitions }) {

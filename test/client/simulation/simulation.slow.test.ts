@@ -14,6 +14,9 @@ const EXPECTED = [
   ...`
     transactionVersion:1 transactionVersion:2 compression:slow member:static reader:copy
     loop:records loop:batches loop:forEach commits:auto commits:manual
+    ordering:default ordering:partition ordering:key ordering:unordered
+    acknowledgement:implicit acknowledgement:explicit copy:explicit inputs:swapped
+    retry:record retry:batch retry:input
     producersForgotten handlerThrew fenced sent:no sent:maybe
     send:DELIVERY_TIMEOUT send:QUEUE_FULL send:CLOSED errorCode:${ErrorCode.MESSAGE_TOO_LARGE}
     transaction:committed transaction:aborted transaction:unknown

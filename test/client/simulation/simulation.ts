@@ -8,8 +8,9 @@ import { hashSeed, Random } from "../../support/random.ts";
 import { checkHistory } from "../history/check.ts";
 import { type Group, type HistoryEvent, select, type Violation } from "../history/history.ts";
 import { CHANGES } from "./changes.ts";
+import { consume } from "./group_member.ts";
 import { INCIDENTS } from "./incidents.ts";
-import { chooseMember, consume, copy, MODES, produce, PROTOCOLS } from "./workloads.ts";
+import { chooseMember, copy, MODES, produce, PROTOCOLS } from "./workloads.ts";
 import { GROUP, INPUT, OUTPUT, World } from "./world.ts";
 
 export interface Run {
@@ -70,7 +71,7 @@ export function createPlan(seed: number) {
   const random = new Random(hashSeed(`plan ${seed}`));
   const pick = <const Choice>(counts: number[], choices: readonly Choice[]) =>
     Array.from({ length: random.one(counts) }, () => random.one(choices));
-  return {
+  const plan = {
     modes: pick([1, 1, 2], ["idempotent", ...MODES]),
     reader: random.one(["none", "group", "group", "copy", "copy"] as const),
     protocol: random.one(PROTOCOLS),
@@ -78,14 +79,24 @@ export function createPlan(seed: number) {
     // A run with few kinds of incident gets further with each than one that has them all.
     incidents: pick([2, 4, 8, 20], Object.keys(INCIDENTS)),
     changes: pick([0, 0, 1, 2, 3, 5], [...Object.keys(CHANGES), ...FREQUENT_CHANGES]),
+    isUndisturbed: false,
   };
+  if (plan.reader !== "group") return plan;
+  // Faults excuse repetitions and delays, so some runs have none.
+  if (random.chance(20)) {
+    return { ...plan, modes: [], incidents: ["busyGroup"], changes: [], isUndisturbed: true };
+  }
+  // Otherwise few records would be in progress at once.
+  const backlogs = Array<string>(Math.ceil(plan.incidents.length / 4)).fill("busyGroup");
+  return { ...plan, incidents: [...plan.incidents, ...backlogs] };
 }
 
 export type Plan = ReturnType<typeof createPlan>;
 
 async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<void> {
   const { random, clock, cluster } = world;
-  const { modes, reader, protocol, memberCount } = plan;
+  const { modes, reader, protocol, memberCount, isUndisturbed } = plan;
+  world.isUndisturbed = isUndisturbed;
   const producers = modes.map((mode) => produce(world, mode));
   for (const mode of modes) world.note(`producer:${mode}`);
   world.note(`reader:${reader}`);
@@ -94,7 +105,7 @@ async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<voi
   const isolationLevel = readsUncommitted ? "read_uncommitted" : "read_committed";
   if (reader !== "none") {
     const copiesTo = reader === "copy" && { copiesTo: OUTPUT };
-    groups.push({ name: GROUP, topics: [INPUT], readsUncommitted, ...copiesTo });
+    groups.push({ name: GROUP, topics: [INPUT], readsUncommitted, isUndisturbed, ...copiesTo });
   }
   let activeCount = reader === "none" ? 0 : memberCount;
   const members = Array.from({ length: activeCount }, async () => {

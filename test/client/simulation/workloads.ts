@@ -22,6 +22,7 @@ import type { Partition } from "../history/history.ts";
 import {
   GROUP,
   INPUT,
+  MIN_POLL_INTERVAL_MS,
   OTHER,
   OUTPUT,
   parseValue,
@@ -38,13 +39,13 @@ export const PROTOCOLS = ["range", "roundrobin", "cooperative-sticky", "consumer
 /** Brokers reject a timestamp that is more than an hour ahead. */
 const FAR_FUTURE_MS = Date.UTC(3000, 0);
 
-class ApplicationError extends Error {}
+export class ApplicationError extends Error {}
 
 /**
  * Runs an application again and again, until it returns `true`, it has reported the permanent
  * obstacle or the run ends.
  */
-async function supervise(
+export async function supervise(
   world: World,
   role: Role,
   run: (process: Process) => Promise<boolean | void>,
@@ -123,6 +124,7 @@ class Writer {
       type: "send",
       client: process.name,
       id,
+      key: record.key,
       isIdempotent: this.#options.enableIdempotence ?? true,
       ...transaction && { transaction: transaction.name },
       details: { topic, bytes, isInvalid, deliveryTimeoutMs, maxBlockMs, hasFewRetries },
@@ -189,7 +191,7 @@ class Writer {
 /** Returns the fields of a record. Some are invalid for the client, and some for the broker. */
 function createRecord(world: World, id: string, source: string) {
   const { random, clock, isCompacted } = world;
-  const key = random.one([isCompacted ? "f" : null, "a", "b", "c", "d", "e"]);
+  const key = world.chooseKey();
   // In the end, records must fit the lowest size limit.
   const padding = random.one(world.phase === "faults" ? [0, 0, 20, 120] : [0, 20]);
   const value = `${id} ${source} ${".".repeat(padding)}`;
@@ -208,13 +210,15 @@ function createRecord(world: World, id: string, source: string) {
 }
 
 /** Takes no time, some time or far too long, and sometimes throws. */
-async function work(world: World, process: Process): Promise<void> {
+export async function work(world: World, process: Process): Promise<void> {
   const { random } = world;
   const pauseMs = world.phase === "faults" ? world.nextPauseMs : 0;
   world.nextPauseMs = 0;
+  // The time for finishing the records of a busy key before a rebalance is limited.
+  const longMs = world.isUndisturbed ? 100 : 300;
   if (pauseMs > 0) process.network.pause(pauseMs);
-  if (pauseMs > 0 || random.chance(50)) await process.sleep(random.one([1, 10, 300]));
-  if (world.phase !== "faults") return;
+  if (pauseMs > 0 || random.chance(50)) await process.sleep(random.one([1, 10, longMs]));
+  if (world.phase !== "faults" || world.isUndisturbed) return;
   if (world.hasHabit("slowReaders")) {
     // A reader's buffer then has several responses, with aborted transactions in them.
     if (process.role !== "producer") await process.sleep(random.one([300, 6_000, 10_000]));
@@ -257,7 +261,11 @@ export function produce(world: World, mode: typeof MODES[number]): Promise<void>
 }
 
 /** Connects a member of the group, and records the changes of its assignment. */
-function connectMember(world: World, process: Process, own: ConsumerOptions): Promise<Consumer> {
+export function connectMember(
+  world: World,
+  process: Process,
+  own: ConsumerOptions,
+): Promise<Consumer> {
   const { random } = world;
   const listen =
     (type: "assigned" | "revoked" | "lost"): RebalanceListener => async (partitions, consumer) => {
@@ -269,7 +277,7 @@ function connectMember(world: World, process: Process, own: ConsumerOptions): Pr
   const options: ConsumerOptions = {
     topics: [INPUT],
     groupId: GROUP,
-    maxPollIntervalMs: random.one([15_000, 60_000]),
+    maxPollIntervalMs: world.isUndisturbed ? 60_000 : random.one([MIN_POLL_INTERVAL_MS, 60_000]),
     maxPollRecords: random.one([2, 500]),
     autoCommitIntervalMs: random.one([200, 5_000]),
     fetchMaxWaitMs: 5_000,
@@ -290,7 +298,7 @@ function connectMember(world: World, process: Process, own: ConsumerOptions): Pr
 }
 
 /** Goes back or forward to any offset in the log, with a probability of `percent` %. */
-function maybeSeek(
+export function maybeSeek(
   world: World,
   process: Process,
   consumer: Consumer,
@@ -306,7 +314,9 @@ function maybeSeek(
   world.hasSought = true;
   if (current.position === undefined) world.note("seek:first");
   else world.note(offset < current.position ? "seek:back" : "seek:forward");
-  process.record({ type: "sought", client: process.name, group: GROUP, topic, partition, offset });
+  const isBack = current.position !== undefined && offset <= current.position;
+  const target = { topic, partition, offset, isBack };
+  process.record({ type: "sought", client: process.name, group: GROUP, ...target });
   consumer.seek({ topic, partition }, offset === 0 && random.chance(50) ? "start" : BigInt(offset));
 }
 
@@ -322,63 +332,10 @@ export function chooseMember(world: World, protocol: typeof PROTOCOLS[number]): 
   };
 }
 
-function recordAll(
-  process: Process,
-  type: "delivered" | "finished",
-  records: readonly ConsumerRecord[],
-): void {
-  for (const { topic, partition, offset, value } of records) {
-    const entry = { topic, partition, offset: Number(offset), id: parseValue(value).id };
-    process.record({ type, client: process.name, group: GROUP, ...entry });
-  }
-}
-
-/** Processes records in one of the three kinds of loop, and commits automatically or by hand. */
-export function consume(world: World, options: ConsumerOptions): Promise<void> {
-  const { random } = world;
-  return supervise(world, "consumer", async (process) => {
-    const enableAutoCommit = world.choose("commits", ["auto", "auto", "manual"]) === "auto";
-    const loop = world.choose("loop", ["records", "batches", "forEach"]);
-    const consumer = await connectMember(world, process, { ...options, enableAutoCommit });
-    const commit = (finished?: ConsumerRecord) =>
-      consumer.commit(finished).catch((error) => {
-        if (!(error instanceof ClientError)) {
-          world.reportProblem(`commit has failed: ${error.stack}`);
-        }
-      });
-    const handle = async (records: readonly ConsumerRecord[]) => {
-      const last = records.at(-1)!;
-      recordAll(process, "delivered", records);
-      await work(world, process).catch((error) => {
-        // `forEach` ignores the error if the partition is lost.
-        process.record({ type: "rewound", client: process.name });
-        throw error;
-      });
-      recordAll(process, "finished", records);
-      maybeSeek(world, process, consumer, last, 10);
-      if (random.chance(enableAutoCommit ? 3 : 20)) await commit(last);
-      if (!random.chance(3)) return;
-      const paused = random.chance(50) ? last : undefined;
-      consumer.pause(paused);
-      void process.sleep(random.below(5_000)).then(() => consumer.resume(paused));
-    };
-    void (async () => {
-      while (!enableAutoCommit && process.isRunning) {
-        await process.sleep(4_000).then(() => commit());
-      }
-    })();
-    while (process.isRunning && world.phase !== "end") {
-      try {
-        if (loop === "records") { for await (const record of consumer) await handle([record]); }
-        else if (loop === "forEach") {
-          await consumer.forEach((it) => handle([it]), { concurrency: 3 });
-        } else for await (const { records } of consumer.batches()) await handle(records);
-      } catch (error) {
-        if (!(error instanceof ApplicationError)) throw error;
-        world.note("handlerThrew");
-      }
-    }
-  });
+export function describeRecord({ name }: Process, record: ConsumerRecord) {
+  const { topic, partition, offset, value } = record;
+  const { id } = parseValue(value);
+  return { client: name, group: GROUP, topic, partition, offset: Number(offset), id };
 }
 
 /** Copies the input topic to the output topic, exactly once. */
@@ -389,16 +346,34 @@ export function copy(
 ): Promise<void> {
   return supervise(world, "copier", async (process) => {
     const writer = await Writer.connect(world, process, "transactional", transactionalId);
-    const consumer = await connectMember(world, process, { ...options, enableAutoCommit: false });
+    const acknowledgementMode = world.choose("copy", ["implicit", "explicit"]);
+    const own = { ...options, enableAutoCommit: false, acknowledgementMode };
+    const consumer = await connectMember(world, process, own);
     if (!process.isRunning || world.phase === "end") return;
     const { random } = world;
     const loop = consumer.batches({ maxRecords: random.one([3, 10]) })[Symbol.asyncIterator]();
-    const joinsBatches = random.chance(35);
+    const joinsBatches = random.chance(acknowledgementMode === "explicit" ? 70 : 35);
+    const recordAll = (type: "delivered" | "finished", records: readonly ConsumerRecord[]) => {
+      for (const it of records) process.record({ type, ...describeRecord(process, it) });
+    };
     const request = async () => {
       const { done, value } = await loop.next();
       if (done) return undefined;
-      recordAll(process, "delivered", value.records);
+      recordAll("delivered", value.records);
       return value;
+    };
+    const transact = async (batches: readonly ConsumerBatch[]) => {
+      const records = batches.flatMap(({ records }) => records);
+      const sources = records.map(({ value }) => parseValue(value).id);
+      const finish = () => recordAll("finished", records);
+      if (await writer.transact(OUTPUT, sources, { batches, finish })) return true;
+      process.record({ type: "rewound", client: process.name });
+      if (random.chance(50)) await process.sleep(500);
+      else {
+        world.note("retry:input");
+        for (const it of batches) consumer.retry(it, { delayMs: random.one([200, 2_000]) });
+      }
+      return false;
     };
     // A request for a second batch that takes too long provides the next transaction's first.
     let requested: Promise<ConsumerBatch | undefined> | undefined;
@@ -411,16 +386,14 @@ export function copy(
         requested = undefined;
         world.note(second.partition === first.partition ? "inputs:samePartition" : "inputs:two");
       }
-      const batches = second ? [first, second] : [first];
-      const records = batches.flatMap(({ records }) => records);
-      const sources = records.map(({ value }) => parseValue(value).id);
-      const finish = () => recordAll(process, "finished", records);
-      if (await writer.transact(OUTPUT, sources, { batches, finish })) {
-        if (!requested) maybeSeek(world, process, consumer, first, 20);
-      } else {
-        process.record({ type: "rewound", client: process.name });
-        await process.sleep(500);
+      // The first batch is unfinished then, so the second of the same partition must be rejected.
+      const isSwapped = second && acknowledgementMode === "explicit" && random.chance(30);
+      if (isSwapped) {
+        world.note("inputs:swapped");
+        await transact([second]);
       }
+      const isCommitted = await transact(second && !isSwapped ? [first, second] : [first]);
+      if (isCommitted && !requested) maybeSeek(world, process, consumer, first, 20);
     }
   });
 }

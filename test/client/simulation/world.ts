@@ -20,14 +20,15 @@ import { FakeCluster, type FakeTopic, VirtualClock } from "../../../codec/testin
 import { Network } from "../../support/network.ts";
 import { Random } from "../../support/random.ts";
 import { findObstacles } from "../history/causes.ts";
-import type {
-  Failure,
-  HistoryEvent,
-  Log,
-  LogRecord,
-  Observation,
-  Operation,
-  Partition,
+import {
+  type Failure,
+  type HistoryEvent,
+  type Log,
+  type LogRecord,
+  type Observation,
+  type Operation,
+  type Partition,
+  select,
 } from "../history/history.ts";
 
 export const INPUT = "in";
@@ -35,6 +36,8 @@ export const OUTPUT = "out";
 /** Producers also write to this topic, whose troubles must not affect their other records. */
 export const OTHER = "other";
 export const GROUP = "group";
+
+export const MIN_POLL_INTERVAL_MS = 15_000;
 
 export type Role = "producer" | "consumer" | "copier";
 
@@ -84,6 +87,8 @@ export class World {
   /** Until when the applications have each habit. */
   readonly habitsUntilMs = { seeks: 0, invalidRecords: 0, slowReaders: 0 };
   hasSought = false;
+  /** Whether nothing fails, and members only come and go. */
+  isUndisturbed = false;
   /** The obstacle that stays, and the roles that it stops. */
   permanent: { readonly id: string; readonly stops: readonly Role[] } | undefined;
   /** The users that can log in. The brokers ask for a login only if a change needs that. */
@@ -154,6 +159,23 @@ export class World {
     return this.cluster.topics.flatMap(({ name: topic, partitions }) =>
       partitions.map(({ index }) => ({ topic, partition: index }))
     );
+  }
+
+  /** Returns a busy key, a rare one or none. */
+  chooseKey(): string | null {
+    const rare = `${this.random.below(10)}`;
+    return this.random.one([this.isCompacted ? "c" : null, "a", "a", "b", rare, rare]);
+  }
+
+  /** Writes records to the input topic without a producer. */
+  append(partition: number, count: number): void {
+    const records = Array.from({ length: count }, () => (
+      { partition, key: this.chooseKey(), value: this.createId("r") }
+    ));
+    for (const { key, value: id } of records) {
+      this.record({ type: "send", client: "operator", id, key });
+    }
+    this.cluster.appendRecords(INPUT, records);
   }
 
   createId(prefix: string): string {
@@ -374,7 +396,22 @@ export class Process {
     this.#world.trace(() => `${this.name} has failed: ${error}`);
     const operation = this.#isConnecting ? "connect" : "loop";
     if (this.explain(error, operation) || isExpected(this.#world, error, operation)) return;
+    if (error instanceof ClientError && this.#isOverdue(error)) return;
     this.#world.reportProblem(`${this.name} has failed: ${(error as Error).stack}`);
+  }
+
+  /** Returns whether an error names a record that the application has indeed kept for too long. */
+  #isOverdue({ reason, partition, offset }: ClientError): boolean {
+    if (reason !== "NOT_ACKNOWLEDGED") return false;
+    const { events, clock } = this.#world;
+    const own = select(events, "delivered", "finished", "retried").filter((it) =>
+      it.client === this.name && it.partition === partition && it.offset === Number(offset)
+    );
+    return own.some(({ type, delivery, atMs }) => {
+      // In a copy, the rest of the transaction follows `finished`.
+      const end = own.find((it) => it.type !== "delivered" && it.delivery === (delivery ?? -1));
+      return type === "delivered" && (end?.atMs ?? clock.nowMs()) - atMs >= MIN_POLL_INTERVAL_MS;
+    });
   }
 
   /** Unlike `World.sleep`, it is delayed while the process is paused. */

@@ -1,0 +1,197 @@
+// Checks what a member's loops do within one assignment of a partition: the ordering, the concurrency
+// and the retries. It covers the members that record `loopStarted`.
+
+import {
+  type EventOf,
+  formatPlace,
+  type Group,
+  type HistoryEvent,
+  type Ordering,
+  type Partition,
+  type Report,
+  select,
+} from "./history.ts";
+
+/** A real timer can fire a little early, and a loop pauses now and then to let I/O run. */
+const TOLERANCE_MS = 50;
+
+interface Delivery {
+  readonly event: EventOf<"delivered">;
+  readonly key: string | null | undefined;
+  /** That of the loop which has received it. */
+  readonly ordering: Ordering;
+  state: "started" | "retried" | "returned" | "finished";
+  retriedMs?: number;
+  /** When its retry is due. */
+  dueMs: number;
+}
+
+interface Member {
+  loop: EventOf<"loopStarted">;
+  /** When a handler of that loop has thrown. */
+  failedMs: number;
+  /** When it last did something that can let another record start. */
+  activeMs: number;
+  /** The deliveries whose handlers are running, including those of former assignments. */
+  readonly running: Set<Delivery>;
+}
+
+interface Assignment extends Partition {
+  readonly client: string;
+  /** The latest delivery of each offset, unless a seek has ended it. */
+  readonly deliveries: Map<number, Delivery>;
+  /** Whether an offset can mean two records, because the log was truncated or deleted. */
+  isAmbiguous: boolean;
+}
+
+/** Returns whether a record has to wait for an earlier one of its partition. */
+export function mustFollow(ordering: Ordering, key: Delivery["key"], earlierKey: Delivery["key"]) {
+  return ordering === "key"
+    ? typeof key === "string" && key === earlierKey
+    : ordering !== "unordered";
+}
+
+export function checkDeliveries(
+  events: readonly HistoryEvent[],
+  group: Group,
+  report: Report,
+): void {
+  const keys = new Map(select(events, "send").map(({ id, key }) => [id, key]));
+  const members = new Map<string, Member>();
+  const assignments = new Map<string, Assignment>();
+  const getName = (client: string, { topic, partition }: Partition) =>
+    `${client} ${topic} ${partition}`;
+  /** The places of the records that former owners have finished, and had no reason to leave. */
+  const handedOver = new Set<string>();
+
+  for (const event of events) {
+    if (event.type === "truncated" || event.type === "deleted") {
+      for (const it of assignments.values()) it.isAmbiguous ||= it.topic === event.topic;
+    }
+    if (!("client" in event && "group" in event) || event.group !== group.name) continue;
+    const { client, atMs } = event;
+    const member = members.get(client);
+    const assignment = "partition" in event ? assignments.get(getName(client, event)) : undefined;
+    switch (event.type) {
+      case "assigned":
+        for (const it of event.partitions) {
+          const added = { ...it, client, deliveries: new Map(), isAmbiguous: false };
+          assignments.set(getName(client, it), added);
+        }
+        break;
+      case "revoked":
+        for (const it of event.partitions) {
+          const deliveries = [...assignments.get(getName(client, it))?.deliveries ?? []];
+          // A retry holds up no rebalance, so the next owner repeats what follows it.
+          const retries = deliveries.filter(([, { state }]) => state === "retried");
+          const end = Math.min(...retries.map(([offset]) => offset));
+          for (const [offset] of deliveries) {
+            if (offset < end) handedOver.add(formatPlace(it, offset));
+          }
+        }
+        break;
+      case "loopStarted": {
+        const running = member?.running ?? new Set();
+        members.set(client, { loop: event, failedMs: Infinity, activeMs: atMs, running });
+        for (
+          const { deliveries } of [...assignments.values()].filter((it) => it.client === client)
+        ) {
+          for (const it of deliveries.values()) if (it.state === "started") it.state = "returned";
+        }
+        break;
+      }
+      case "sought":
+        for (const offset of assignment?.deliveries.keys() ?? []) {
+          if (offset >= event.offset || !event.isBack) assignment!.deliveries.delete(offset);
+        }
+        break;
+      case "delivered": {
+        if (!member || !assignment) break;
+        const { ordering, concurrency } = member.loop;
+        const key = keys.get(event.id);
+        const delivery: Delivery = { event, key, ordering, state: "started", dueMs: -Infinity };
+        const place = formatPlace(event, event.offset);
+        const fail: Report = (kind, what) =>
+          report(kind, `${client}: delivered ${place} at ${atMs} ms, ${what}`);
+        checkHandlers(member, delivery, fail);
+        if (!assignment.isAmbiguous) checkSequence(assignment, delivery, fail);
+        if (group.isUndisturbed) {
+          if (handedOver.has(place)) fail("duplicated", "although the handover was orderly");
+          checkPromptness(member, assignment, delivery, fail);
+        }
+        assignment.deliveries.set(event.offset, delivery);
+        if (concurrency !== undefined) member.running.add(delivery);
+        break;
+      }
+      case "finished":
+      case "retried": {
+        const delivery = assignment?.deliveries.get(event.offset);
+        if (!member || !delivery || delivery.event.delivery !== event.delivery) break;
+        delivery.state = event.type;
+        if (event.type === "retried") {
+          Object.assign(delivery, { retriedMs: atMs, dueMs: atMs + event.delayMs });
+        }
+        member.activeMs = atMs;
+        break;
+      }
+      case "handlerEnded":
+        if (!member) break;
+        for (const it of member.running) {
+          if (it.event.delivery === event.delivery) member.running.delete(it);
+        }
+        if (event.hasFailed) member.failedMs = Math.min(member.failedMs, atMs);
+        member.activeMs = atMs;
+    }
+  }
+}
+
+/** A handler holds up its key even if a seek, a retry or an acknowledgement has ended its delivery. */
+function checkHandlers({ loop, running, failedMs }: Member, next: Delivery, fail: Report): void {
+  const { topic, partition, atMs } = next.event;
+  if (running.size >= (loop.concurrency ?? Infinity)) {
+    fail("tooManyHandlers", `while ${running.size} handlers are running`);
+  }
+  if (atMs > failedMs) fail("startedEarly", "although a handler of its loop has thrown");
+  for (const { event, key } of running) {
+    const isHere = event.topic === topic && event.partition === partition;
+    if (isHere && mustFollow(next.ordering, next.key, key)) {
+      fail("startedEarly", `while the handler of offset ${event.offset} is running`);
+    }
+  }
+}
+
+function checkSequence({ deliveries }: Assignment, next: Delivery, fail: Report): void {
+  const { offset, atMs, deliveryCount } = next.event;
+  const previous = deliveries.get(offset);
+  const expectedCount = (previous?.event.deliveryCount ?? 0) + 1;
+  if (previous?.state === "started" || previous?.state === "finished") {
+    fail("duplicated", `which is ${previous.state}`);
+  } else if (deliveryCount !== expectedCount) {
+    fail("wrongDeliveryCount", `as delivery ${deliveryCount} instead of ${expectedCount}`);
+  }
+  if (previous && atMs < previous.dueMs - TOLERANCE_MS) {
+    fail("startedEarly", `but its retry is due at ${previous.dueMs} ms`);
+  }
+  for (const [otherOffset, { state, key, ordering, retriedMs }] of deliveries) {
+    // A loop that reads ahead may have requested this record just before the call of `retry`.
+    const isDelivered = state === "started" || state === "retried" && retriedMs === atMs;
+    const isPassed = state === "finished" || isDelivered && next.ordering === "delivery";
+    if (otherOffset < offset && !isPassed && mustFollow(next.ordering, next.key, key)) {
+      fail("startedEarly", `but offset ${otherOffset} is ${state}`);
+    }
+    if (otherOffset > offset && !previous && mustFollow(ordering, key, next.key)) {
+      fail("reordered", `after offset ${otherOffset}`);
+    }
+  }
+}
+
+/** A record that the member has for certain waits only for its handlers and retries. */
+function checkPromptness(member: Member, { deliveries }: Assignment, next: Delivery, fail: Report) {
+  const { offset, atMs } = next.event;
+  // The requests of a loop without a handler are not in the history.
+  if (member.loop.concurrency === undefined) return;
+  if (![...deliveries.keys()].some((other) => other >= offset)) return;
+  const dueTimes = [...deliveries.values()].map(({ dueMs }) => dueMs).filter((it) => it <= atMs);
+  const idleMs = atMs - Math.max(member.activeMs, ...dueTimes);
+  if (idleMs > TOLERANCE_MS) fail("startedLate", `but could have started ${idleMs} ms earlier`);
+}

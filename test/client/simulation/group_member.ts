@@ -1,0 +1,190 @@
+// The application that processes records. It uses every kind of loop, ordering and acknowledgement,
+// and another one after each failure.
+
+import {
+  ClientError,
+  type Consumer,
+  type ConsumerOptions,
+  type ConsumerRecord,
+} from "../../../mod.ts";
+import type { Ordering } from "../history/history.ts";
+import {
+  ApplicationError,
+  connectMember,
+  describeRecord,
+  maybeSeek,
+  supervise,
+  work,
+} from "./workloads.ts";
+import { GROUP, type Process, type World } from "./world.ts";
+
+type Records = readonly ConsumerRecord[];
+
+/** Processes records, and commits automatically or by hand. */
+export function consume(world: World, options: ConsumerOptions): Promise<void> {
+  return supervise(world, "consumer", async (process) => {
+    const enableAutoCommit = world.isUndisturbed ||
+      world.choose("commits", ["auto", "auto", "manual"]) === "auto";
+    const acknowledgementMode = world.choose("acknowledgement", ["implicit", "explicit"]);
+    const own = { ...options, enableAutoCommit, acknowledgementMode };
+    const member = new Member(world, process, await connectMember(world, process, own), own);
+    void (async () => {
+      while (!enableAutoCommit && process.isRunning) {
+        await process.sleep(4_000).then(() => member.commit());
+      }
+    })();
+    while (process.isRunning && world.phase !== "end") {
+      try {
+        await member.runLoop();
+      } catch (error) {
+        if (!(error instanceof ApplicationError)) throw error;
+        world.note("handlerThrew");
+      }
+    }
+  });
+}
+
+class Member {
+  readonly #world: World;
+  readonly #process: Process;
+  readonly #consumer: Consumer;
+  readonly #isExplicit: boolean;
+  readonly #commitPercent: number;
+  readonly #retryPercent: number;
+  readonly #deliveries = new Map<ConsumerRecord, number>();
+
+  constructor(world: World, process: Process, consumer: Consumer, options: ConsumerOptions) {
+    this.#world = world;
+    this.#process = process;
+    this.#consumer = consumer;
+    this.#isExplicit = options.acknowledgementMode === "explicit";
+    this.#commitPercent = options.enableAutoCommit ? 3 : 20;
+    this.#retryPercent = world.random.one([0, 3, 15]);
+  }
+
+  async runLoop(): Promise<void> {
+    const consumer = this.#consumer;
+    const loop = this.#world.choose("loop", [
+      "records",
+      "batches",
+      "forEach",
+      "forEach",
+      "forEach",
+    ]);
+    if (loop === "forEach") return await this.#forEach();
+    this.#recordLoop(loop === "records" && !this.#isExplicit ? "partition" : "delivery");
+    const items = loop === "records" ? consumer : consumer.batches();
+    const toRecords = (item: ConsumerRecord | { records: Records }) =>
+      this.#receive("records" in item ? item.records : [item]);
+    if (this.#isExplicit) return await this.#readAhead(items, toRecords);
+    for await (const item of items) await this.#handle(toRecords(item));
+  }
+
+  async commit(finished?: ConsumerRecord): Promise<void> {
+    await this.#consumer.commit(finished).catch((error) => {
+      if (error instanceof ClientError) return;
+      this.#world.reportProblem(`commit has failed: ${error.stack}`);
+    });
+  }
+
+  async #forEach(): Promise<void> {
+    const world = this.#world;
+    const name = world.choose("ordering", [
+      "default",
+      "partition",
+      "key",
+      "key",
+      "key",
+      "unordered",
+    ]);
+    const ordering = name === "default" ? undefined : name;
+    const concurrency = world.random.one([1, 3, 3, 8, 50]);
+    const acknowledgesLater = this.#isExplicit && world.random.chance(60);
+    this.#recordLoop(ordering ?? (this.#isExplicit ? "delivery" : "partition"), concurrency);
+    await this.#consumer.forEach(async (record) => {
+      const records = this.#receive([record]);
+      let hasFailed = false;
+      try {
+        if (!acknowledgesLater) return await this.#handle(records);
+        this.#handle(records).catch((error) => this.#retry(records, error));
+        if (world.random.chance(50)) await work(world, this.#process);
+      } catch (error) {
+        // `forEach` ignores the error if the partition is lost.
+        hasFailed = !record.signal.aborted;
+        throw error;
+      } finally {
+        this.#process.record({ type: "handlerEnded", ...this.#describe(record), hasFailed });
+      }
+    }, { concurrency, ordering });
+  }
+
+  /** Works on several items at once. Like a stream, it ends the loop without waiting if one fails. */
+  async #readAhead<Item>(items: AsyncIterable<Item>, toRecords: (item: Item) => Records) {
+    const limit = this.#world.random.one([1, 4, 16]);
+    const loop = items[Symbol.asyncIterator]();
+    const pending = new Set<Promise<unknown>>();
+    let fail!: (error: unknown) => void;
+    const failure = new Promise<never>((_, reject) => fail = reject);
+    const read = async () => {
+      for (let next; !(next = await loop.next()).done;) {
+        const task = this.#handle(toRecords(next.value)).catch(fail).then(() =>
+          pending.delete(task)
+        );
+        if (pending.add(task).size >= limit) await Promise.race(pending);
+      }
+    };
+    await Promise.race([read(), failure]).finally(() => loop.return!());
+  }
+
+  async #handle(records: Records): Promise<void> {
+    const world = this.#world;
+    const process = this.#process;
+    const consumer = this.#consumer;
+    const { random } = world;
+    const last = records.at(-1)!;
+    await work(world, process);
+    const isRetried = world.phase === "faults" && random.chance(this.#retryPercent);
+    const retried = isRetried ? records.filter((it) => it === last || random.chance(50)) : [];
+    if (isRetried) this.#retry(retried);
+    const finished = records.filter((it) => !retried.includes(it));
+    for (const it of finished) process.record({ type: "finished", ...this.#describe(it) });
+    // Neither this nor the commit may finish a delivery that `retry` has ended.
+    if (this.#isExplicit) consumer.acknowledge(random.chance(50) ? records : finished);
+    maybeSeek(world, process, consumer, last, 10);
+    if (random.chance(this.#commitPercent)) await this.commit(last);
+    // The handler outlasts its delivery.
+    if ((isRetried || this.#isExplicit) && random.chance(20)) await process.sleep(30);
+    if (world.isUndisturbed || world.phase !== "faults" || !random.chance(3)) return;
+    const paused = random.chance(50) ? last : undefined;
+    consumer.pause(paused);
+    void process.sleep(random.below(5_000)).then(() => consumer.resume(paused));
+  }
+
+  #retry(records: Records, error: unknown = new ApplicationError()): void {
+    if (!(error instanceof ApplicationError)) throw error;
+    const delayMs = this.#world.random.one([0, 0, 5, 200, 200, 1_000, 3_000, 20_000]);
+    this.#world.note(records.length > 1 ? "retry:batch" : "retry:record");
+    for (const it of records) {
+      this.#process.record({ type: "retried", ...this.#describe(it), delayMs });
+    }
+    this.#consumer.retry(records, { delayMs });
+  }
+
+  #receive(records: Records): Records {
+    for (const record of records) {
+      this.#deliveries.set(record, this.#deliveries.size);
+      const { deliveryCount } = record;
+      this.#process.record({ type: "delivered", ...this.#describe(record), deliveryCount });
+    }
+    return records;
+  }
+
+  #describe(record: ConsumerRecord) {
+    return { ...describeRecord(this.#process, record), delivery: this.#deliveries.get(record)! };
+  }
+
+  #recordLoop(ordering: Ordering, concurrency?: number): void {
+    const client = this.#process.name;
+    this.#process.record({ type: "loopStarted", client, group: GROUP, ordering, concurrency });
+  }
+}
