@@ -163,7 +163,7 @@ export class Committer {
   ): TransactionInput {
     const [first, last] = [records[0]!, records.at(-1)!];
     // The position is also past any transaction markers that follow the newest record.
-    const nextOffset = FetchedRecord.getEntry(last).next ? last.offset + 1n : partition.position!;
+    const nextOffset = FetchedRecord.getEntry(last)!.next ? last.offset + 1n : partition.position!;
     const start = partition.describeOffset(first.offset);
     const offset = partition.describeOffset(nextOffset);
     const input: TransactionInput = {

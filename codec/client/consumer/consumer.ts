@@ -228,7 +228,7 @@ class ConsumerImpl {
       clock.schedule(delayMs, () => (onDue(), this.#delivery.notify()));
     for (const record of toRecords("retry", unfinished)) {
       const partition = this.#findPartition("retry", record);
-      const isFinished = FetchedRecord.getEntry(record).state === "finished";
+      const isFinished = FetchedRecord.getEntry(record)?.state === "finished";
       if (partition && isFinished && FetchedRecord.findOwner(record)) {
         throw new TypeError(
           `Cannot retry offset ${record.offset} of ${partition.key}: it is finished, and may be ` +
@@ -253,7 +253,7 @@ class ConsumerImpl {
     let records = toRecords("commit", finished);
     // In explicit mode, the earlier records of its batch may still be in progress.
     if (finished instanceof FetchedRecord && !this.#delivery.isExplicit) {
-      const { batch } = FetchedRecord.getEntry(finished);
+      const batch = FetchedRecord.getEntry(finished)?.batch;
       if (batch?.includes(finished)) records = batch.slice(0, batch.indexOf(finished) + 1);
     }
     const partitions = [...groupBy(records, ({ signal }) => signal).values()];

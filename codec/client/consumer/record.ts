@@ -17,7 +17,7 @@ export interface Pass {
   end?: { readonly offset: bigint; readonly next: Pass };
 }
 
-/** What `UnfinishedRecords` knows about a record. All deliveries of the record share it. */
+/** What `UnfinishedRecords` knows about a record. Each delivery passes it on to the next. */
 export interface Entry {
   readonly offset: bigint;
   readonly size: number;
@@ -70,7 +70,7 @@ export class FetchedRecord implements ConsumerRecord {
     this.#pass = pass;
   }
 
-  /** Returns a delivery of the same record that shares no memory with other records. */
+  /** Replaces a delivery with one that shares no memory with other records. */
   static copy(record: FetchedRecord, pass: Pass, deliveryCount: number): FetchedRecord {
     if (!isIntact(record)) throw new TypeError(TRANSFERRED);
     const copy = (bytes: RecordBytes | null) => bytes && bytes.slice();
@@ -78,6 +78,7 @@ export class FetchedRecord implements ConsumerRecord {
     const content = { ...record, key: copy(record.key), value: copy(record.value), headers };
     const delivery = new FetchedRecord(pass, content, deliveryCount);
     delivery.#entry = record.#entry;
+    record.#entry = undefined;
     return delivery;
   }
 
@@ -95,9 +96,9 @@ export class FetchedRecord implements ConsumerRecord {
     };
   }
 
-  /** Returns the entry of a record that has left its buffer. */
-  static getEntry(record: FetchedRecord): Entry {
-    return record.#entry!;
+  /** Returns the entry of a record that has left its buffer, until `copy` replaces the record. */
+  static getEntry(record: FetchedRecord): Entry | undefined {
+    return record.#entry;
   }
 
   /** Returns the partition of a record, or `undefined` if a seek has made the record invalid. */

@@ -290,5 +290,5 @@ function isPending({ state, isRunning }: Entry): boolean {
 /** Returns a record's entry, unless it is finished, retried, dropped or delivered again. */
 export function findOpenEntry(record: FetchedRecord): Entry | undefined {
   const entry = FetchedRecord.getEntry(record);
-  return entry.record === record ? entry : undefined;
+  return entry?.record === record ? entry : undefined;
 }

@@ -519,6 +519,17 @@ describe("retry", () => {
     expect(counts).toEqual([2, 2]);
   });
 
+  scenario("ignores an old delivery of a record that has finished since", async (t) => {
+    t.append(1);
+    const reader = await t.start(EAGER, (record) => {
+      if (record.deliveryCount === 1) reader.consumer.retry(record);
+    });
+    await t.until(() => t.committed() === 1);
+    reader.consumer.retry(reader.records[0]!);
+    await t.sleep(5_000);
+    expect(listDeliveries(reader)).toEqual(["0#1", "0#2"]);
+  });
+
   scenario("throws for a finished record, and for anything that is not its record", async (t) => {
     t.append(1);
     const [a, b] = [await t.start(), await t.start()];
