@@ -54,7 +54,7 @@ export class Delivery {
   readonly #decoder: Decoder;
   /** By key, so that a partition that is lost and assigned again waits for its old handlers. */
   readonly #turns = new Map<string, Set<Turn>>();
-  #waitingCount = 0;
+  readonly #waiting = new Set<Demand<unknown>>();
   #lastActiveMs: number;
   /** For how long there have been turns since the event loop has last run for certain. */
   #busyMs = 0;
@@ -89,7 +89,7 @@ export class Delivery {
   }
 
   get isWaiting(): boolean {
-    return this.#waitingCount > 0;
+    return this.#waiting.size > 0;
   }
 
   get hasLoop(): boolean {
@@ -118,7 +118,7 @@ export class Delivery {
     if (this.#end) return;
     const { schedule } = this.#assignment;
     const isInUse = ordering !== schedule.ordering || this.findUnacknowledged();
-    if (!this.isIdle || this.isWaiting && isInUse) {
+    if (!this.isIdle || isInUse && [...this.#waiting].some((it) => !it.isCancelled())) {
       throw new TypeError(
         "Cannot start a loop while another loop of this consumer is running, because each could " +
           "wait for the other. End that loop first, or use forEach() with a concurrency.",
@@ -193,7 +193,7 @@ export class Delivery {
   async startTurn<Result>(demand: Demand<Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;
     this.#context.checkRequest("consume");
-    this.#waitingCount++;
+    this.#waiting.add(demand);
     tasks.notify();
     try {
       while (!tasks.isClosed && !demand.isCancelled()) {
@@ -214,7 +214,7 @@ export class Delivery {
         if (turn) return demand.onTurn(turn);
       }
     } finally {
-      this.#waitingCount--;
+      this.#waiting.delete(demand);
       this.#lastActiveMs = clock.nowMs();
     }
     if (!demand.isCancelled()) await this.#reportEnd();

@@ -667,6 +667,17 @@ describe("explicit acknowledgement", () => {
     expect([a.offsets(), b.offsets()]).toEqual([[0], []]);
   });
 
+  scenario("lets a loop start as soon as one that was waiting has ended", async (t) => {
+    t.append(1);
+    const consumer = await t.connectConsumer(EXPLICIT);
+    const loop = consumer[Symbol.asyncIterator]();
+    await loop.next();
+    void loop.next();
+    await loop.return!();
+    const { value } = await consumer[Symbol.asyncIterator]().next();
+    expect(value).toMatchObject({ offset: 0n, deliveryCount: 2 });
+  });
+
   scenario("keeps a second loop from taking the records of a running one", async (t) => {
     t.append(1);
     const reader = await t.start(EXPLICIT);
