@@ -164,6 +164,9 @@ export class Committer {
     const [first, last] = [records[0]!, records.at(-1)!];
     // The position is also past any transaction markers that follow the newest record.
     const nextOffset = FetchedRecord.getEntry(last)!.next ? last.offset + 1n : partition.position!;
+    // A batch with retried records can leave out others between them.
+    const hasGap = records.slice(1)
+      .some((it, i) => FetchedRecord.getEntry(records[i]!)!.next!.record !== it);
     const start = partition.describeOffset(first.offset);
     const offset = partition.describeOffset(nextOffset);
     const input: TransactionInput = {
@@ -225,7 +228,7 @@ export class Committer {
           const canKeep = isWhole && FetchedRecord.findOwner(last) && records.every(isIntact);
           partition.rewind(isWhole ? start.offset : partition.commitFloor);
           // Unlike fetching the batch again, this counts its deliveries and lets `retry` delay it.
-          if (canKeep) {
+          if (canKeep && !hasGap) {
             partition.refetch(nextOffset);
             partition.unfinished.restore(records);
           }

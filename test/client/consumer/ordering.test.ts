@@ -745,6 +745,18 @@ describe("a transaction", () => {
     expect([t.committed(), consumer.metrics().recordRetries]).toEqual([2, 2]);
   }, WITH_OUTPUT);
 
+  scenario("that has aborted keeps the records between those of its input", async (t) => {
+    t.append(3);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer({ ...EXPLICIT, enableAutoCommit: false });
+    const loop = consumer.batches()[Symbol.asyncIterator]();
+    const next = async (): Promise<ConsumerBatch> => (await loop.next()).value;
+    consumer.retry((await next()).records.filter(({ offset }) => offset !== 1n), { delayMs: 0 });
+    await expect(producer.transaction(() => {}, { input: await next() })).rejects
+      .toThrow(/offset 1 is unfinished/);
+    expect((await next()).records.map(({ offset }) => offset)).toEqual([0n, 1n, 2n]);
+  }, WITH_OUTPUT);
+
   scenario("that has aborted can be retried after a delay", async (t) => {
     t.append(2);
     const producer = await t.connectProducer({ transactionalId: "copy" });
