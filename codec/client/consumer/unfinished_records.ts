@@ -123,6 +123,8 @@ export class UnfinishedRecords {
     const entry = this.nextReady ? this.#ready.shift() : this.#takeFromBuffer();
     if (!entry) return undefined;
     if (entry.state === "returned") entry.record = this.#copy(entry, 1);
+    // A seek to a time makes all records invalid, as it cannot know yet which of them remain.
+    else if (!FetchedRecord.findOwner(entry.record!)) entry.record = this.#copy(entry, 0);
     entry.state = "started";
     entry.isRunning = true;
     entry.deliveredMs = nowMs;

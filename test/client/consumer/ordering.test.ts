@@ -372,6 +372,19 @@ describe("seek during concurrent processing", () => {
     }, ONE_PARTITION);
   }
 
+  scenario("back to a time lets a record that was waiting be committed", async (t) => {
+    t.cluster.appendRecords("orders", range(0, 3).map((i) => ({ key: "a", timestamp: 1_000 * i })));
+    t.append(1);
+    const reader = await t.connect(MANUAL);
+    const { end, running } = readByHand(t, reader, "key");
+    await t.until(() => running().length === 2);
+    reader.consumer.seek(P0, new Date(2_000));
+    await t.sleep(1_000);
+    await end(0);
+    await reader.consumer.commit(reader.records.at(-1));
+    expect(t.committed()).toBe(2);
+  }, ONE_PARTITION);
+
   scenario("makes a key wait for the handler of its old delivery", async (t) => {
     appendKeys(t, "aa");
     const reader = await t.connect(EAGER);
