@@ -241,6 +241,8 @@ describe("a producer, groups and transactional copies on three nodes", () => {
 
     expect(checkHistory({ events, logs, groups }).slice(0, 20)).toEqual([]);
     expect(aborted.length).toBeGreaterThan(0);
+    const retrying = new Set(select("retried").map(({ group }) => group));
+    expect(groups.filter(({ name, copiesTo }) => !copiesTo && !retrying.has(name))).toEqual([]);
   });
 });
 

@@ -21,7 +21,6 @@ interface Delivery {
   /** That of the loop which has received it. */
   readonly ordering: Ordering;
   state: "started" | "retried" | "returned" | "finished";
-  retriedMs?: number;
   /** When its retry is due. */
   dueMs: number;
 }
@@ -128,9 +127,7 @@ export function checkDeliveries(
         const delivery = assignment?.deliveries.get(event.offset);
         if (!member || !delivery || delivery.event.delivery !== event.delivery) break;
         delivery.state = event.type;
-        if (event.type === "retried") {
-          Object.assign(delivery, { retriedMs: atMs, dueMs: atMs + event.delayMs });
-        }
+        if (event.type === "retried") delivery.dueMs = atMs + event.delayMs;
         member.activeMs = atMs;
         break;
       }
@@ -172,10 +169,8 @@ function checkSequence({ deliveries }: Assignment, next: Delivery, fail: Report)
   if (previous && atMs < previous.dueMs - TOLERANCE_MS) {
     fail("startedEarly", `but its retry is due at ${previous.dueMs} ms`);
   }
-  for (const [otherOffset, { state, key, ordering, retriedMs }] of deliveries) {
-    // A loop that reads ahead may have requested this record just before the call of `retry`.
-    const isDelivered = state === "started" || state === "retried" && retriedMs === atMs;
-    const isPassed = state === "finished" || isDelivered && next.ordering === "delivery";
+  for (const [otherOffset, { state, key, ordering }] of deliveries) {
+    const isPassed = state === "finished" || state === "started" && next.ordering === "delivery";
     if (otherOffset < offset && !isPassed && mustFollow(next.ordering, next.key, key)) {
       fail("startedEarly", `but offset ${otherOffset} is ${state}`);
     }

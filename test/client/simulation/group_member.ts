@@ -52,6 +52,7 @@ class Member {
   readonly #commitPercent: number;
   readonly #retryPercent: number;
   readonly #deliveries = new Map<ConsumerRecord, number>();
+  #isReadingAhead = false;
 
   constructor(world: World, process: Process, consumer: Consumer, options: ConsumerOptions) {
     this.#world = world;
@@ -71,19 +72,23 @@ class Member {
       "forEach",
       "forEach",
     ]);
+    this.#isReadingAhead = this.#isExplicit && loop !== "forEach";
     if (loop === "forEach") return await this.#forEach();
     this.#recordLoop(loop === "records" && !this.#isExplicit ? "partition" : "delivery");
     const items = loop === "records" ? consumer : consumer.batches();
     const toRecords = (item: ConsumerRecord | { records: Records }) =>
       this.#receive("records" in item ? item.records : [item]);
-    if (this.#isExplicit) return await this.#readAhead(items, toRecords);
+    if (this.#isReadingAhead) return await this.#readAhead(items, toRecords);
     for await (const item of items) await this.#handle(toRecords(item));
   }
 
-  async commit(finished?: ConsumerRecord): Promise<void> {
-    await this.#consumer.commit(finished).catch((error) => {
-      if (error instanceof ClientError) return;
-      this.#world.reportProblem(`commit has failed: ${error.stack}`);
+  /** Returns whether it has succeeded. */
+  commit(finished?: ConsumerRecord): Promise<boolean> {
+    return this.#consumer.commit(finished).then(() => true, (error) => {
+      if (!(error instanceof ClientError)) {
+        this.#world.reportProblem(`commit has failed: ${error.stack}`);
+      }
+      return false;
     });
   }
 
@@ -106,7 +111,10 @@ class Member {
       let hasFailed = false;
       try {
         if (!acknowledgesLater) return await this.#handle(records);
-        this.#handle(records).catch((error) => this.#retry(records, error));
+        this.#handle(records).catch((error) => {
+          if (!(error instanceof ApplicationError)) throw error;
+          this.#retry(records);
+        });
         if (world.random.chance(50)) await work(world, this.#process);
       } catch (error) {
         // `forEach` ignores the error if the partition is lost.
@@ -127,7 +135,7 @@ class Member {
     const failure = new Promise<never>((_, reject) => fail = reject);
     const read = async () => {
       for (let next; !(next = await loop.next()).done;) {
-        const task = this.#handle(toRecords(next.value)).catch(fail).then(() =>
+        const task: Promise<unknown> = this.#handle(toRecords(next.value)).catch(fail).then(() =>
           pending.delete(task)
         );
         if (pending.add(task).size >= limit) await Promise.race(pending);
@@ -144,14 +152,20 @@ class Member {
     const last = records.at(-1)!;
     await work(world, process);
     const isRetried = world.phase === "faults" && random.chance(this.#retryPercent);
+    // Otherwise a record could be on its way to the loop, and appear to follow the retry or the seek.
+    if (this.#isReadingAhead && (isRetried || world.hasHabit("seeks"))) await process.sleep(1);
     const retried = isRetried ? records.filter((it) => it === last || random.chance(50)) : [];
     if (isRetried) this.#retry(retried);
     const finished = records.filter((it) => !retried.includes(it));
     for (const it of finished) process.record({ type: "finished", ...this.#describe(it) });
     // Neither this nor the commit may finish a delivery that `retry` has ended.
     if (this.#isExplicit) consumer.acknowledge(random.chance(50) ? records : finished);
-    maybeSeek(world, process, consumer, last, 10);
-    if (random.chance(this.#commitPercent)) await this.commit(last);
+    const isReplayed = (maybeSeek(world, process, consumer, last, 10) ?? Infinity) <= last.offset;
+    if (random.chance(isReplayed ? 50 : this.#commitPercent)) {
+      const isCommitted = await this.commit(last);
+      // The history cannot tell such a commit from one that was on its way before the seek.
+      if (isCommitted && isReplayed) world.reportProblem("A commit has passed a seek back");
+    }
     // The handler outlasts its delivery.
     if ((isRetried || this.#isExplicit) && random.chance(20)) await process.sleep(30);
     if (world.isUndisturbed || world.phase !== "faults" || !random.chance(3)) return;
@@ -160,8 +174,7 @@ class Member {
     void process.sleep(random.below(5_000)).then(() => consumer.resume(paused));
   }
 
-  #retry(records: Records, error: unknown = new ApplicationError()): void {
-    if (!(error instanceof ApplicationError)) throw error;
+  #retry(records: Records): void {
     const delayMs = this.#world.random.one([0, 0, 5, 200, 200, 1_000, 3_000, 20_000]);
     this.#world.note(records.length > 1 ? "retry:batch" : "retry:record");
     for (const it of records) {

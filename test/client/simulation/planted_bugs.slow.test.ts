@@ -19,7 +19,9 @@ describe("The simulation finds a client that", () => {
         if (!bug.isRelevant(createPlan(seed))) continue;
         const { violations, problems } = await simulate(seed);
         isFound = violations.some(({ kind }) => bug.kinds.includes(kind)) ||
-          bug.kinds.includes("noProgress") && problems.some((it) => it.includes("no progress"));
+          problems.some((it) =>
+            bug.kinds.some((words) => words.includes(" ") && it.includes(words))
+          );
       }
       expect(isFound).toBe(true);
     });

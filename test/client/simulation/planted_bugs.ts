@@ -14,15 +14,18 @@ export interface Bug {
   /** An expression that occurs once in that file. The amount of white space does not matter. */
   readonly correct: string;
   readonly wrong: string;
-  /** The run must have one of these. */
-  readonly kinds: readonly (Violation["kind"] | "noProgress")[];
+  /** The run must have one of these violations, or a problem with these words. */
+  readonly kinds: readonly (Violation["kind"] | "no progress" | "passed a seek back")[];
   /** Skips the seeds in which the bug is unlikely to matter. */
   isRelevant(plan: Plan): boolean;
 }
 
 const isIdempotent = ({ modes }: Plan) => modes.includes("idempotent");
+const isGroup = ({ reader }: Plan) => reader === "group";
+const isUndisturbed = (plan: Plan) => plan.isUndisturbed;
 const has = ({ incidents, changes }: Plan, name: string) =>
   [...incidents, ...changes].includes(name);
+const seeksInGroup = (plan: Plan) => isGroup(plan) && has(plan, "seeks");
 const readsDuring = (name: string) => (plan: Plan) => plan.reader !== "none" && has(plan, name);
 
 export const BUGS: readonly Bug[] = [
@@ -64,7 +67,7 @@ export const BUGS: readonly Bug[] = [
     correct: "this.unfinished.oldestOffset ?? this.buffer.position",
     wrong: "this.buffer.position",
     kinds: ["commitBeyondProcessed"],
-    isRelevant: ({ reader }) => reader === "group",
+    isRelevant: isGroup,
   },
   {
     name: "does not rewind after an aborted transaction",
@@ -88,8 +91,8 @@ export const BUGS: readonly Bug[] = [
     correct: "withholdOwned(target, members)",
     wrong: "target",
     kinds: ["twoOwners", "duplicated"],
-    isRelevant: ({ protocol, reader, memberCount }) =>
-      protocol === "cooperative-sticky" && reader !== "none" && memberCount > 1,
+    isRelevant: ({ protocol, isUndisturbed, memberCount }) =>
+      protocol === "cooperative-sticky" && isUndisturbed && memberCount > 1,
   },
   {
     name: "delivers records after its session may have expired",
@@ -130,8 +133,8 @@ export const BUGS: readonly Bug[] = [
     file: "consumer/partition.ts",
     correct: "this.restart({ offset: position, leaderEpoch: -1 }, position)",
     wrong: "this.refetch(position)",
-    kinds: ["skipped"],
-    isRelevant: readsDuring("seeks"),
+    kinds: ["passed a seek back"],
+    isRelevant: seeksInGroup,
   },
   {
     name: "keeps its position when the topic is created again",
@@ -146,7 +149,7 @@ export const BUGS: readonly Bug[] = [
     file: "consumer/subscription.ts",
     correct: "this.#missing.size < this.#names.length",
     wrong: "true",
-    kinds: ["noProgress"],
+    kinds: ["no progress"],
     isRelevant: readsDuring("deletedTopic"),
   },
   {
@@ -154,7 +157,7 @@ export const BUGS: readonly Bug[] = [
     file: "consumer/fetcher.ts",
     correct: "isTransient(error) && !isCorrupt",
     wrong: "true",
-    kinds: ["noProgress"],
+    kinds: ["no progress"],
     isRelevant: readsDuring("permanentDenial"),
   },
   {
@@ -162,7 +165,7 @@ export const BUGS: readonly Bug[] = [
     file: "consumer/consumer.ts",
     correct: "this.#group.membership.handleMetadata()",
     wrong: "undefined",
-    kinds: ["noProgress"],
+    kinds: ["no progress"],
     isRelevant: readsDuring("addedPartitions"),
   },
   {
@@ -178,7 +181,7 @@ export const BUGS: readonly Bug[] = [
     file: "connection/rejected_logins.ts",
     correct: "count + 1",
     wrong: "count",
-    kinds: ["noProgress"],
+    kinds: ["no progress"],
     isRelevant: readsDuring("removedUser"),
   },
   {
@@ -219,7 +222,7 @@ export const BUGS: readonly Bug[] = [
     file: "producer/transactions.ts",
     correct: "a.offset > b.offset",
     wrong: "a.offset < b.offset",
-    kinds: ["duplicated", "noProgress"],
+    kinds: ["duplicated", "no progress"],
     isRelevant: ({ reader }) => reader === "copy",
   },
   {
@@ -231,6 +234,78 @@ export const BUGS: readonly Bug[] = [
       'wasRepeated = error.sent === "maybe" && error.errorCode !== ErrorCode.CONCURRENT_TRANSACTIONS',
     kinds: ["failedButWritten"],
     isRelevant: (plan) => plan.modes.includes("transactional") && has(plan, "interruptedCommit"),
+  },
+  {
+    name: "frees a key while the handler of a finished record is still running",
+    file: "consumer/unfinished_records.ts",
+    correct: "!queue[0].isRunning",
+    wrong: "true",
+    kinds: ["startedEarly"],
+    isRelevant: isUndisturbed,
+  },
+  {
+    name: "lets a loop pass a record that waits for its retry",
+    file: "consumer/unfinished_records.ts",
+    correct: "ordering === undefined && this.#timers.size > 0",
+    wrong: "false",
+    kinds: ["startedEarly"],
+    isRelevant: isUndisturbed,
+  },
+  {
+    name: "leaves the records that wait for their key to the next owner",
+    file: "consumer/unfinished_records.ts",
+    correct: "next.offset >= endOffset",
+    wrong: "true",
+    kinds: ["duplicated"],
+    isRelevant: isUndisturbed,
+  },
+  {
+    name: "does not wake its loop when a retry is due",
+    file: "consumer/consumer.ts",
+    correct: "(onDue(), this.#delivery.notify())",
+    wrong: "onDue()",
+    kinds: ["startedLate"],
+    isRelevant: isUndisturbed,
+  },
+  {
+    name: "runs one handler too many",
+    file: "consumer/loops.ts",
+    correct: "runningCount < concurrency",
+    wrong: "runningCount <= concurrency",
+    kinds: ["tooManyHandlers"],
+    isRelevant: isUndisturbed,
+  },
+  {
+    name: "finishes an unacknowledged record when its handler returns",
+    file: "consumer/delivery.ts",
+    correct: 'hasFailed ? "returned" : this.isExplicit ? "started" : "finished"',
+    wrong: 'hasFailed ? "returned" : "finished"',
+    kinds: ["commitBeyondProcessed"],
+    isRelevant: isGroup,
+  },
+  {
+    name: "commits a record although an earlier one is unfinished",
+    file: "consumer/committer.ts",
+    correct: "oldestOffset < commitTarget",
+    wrong: "false",
+    kinds: ["commitBeyondProcessed"],
+    isRelevant: isGroup,
+  },
+  {
+    name: "drops the unfinished records before the target of a seek back",
+    file: "consumer/partition.ts",
+    correct: "target > (origin ?? target)",
+    wrong: "true",
+    kinds: ["commitBeyondProcessed"],
+    isRelevant: seeksInGroup,
+  },
+  {
+    name: "accepts a transaction's input after an unfinished record",
+    file: "consumer/committer.ts",
+    correct: "offset >= nextOffset",
+    wrong: "true",
+    kinds: ["commitBeyondProcessed"],
+    isRelevant: ({ reader }) => reader === "copy",
   },
 ];
 

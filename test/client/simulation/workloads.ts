@@ -297,14 +297,14 @@ export function connectMember(
   return process.connect((common) => connectConsumer({ ...common, ...options }));
 }
 
-/** Goes back or forward to any offset in the log, with a probability of `percent` %. */
+/** Goes back or forward to any offset in the log, with a probability of `percent` %, and returns it. */
 export function maybeSeek(
   world: World,
   process: Process,
   consumer: Consumer,
   { topic, partition }: Partition,
   percent: number,
-): void {
+): number | undefined {
   const { random, cluster } = world;
   if (!world.hasHabit("seeks") || world.hasReplacedRecords || !random.chance(percent)) return;
   const current = consumer.assignment().find((it) => it.partition === partition);
@@ -318,6 +318,7 @@ export function maybeSeek(
   const target = { topic, partition, offset, isBack };
   process.record({ type: "sought", client: process.name, group: GROUP, ...target });
   consumer.seek({ topic, partition }, offset === 0 && random.chance(50) ? "start" : BigInt(offset));
+  return offset;
 }
 
 /** Returns the options of one member, which it keeps when it restarts. */
@@ -387,7 +388,7 @@ export function copy(
         world.note(second.partition === first.partition ? "inputs:samePartition" : "inputs:two");
       }
       // The first batch is unfinished then, so the second of the same partition must be rejected.
-      const isSwapped = second && acknowledgementMode === "explicit" && random.chance(30);
+      const isSwapped = second && acknowledgementMode === "explicit" && random.chance(60);
       if (isSwapped) {
         world.note("inputs:swapped");
         await transact([second]);

@@ -13,6 +13,10 @@ import {
 import type { Observation, Partition } from "../../client/history/history.ts";
 import type { Note, Workload } from "./workloads.ts";
 
+const RETRY_DELAY_MS = 300;
+/** Their number shares no factor with that of the partitions, so each partition gets them all. */
+const KEYS = ["a", "a", "b", "a", null, "c", "b"];
+
 /** What the clients of one worker or scenario share. */
 export interface Context {
   readonly options: {
@@ -39,9 +43,10 @@ export async function produce(context: Context, topic: string, signal: AbortSign
   const producer = await connectProducer({ ...context.options, compressionType: "gzip", onEvent });
   for (let count = 0; !signal.aborted; await sleep(250)) {
     for (const partition of [...partitions, ...partitions]) {
+      const key = KEYS[count % KEYS.length]!;
       const id = `${count++}`;
-      record({ type: "send", client: name, id });
-      recordResult(context, id, producer.send({ topic, partition, value: id }));
+      record({ type: "send", client: name, id, key });
+      recordResult(context, id, producer.send({ topic, partition, key, value: id }));
     }
   }
   await producer.close();
@@ -53,7 +58,7 @@ export async function consume(
   workload: Workload,
   signal: AbortSignal,
 ): Promise<void> {
-  const { name, slot, record, work } = context;
+  const { name, slot, record } = context;
   const { name: group, topics, options, copiesTo } = workload;
   const client = `${group}/${name}`;
   const listen = (type: "assigned" | "revoked" | "lost") => (partitions: readonly Partition[]) =>
@@ -78,11 +83,41 @@ export async function consume(
   if (copiesTo !== undefined) {
     return await copy(context, consumer, `${group}-${slot}`, client, copiesTo, observe);
   }
-  await consumer.forEach(async (it) => {
-    observe("delivered", it);
-    await work(client, 1);
-    observe("finished", it);
-  }, { concurrency: 2 });
+  await processRecords(context, consumer, workload, client);
+}
+
+/** Works on records for varying times, so that they finish out of order, and retries some. */
+async function processRecords(
+  { record, work }: Context,
+  consumer: Consumer,
+  { name: group, options, ordering }: Workload,
+  client: string,
+): Promise<void> {
+  const isExplicit = options.acknowledgementMode === "explicit";
+  let count = 0;
+  const handle = async (it: ConsumerRecord) => {
+    const { topic, partition, deliveryCount } = it;
+    const entry = { topic, partition, offset: Number(it.offset), id: it.text() };
+    const common = { client, group, ...entry, delivery: count++ };
+    record({ type: "delivered", ...common, deliveryCount });
+    await work(client, entry.offset % 5 === 0 ? 40 : 1);
+    if (entry.offset % 23 === 0 && deliveryCount === 1) {
+      record({ type: "retried", ...common, delayMs: RETRY_DELAY_MS });
+      consumer.retry(it, { delayMs: RETRY_DELAY_MS });
+    } else {
+      record({ type: "finished", ...common });
+      if (isExplicit) consumer.acknowledge(it);
+    }
+    record({ type: "handlerEnded", ...common, hasFailed: false });
+  };
+  if (isExplicit && !ordering) {
+    record({ type: "loopStarted", client, group, ordering: "delivery" });
+    for await (const it of consumer) void handle(it);
+  } else {
+    const concurrency = 8;
+    record({ type: "loopStarted", client, group, ordering: ordering ?? "partition", concurrency });
+    await consumer.forEach(handle, { concurrency, ordering });
+  }
 }
 
 /** Copies each batch to two partitions in a transaction, and aborts every tenth on purpose. */
@@ -129,7 +164,10 @@ async function copy(
       const isUnknown = error instanceof ClientError && error.sent === "maybe";
       record({ type: "transactionEnded", transaction, outcome: isUnknown ? "unknown" : "aborted" });
       record({ type: "rewound", client });
-      if (error === onPurpose) continue;
+      if (error === onPurpose) {
+        consumer.retry(batch, { delayMs: RETRY_DELAY_MS });
+        continue;
+      }
       if (!(error instanceof ClientError)) throw error;
       record({ type: "note", client, what: "transactionFailed", message: error.message });
       // The coordinator fences a producer whose transaction has timed out.

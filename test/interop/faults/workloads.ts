@@ -1,6 +1,6 @@
 // What the fault test and its worker processes agree on.
 
-import type { ConsumerOptions } from "../../../mod.ts";
+import type { ConsumerOptions, ForEachOptions } from "../../../mod.ts";
 import type { Group, HistoryEvent } from "../../client/history/history.ts";
 
 export const INPUT = "input";
@@ -8,6 +8,8 @@ export const PARTITIONS = [0, 1, 2, 3, 4, 5];
 
 export interface Workload extends Group {
   readonly options: Partial<ConsumerOptions>;
+  /** Without one, a member in explicit mode has a loop that reads ahead. */
+  readonly ordering?: ForEachOptions["ordering"];
 }
 
 const topics = [INPUT];
@@ -15,16 +17,19 @@ const classic = { sessionTimeoutMs: 10_000, heartbeatIntervalMs: 1_000 };
 const eager = { ...classic, partitionAssignmentStrategy: ["range"] } as const;
 const cooperative = { ...classic, partitionAssignmentStrategy: ["cooperative-sticky"] } as const;
 const kip848 = { groupProtocol: "consumer" } as const;
+const explicit = { acknowledgementMode: "explicit" } as const;
 
 export const CLASSIC_GROUPS: readonly Workload[] = [
-  { name: "eager", topics, options: eager },
-  { name: "cooperative", topics, options: cooperative },
+  { name: "eager", topics, options: eager, ordering: "partition" },
+  { name: "cooperative", topics, options: cooperative, ordering: "key" },
+  { name: "unordered", topics, options: { ...eager, ...explicit }, ordering: "unordered" },
+  { name: "read-ahead", topics, options: { ...cooperative, ...explicit } },
   { name: "classic-copy", topics, options: cooperative, copiesTo: "classic-output" },
 ];
 
 export const KIP_848_GROUPS: readonly Workload[] = [
-  { name: "kip-848", topics, options: kip848 },
-  { name: "kip-848-copy", topics, options: kip848, copiesTo: "kip-848-output" },
+  { name: "kip-848", topics, options: { ...kip848, ...explicit }, ordering: "key" },
+  { name: "kip-848-copy", topics, options: { ...kip848, ...explicit }, copiesTo: "kip-848-output" },
 ];
 
 export interface WorkerOptions {
