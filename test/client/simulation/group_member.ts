@@ -104,7 +104,9 @@ class Member {
     ]);
     const ordering = name === "default" ? undefined : name;
     const concurrency = world.random.one([1, 3, 3, 8, 50]);
-    const acknowledgesLater = this.#isExplicit && world.random.chance(60);
+    // A rebalance waits only a few seconds for acknowledgements, which a busy key can exceed.
+    const mayRepeat = world.isUndisturbed && ordering === "key";
+    const acknowledgesLater = this.#isExplicit && !mayRepeat && world.random.chance(60);
     this.#recordLoop(ordering ?? (this.#isExplicit ? "delivery" : "partition"), concurrency);
     await this.#consumer.forEach(async (record) => {
       const records = this.#receive([record]);

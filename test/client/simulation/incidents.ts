@@ -177,7 +177,7 @@ export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
       if (leaderId >= 0) world.append(index, random.one([0, 8, 25]));
     }
     await world.sleep(random.below(300));
-    if (random.chance(world.isUndisturbed ? 60 : 10)) await random.one(members).close(60_000);
+    if (random.chance(world.isUndisturbed ? 35 : 10)) await random.one(members).close(60_000);
   },
   stoppedBroker: (world) => takeDown(world, "stop"),
   frozenBroker: (world) => takeDown(world, "freeze"),

@@ -117,7 +117,7 @@ async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<voi
     activeCount--;
   });
 
-  const intervalMs = random.one([1_000, 2_500, 6_000]);
+  const intervalMs = isUndisturbed ? 4_000 : random.one([1_000, 2_500, 6_000]);
   const incidents: unknown[] = [];
   while (clock.nowMs() < FAULT_PHASE_MS) {
     await world.sleep(random.below(intervalMs));

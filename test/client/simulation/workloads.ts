@@ -214,11 +214,11 @@ export async function work(world: World, process: Process): Promise<void> {
   const { random } = world;
   const pauseMs = world.phase === "faults" ? world.nextPauseMs : 0;
   world.nextPauseMs = 0;
-  // The time for finishing the records of a busy key before a rebalance is limited.
-  const longMs = world.isUndisturbed ? 100 : 300;
   if (pauseMs > 0) process.network.pause(pauseMs);
-  if (pauseMs > 0 || random.chance(50)) await process.sleep(random.one([1, 10, longMs]));
-  if (world.phase !== "faults" || world.isUndisturbed) return;
+  if (pauseMs > 0 || random.chance(50)) await process.sleep(random.one([1, 10, 300]));
+  if (world.phase !== "faults") return;
+  // A rebalance then finds records in progress.
+  if (world.isUndisturbed) return await process.sleep(random.below(200));
   if (world.hasHabit("slowReaders")) {
     // A reader's buffer then has several responses, with aborted transactions in them.
     if (process.role !== "producer") await process.sleep(random.one([300, 6_000, 10_000]));
