@@ -137,9 +137,8 @@ class Member {
     const failure = new Promise<never>((_, reject) => fail = reject);
     const read = async () => {
       for (let next; !(next = await loop.next()).done;) {
-        const task: Promise<unknown> = this.#handle(toRecords(next.value)).catch(fail).then(() =>
-          pending.delete(task)
-        );
+        const task = this.#handle(toRecords(next.value));
+        task.then(() => pending.delete(task), fail);
         if (pending.add(task).size >= limit) await Promise.race(pending);
       }
     };
