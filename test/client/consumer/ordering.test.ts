@@ -686,6 +686,7 @@ describe("explicit acknowledgement", () => {
     const loop = consumer[Symbol.asyncIterator]();
     await loop.next();
     void loop.next();
+    await t.sleep(100);
     await loop.return!();
     const { value } = await consumer[Symbol.asyncIterator]().next();
     expect(value).toMatchObject({ offset: 0n, deliveryCount: 2 });
