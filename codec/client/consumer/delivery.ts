@@ -247,7 +247,7 @@ export class Delivery {
     for (const entry of turn.entries) partition.unfinished.stop(entry, outcome);
     this.#releaseDecoded(partition);
     this.#lastActiveMs = this.#context.clock.nowMs();
-    this.#isSliceOver(this.#lastActiveMs);
+    this.#countBusyTime(this.#lastActiveMs);
     const turns = this.#turns.get(partition.key)!;
     if (turns.delete(turn) && turns.size === 0) this.#turns.delete(partition.key);
     this.#wake(this.#assignment.find(partition));
@@ -278,10 +278,14 @@ export class Delivery {
     await this.#end;
   }
 
-  /** Counts the time since the last call, so it is called before each change of `isIdle` too. */
-  #isSliceOver(nowMs: number): boolean {
+  /** Adds the time since the last call, so it has to precede each change of `isIdle`. */
+  #countBusyTime(nowMs: number): void {
     if (!this.isIdle) this.#busyMs += nowMs - this.#countedMs;
     this.#countedMs = nowMs;
+  }
+
+  #isSliceOver(nowMs: number): boolean {
+    this.#countBusyTime(nowMs);
     return this.#busyMs >= SLICE_MS;
   }
 

@@ -33,9 +33,15 @@ export type Lookup =
     readonly invalidOffset?: bigint | undefined;
     /** Whether the application chose `invalidOffset`. */
     readonly wasSought?: boolean;
-    /** For a seek to a time, the position before it. */
-    readonly origin?: bigint | undefined;
+    /** For a seek to a time. */
+    readonly origin?: SeekOrigin;
   };
+
+/** Where a partition was before a seek. */
+interface SeekOrigin {
+  readonly position: bigint | undefined;
+  readonly pass: Pass;
+}
 
 /** Elections are rare, so this many epochs cover the records that a new leader can lose. */
 const MAX_EPOCHS = 100;
@@ -182,13 +188,14 @@ export class AssignedPartition implements TopicPartition {
 
   /** Continues at the application's choice. */
   seek(position: Position): void {
-    const origin: bigint | undefined = this.loopPosition ?? Object(this.lookup).origin;
+    const origin: SeekOrigin = Object(this.lookup).origin ??
+      { position: this.loopPosition, pass: this.#pass };
     if (typeof position === "bigint") {
-      this.dropSought(origin, position);
+      this.completeSeek(origin, position);
       this.restart({ offset: position, leaderEpoch: -1 }, position);
     } else if (typeof position === "string") this.restart({ type: position });
     else {
-      // Only the result of the lookup shows which unfinished records remain.
+      // Until the lookup shows which records remain, none can be committed.
       this.#endPass(-1n);
       this.commitFloor = -1n;
       this.continueWith({ type: "time", timestamp: BigInt(position.getTime()), origin });
@@ -198,8 +205,9 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /** A seek forward drops all unfinished records. Any other keeps those before its target. */
-  dropSought(origin: bigint | undefined, target: bigint): void {
-    this.unfinished.dropFrom(target > (origin ?? target) ? -1n : target);
+  completeSeek({ position, pass }: SeekOrigin, target: bigint): void {
+    for (let { end } = pass; end; end = end.next.end) end.offset = target;
+    this.unfinished.dropFrom(target > (position ?? target) ? -1n : target);
   }
 
   /** Continues elsewhere. Delivered records from `validBefore` on can no longer be committed. */

@@ -146,12 +146,10 @@ export class Positions {
       const problem = "that offset is beyond the end of the log";
       return this.#fail(partition, problem, ADVICE.seek, invalidOffset);
     }
-    if (type === "time") {
-      partition.dropSought(lookup.origin, (found.offset < 0n ? end! : found).offset);
-    }
     // Without topic IDs, only this shows that the delivered records belong to another log.
     if (found.offset < (invalidOffset ?? -1n)) partition.restart(found);
     else partition.continueWith(found.offset < 0n && end ? end : found);
+    if (lookup.origin) partition.completeSeek(lookup.origin, partition.position!);
     // This leader has just reported the offset.
     partition.validatedEpoch = partition.leaderEpoch;
     if (invalidOffset !== undefined) {

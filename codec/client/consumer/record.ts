@@ -14,7 +14,7 @@ export interface Pass {
   readonly owner: TopicPartition;
   readonly signal: AbortSignal;
   /** Set by the seek that ended it. The records before `offset` remain valid. */
-  end?: { readonly offset: bigint; readonly next: Pass };
+  end?: { offset: bigint; readonly next: Pass };
 }
 
 /** What `UnfinishedRecords` knows about a record. Each delivery passes it on to the next. */

@@ -36,11 +36,14 @@ export interface Schedule {
   partitionCount: number;
 }
 
+/** The partition that the records come from. */
+type Source = { readonly buffer: FetchBuffer | undefined; readonly pass: Pass };
+
 /** Tracks a partition's unfinished records, and decides which record starts next. */
 export class UnfinishedRecords {
   /** The offset of the first record that was delivered. */
   firstOffset: bigint | undefined;
-  readonly #partition: { readonly buffer: FetchBuffer | undefined; readonly pass: Pass };
+  readonly #partition: Source;
   readonly #schedule: Schedule;
   /** Called when a record may be able to start, other than because a handler has returned. */
   readonly #onChange: () => void;
@@ -57,7 +60,7 @@ export class UnfinishedRecords {
   readonly #timers = new Map<Entry, () => void>();
 
   constructor(
-    partition: { readonly buffer: FetchBuffer | undefined; readonly pass: Pass },
+    partition: Source,
     schedule: Schedule,
     onChange: () => void,
   ) {
@@ -122,9 +125,7 @@ export class UnfinishedRecords {
   start(nowMs: number): Entry | undefined {
     const entry = this.nextReady ? this.#ready.shift() : this.#takeFromBuffer();
     if (!entry) return undefined;
-    if (entry.state === "returned") entry.record = this.#copy(entry, 1);
-    // A seek to a time makes all records invalid, as it cannot know yet which of them remain.
-    else if (!FetchedRecord.findOwner(entry.record!)) entry.record = this.#copy(entry, 0);
+    if (entry.state === "returned") entry.record = this.#copyForRedelivery(entry.record!);
     entry.state = "started";
     entry.isRunning = true;
     entry.deliveredMs = nowMs;
@@ -151,7 +152,7 @@ export class UnfinishedRecords {
   retry(record: FetchedRecord, setTimer: SetTimer): void {
     const entry = findOpenEntry(record);
     if (!entry) return;
-    entry.record = this.#copy(entry, 1);
+    entry.record = this.#copyForRedelivery(entry.record!);
     entry.batch = undefined;
     entry.state = "delayed";
     retries.set(record, setTimer);
@@ -217,15 +218,15 @@ export class UnfinishedRecords {
     while (buffer?.canTake()) {
       const entry = this.#append(buffer.take(), "waiting");
       if (this.#claimKey(entry)) return entry;
-      entry.record = this.#copy(entry, 0);
+      // A view would keep its whole response in memory for as long as it waits.
+      entry.record = FetchedRecord.copy(entry.record!, this.#partition.pass, 1);
       if (this.#isFull) break;
     }
     return undefined;
   }
 
-  /** A record that waits gets its own bytes. A view would keep its whole response in memory. */
-  #copy({ record }: Entry, deliveries: 0 | 1): FetchedRecord {
-    return FetchedRecord.copy(record!, this.#partition.pass, record!.deliveryCount + deliveries);
+  #copyForRedelivery(record: FetchedRecord): FetchedRecord {
+    return FetchedRecord.copy(record, this.#partition.pass, record.deliveryCount + 1);
   }
 
   #append(record: FetchedRecord, state: Entry["state"]): Entry {
@@ -248,7 +249,7 @@ export class UnfinishedRecords {
 
   #enqueue(entry: Entry): void {
     this.#claimKey(entry);
-    this.#update(entry, entry.state);
+    this.#markReady(entry);
   }
 
   /** Puts an entry in the queue of its key, and returns whether it is the first there. */
@@ -263,7 +264,7 @@ export class UnfinishedRecords {
     return !queue;
   }
 
-  /** Sets an entry's state, and draws the consequences for the list, its key and the next start. */
+  /** Sets an entry's state, and removes the finished entries from the start of the list. */
   #update(entry: Entry, state: Entry["state"]): void {
     entry.state = state;
     if (state === "finished" || state === "dropped") entry.record = entry.batch = undefined;
@@ -272,6 +273,11 @@ export class UnfinishedRecords {
       if (!(this.#oldest = oldest.next)) this.#newest = undefined;
       this.#unlink(oldest);
     }
+    this.#markReady(entry);
+  }
+
+  /** Makes an entry ready if it can start, or else the next with its key if it is done with that. */
+  #markReady(entry: Entry): void {
     const queue = entry.keyHash === undefined ? undefined : this.#keys.get(entry.keyHash);
     if (queue && queue[0] !== entry) return;
     while (queue?.[0] && !queue[0].record && !queue[0].isRunning) queue.shift();

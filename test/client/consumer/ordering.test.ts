@@ -367,7 +367,8 @@ describe("seek during concurrent processing", () => {
       expect(running()).toEqual([0, 1, 2, 3, 2, 3]);
       for (const offset of [1, 2, 3]) await end(offset);
       expect(await commit(t, reader)).toBe(0);
-      await end(0);
+      await expect(reader.consumer.commit(reader.records[2])).rejects.toThrow(/moved back/);
+      await reader.consumer.commit(reader.records[0]);
       expect(await commit(t, reader)).toBe(2);
     }, ONE_PARTITION);
   }
