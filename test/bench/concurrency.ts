@@ -11,7 +11,7 @@ const SAMPLE_MS = 3_000;
 await using stack = new AsyncDisposableStack();
 const bootstrapServers = await provideKafka(stack);
 const topic = stack.use(await createTopic(bootstrapServers)).name;
-await using producer = await connectProducer({ bootstrapServers });
+await using producer = await connectProducer({ bootstrapServers, bufferMemory: 1 << 28 });
 await Promise.all(Array.from({ length: 200_000 }, () => {
   const key = `${Math.floor(Math.random() * KEYS)}`;
   return producer.send({ topic, partition: 0, key, value: new Uint8Array(100) });

@@ -54,7 +54,7 @@ import {
 import type { AssignedPartition } from "./partition.ts";
 import { Positions } from "./positions.ts";
 import { Rebalancer } from "./rebalancer.ts";
-import { FetchedRecord } from "./record.ts";
+import { FetchedBatch, FetchedRecord } from "./record.ts";
 import { Subscription } from "./subscription.ts";
 import { traceHandler } from "./tracing.ts";
 import type {
@@ -386,9 +386,7 @@ class ConsumerImpl {
   #toBatch({ partition: assigned, entries }: Turn): ConsumerBatch {
     const records = entries.map(({ record }) => record!);
     for (const entry of entries) entry.batch = records;
-    const { topic, partition, signal } = assigned;
-    const batch = { topic, partition, records: [...records], signal };
-    batchRecords.set(batch, records);
+    const batch = new FetchedBatch(records);
     if (this.#group) {
       transactionInputs.set(batch, this.#group.committer.createTransactionInput(assigned, records));
     }
@@ -476,12 +474,10 @@ class ConsumerImpl {
 
 type Records = ConsumerRecord | readonly ConsumerRecord[] | ConsumerBatch;
 
-/** The records that each batch was delivered with. The application may sort or empty its array. */
-const batchRecords = /* @__PURE__ */ new WeakMap<object, readonly FetchedRecord[]>();
-
 function toRecords(action: string, given: Records): readonly FetchedRecord[] {
   if (given instanceof FetchedRecord) return [given];
-  const records = batchRecords.get(given) ?? Object(given).records ?? given;
+  if (given instanceof FetchedBatch) return FetchedBatch.getDelivered(given);
+  const records = Object(given).records ?? given;
   if (Array.isArray(records) && records.every((it) => it instanceof FetchedRecord)) return records;
   throw new TypeError(
     `Cannot ${action}: pass a record or a batch as the consumer has delivered it.`,

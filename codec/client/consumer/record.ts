@@ -4,7 +4,7 @@ import { isBytes } from "../../protocol/wire/mod.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
 import { type RecordBytes, replaceHeaders } from "../context/record_data.ts";
-import type { ConsumerRecord } from "./types.ts";
+import type { ConsumerBatch, ConsumerRecord } from "./types.ts";
 
 /**
  * The reading of a partition from one seek to the next. A record that was delivered before a seek
@@ -142,13 +142,36 @@ export class FetchedRecord implements ConsumerRecord {
   }
 }
 
-/** Returns `false` if the application has transferred the memory of a record elsewhere. */
-export function isIntact({ key, value, headers }: FetchedRecord): boolean {
-  return (!key || isBytes(key)) && (!value || isBytes(value)) &&
-    (headers.length === 0 || headers.every(({ value }) => !value || isBytes(value)));
+export class FetchedBatch implements ConsumerBatch {
+  readonly topic: string;
+  readonly partition: number;
+  readonly records: readonly FetchedRecord[];
+  readonly signal: AbortSignal;
+  readonly #delivered: readonly FetchedRecord[];
+
+  constructor(records: readonly FetchedRecord[]) {
+    ({ topic: this.topic, partition: this.partition, signal: this.signal } = records[0]!);
+    this.records = [...records];
+    this.#delivered = records;
+  }
+
+  /** Returns the original records. The application may have sorted or emptied its array. */
+  static getDelivered(batch: FetchedBatch): readonly FetchedRecord[] {
+    return batch.#delivered;
+  }
 }
 
-/** Returns roughly how many bytes of memory a decoded record takes. */
+/** Returns `false` if the application has transferred the memory of a record elsewhere. */
+export function isIntact({ key, value, headers }: FetchedRecord): boolean {
+  return isAttached(key) && isAttached(value) &&
+    (headers.length === 0 || headers.every(({ value }) => isAttached(value)));
+}
+
+/** Reading a byte is much faster than `isBytes`, and settles it for all but empty arrays. */
+function isAttached(bytes: Uint8Array | null): boolean {
+  return bytes === null || bytes[0] !== undefined || isBytes(bytes);
+}
+
 export function getSize({ key, value, headers }: Content): number {
   let size = (key?.length ?? 0) + (value?.length ?? 0) + (1 + headers.length) * OBJECT_OVERHEAD;
   for (const header of headers) size += header.key.length + (header.value?.length ?? 0);
