@@ -294,7 +294,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "drops the unfinished records before the target of a seek back",
     file: "consumer/partition.ts",
-    correct: "target > (origin ?? target)",
+    correct: "target > (position ?? target)",
     wrong: "true",
     kinds: ["commitBeyondProcessed"],
     isRelevant: seeksInGroup,
