@@ -50,8 +50,10 @@ export class ClusterWatcher {
     nodeId?: number,
   ): FailureDetail & { reason: FailureReason } | undefined {
     const node = this.#view.nodes.find((node) => node.nodeId === nodeId);
+    // After a rebootstrap, the client tries the bootstrap servers instead of the node.
+    const isAny = nodeId === undefined || this.#client.view().nodes.length === 0;
     return this.#failures.filter(({ atMs, advertised: { host, port } }) =>
-      atMs >= sinceMs && (nodeId === undefined || host === node?.host && port === node.port)
+      atMs >= sinceMs && (isAny || host === node?.host && port === node.port)
     ).at(-1);
   }
 
@@ -73,9 +75,7 @@ export class ClusterWatcher {
     const details = { nodeId, errorCode, cause: error };
     const stall = createFailureError(action, { reason: "STALLED", problem, ...details });
     if (errorCode !== undefined) return stall;
-    // After a rebootstrap, the client tries the bootstrap servers instead of the node.
-    const triedId = this.#client.view().nodes.length > 0 ? nodeId : undefined;
-    return addLastFailure(stall, this.findConnectionFailure(sinceMs, triedId));
+    return addLastFailure(stall, this.findConnectionFailure(sinceMs, nodeId));
   }
 
   handleEvent(event: MachineEvent, nowMs: number): void {
