@@ -212,7 +212,11 @@ export class Committer {
       end: (outcome) => {
         const inputs = this.#transactions.get(first) ?? [];
         this.#transactions.delete(first);
-        if (outcome === "committed") { for (const it of records) partition.unfinished.finish(it); }
+        for (const record of records) {
+          if (outcome === "committed") partition.unfinished.finish(record);
+          // The rewind below does not happen while a seek to a time is being looked up.
+          else if (outcome === "aborted") partition.unfinished.putBack(record);
+        }
         this.#assignment.onChange();
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
         if (outcome === "committed") {

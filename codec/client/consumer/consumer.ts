@@ -347,7 +347,7 @@ class ConsumerImpl {
     const deadlineMs = context.clock.nowMs() + timeoutMs;
     const graceEndMs = deadlineMs - Math.min(timeoutMs / 2, LEAVE_TIMEOUT_MS);
     const isFirst = this.#closing === undefined;
-    // The loops must have been stopped before the shutdown looks at them.
+    // The shutdown has to start after `delivery.stop` below.
     this.#closing ??= Promise.resolve().then(() => this.#shutDown(graceEndMs, deadlineMs));
     const closed = context.tasks.waitFor(this.#closing, deadlineMs).catch(() => {}).then(() => {
       const reason = new ClientError("the consumer is closed", { reason: "CLOSED" });

@@ -235,7 +235,7 @@ export class Delivery {
     if (!entry) return void entries.pop();
     entries[0] = entry;
     this.#context.counters.recordsConsumed++;
-    // If that was the oldest record, it has made room for many.
+    // If the oldest record has just finished, many more may be able to start.
     if (this.#isConcurrent && this.isWaiting) this.#wake(partition);
     return entry.record;
   }

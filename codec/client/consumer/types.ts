@@ -200,7 +200,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Continues a partition at another position. In a group, call it from `onPartitionsAssigned` or
    * from the loop. A seek forward skips the unfinished records. A seek back keeps those before its
-   * target, and delivers the others again.
+   * target, and delivers the others again. After concurrent handlers, only a seek beyond the next
+   * new record goes forward.
    *
    * @throws {ClientError} If the partition is not assigned.
    */

@@ -83,9 +83,12 @@ export class UnfinishedRecords {
 
   /** The offset of the first record that the loops have yet to reach, if it has left the buffer. */
   get position(): bigint | undefined {
+    const { ordering = "partition" } = this.#schedule;
     let position: bigint | undefined;
     for (const { offset, state } of this) {
-      position = state === "waiting" || state === "returned" ? position ?? offset : undefined;
+      // Otherwise, a seek past one failed record would go forward, and drop unrelated ones too.
+      const isAhead = state === "waiting" || state === "returned" && ordering === "partition";
+      position = isAhead ? position ?? offset : undefined;
     }
     return position;
   }
@@ -145,6 +148,14 @@ export class UnfinishedRecords {
     const entry = findOpenEntry(record);
     if (!entry) return;
     this.#update(entry, "finished");
+    this.#onChange();
+  }
+
+  /** Makes a record the next to be delivered, unless that delivery of it has ended. */
+  putBack(record: FetchedRecord): void {
+    const entry = findOpenEntry(record);
+    if (!entry) return;
+    this.#update(entry, "returned");
     this.#onChange();
   }
 

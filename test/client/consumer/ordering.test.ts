@@ -787,3 +787,35 @@ describe("a transaction", () => {
     expect(timesMs[2]! - timesMs[0]!).toBeGreaterThanOrEqual(2_000);
   }, WITH_OUTPUT);
 });
+
+describe("a seek that does not go forward", () => {
+  scenario(
+    "past a concurrent handler's failure keeps the records that wait for a key",
+    async (t) => {
+      appendKeys(t, "aab");
+      const reader = await t.connect(EAGER);
+      const { reading, end, running } = readByHand(t, reader, "key");
+      await t.until(() => running().length === 2);
+      await end(2, new Error("no"));
+      await end(0);
+      await expect(reading).rejects.toThrow("no");
+      reader.consumer.seek(P0, 3n);
+      expect(await commit(t, reader)).toBe(1);
+    },
+  );
+
+  scenario("to a time keeps the input of a transaction that aborts meanwhile", async (t) => {
+    t.cluster.appendRecords("orders", range(0, 3).map((i) => ({ timestamp: 1_000 * i })));
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer(MANUAL);
+    const offsets: bigint[] = [];
+    for await (const input of consumer.batches()) {
+      if (offsets.push(input.records[0]!.offset) === 2) break;
+      await expect(producer.transaction(() => {
+        consumer.seek(P0, new Date(2_000));
+        throw new Error("no");
+      }, { input })).rejects.toThrow("no");
+    }
+    expect(offsets).toEqual([0n, 0n]);
+  }, WITH_OUTPUT);
+});
