@@ -8,12 +8,12 @@ import type { Schedule } from "./unfinished_records.ts";
 export class Assignment implements Iterable<AssignedPartition> {
   /** The partitions that may have records or an error to deliver, in the order of their turns. */
   readonly readable: Set<AssignedPartition> = new Set();
-  /** Called after a change that may call for a request. */
+  /** The partitions that may need a request, until the fetcher has seen them and called `notify`. */
+  readonly changed: Set<AssignedPartition> = new Set();
+  /** Called after a partition was added to `changed`. */
   onChange: () => void = () => {};
   /** Called just before a partition is removed. */
   onRemove: (partition: AssignedPartition, reason: ClientError) => void = () => {};
-  /** The fetcher increases it, because it runs after every change and every response. */
-  revision = 0;
   readonly schedule: Schedule;
   readonly #partitions = new Map<string, AssignedPartition>();
   #isAllPaused = false;
@@ -37,17 +37,21 @@ export class Assignment implements Iterable<AssignedPartition> {
     return this.#partitions.get(formatPartition(partition));
   }
 
+  /** Reports a change that may call for a request, by default of all partitions. */
+  markChanged(partitions: Iterable<AssignedPartition> = this): void {
+    for (const partition of partitions) this.changed.add(partition);
+    this.onChange();
+  }
+
   /**
    * Returns a condition for `waitUntil` that holds if `predicate` does for some partition. Conditions
-   * are checked after every turn, so it looks at the partitions only once for each revision. If
-   * 1,000 partitions have a few records each, that saves over half of the consumer's CPU time.
+   * are checked after every turn, so after the first time it looks only at those that have changed.
    */
   watch(predicate: (partition: AssignedPartition) => boolean): () => boolean {
-    let checkedRevision = -1;
+    let isFirst = true;
     return () => {
-      if (checkedRevision === this.revision) return false;
-      checkedRevision = this.revision;
-      return [...this].some(predicate);
+      for (const partition of isFirst ? this : this.changed) if (predicate(partition)) return true;
+      return isFirst = false;
     };
   }
 
@@ -68,11 +72,7 @@ export class Assignment implements Iterable<AssignedPartition> {
     this.schedule.partitionCount = this.size;
     partition.remove(reason);
     this.readable.delete(partition);
-  }
-
-  /** Moves a partition to the end of the list, so that the others come first in the next Fetch. */
-  moveToEnd(partition: AssignedPartition): void {
-    if (this.#partitions.delete(partition.key)) this.#partitions.set(partition.key, partition);
+    this.markChanged([partition]);
   }
 
   isPaused({ topic, partition }: AssignedPartition): boolean {
@@ -96,7 +96,10 @@ export class Assignment implements Iterable<AssignedPartition> {
       }
       this.#pauses.set(target.topic, pauses);
     }
-    this.onChange();
+    const hasNoTopic = targets?.every((it) => "partition" in it);
+    this.markChanged(
+      hasNoTopic ? targets!.flatMap((it) => this.find(it as TopicPartition) ?? []) : this,
+    );
   }
 }
 

@@ -244,7 +244,7 @@ export class ClassicMembership extends Membership {
   async #join(): Promise<void> {
     const { context, subscription, assignment, rebalancer } = this.parts;
     const { groupId, groupInstanceId, coordinator, term } = this;
-    const { maxPollIntervalMs, requestTimeoutMs } = context.settings;
+    const { maxPollIntervalMs, requestTimeoutMs, clientRack } = context.settings;
     // Each attempt checks, because a new coordinator may know nothing of a rebalance that had begun.
     this.#hasOldAssignment ||= !this.#joined && groupInstanceId !== null &&
       await this.#isOldAssignmentOutdated();
@@ -268,7 +268,7 @@ export class ClassicMembership extends Membership {
         protocolType: "consumer",
         protocols: this.#protocols.map((protocol) => ({
           name: protocol.name,
-          metadata: encodeMetadata(protocol, topics, claimed, oldGeneration),
+          metadata: encodeMetadata(protocol, topics, claimed, oldGeneration, clientRack || null),
         })),
       },
       coordinator,

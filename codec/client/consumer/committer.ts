@@ -123,7 +123,7 @@ export class Committer {
     for (const record of records) partition.unfinished.finish(record);
     // A later record may have been committed first, and have had to stop at this one.
     if (last.offset >= partition.commitTarget) partition.commitTarget = last.offset + 1n;
-    this.#assignment.onChange();
+    this.#assignment.markChanged([partition]);
     await this.#commit(() => {
       const { commitTarget, unfinished: { oldestOffset = commitTarget } } = this.#getOwner(last);
       const offset = oldestOffset < commitTarget ? oldestOffset : commitTarget;
@@ -152,7 +152,7 @@ export class Committer {
       // The application can pause this partition, and continue with the others.
       const denied = this.#assignment.find(error as TopicPartition);
       if (denied) denied.error ??= error;
-      this.#assignment.onChange();
+      this.#assignment.markChanged();
     }
   }
 
@@ -217,7 +217,7 @@ export class Committer {
           // The rewind below does not happen while a seek to a time is being looked up.
           else if (outcome === "aborted") partition.unfinished.putBack(record);
         }
-        this.#assignment.onChange();
+        this.#assignment.markChanged([partition]);
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
         if (outcome === "committed") {
           partition.committed = offset.offset;
@@ -302,7 +302,10 @@ export class Committer {
     const context = this.#context;
     const nowMs = context.clock.nowMs();
     const doubtful = offsets.flatMap((it) => this.#assignment.find(it) ?? [])
-      .filter(({ topicId, confirmedMs }) => topicId && nowMs > confirmedMs + MAX_UNCONFIRMED_MS);
+      .filter((it) => {
+        const confirmedMs = Math.max(it.confirmedMs, it.session?.getConfirmedMs(it) ?? -Infinity);
+        return it.topicId && nowMs > confirmedMs + MAX_UNCONFIRMED_MS;
+      });
     if (doubtful.length === 0) return;
     await context.tasks.waitFor(context.cluster.refreshMetadata(), nowMs + MAX_UNCONFIRMED_MS)
       .catch(() => {});
@@ -353,7 +356,7 @@ export class Committer {
       partition.recordCommit(offset, pass);
       if (partition.error?.errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
         partition.error = undefined;
-        this.#assignment.onChange();
+        this.#assignment.markChanged([partition]);
       }
     }
     [this.lastError] = errors.values();
@@ -457,7 +460,7 @@ export class Committer {
         this.#positions.handleCommitted(partition, { offset, leaderEpoch });
       }
     }
-    this.#assignment.onChange();
+    this.#assignment.markChanged();
     if (retriedError) throw retriedError;
   }
 }

@@ -7,7 +7,7 @@
 //   UnfinishedRecords   its records in progress, and which of them can start
 //   Committer           reads and writes the group's offsets
 //   Positions           decides where a partition starts, and where it continues after a gap
-//   Fetcher             fills the buffers
+//   Fetcher             fills the buffers, through a FetchSession with each leader or follower
 //   Delivery and Loop   hand the records to the application
 //
 // Each part that talks to a broker runs its own task, so a slow handler delays none of them.
@@ -282,7 +282,7 @@ class ConsumerImpl {
       });
     }
     assigned.seek(position);
-    this.#assignment.onChange();
+    this.#assignment.markChanged([assigned]);
   }
 
   metrics(): ConsumerMetrics {
@@ -291,7 +291,7 @@ class ConsumerImpl {
       counters;
     let bufferedBytes = 0;
     for (const { buffer } of this.#assignment) {
-      if (buffer) bufferedBytes += buffer.bytes + Math.round(buffer.decodedBytes);
+      if (buffer) bufferedBytes += Math.round(buffer.size);
     }
     const records = { recordsConsumed, recordRetries, bytesReceived, bufferedBytes };
     return { ...records, rebalances, commits, commitErrors, ...client.requestMetrics };

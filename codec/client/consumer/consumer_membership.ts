@@ -95,13 +95,14 @@ export class ConsumerMembership extends Membership {
 
   protected override async sendHeartbeat(timeoutMs: number): Promise<boolean> {
     const { context, subscription } = this.parts;
-    const { maxPollIntervalMs, groupRemoteAssignor = null } = context.settings;
+    const { maxPollIntervalMs, groupRemoteAssignor = null, clientRack } = context.settings;
     const { term } = this;
     const isMember = this.#memberEpoch !== MemberEpoch.JOIN_GROUP;
     const response = await context.call(
       ConsumerGroupHeartbeat,
       {
         ...this.#describeMember(this.#memberEpoch),
+        rackId: clientRack || null,
         rebalanceTimeoutMs: maxPollIntervalMs,
         subscribedTopicNames: this.#sentTopics = subscription.topics,
         serverAssignor: groupRemoteAssignor,

@@ -130,7 +130,7 @@ export class Delivery {
       if (offset !== undefined) partition.rewind(offset);
       partition.unfinished.reset();
     }
-    this.#assignment.onChange();
+    this.#assignment.markChanged();
   }
 
   /** Returns whether a partition's records have to wait for the application. */
@@ -376,7 +376,7 @@ export class Delivery {
       error = describeReadError(partition, unreadable, buffer!.position);
     }
     partition.clearError();
-    this.#assignment.onChange();
+    this.#assignment.markChanged([partition]);
     return error;
   }
 }

@@ -57,6 +57,11 @@ export class FetchBuffer {
     return this.#records.length - this.#recordIndex;
   }
 
+  /** The memory that it takes, in bytes. */
+  get size(): number {
+    return this.bytes + this.decodedBytes;
+  }
+
   get hasBatches(): boolean {
     return this.#responses.length > 0;
   }

@@ -12,6 +12,8 @@ import { createResponseError } from "../errors/response_errors.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
 import type { Delivery } from "./delivery.ts";
+import { FetchSession } from "./fetch_session.ts";
+import { Followers } from "./followers.ts";
 import {
   describeReadError,
   fetchRecords,
@@ -19,6 +21,7 @@ import {
   findEpochEnds,
   getResult,
   listOffsets,
+  type Outcome,
   type Results,
 } from "./leader_requests.ts";
 import type { AssignedPartition } from "./partition.ts";
@@ -26,6 +29,8 @@ import type { Positions } from "./positions.ts";
 
 /** How old the end offset of a partition can get while it is not fetched. Its lag depends on that. */
 const MAX_END_OFFSET_AGE_MS = 5_000;
+/** How often to look at all partitions. Nothing else visits one that is idle. */
+const SWEEP_INTERVAL_MS = 1_000;
 /**
  * How often to look for a leader that is as recent as the committed offset. There may be none, if the
  * offset was copied from another cluster.
@@ -34,22 +39,45 @@ const MAX_STALE_LEADER_RETRIES = 10;
 /** How often to look for a partition that is missing. One broker's metadata can lag behind. */
 const MAX_MISSING_RETRIES = 5;
 
+/** The work for one broker, or with the ID -1, for the partitions that have no leader. */
+interface Broker {
+  readonly nodeId: number;
+  readonly session: FetchSession;
+  /** The partitions to look at before the next request. The others are idle, or in the session. */
+  readonly pending: Set<AssignedPartition>;
+  /** When the response to the request in flight is due, or `Infinity` if there is none. */
+  dueMs: number;
+  /**
+   * By how much that response is late, apart from any throttle time. It counts sweeps, which leaves
+   * out the time in which the process was paused or blocked, and could not read its sockets.
+   */
+  silentMs: number;
+  lastFetchMs: number;
+  /** Whether the buffers had space when the session was last updated. */
+  hadSpace: boolean;
+}
+
 /**
- * Fills the buffers of the assigned partitions, with one request in flight to each leader. A
+ * Fills the buffers of the assigned partitions, with one request in flight to each broker. A
  * partition first gets a position, then has it confirmed by any new leader, and is then fetched
  * while its buffer is not full, whatever the application is doing.
+ *
+ * It looks only at the partitions that were passed to `Assignment.markChanged`, so that a Fetch costs
+ * the same however many others are idle.
  */
 export class Fetcher {
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
   readonly #positions: Positions;
   readonly #delivery: Delivery;
+  readonly #followers: Followers;
   readonly #timer: DeadlineTimer;
-  /** The leaders with a request in flight, and when its response is due. */
-  readonly #busyNodes = new Map<number, number>();
-  /** Since when each partition has been waiting for a request to succeed. */
+  readonly #brokers = new Map<number, Broker>();
+  /** The partitions whose buffers may have records. */
+  readonly #filled = new Set<AssignedPartition>();
+  /** Since when each partition has been waiting for a request to succeed, if one has failed. */
   readonly #waits = new WeakMap<AssignedPartition, Wait>();
-  readonly #lastFetchMs = new Map<number, number>();
+  #sweepMs = -Infinity;
   #isStopped = false;
   /** Whether a full buffer has kept a partition from being fetched. */
   #isHeldBack = false;
@@ -66,6 +94,7 @@ export class Fetcher {
     this.#context = context;
     this.#assignment = assignment;
     this.#positions = positions;
+    this.#followers = new Followers(context);
     this.#timer = new DeadlineTimer(context.clock, () => this.#run());
     context.watch(() => this.#listWaiting());
   }
@@ -112,81 +141,147 @@ export class Fetcher {
         partition.setLeader(leaderId, leaderEpoch);
       }
     }
-    this.wake();
+    this.#assignment.markChanged(partitions);
   }
 
   #run(): void {
-    if (this.#isStopped || this.#context.tasks.isClosed) return;
-    const nowMs = this.#context.clock.nowMs();
+    const { clock, tasks } = this.#context;
+    if (this.#isStopped || tasks.isClosed) return;
+    const nowMs = clock.nowMs();
+    const { changed } = this.#assignment;
+    if (nowMs >= this.#sweepMs) this.#sweep(nowMs);
     const hasSpace = this.#freeSpace();
-    const mayFetch = hasSpace || this.#isLoopStarved();
     this.#isHeldBack = !hasSpace;
-    this.#isSuspended = !mayFetch;
-    const { groupId } = this.#context.settings;
-    let wakeMs = Infinity;
-    const due = [...this.#assignment].filter((partition) => {
-      // This lookup remains after `NO_OFFSET`, and without a group there is no committer to do it.
-      if (groupId === undefined && partition.lookup?.type === "committed" && !partition.error) {
-        this.#positions.startWithoutOffset(partition);
-      }
-      if (partition.error || partition.buffer?.error) this.#assignment.readable.add(partition);
-      else if (partition.retryAtMs > nowMs) wakeMs = Math.min(wakeMs, partition.retryAtMs);
-      else return partition.status !== "revoking";
-    });
-    for (const [nodeId, partitions] of groupBy(due, ({ leaderId }) => leaderId)) {
-      if (this.#busyNodes.has(nodeId)) continue;
-      const unknown = partitions.filter(({ lookup }) => lookup && lookup.type !== "committed");
-      const unconfirmed = partitions.filter(({ needsValidation }) => needsValidation);
-      if (nodeId < 0) this.#findLeaders(nodeId, partitions);
-      else if (unknown.length > 0) this.#lookUp(nodeId, unknown);
-      else if (unconfirmed.length > 0) this.#validate(nodeId, unconfirmed);
-      else {
-        wakeMs = Math.min(wakeMs, this.#maybeRefreshEnds(nodeId, partitions, nowMs, hasSpace));
-        if (!mayFetch || this.#busyNodes.has(nodeId)) continue;
-        wakeMs = Math.min(wakeMs, this.#maybeFetch(nodeId, partitions, nowMs, hasSpace));
+    this.#isSuspended = !hasSpace && !this.#isLoopStarved();
+    for (const partition of changed) this.#distribute(partition);
+    tasks.notify();
+    changed.clear();
+    let wakeMs = this.#sweepMs;
+    for (const broker of this.#brokers.values()) {
+      if (broker.dueMs === Infinity) {
+        wakeMs = Math.min(wakeMs, this.#serve(broker, nowMs, hasSpace));
       }
     }
     this.#timer.set(wakeMs);
-    this.#assignment.revision++;
-    this.#context.tasks.notify();
   }
 
-  /** Lists the partitions whose last request has failed, or whose leader has yet to respond. */
-  *#listWaiting(): Iterable<Work & Wait> {
+  /** Finds the partitions that need attention only because time has passed. */
+  #sweep(nowMs: number): void {
+    this.#sweepMs = nowMs + SWEEP_INTERVAL_MS;
+    for (const broker of this.#brokers.values()) {
+      if (broker.dueMs < nowMs) broker.silentMs += SWEEP_INTERVAL_MS;
+    }
     for (const partition of this.#assignment) {
-      const { status, leaderId, lookup } = partition;
-      const isIdle = status === "revoking" || partition.error || partition.isFetched ||
-        lookup?.type === "committed" || this.#assignment.isPaused(partition);
-      if (isIdle || this.#isStopped || leaderId < 0 && !this.#isExpected(partition)) {
-        this.#waits.delete(partition);
-        continue;
+      const { follower, refreshEndAtMs = nowMs } = partition;
+      if (follower) {
+        this.#followers.checkLease(partition, this.#getBroker(follower.nodeId).silentMs, nowMs);
       }
-      const wait = this.#waits.get(partition);
-      const dueMs = this.#busyNodes.get(leaderId) ?? Infinity;
-      const sinceMs = Math.min(wait?.sinceMs ?? Infinity, dueMs);
-      const action = `read ${describePartition(partition)}`;
-      yield { action, route: { node: leaderId }, sinceMs, error: wait?.error };
+      // This is early enough for a Fetch to confirm the end, which saves asking for it.
+      const isDue = refreshEndAtMs < nowMs + 2 * SWEEP_INTERVAL_MS;
+      if (isDue || partition.follower !== follower) this.#assignment.changed.add(partition);
     }
   }
 
-  /** Notes that a request for these partitions is in flight, which a broker may hold for `maxWaitMs`. */
-  #startRequest(nodeId: number, partitions: readonly AssignedPartition[], maxWaitMs: number): void {
-    const sinceMs = this.#context.clock.nowMs() + maxWaitMs;
-    this.#busyNodes.set(nodeId, sinceMs);
-    for (const it of partitions) if (!this.#waits.has(it)) this.#waits.set(it, { sinceMs });
+  /** Passes a partition that has changed to its leader and its follower. */
+  #distribute(partition: AssignedPartition): void {
+    const { groupId } = this.#context.settings;
+    // This lookup remains after `NO_OFFSET`, and without a group there is no committer to do it.
+    if (groupId === undefined && partition.lookup?.type === "committed" && !partition.error) {
+      this.#positions.startWithoutOffset(partition);
+    }
+    if (partition.error || partition.buffer?.error) this.#assignment.readable.add(partition);
+    const { leaderId, sourceId, session } = partition;
+    if (session?.nodeId !== sourceId) session?.delete(partition);
+    this.#getBroker(leaderId).pending.add(partition);
+    if (sourceId !== leaderId) this.#getBroker(sourceId).pending.add(partition);
+  }
+
+  #getBroker(nodeId: number): Broker {
+    let broker = this.#brokers.get(nodeId);
+    if (!broker) {
+      broker = {
+        nodeId,
+        // A reader that stops at the end would only take the place of another client's session.
+        session: new FetchSession(nodeId, !this.#context.settings.until),
+        pending: new Set(),
+        dueMs: Infinity,
+        silentMs: 0,
+        lastFetchMs: -Infinity,
+        hadSpace: true,
+      };
+      this.#brokers.set(nodeId, broker);
+    }
+    return broker;
+  }
+
+  /** Sends the most urgent request to a broker that has none in flight. Returns when to look again. */
+  #serve(broker: Broker, nowMs: number, hasSpace: boolean): number {
+    const { nodeId, session, pending } = broker;
+    const ready: AssignedPartition[] = [];
+    const unknown: AssignedPartition[] = [];
+    const unconfirmed: AssignedPartition[] = [];
+    const outdated: AssignedPartition[] = [];
+    let wakeMs = Infinity;
+    for (const partition of pending) {
+      const { status, error, buffer, lookup, leaderId, sourceId, retryAtMs } = partition;
+      const isActive = (nodeId === leaderId || nodeId === sourceId) && !error && !buffer?.error &&
+        status !== "revoking" && status !== "removed";
+      if (!isActive || retryAtMs > nowMs) {
+        session.delete(partition);
+        if (isActive) wakeMs = Math.min(wakeMs, retryAtMs);
+        else pending.delete(partition);
+        continue;
+      }
+      ready.push(partition);
+      if (nodeId !== leaderId) continue;
+      if (lookup && lookup.type !== "committed") unknown.push(partition);
+      else if (partition.needsValidation) unconfirmed.push(partition);
+      else if (buffer && (partition.refreshEndAtMs ??= nowMs + MAX_END_OFFSET_AGE_MS) <= nowMs) {
+        outdated.push(partition);
+      }
+    }
+    if (nodeId < 0) this.#findLeaders(broker, ready);
+    else if (unknown.length > 0) this.#lookUp(broker, unknown);
+    else if (unconfirmed.length > 0) this.#validate(broker, unconfirmed);
+    else if (outdated.length > 0) this.#refreshEnds(broker, outdated, hasSpace);
+    else if (!this.#isSuspended) {
+      return Math.min(wakeMs, this.#maybeFetch(broker, ready, nowMs, hasSpace));
+    }
+    return wakeMs;
+  }
+
+  /** Lists the partitions whose last request has failed, or whose broker has yet to respond. */
+  *#listWaiting(): Iterable<Work & Wait> {
+    const nowMs = this.#context.clock.nowMs();
+    for (const partition of this.#assignment) {
+      const { status, sourceId, lookup } = partition;
+      const wait = this.#waits.get(partition);
+      const sinceMs = Math.min(wait?.sinceMs ?? Infinity, this.#getBroker(sourceId).dueMs);
+      if (sinceMs > nowMs) continue;
+      const isIdle = status === "revoking" || partition.error || partition.isFetched ||
+        lookup?.type === "committed" || this.#assignment.isPaused(partition);
+      if (isIdle || this.#isStopped || sourceId < 0 && !this.#isExpected(partition)) {
+        this.#waits.delete(partition);
+        continue;
+      }
+      const action = `read ${describePartition(partition)}`;
+      yield { action, route: { node: sourceId }, sinceMs, error: wait?.error };
+    }
   }
 
   /** Returns whether the buffers are below `fetchMaxBytes`, after dropping paused ones if needed. */
   #freeSpace(): boolean {
-    const getSize = ({ buffer }: AssignedPartition) =>
-      buffer ? buffer.bytes + buffer.decodedBytes : 0;
     let bytes = 0;
-    for (const partition of this.#assignment) bytes += getSize(partition);
+    for (const partition of this.#filled) {
+      const size = partition.buffer?.size;
+      if (size) bytes += size;
+      else this.#filled.delete(partition);
+    }
     const { fetchMaxBytes } = this.#context.settings;
-    for (const partition of this.#assignment) {
+    for (const partition of this.#filled) {
       if (bytes < fetchMaxBytes) break;
-      if (getSize(partition) === 0 || !this.#assignment.isPaused(partition)) continue;
-      bytes -= getSize(partition);
+      if (!this.#assignment.isPaused(partition)) continue;
+      bytes -= partition.buffer!.size;
       partition.refetch(partition.position!);
     }
     return bytes < fetchMaxBytes;
@@ -195,147 +290,159 @@ export class Fetcher {
   /** Returns whether a loop has nothing to do, because all the buffered records have to wait. */
   #isLoopStarved(): boolean {
     return this.#delivery.isWaiting &&
-      [...this.#assignment].every((it) =>
-        it.buffer?.isEmpty !== false || this.#delivery.isBlocked(it)
-      );
+      [...this.#filled].every((it) => it.buffer!.isEmpty || this.#delivery.isBlocked(it));
   }
 
-  /** Requests the ends of the partitions that are paused or full, or returns when to check again. */
-  #maybeRefreshEnds(
-    nodeId: number,
-    partitions: readonly AssignedPartition[],
-    nowMs: number,
-    hasSpace: boolean,
-  ): number {
-    const outdated: AssignedPartition[] = [];
-    let wakeMs = Infinity;
-    for (const partition of partitions) {
-      if (!partition.buffer) continue;
-      const dueMs = partition.refreshEndAtMs ??= nowMs + MAX_END_OFFSET_AGE_MS;
-      if (dueMs > nowMs) wakeMs = Math.min(wakeMs, dueMs);
-      else outdated.push(partition);
-    }
-    if (outdated.length === 0) return wakeMs;
+  /** Requests the ends of partitions that are paused, full or read from a follower. */
+  #refreshEnds(broker: Broker, partitions: readonly AssignedPartition[], hasSpace: boolean): void {
     // If this request fails, the next must be a Fetch.
-    for (const partition of outdated) partition.refreshEndAtMs = undefined;
-    const queries = outdated.map(({ topic, partition, leaderEpoch }) => (
+    for (const partition of partitions) partition.refreshEndAtMs = undefined;
+    const queries = partitions.map(({ topic, partition, leaderEpoch }) => (
       { topic, partition, leaderEpoch, timestamp: OffsetSpec.LATEST }
     ));
-    const sending = listOffsets(this.#context, { node: nodeId }, queries);
+    const sending = listOffsets(this.#context, { node: broker.nodeId }, queries);
     // The end is no progress for a partition whose Fetch has failed and will be repeated.
     const { maxPartitionFetchBytes } = this.#context.settings;
     const isProgress = (it: AssignedPartition) =>
       !this.#waits.get(it)?.error || !hasSpace || (it.buffer?.bytes ?? 0) >= maxPartitionFetchBytes;
-    this.#handleResponse(nodeId, outdated, sending, (partition, { offset }) => {
+    this.#query(broker, partitions, sending, (partition, { offset }) => {
       // Unlike that of a Fetch, this end goes back only if records are gone (KIP-207).
       if (offset < (partition.stopOffset ?? -1n)) partition.stopOffset = offset;
       partition.endOffset = offset;
       partition.endOffsetMs = this.#context.clock.nowMs();
-    }, { isProgress });
-    return wakeMs;
+    }, isProgress);
   }
 
   /**
-   * Sends a Fetch, or returns when to consider one again. If the buffers have no space, each
-   * partition without records gets only its share of `fetchMaxBytes`.
+   * Updates the session and sends a Fetch, or returns when to consider one again. If the buffers have
+   * no space, each partition without records gets only its share of `fetchMaxBytes`.
    */
   #maybeFetch(
-    nodeId: number,
-    partitions: readonly AssignedPartition[],
+    broker: Broker,
+    partitions: AssignedPartition[],
     nowMs: number,
     hasSpace: boolean,
   ): number {
+    const { nodeId, session, pending } = broker;
     const { maxPartitionFetchBytes, fetchMaxBytes, fetchMaxWaitMs } = this.#context.settings;
-    const wanted = partitions.filter((it) =>
-      it.buffer && !it.isFetched && !this.#assignment.isPaused(it)
-    );
-    const open = wanted.filter(({ buffer }) =>
-      hasSpace ? buffer!.bytes < maxPartitionFetchBytes : buffer!.isEmpty
-    );
-    const hasFull = open.length < wanted.length;
-    this.#isHeldBack ||= hasFull;
-    if (open.length === 0) return Infinity;
-    if (hasFull) {
-      // A long poll for the idle partitions would delay the next Fetch for the busy one. They are
-      // polled just as often, but the waiting happens here.
-      const pollMs = (this.#lastFetchMs.get(nodeId) ?? -Infinity) + fetchMaxWaitMs;
-      const isBehind = open.some(({ buffer, endOffset }) =>
-        buffer!.fetchOffset < (endOffset ?? 0n)
-      );
-      if (!isBehind && pollMs > nowMs) return pollMs;
+    if (hasSpace !== broker.hadSpace) {
+      broker.hadSpace = hasSpace;
+      for (const partition of session.listPartitions()) pending.add(partition);
+      return this.#serve(broker, nowMs, hasSpace);
     }
-    this.#lastFetchMs.set(nodeId, nowMs);
     const share = hasSpace ? Infinity : Math.ceil(fetchMaxBytes / this.#assignment.size);
-    this.#fetch(
-      nodeId,
-      open,
-      hasFull ? 0 : fetchMaxWaitMs,
-      Math.min(maxPartitionFetchBytes, share),
-    );
+    const open: AssignedPartition[] = [];
+    let hasFull = false;
+    for (const partition of partitions) {
+      const { buffer, sourceId, isFetched } = partition;
+      if (!buffer || sourceId !== nodeId || isFetched || this.#assignment.isPaused(partition)) {
+        session.delete(partition);
+        pending.delete(partition);
+      } else if (hasSpace ? buffer.bytes < maxPartitionFetchBytes : buffer.isEmpty) {
+        session.set(partition, Math.min(maxPartitionFetchBytes, share));
+        open.push(partition);
+      } else {
+        session.delete(partition);
+        this.#isHeldBack = hasFull = true;
+      }
+    }
+    if (session.isEmpty) return Infinity;
+    // A long poll for the idle partitions would delay the next Fetch for the busy one. They are
+    // polled just as often, but the waiting happens here.
+    const pollMs = broker.lastFetchMs + fetchMaxWaitMs;
+    if (hasFull && pollMs > nowMs && !open.some(({ isBehind }) => isBehind)) return pollMs;
+    broker.lastFetchMs = nowMs;
+    this.#fetch(broker, open, hasFull ? 0 : fetchMaxWaitMs, nowMs);
     return Infinity;
   }
 
-  #fetch(
-    nodeId: number,
-    partitions: readonly AssignedPartition[],
-    maxWaitMs: number,
-    maxBytes: number,
-  ): void {
-    const isCommittedOnly = this.#context.settings.isolationLevel === "read_committed";
-    for (const partition of partitions) partition.validatedEpoch = partition.leaderEpoch;
-    const sending = fetchRecords(this.#context, { node: nodeId }, partitions, maxWaitMs, maxBytes);
-    this.#handleResponse(nodeId, partitions, sending, (partition, result, results) => {
-      const { highWatermark, lastStableOffset, records } = result;
-      const buffer = partition.buffer!;
-      const { fetchOffset } = buffer;
-      partition.endOffset = isCommittedOnly && lastStableOffset >= 0n
-        ? lastStableOffset
-        : highWatermark;
-      partition.endOffsetMs = partition.confirmedMs = this.#context.clock.nowMs();
+  #fetch(broker: Broker, partitions: AssignedPartition[], maxWaitMs: number, nowMs: number): void {
+    const context = this.#context;
+    const { nodeId, session, pending } = broker;
+    for (const partition of partitions) {
+      partition.validatedEpoch = partition.leaderEpoch;
+      pending.delete(partition);
+    }
+    const rackId = this.#followers.getRackId(nodeId, nowMs);
+    const request = session.createRequest();
+    const sending = fetchRecords(context, { node: nodeId }, request, maxWaitMs, rackId);
+    this.#send(broker, maxWaitMs, sending, (response, nowMs) => {
+      const outcomes = session.handleResponse(response, [...partitions, ...pending], nowMs);
+      const isEmptyPoll = maxWaitMs === 0 && !outcomes.some(([, it]) => Object(it).records?.length);
+      this.#apply(broker, outcomes, nowMs, (partition, result) => {
+        return this.#handleFetchResult(partition, result, isEmptyPoll, nowMs);
+      });
+    });
+  }
+
+  /** @param isEmptyPoll Whether the broker was not asked to wait, and has returned no records at all. */
+  #handleFetchResult(
+    partition: AssignedPartition,
+    result: FetchResult,
+    isEmptyPoll: boolean,
+    nowMs: number,
+  ): ClientError | void {
+    const { counters, settings } = this.#context;
+    const { highWatermark, lastStableOffset, preferredReadReplica, records } = result;
+    const isCommittedOnly = settings.isolationLevel === "read_committed";
+    const end = isCommittedOnly && lastStableOffset >= 0n ? lastStableOffset : highWatermark;
+    const buffer = partition.buffer!;
+    const { fetchOffset } = buffer;
+    partition.confirmedMs = nowMs;
+    if (records?.length) {
+      buffer.add(result, ({ partitionLeaderEpoch, baseOffset, bytes }) => {
+        counters.bytesReceived += bytes.length;
+        partition.recordEpoch(partitionLeaderEpoch, baseOffset);
+      });
+      this.#filled.add(partition);
+      this.#assignment.readable.add(partition);
+      this.#assignment.changed.add(partition);
+    }
+    const { follower, sourceId } = partition;
+    if (follower) {
+      const lagError = this.#followers.checkEnd(partition, end, nowMs);
+      if (lagError) return lagError;
+    } else {
+      partition.endOffset = end;
+      partition.endOffsetMs = nowMs;
       // A new leader may have lost the end of a reader's range, or only have a low high watermark.
-      if (partition.endOffset >= (partition.stopOffset ?? -1n)) {
-        partition.refreshEndAtMs = undefined;
+      if (end >= (partition.stopOffset ?? -1n)) {
+        partition.refreshEndAtMs = nowMs + MAX_END_OFFSET_AGE_MS;
       }
-      partition.isSought = false;
-      partition.hasUsedOffset = true;
-      if (records?.length) {
-        buffer.add(result, ({ partitionLeaderEpoch, baseOffset, bytes }) => {
-          this.#context.counters.bytesReceived += bytes.length;
-          partition.recordEpoch(partitionLeaderEpoch, baseOffset);
-        });
-        this.#assignment.readable.add(partition);
-        // A broker fills its response in the order of the request.
-        this.#assignment.moveToEnd(partition);
-      } else if (result.preferredReadReplica >= 0) {
-        const problem = `its leader refers to broker ${result.preferredReadReplica}, but this ` +
-          "consumer reads only from leaders";
-        const advice = "Check the broker's replica.selector.class.";
-        return new ClientError(problem, { reason: "PROTOCOL_ERROR", advice });
-      }
-      // After compaction, a broker can have nothing new for an offset that is before the end. The
-      // same request would follow at once, and return at once.
-      const isStuck = records?.length
-        ? buffer.fetchOffset === fetchOffset && !buffer.error
-        : maxWaitMs === 0 && fetchOffset < partition.endOffset && !hasRecords(results);
-      if (isStuck) this.#backOff(partition);
-      else partition.failures = 0;
-    }, { maxWaitMs });
+    }
+    if (preferredReadReplica >= 0 && !follower && preferredReadReplica !== sourceId) {
+      this.#assignment.changed.add(partition);
+      return this.#followers.follow(partition, preferredReadReplica, nowMs);
+    }
+    if (preferredReadReplica >= 0 && partition.isBehind && !records?.length) {
+      const problem = `node ${sourceId} refers to node ${preferredReadReplica} for the records`;
+      const advice = "Check the broker's replica.selector.class.";
+      return new ClientError(problem, { reason: "PROTOCOL_ERROR", advice });
+    }
+    partition.isSought = false;
+    partition.hasUsedOffset = true;
+    if (partition.isBehind) this.#assignment.changed.add(partition);
+    // After compaction, a broker can have nothing new for an offset that is before the end. The
+    // same request would follow at once, and return at once.
+    const isStuck = records?.length
+      ? buffer.fetchOffset === fetchOffset && !buffer.error
+      : isEmptyPoll && partition.isBehind;
+    if (isStuck) this.#backOff(partition);
+    else partition.failures = 0;
   }
 
   /** Refreshes the metadata, which would otherwise show a new leader only after `metadataMaxAgeMs`. */
-  #findLeaders(nodeId: number, partitions: readonly AssignedPartition[]): void {
-    const context = this.#context;
+  #findLeaders(broker: Broker, partitions: readonly AssignedPartition[]): void {
     const expected = partitions.filter((it) => this.#isExpected(it));
     if (expected.length === 0) return;
-    this.#startRequest(nodeId, expected, 0);
-    context.tasks.spawn(async () => {
-      const error = await context.cluster.refreshMetadata().catch(toClientError);
+    const sinceMs = this.#context.clock.nowMs();
+    for (const it of expected) if (!this.#waits.has(it)) this.#waits.set(it, { sinceMs });
+    this.#send(broker, 0, this.#context.cluster.refreshMetadata(), (error) => {
       for (const partition of expected.filter(({ leaderId }) => leaderId < 0)) {
         this.#backOff(partition);
         if (!error) this.#checkExists(partition);
       }
-      this.#busyNodes.delete(nodeId);
-      this.wake();
+      this.#assignment.markChanged(expected);
     });
   }
 
@@ -363,19 +470,19 @@ export class Fetcher {
     partition.retryAtMs = context.clock.nowMs() + context.getBackoffMs(partition.failures++);
   }
 
-  #lookUp(nodeId: number, partitions: readonly AssignedPartition[]): void {
+  #lookUp(broker: Broker, partitions: readonly AssignedPartition[]): void {
     const queries = partitions.map(({ topic, partition, leaderEpoch, lookup }) => (
       { topic, partition, leaderEpoch, timestamp: this.#positions.getTimestamp(lookup!) }
     ));
-    const sending = listOffsets(this.#context, { node: nodeId }, queries);
-    this.#handleResponse(nodeId, partitions, sending, (partition, result) => {
+    const sending = listOffsets(this.#context, { node: broker.nodeId }, queries);
+    this.#query(broker, partitions, sending, (partition, result) => {
       this.#positions.handleLookupResult(partition, result);
     });
   }
 
-  #validate(nodeId: number, partitions: readonly AssignedPartition[]): void {
-    const sending = findEpochEnds(this.#context, { node: nodeId }, partitions);
-    this.#handleResponse(nodeId, partitions, sending, (partition, { endOffset, leaderEpoch }) => {
+  #validate(broker: Broker, partitions: readonly AssignedPartition[]): void {
+    const sending = findEpochEnds(this.#context, { node: broker.nodeId }, partitions);
+    this.#query(broker, partitions, sending, (partition, { endOffset, leaderEpoch }) => {
       const readEpoch = partition.describeOffset(partition.buffer!.fetchOffset).leaderEpoch;
       // A former leader would report the offset as out of range, and cause a reset.
       if (readEpoch > partition.leaderEpoch && partition.failures < MAX_STALE_LEADER_RETRIES) {
@@ -385,50 +492,77 @@ export class Fetcher {
     });
   }
 
-  /**
-   * Passes each partition's result to `apply`, unless it has moved or changed leaders meanwhile.
-   * `apply` can return an error in its place.
-   */
-  #handleResponse<Result>(
-    nodeId: number,
-    partitions: readonly AssignedPartition[],
-    sending: Promise<Results<Result> | undefined>,
-    apply: (
-      partition: AssignedPartition,
-      result: Result,
-      results: Results<Result>,
-    ) => ClientError | void,
-    { maxWaitMs = 0, isProgress = (_: AssignedPartition): boolean => true } = {},
+  /** Keeps a broker busy until `handle` has received the response, which it may hold for `maxWaitMs`. */
+  #send<Response>(
+    broker: Broker,
+    maxWaitMs: number,
+    sending: Promise<Response>,
+    handle: (response: Response | ClientError, nowMs: number) => void,
   ): void {
-    const context = this.#context;
-    const states = partitions.map(({ lookup, buffer, leaderEpoch }) => (
-      { lookup, buffer, leaderEpoch }
-    ));
-    this.#startRequest(nodeId, partitions, maxWaitMs);
-    context.tasks.spawn(async () => {
-      const results = await sending.catch(toClientError);
-      const nowMs = context.clock.nowMs();
-      let retriedError: ClientError | undefined;
-      for (const [i, partition] of partitions.entries()) {
-        const { lookup, buffer, leaderEpoch } = states[i]!;
-        const hasMoved = partition.lookup !== lookup || partition.buffer !== buffer;
-        const result = results && getResult(results, partition);
-        if (isTransient(result)) {
-          const sinceMs = Math.min(this.#waits.get(partition)?.sinceMs ?? nowMs, nowMs);
-          this.#waits.set(partition, { sinceMs, error: result });
-        } else if (isProgress(partition)) this.#waits.delete(partition);
-        if (!result || hasMoved || partition.leaderEpoch !== leaderEpoch) continue;
-        const error = result instanceof ClientError
-          ? result
-          : apply(partition, result, results as Results<Result>);
-        if (error && this.#handleError(partition, error)) {
-          retriedError ??= describeReadError(partition, error);
-        }
-      }
-      if (retriedError) context.emit({ type: "retrying", level: "debug", error: retriedError });
-      this.#busyNodes.delete(nodeId);
-      this.wake();
+    const { clock, tasks } = this.#context;
+    broker.dueMs = clock.nowMs() + maxWaitMs;
+    const finish = (response: Response | ClientError) => {
+      handle(response, clock.nowMs());
+      broker.dueMs = Infinity;
+      broker.silentMs = -(Object(response).throttleTimeMs ?? 0);
+      this.#run();
+    };
+    tasks.spawn(() => sending.then(finish, (error) => finish(toClientError(error))));
+  }
+
+  /** Handles a request to a leader whose response has an entry for each of these partitions. */
+  #query<Result>(
+    broker: Broker,
+    partitions: readonly AssignedPartition[],
+    sending: Promise<Results<Result>>,
+    onResult: (partition: AssignedPartition, result: Result) => void,
+    isProgress?: (partition: AssignedPartition) => boolean,
+  ): void {
+    const snapshots = partitions.map((it) => it.takeSnapshot());
+    this.#send(broker, 0, sending, (results, nowMs) => {
+      const outcomes = snapshots.map((it) => [it, getResult(results, it.partition)] as const)
+        // A leader that fails is no reason to stop reading from its follower.
+        .filter(([{ partition }, result]) =>
+          !partition.follower || !(result instanceof ClientError)
+        );
+      this.#apply(broker, outcomes, nowMs, onResult, isProgress);
+      this.#assignment.markChanged(partitions);
     });
+  }
+
+  /**
+   * Passes each partition's result to `onResult`, unless it has moved or changed leaders meanwhile.
+   * `onResult` can return an error in its place.
+   */
+  #apply<Result>(
+    { dueMs }: Broker,
+    outcomes: readonly Outcome<Result>[],
+    nowMs: number,
+    onResult: (partition: AssignedPartition, result: Result) => ClientError | void,
+    isProgress?: (partition: AssignedPartition) => boolean,
+  ): void {
+    let retriedError: ClientError | undefined;
+    for (const [snapshot, result] of outcomes) {
+      const { partition } = snapshot;
+      if (isTransient(result)) {
+        const sinceMs = Math.min(this.#waits.get(partition)?.sinceMs ?? nowMs, dueMs, nowMs);
+        this.#waits.set(partition, { sinceMs, error: result });
+      } else if (isProgress?.(partition) ?? true) this.#waits.delete(partition);
+      if (!partition.isUnchangedSince(snapshot)) {
+        this.#assignment.changed.add(partition);
+        continue;
+      }
+      const error = result instanceof ClientError ? result : onResult(partition, result);
+      if (!error) continue;
+      this.#assignment.changed.add(partition);
+      if (partition.follower) {
+        this.#followers.abandon(partition, error, nowMs);
+        this.#backOff(partition);
+      } else if (this.#handleError(partition, error)) {
+        retriedError ??= describeReadError(partition, error);
+      }
+    }
+    if (retriedError) this.#context.emit({ type: "retrying", level: "debug", error: retriedError });
   }
 
   /** Returns whether the request will be repeated. */
@@ -452,9 +586,4 @@ export class Fetcher {
     partition.error = describeReadError(partition, error, partition.position);
     return false;
   }
-}
-
-function hasRecords(results: Results<FetchResult>): boolean {
-  for (const { records } of results.values()) if (records?.length) return true;
-  return false;
 }

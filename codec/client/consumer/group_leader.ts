@@ -53,6 +53,7 @@ export function encodeMetadata(
   topics: readonly string[],
   owned: Iterable<TopicPartition>,
   generationId: number,
+  rackId: string | null,
 ): Uint8Array {
   let userData = assign.userData ?? null;
   if (name === "cooperative-sticky") {
@@ -65,7 +66,7 @@ export function encodeMetadata(
     ({ partition }) => partition,
     (topic, partitions) => ({ topic, partitions }),
   );
-  return encodeSubscription({ topics, userData, ownedPartitions, generationId });
+  return encodeSubscription({ topics, userData, ownedPartitions, generationId, rackId });
 }
 
 /** Decodes the members. One with a malformed subscription gets nothing, so that the others can work. */

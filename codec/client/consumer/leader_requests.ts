@@ -1,11 +1,10 @@
-// The requests that a consumer sends to partition leaders. Each function makes one attempt, and
-// returns the response's entries by `formatPartition`.
+// The requests that a consumer sends to partition leaders and followers. Each function makes one
+// attempt. Most return the response's entries by `formatPartition`.
 
 import { IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
-import { Fetch, type FetchResponse } from "../../protocol/messages/fetch.ts";
+import { Fetch, type FetchRequestInit, type FetchResponse } from "../../protocol/messages/fetch.ts";
 import { ListOffsets } from "../../protocol/messages/list-offsets.ts";
 import { OffsetForLeaderEpoch } from "../../protocol/messages/offset-for-leader-epoch.ts";
-import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
@@ -19,54 +18,48 @@ import {
 } from "../cluster/partitions.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import type { ConsumerContext } from "./context.ts";
-import type { AssignedPartition, EpochOffset } from "./partition.ts";
+import type { AssignedPartition, EpochOffset, Snapshot } from "./partition.ts";
 
 export type Results<Result> = ReadonlyMap<string, Result & { readonly errorCode: number }>;
-export type FetchResult = FetchResponse["responses"][number]["partitions"][number];
+/** What a response means for a partition, with the state in which that was requested. */
+export type Outcome<Result> = readonly [Snapshot, Result | ClientError];
+export type FetchResult = Pick<
+  FetchResponse["responses"][number]["partitions"][number],
+  | "errorCode"
+  | "highWatermark"
+  | "lastStableOffset"
+  | "abortedTransactions"
+  | "preferredReadReplica"
+  | "records"
+>;
+/** The part of a Fetch request that names its partitions. */
+export type SessionRequest = Required<
+  Pick<FetchRequestInit, "sessionId" | "sessionEpoch" | "topics" | "forgottenTopicsData">
+>;
 
 const CONSUMER_REPLICA_ID = -1;
 
-/** Returns `undefined` if a quota has made the broker hold back its whole response (KIP-219). */
-export async function fetchRecords(
+export function fetchRecords(
   context: ConsumerContext,
   route: Route,
-  partitions: readonly AssignedPartition[],
+  { sessionId, sessionEpoch, topics, forgottenTopicsData }: SessionRequest,
   maxWaitMs: number,
-  partitionMaxBytes: number,
-): Promise<Results<FetchResult> | undefined> {
+  rackId: string,
+): Promise<FetchResponse> {
   const { fetchMinBytes, fetchMaxBytes, receiveMaxFrameBytes, requestTimeoutMs } = context.settings;
-  // The order decides which partitions get records, so as in Java, a topic can occur more than once.
-  const runs: AssignedPartition[][] = [];
-  for (const [i, partition] of partitions.entries()) {
-    if (partition.topic !== partitions[i - 1]?.topic) runs.push([]);
-    runs.at(-1)!.push(partition);
-  }
-  const topics = runs.map((run) => ({
-    topic: run[0]!.topic,
-    topicId: context.cluster.view.topicIdOf(run[0]!.topic) ?? ZERO_UUID,
-    partitions: run.map(({ partition, leaderEpoch, buffer }) => ({
-      partition,
-      currentLeaderEpoch: leaderEpoch,
-      fetchOffset: buffer!.fetchOffset,
-      partitionMaxBytes,
-    })),
-  }));
   const request = {
     maxWaitMs,
     minBytes: fetchMinBytes,
     // The limit counts only records, and a response has other fields too.
     maxBytes: Math.min(fetchMaxBytes, receiveMaxFrameBytes >> 1),
     isolationLevel: getIsolationLevel(context),
+    sessionId,
+    sessionEpoch,
     topics,
+    forgottenTopicsData,
+    rackId,
   };
-  const response = await context.call(Fetch, request, route, requestTimeoutMs + maxWaitMs);
-  if (response.errorCode !== ErrorCode.NONE) throw createResponseError(response.errorCode);
-  if (response.throttleTimeMs > 0 && response.responses.length === 0) return undefined;
-  return new Map(
-    response.responses.flatMap(({ topic, partitions }) =>
-      partitions.map((it) => [formatPartition({ topic, partition: it.partitionIndex }), it])
-    ),
-  );
+  return context.call(Fetch, request, route, requestTimeoutMs + maxWaitMs);
 }
 
 export async function listOffsets(
@@ -163,8 +156,14 @@ export function getResult<Result>(
   results: Results<Result> | ClientError,
   partition: TopicPartition,
 ): Result | ClientError {
-  if (results instanceof ClientError) return results;
-  const result = results.get(formatPartition(partition));
+  return results instanceof ClientError
+    ? results
+    : toResult(results.get(formatPartition(partition)));
+}
+
+export function toResult<Result extends { readonly errorCode: number }>(
+  result: Result | undefined,
+): Result | ClientError {
   if (result) {
     return result.errorCode === ErrorCode.NONE ? result : createResponseError(result.errorCode);
   }

@@ -17,6 +17,7 @@ import { aTopicName } from "../cluster/validate_input.ts";
 import { COMMON_OPTIONS, type CommonOptions, type CommonSettings } from "../context/options.ts";
 import {
   anId,
+  aProtocolString,
   type OptionTable,
   property,
   type Resolved,
@@ -89,6 +90,11 @@ export interface ConsumerOptions extends CommonOptions {
   readonly autoOffsetReset?: "earliest" | "latest" | "none";
   /** `"read_committed"` (the default, unlike Java's) hides open and aborted transactions. */
   readonly isolationLevel?: "read_committed" | "read_uncommitted";
+  /**
+   * The consumer's rack or zone, as in the brokers' `broker.rack`. If they have a
+   * `replica.selector.class`, it reads from a replica in that rack (KIP-392). Its group is told too.
+   */
+  readonly clientRack?: string;
   /** The bytes that a broker collects before it responds to a Fetch. Default 1. */
   readonly fetchMinBytes?: number;
   /** How long a broker waits for `fetchMinBytes`. Default 500 ms. */
@@ -180,6 +186,7 @@ export const CONSUMER_OPTIONS: OptionTable<ConsumerSettings> = /* @__PURE__ */ (
       oneOf("read_committed", "read_uncommitted"),
       "read_committed",
     ),
+    clientRack: property("client.rack", aProtocolString, ""),
     fetchMinBytes: property("fetch.min.bytes", anInteger(1), 1),
     fetchMaxWaitMs: property("fetch.max.wait.ms", anInteger(1), 500),
     fetchMaxBytes: property("fetch.max.bytes", anInteger(1), 50 << 20),

@@ -9,6 +9,8 @@ import type { ClientError } from "../errors/client_error.ts";
 import type { PartitionOffset } from "../context/transaction_input.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { FetchBuffer } from "./fetch_buffer.ts";
+import type { FetchSession } from "./fetch_session.ts";
+import type { Follower } from "./followers.ts";
 import type { Pass } from "./record.ts";
 import type { Position } from "./types.ts";
 import { type Schedule, UnfinishedRecords } from "./unfinished_records.ts";
@@ -43,6 +45,11 @@ interface SeekOrigin {
   readonly pass: Pass;
 }
 
+/** The state of a partition that a request is based on. */
+export type Snapshot = Pick<AssignedPartition, "lookup" | "buffer" | "leaderEpoch"> & {
+  readonly partition: AssignedPartition;
+};
+
 /** Elections are rare, so this many epochs cover the records that a new leader can lose. */
 const MAX_EPOCHS = 100;
 
@@ -74,12 +81,16 @@ export class AssignedPartition implements TopicPartition {
   leaderEpoch = -1;
   /** The epoch of the leader that is known to have the same records up to `position` (KIP-320). */
   validatedEpoch = -1;
+  /** The follower that its leader has chosen for this position (KIP-392). */
+  follower: Follower | undefined;
+  /** The session in which it is being fetched. Only that sets this. */
+  session: FetchSession | undefined;
   failures = 0;
   retryAtMs: number = -Infinity;
 
   /** The end of what can be read, as of the last response. */
   endOffset: bigint | undefined;
-  /** When that response arrived. */
+  /** When the leader last reported it. */
   endOffsetMs: number = -Infinity;
   /** When to request `endOffset` if no Fetch has returned it. The fetcher sets it if `undefined`. */
   refreshEndAtMs: number | undefined;
@@ -143,10 +154,34 @@ export class AssignedPartition implements TopicPartition {
     return this.stopOffset !== undefined && (this.buffer?.fetchOffset ?? -1n) >= this.stopOffset;
   }
 
+  /** Whether the last response has shown records that it has not fetched. */
+  get isBehind(): boolean {
+    return this.buffer !== undefined && this.buffer.fetchOffset < (this.endOffset ?? 0n);
+  }
+
+  /** The broker to fetch from. */
+  get sourceId(): number {
+    return this.follower?.nodeId ?? this.leaderId;
+  }
+
   /** Whether a new leader has to confirm the position before the next Fetch. */
   get needsValidation(): boolean {
     return this.buffer !== undefined && this.leaderEpoch > this.validatedEpoch &&
       this.describeOffset(this.buffer.fetchOffset).leaderEpoch >= 0;
+  }
+
+  takeSnapshot(): Snapshot {
+    return {
+      partition: this,
+      lookup: this.lookup,
+      buffer: this.buffer,
+      leaderEpoch: this.leaderEpoch,
+    };
+  }
+
+  /** Returns whether it has neither moved nor changed leaders since a snapshot. */
+  isUnchangedSince({ lookup, buffer, leaderEpoch }: Snapshot): boolean {
+    return lookup === this.lookup && buffer === this.buffer && leaderEpoch === this.leaderEpoch;
   }
 
   /** Returns an offset with the leader epoch of the record before it. */
@@ -181,6 +216,7 @@ export class AssignedPartition implements TopicPartition {
     if (leaderId === this.leaderId && leaderEpoch === this.leaderEpoch) return;
     this.leaderId = leaderId;
     this.leaderEpoch = leaderEpoch;
+    this.follower = undefined;
     this.retryAtMs = -Infinity;
   }
 
@@ -236,7 +272,11 @@ export class AssignedPartition implements TopicPartition {
 
   /** Continues at an offset, or with a lookup that finds one. */
   continueWith(target: EpochOffset | Lookup): void {
-    this.error = this.lookup = this.buffer = undefined;
+    this.error =
+      this.lookup =
+      this.buffer =
+      this.follower =
+        undefined;
     this.#start = undefined;
     this.#epochs = [];
     this.isSought = false;

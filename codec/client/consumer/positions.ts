@@ -112,7 +112,7 @@ export class Positions {
       const isResumed = stops.has(partition.key) && partition.committed === undefined;
       if (isResumed && !partition.wasSought) partition.restart({ type: "committed" });
     }
-    assignment.onChange();
+    assignment.markChanged();
   }
 
   /** Continues at the group's offset, which is negative if it has none. */

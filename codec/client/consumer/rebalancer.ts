@@ -68,9 +68,11 @@ export class Rebalancer {
     this.#target = new Map(partitions.map((partition) => [formatPartition(partition), partition]));
     // Delivery stops now, although an earlier step may take long. The coordinator does not wait for
     // this member before it assigns the partitions of a recreated topic.
-    for (const partition of this.#listUnwanted()) {
+    const unwanted = this.#listUnwanted();
+    for (const partition of unwanted) {
       if (partition.status === "active") partition.status = "revoking";
     }
+    this.#assignment.markChanged(unwanted);
     this.#start();
   }
 
@@ -132,7 +134,7 @@ export class Rebalancer {
     this.#context.emit({ type: "assigned", level: "info", message, partitions });
     await this.#call("onPartitionsAssigned", partitions);
     for (const partition of added) if (partition.status === "starting") partition.status = "active";
-    this.#assignment.onChange();
+    this.#assignment.markChanged();
   }
 
   async #revoke(revoked: readonly AssignedPartition[]): Promise<void> {
@@ -154,7 +156,6 @@ export class Rebalancer {
     for (const partition of revoked) this.#assignment.remove(partition, reason);
     const message = `Revoked ${partitions.map(formatPartition).join(", ")}.`;
     this.#context.emit({ type: "revoked", level: "info", message, partitions });
-    this.#assignment.onChange();
   }
 
   #reportAbandoned(revoked: readonly AssignedPartition[]): void {

@@ -1,0 +1,94 @@
+// Reading from followers (KIP-392)
+//
+// Each Fetch names the consumer's rack, and a leader can respond with a follower to read from. Only
+// records come from that follower. Whether an offset exists and where a log ends are for the leader to
+// say, so whatever goes wrong on a follower just takes the partition back to its leader.
+
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { describePartition } from "../cluster/partitions.ts";
+import { addContext } from "../errors/causes.ts";
+import { ClientError } from "../errors/client_error.ts";
+import type { ConsumerContext } from "./context.ts";
+import type { AssignedPartition } from "./partition.ts";
+
+/** How long a follower may take to reach an end that its leader has reported, or to respond. */
+const MAX_DELAY_MS = 3_000;
+/**
+ * How long a leader is not told the rack after one of its followers has failed. Otherwise it would name
+ * the same one again, and no record would ever arrive from a follower that only the brokers can reach.
+ */
+const SUSPENSION_MS = 30_000;
+/** The same for a follower that has not responded, because each attempt holds up the records. */
+const LONG_SUSPENSION_MS = 300_000;
+
+/** The follower that a partition is read from. */
+export interface Follower {
+  readonly nodeId: number;
+  /** When to let the leader choose again. */
+  readonly leaseEndMs: number;
+  /** The leader's end when the follower last caught up, and when that was. */
+  expectedEnd: bigint;
+  caughtUpMs: number;
+}
+
+/** Decides when a partition moves between its leader and a follower. */
+export class Followers {
+  readonly #context: ConsumerContext;
+  /** Until when each leader is not told the rack. */
+  readonly #suspensions = new Map<number, number>();
+
+  constructor(context: ConsumerContext) {
+    this.#context = context;
+  }
+
+  /** Returns the `rackId` for a Fetch to a broker. */
+  getRackId(nodeId: number, nowMs: number): string {
+    return nowMs < (this.#suspensions.get(nodeId) ?? 0) ? "" : this.#context.settings.clientRack;
+  }
+
+  /** Moves a partition to the follower that its leader prefers. */
+  follow(partition: AssignedPartition, nodeId: number, nowMs: number): void {
+    const leaseEndMs = nowMs + this.#context.settings.metadataMaxAgeMs;
+    partition.follower = { nodeId, leaseEndMs, expectedEnd: -1n, caughtUpMs: nowMs };
+  }
+
+  /** Ends a lease that has expired, or whose follower's response is late by `silentMs`. */
+  checkLease(partition: AssignedPartition, silentMs: number, nowMs: number): void {
+    if (silentMs > MAX_DELAY_MS) {
+      const advice = "Check that the consumer can reach every broker in its rack.";
+      const error = new ClientError("it has not responded", { reason: "STALLED", advice });
+      this.abandon(partition, error, nowMs);
+    } else if (nowMs >= partition.follower!.leaseEndMs) partition.follower = undefined;
+  }
+
+  /** Takes the end that a partition's follower has reported, and returns an error if it lags. */
+  checkEnd(partition: AssignedPartition, end: bigint, nowMs: number): ClientError | undefined {
+    const follower = partition.follower!;
+    if (end > (partition.endOffset ?? -1n)) partition.endOffset = end;
+    if (end >= follower.expectedEnd) {
+      follower.expectedEnd = partition.endOffset!;
+      follower.caughtUpMs = nowMs;
+    }
+    if (nowMs <= follower.caughtUpMs + MAX_DELAY_MS) return undefined;
+    const problem = `it is at offset ${end}, and its leader at ${partition.endOffset}`;
+    return new ClientError(problem, {
+      reason: "ERROR_RESPONSE",
+      errorCode: ErrorCode.OFFSET_NOT_AVAILABLE,
+    });
+  }
+
+  /** Takes a partition back to its leader, because its follower has failed. */
+  abandon(partition: AssignedPartition, cause: ClientError, nowMs: number): void {
+    const { topic, partition: index, leaderId } = partition;
+    const { nodeId } = partition.follower!;
+    partition.follower = undefined;
+    if (nowMs < (this.#suspensions.get(leaderId) ?? 0)) return;
+    const isSilent = cause.reason === "STALLED";
+    const durationMs = isSilent ? LONG_SUSPENSION_MS : SUSPENSION_MS;
+    this.#suspensions.set(leaderId, nowMs + durationMs);
+    const action = `read ${describePartition(partition)} from its follower on node ${nodeId}`;
+    const outcome = `It is read from its leader for ${durationMs / 1000} s.`;
+    const error = addContext(action, cause, { topic, partition: index, nodeId, outcome });
+    this.#context.emit({ type: "retrying", level: isSilent ? "warn" : "info", error });
+  }
+}
