@@ -22,6 +22,7 @@ import {
 import type { FakeConfigs } from "./configs/config_store.ts";
 import type { ReceivedRequest } from "./session/exchange.ts";
 import { BrokerSession, type FakeSession, type SessionHost } from "./session/fake_session.ts";
+import { FetchSessionCache } from "./session/fetch_session_cache.ts";
 import { type Fault, FaultQueue } from "./faults/faults.ts";
 import { FEATURES } from "./metadata/features.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handlers/handler.ts";
@@ -107,6 +108,8 @@ export class FakeBroker {
   throttleTimeMs: number;
   /** The overridden version ranges. Clients see a change when they next connect. */
   versions: NonNullable<FakeNodeOptions["versions"]>;
+  /** @internal */
+  readonly fetchSessions: FetchSessionCache | undefined = new FetchSessionCache();
   readonly #transactionVersion: number | undefined;
   readonly #host: SessionHost;
   readonly #handlers = new Map<number, ApiHandler>();
@@ -221,6 +224,14 @@ export class FakeBroker {
    */
   injectFault(fault: Fault): () => void {
     return this.#host.faults.add(fault);
+  }
+
+  /**
+   * Forgets all fetch sessions (KIP-227). A Fetch that is waiting still completes, and the next
+   * incremental one fails with `FETCH_SESSION_ID_NOT_FOUND`.
+   */
+  evictFetchSessions(): void {
+    this.fetchSessions?.clear();
   }
 
   /** Accepts a connection from a client with this IP address, and returns its session. */

@@ -1,5 +1,6 @@
 import { formatAddress } from "../client/machine/address.ts";
 import {
+  aBoolean,
   anArrayOf,
   anInteger,
   anObject,
@@ -16,6 +17,7 @@ import {
   type FakeTopic,
   type FakeTopicInit,
 } from "./metadata/cluster_state.ts";
+import { expandIsr, shrinkIsr } from "./metadata/isr.ts";
 import { encodePartitionChange } from "./controller/records.ts";
 import {
   BROKER_CHECKS,
@@ -232,7 +234,8 @@ export class FakeCluster extends ClusterState {
   }
 
   /**
-   * Starts a stopped or frozen node, or restarts a running one. Its old connections are reset.
+   * Starts a stopped or frozen node, or restarts a running one. Its old connections are reset,
+   * and its fetch sessions are lost.
    *
    * @param changes Options to change, as in an upgrade. A new `host` or `port` is also advertised,
    * unless `advertised` is set.
@@ -244,6 +247,7 @@ export class FakeCluster extends ClusterState {
   ): void {
     const server = this.#getNode(nodeId);
     server.disconnect("reset");
+    server.evictFetchSessions();
     this.#downNodes.get(server)?.();
     this.#downNodes.delete(server);
     const { host = server.host, port = server.port } = changes;
@@ -362,6 +366,41 @@ export class FakeCluster extends ClusterState {
     }
     const { topicId } = this.topic(topic)!;
     this.controller.write([encodePartitionChange(topicId, partition, { leader: nodeId })]);
+  }
+
+  /**
+   * Makes a follower lag (KIP-392): it leaves the ISR, and serves consumers only the records that
+   * it has now. The lag also ends if the follower is stopped and started, or becomes the leader.
+   *
+   * @param options With `inSync: true`, the follower stays in the ISR and keeps copying records.
+   * Only its high watermark stops, so the leader still refers consumers to it.
+   * @returns A function that lets the follower catch up and rejoin the ISR.
+   * @throws {RangeError} If the broker is not an in-sync follower of the partition.
+   * @throws {OptionsError} If an option is unknown or invalid.
+   */
+  holdFollower(
+    topic: string,
+    partition: number,
+    nodeId: number,
+    options: { readonly inSync?: boolean } = {},
+  ): () => void {
+    validateOptions(options, { inSync: aBoolean });
+    const [owner, state] = [this.#getTopic(topic), this.#getPartition(topic, partition)];
+    if (nodeId === state.leaderId || !state.isr.includes(nodeId)) {
+      throw new RangeError(`Broker ${nodeId} is not an in-sync follower of ${topic}-${partition}.`);
+    }
+    const { highWatermark, lastStableOffset } = state.log;
+    const held = { highWatermark, lastStableOffset };
+    state.heldFollowers.set(nodeId, held);
+    if (!options.inSync) this.changePartition(owner, state, shrinkIsr(this, topic, state, nodeId));
+    return () => {
+      if (state.heldFollowers.get(nodeId) !== held || this.topic(topic) !== owner) return;
+      state.heldFollowers.delete(nodeId);
+      const rejoins = state.leaderId >= 0 && state.replicas.includes(nodeId) &&
+        !state.isr.includes(nodeId) && !this.nodes.get(nodeId)?.isFenced;
+      if (rejoins) this.changePartition(owner, state, expandIsr(this, topic, state, [nodeId]));
+      this.changes.notify();
+    };
   }
 
   /**

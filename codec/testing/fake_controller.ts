@@ -131,6 +131,8 @@ const BROKER_ONLY_APIS = Object.fromEntries(
  * ```
  */
 export class FakeController extends FakeBroker {
+  /** @internal */
+  override readonly fetchSessions = undefined;
   readonly #quorum: Quorum;
 
   /**

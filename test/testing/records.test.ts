@@ -227,19 +227,6 @@ describe("FakeBroker Fetch", () => {
     expect(getDeadline([{ offset: 0n }], 3 * size)).toBe(Infinity);
     expect(getDeadline([{ offset: 99n }], 1)).toBe(Infinity); // Errors are returned immediately.
   });
-  it("creates no fetch session and rejects incremental requests", () => {
-    const results = [[0, 0], [5, 1], [5, -1], [0, -1]].map(([sessionId = 0, sessionEpoch = 0]) => {
-      const request = fetchRequest([{ offset: 0n }], { sessionId, sessionEpoch });
-      const { errorCode, sessionId: returnedId, responses } = call(
-        createFilledBroker(),
-        Fetch,
-        request,
-        12,
-      );
-      return [errorCode, returnedId, responses.length];
-    });
-    expect(results).toEqual([[0, 0, 1], [70, 0, 0], [0, 0, 1], [0, 0, 1]]);
-  });
   it("returns FENCED_LEADER_EPOCH for an old epoch and UNKNOWN_LEADER_EPOCH for a newer one", () => {
     const broker = createFilledBroker();
     broker.cluster.topic("orders")!.partitions[0]!.leaderEpoch = 5;

@@ -2,7 +2,7 @@
 
 import type { PartitionChangeRecord } from "../../protocol/messages/partition-change-record.ts";
 import type { FakePartition } from "../metadata/cluster_state.ts";
-import { expandIsr, isUnderMinIsr } from "../metadata/isr.ts";
+import { expandIsr, shrinkIsr } from "../metadata/isr.ts";
 import { advanceReassignment } from "../metadata/reassignment.ts";
 import type { ControllerState } from "./controller_state.ts";
 import { encodeBrokerChange, encodePartitionChange } from "./records.ts";
@@ -35,11 +35,8 @@ export function createLeaveRecords(
 ): Uint8Array[] {
   const isrChanges = changePartitions(state, (partition, topic) => {
     if (!partition.isr.includes(brokerId)) return undefined;
-    const isr = partition.isr.filter((id) => id !== brokerId);
-    // Below the minimum, the high watermark stops, so the broker keeps every committed record.
-    const isEligible = isClean && isUnderMinIsr(state.cluster, topic, { ...partition, isr });
-    const elr = isEligible ? [...partition.eligibleLeaderReplicas, brokerId] : null;
-    const change = { isr, eligibleLeaderReplicas: elr?.sort((a, b) => a - b) ?? null };
+    const change = shrinkIsr(state.cluster, topic, partition, brokerId, isClean);
+    const { isr } = change;
     if (isr.length === 0) return { ...change, leader: -1, lastKnownElr: [brokerId] };
     if (partition.leaderId !== brokerId) return change;
     return { ...change, leader: partition.replicas.find((id) => isr.includes(id)) ?? -1 };

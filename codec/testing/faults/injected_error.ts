@@ -21,6 +21,12 @@ const OFFSET_FETCH_PARTITION_ERRORS: readonly number[] = [
   ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
   ErrorCode.UNSTABLE_OFFSET_COMMIT,
 ];
+/** The errors that Fetch reports for the whole request. It reports the others for each partition. */
+const FETCH_SESSION_ERRORS: readonly number[] = [
+  ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
+  ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR,
+  ErrorCode.INVALID_FETCH_SESSION_EPOCH,
+];
 /** The values that the results next to an error code have. */
 const EMPTY_RESULTS = Object.entries({
   partitions: [],
@@ -49,6 +55,9 @@ export function createErrorResponse<R extends { apiName: string; body: unknown }
     // The response lists the brokers even if its topics have errors.
     const body = { ...request.body as object, allowAutoTopicCreation: false };
     return replaceErrorCodes(handle({ ...request, body }, cluster), errorCode);
+  }
+  if (request.apiName === "Fetch" && FETCH_SESSION_ERRORS.includes(errorCode)) {
+    return { errorCode, responses: [] } as T;
   }
   if (request.apiName === "DescribeTopicPartitions") {
     // A request for all topics would otherwise succeed with an empty list.

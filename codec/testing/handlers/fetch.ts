@@ -20,12 +20,13 @@ const FIRST_FOLLOWER_VERSION = 11;
 /** Version 12 already has the field, but brokers send leader hints only from this one (KIP-951). */
 const FIRST_CURRENT_LEADER_VERSION = 16;
 
-/** Behaves like a broker whose fetch session cache is full (KIP-227), so clients send full requests. */
-export const fetchHandler: ApiHandler = defineHandler(FetchServer, (request, context) => {
-  const isIncremental = request.sessionEpoch > 0 || request.sessionEpoch < -1;
-  if (isIncremental) return { errorCode: ErrorCode.FETCH_SESSION_ID_NOT_FOUND, responses: [] };
-  return fetch(request, context, context.nowMs + request.maxWaitMs);
-});
+type ReplicaOffsets = Pick<PartitionLog, "endOffset" | "highWatermark" | "lastStableOffset">;
+
+/** Every request lists all its partitions, because `FetchSessionCache` expands incremental ones. */
+export const fetchHandler: ApiHandler = defineHandler(
+  FetchServer,
+  (request, context) => fetch(request, context, context.nowMs + request.maxWaitMs),
+);
 
 function fetch(
   request: FetchRequest,
@@ -41,6 +42,7 @@ function fetch(
   const replicaId = Math.max(request.replicaId, request.replicaState.replicaId);
   const logs = new Set<PartitionLog>();
   let totalBytes = 0;
+  let isAhead = false;
   const responses = request.topics.map(({ topic, topicId, partitions }) => ({
     topic,
     topicId,
@@ -50,12 +52,14 @@ function fetch(
         ? access.checkCluster(AclOperation.CLUSTER_ACTION)
         : access.checkTopicByNameOrId(AclOperation.READ, { name: topic, topicId });
       if (isDenied) return createPartitionError(index, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
-      const key = apiVersion >= FIRST_TOPIC_ID_VERSION ? { topicId } : { name: topic };
+      // Only a topic in a fetch session has both a name and an ID.
+      const usesTopicIds = apiVersion >= FIRST_TOPIC_ID_VERSION;
+      const isDeleted = usesTopicIds && topic !== "" && !cluster.topicById(topicId);
       const { errorCode, partition, currentLeader } = findLeaderPartition(
         context,
-        key,
+        usesTopicIds && !isDeleted ? { topicId } : { name: topic },
         index,
-        currentLeaderEpoch,
+        isDeleted ? -1 : currentLeaderEpoch,
         apiVersion >= FIRST_FOLLOWER_VERSION,
       );
       if (!partition) {
@@ -63,6 +67,7 @@ function fetch(
           { currentLeader };
         return { ...createPartitionError(index, errorCode), ...hint };
       }
+      if (isDeleted) return createPartitionError(index, ErrorCode.INCONSISTENT_TOPIC_ID);
       // This is how a consumer fails if it sends a replica ID of 0 instead of -1.
       const isFollower = replicaId !== context.node.nodeId &&
         partition.replicas.includes(replicaId);
@@ -74,26 +79,34 @@ function fetch(
       const { log } = partition;
       const isRepeated = logs.has(log);
       logs.add(log);
-      const divergingEpoch = findDivergingEpoch(partition, requested);
-      const isPastEnd = divergingEpoch ? divergingEpoch.epoch < 0 : fetchOffset > log.endOffset;
-      if (fetchOffset < log.startOffset || isPastEnd) {
-        return createPartitionError(index, ErrorCode.OFFSET_OUT_OF_RANGE);
-      }
+      const replica = getReplicaOffsets(partition, context.node.nodeId);
+      const { highWatermark, lastStableOffset } = replica;
       const found = {
         partitionIndex: index,
         errorCode,
-        highWatermark: log.highWatermark,
-        lastStableOffset: log.lastStableOffset,
+        highWatermark,
+        lastStableOffset,
         logStartOffset: log.startOffset,
       };
       const empty = { ...found, abortedTransactions: null, records: new Uint8Array(0) };
-      if (divergingEpoch) return { ...empty, divergingEpoch };
-      const follower = isRackAware ? findFollowerInRack(context, partition, request) : undefined;
+      // An in-sync follower has the same log as the leader, and is chosen only if it has the offset.
+      const isInLog = fetchOffset >= log.startOffset && fetchOffset <= replica.endOffset;
+      const follower = isRackAware && isInLog
+        ? findFollowerInRack(context, partition, request)
+        : undefined;
       if (follower !== undefined) return { ...empty, preferredReadReplica: follower };
+      const divergingEpoch = findDivergingEpoch(partition, replica, requested);
+      const isOutOfRange = divergingEpoch
+        ? divergingEpoch.epoch < 0 || fetchOffset < log.startOffset
+        : !isInLog;
+      if (isOutOfRange) return createPartitionError(index, ErrorCode.OFFSET_OUT_OF_RANGE);
+      if (divergingEpoch) return { ...empty, divergingEpoch };
       if (isRepeated) return empty;
       // The first batch is always complete, so that the consumer can make progress (KIP-74).
       const maxBytes = Math.min(maxTotalBytes - totalBytes, partitionMaxBytes);
-      const endOffset = isReadCommitted ? log.lastStableOffset : log.highWatermark;
+      const endOffset = isReadCommitted ? lastStableOffset : highWatermark;
+      // Kafka takes an offset beyond that for a truncation, and responds without waiting.
+      isAhead ||= fetchOffset > endOffset;
       const records = log.read(fetchOffset, { maxBytes, minOneBatch: totalBytes === 0, endOffset });
       totalBytes += records.length;
       return {
@@ -107,9 +120,10 @@ function fetch(
   // A denied partition does not keep the others from waiting.
   const partitions = responses.flatMap((response) => response.partitions)
     .filter(({ errorCode }) => errorCode !== ErrorCode.TOPIC_AUTHORIZATION_FAILED);
-  const isUrgent = partitions.some((it) =>
-    it.errorCode !== ErrorCode.NONE || it.divergingEpoch || it.preferredReadReplica !== undefined
-  );
+  const isUrgent = isAhead ||
+    partitions.some((it) =>
+      it.errorCode !== ErrorCode.NONE || it.divergingEpoch || it.preferredReadReplica !== undefined
+    );
   const wantsMore = partitions.length > 0 && totalBytes < Math.min(request.minBytes, maxTotalBytes);
   if (wantsMore && !isUrgent && context.nowMs < deadlineMs) {
     // When a transaction times out, its marker is appended and the last stable offset advances.
@@ -117,6 +131,22 @@ function fetch(
     return context.wait(() => fetch(request, context, deadlineMs), retryMs, logs);
   }
   return { responses, nodeEndpoints: getLeaderEndpoints(context, partitions) };
+}
+
+/** Returns the offsets of a broker's copy of the log, which are lower if it is a held follower. */
+function getReplicaOffsets(partition: FakePartition, nodeId: number): ReplicaOffsets {
+  const { log, isr, heldFollowers, replicaEndOffsets } = partition;
+  const held = heldFollowers.get(nodeId);
+  if (!held) return log;
+  // The log may have been truncated, or its start deleted, since the follower was held.
+  const clamp = (offset: bigint, max: bigint) =>
+    offset < log.startOffset ? log.startOffset : offset < max ? offset : max;
+  const endOffset = isr.includes(nodeId) ? undefined : replicaEndOffsets.get(nodeId);
+  return {
+    endOffset: clamp(endOffset ?? log.endOffset, log.endOffset),
+    highWatermark: clamp(held.highWatermark, log.highWatermark),
+    lastStableOffset: clamp(held.lastStableOffset, log.lastStableOffset),
+  };
 }
 
 /** Returns the follower to which a leader with `RackAwareReplicaSelector` redirects a consumer. */
@@ -132,10 +162,16 @@ function findFollowerInRack(
 /** Returns where the log ends in the client's last epoch, if the client has read beyond that. */
 function findDivergingEpoch(
   partition: FakePartition,
+  replica: ReplicaOffsets,
   { lastFetchedEpoch, fetchOffset }: { lastFetchedEpoch: number; fetchOffset: bigint },
 ): { epoch: number; endOffset: bigint } | undefined {
   if (lastFetchedEpoch < 0) return undefined;
-  const { leaderEpoch: epoch, endOffset } = findEpochEnd(partition, lastFetchedEpoch);
+  const { log } = partition;
+  // A follower that lags knows only the epochs of the records that it has.
+  const isUnknown = replica.endOffset < log.endOffset &&
+    lastFetchedEpoch > log.findEpoch(replica.endOffset - 1n)!;
+  const { leaderEpoch: epoch, ...end } = findEpochEnd(partition, isUnknown ? -1 : lastFetchedEpoch);
+  const endOffset = end.endOffset < replica.endOffset ? end.endOffset : replica.endOffset;
   return epoch < lastFetchedEpoch || endOffset < fetchOffset ? { epoch, endOffset } : undefined;
 }
 

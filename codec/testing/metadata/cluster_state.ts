@@ -82,6 +82,12 @@ export interface FakeTopic {
      * @internal
      */
     readonly replicaEndOffsets: Map<number, bigint>;
+    /**
+     * The offsets at which `holdFollower()` has stopped followers, keyed by node ID.
+     *
+     * @internal
+     */
+    readonly heldFollowers: Map<number, Pick<PartitionLog, "highWatermark" | "lastStableOffset">>;
   }[];
 }
 
@@ -418,6 +424,7 @@ export class ClusterState {
       eligibleLeaderReplicas: [],
       lastKnownElr: [],
       replicaEndOffsets: new Map(),
+      heldFollowers: new Map(),
     };
   }
 
@@ -459,6 +466,10 @@ export function applyPartitionChange(partition: FakePartition, change: Partition
   for (const id of change.isr ? isr : []) replicaEndOffsets.set(id, log.endOffset);
   for (const field of REPLICA_LISTS) partition[field] = change[field] ?? partition[field];
   const { leader } = change;
+  // A follower has caught up by the time that it leads or rejoins the ISR.
+  for (const id of partition.isr) {
+    if (id === leader || !isr.includes(id)) partition.heldFollowers.delete(id);
+  }
   if (leader === undefined) return;
   partition.leaderId = leader;
   partition.leaderEpoch++;

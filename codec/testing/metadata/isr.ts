@@ -12,6 +12,21 @@ export function isUnderMinIsr(
     isr.length < configs.topic(topic).getNumber("min.insync.replicas");
 }
 
+/** Returns the change that removes a replica from the ISR. */
+export function shrinkIsr(
+  cluster: ClusterState,
+  topic: string,
+  partition: FakePartition,
+  leaving: number,
+  isClean = true,
+): { isr: number[]; eligibleLeaderReplicas: number[] | null } {
+  const isr = partition.isr.filter((id) => id !== leaving);
+  // Below the minimum, the high watermark stops, so the replica keeps every committed record.
+  const isEligible = isClean && isUnderMinIsr(cluster, topic, { ...partition, isr });
+  const elr = isEligible ? [...partition.eligibleLeaderReplicas, leaving] : null;
+  return { isr, eligibleLeaderReplicas: elr?.sort((a, b) => a - b) ?? null };
+}
+
 /** Returns the change that adds replicas to the ISR. At the minimum, the ELR is cleared (KIP-966). */
 export function expandIsr(
   cluster: ClusterState,

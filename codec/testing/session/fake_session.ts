@@ -2,9 +2,11 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { FrameReader } from "../../protocol/frame/frame_reader.ts";
 import { peekRequestFrame, splitRequestFrame } from "../../protocol/frame/frames.ts";
 import { findApi } from "../../protocol/frame/headers.ts";
+import type { FetchRequest, FetchResponseInit } from "../../protocol/messages/fetch.ts";
 import { DecodeError } from "../../protocol/wire/errors.ts";
 import type { FakeConfigValues } from "../configs/config_store.ts";
 import { Exchange, type ExchangeHost, type ReceivedRequest } from "./exchange.ts";
+import type { FetchSessionCache, PendingFetch } from "./fetch_session_cache.ts";
 import { applyFault, type FakeAction, type Fault, type FaultQueue } from "../faults/faults.ts";
 import type { ApiHandler, RequestContext } from "../handlers/handler.ts";
 import { addPartialError, hideTarget, isPartialError } from "../faults/injected_error.ts";
@@ -84,6 +86,7 @@ type SupportedApi = RequestContext["supportedApis"][number];
 /** The parts of a broker that its sessions use. */
 export interface SessionHost extends ExchangeHost {
   readonly faults: FaultQueue;
+  readonly broker: ExchangeHost["broker"] & { fetchSessions: FetchSessionCache | undefined };
   readonly sasl: FakeNodeOptions["sasl"];
   readonly maxRequestBytes: number;
   /** The open connections, each with the callback that performs its actions. */
@@ -251,10 +254,14 @@ export class BrokerSession implements FakeSession {
     const { header: { correlationId, clientId }, body, sizeBytes } = isSupported
       ? readRequest(handler.api, frame)
       : { header: splitRequestFrame(frame).header, body: null, sizeBytes: frame.length };
-    const request = { apiName, apiKey, apiVersion, correlationId, clientId, body };
-    this.#host.logRequest(request, sizeBytes);
+    const received = { apiName, apiKey, apiVersion, correlationId, clientId, body };
+    this.#host.logRequest(received, sizeBytes);
     this.#requestBytes = sizeBytes;
-    const { cluster } = this.#host.broker;
+    const { cluster, node, fetchSessions } = this.#host.broker;
+    const fetch = apiKey === ApiKey.Fetch
+      ? fetchSessions?.begin(body as FetchRequest, { apiVersion, cluster, node, nowMs })
+      : undefined;
+    const request = { ...received, body: fetch?.request ?? body };
     const fault = this.#host.faults.takeResponseFault(request, cluster);
     if (fault?.kind === "silence") this.#isClosed = true;
 
@@ -277,17 +284,22 @@ export class BrokerSession implements FakeSession {
       return applyFault(fault, exchange.send(response, 0));
     }
     if (apiKey === ApiKey.ApiVersions) this.#sasl.markApiVersionsSent();
-    return this.#attempt(exchange, fault, nowMs);
+    return this.#attempt(exchange, fault, nowMs, fetch);
   }
 
-  #attempt(exchange: Exchange, fault: Fault | undefined, nowMs: number): FakeAction[] {
+  #attempt(
+    exchange: Exchange,
+    fault: Fault | undefined,
+    nowMs: number,
+    fetch?: PendingFetch,
+  ): FakeAction[] {
     const { apiName, body } = exchange.request;
     const isApplied = fault?.kind !== "error" || fault.applied || isPartialError(fault, body);
     let response = isApplied ? exchange.attempt(nowMs) : null;
     const dropsResponse = ["silence", "close", "reset"].includes(fault?.kind ?? "");
     if (exchange.waiting && !dropsResponse) {
       const { deadlineMs, logs } = exchange.waiting;
-      return this.#wait((nowMs) => this.#attempt(exchange, fault, nowMs), deadlineMs, logs);
+      return this.#wait((nowMs) => this.#attempt(exchange, fault, nowMs, fetch), deadlineMs, logs);
     }
     if (fault?.kind === "error") {
       response = isPartialError(fault, body)
@@ -295,11 +307,13 @@ export class BrokerSession implements FakeSession {
         : exchange.reject(fault.errorCode, nowMs);
     }
     const { throttleTimeMs } = fault?.kind === "throttle" ? fault : this.#host.broker;
-    const isThrottled = response !== null && throttleTimeMs > (response.throttleTimeMs ?? 0);
-    return applyFault(
-      fault,
-      exchange.send(isThrottled ? { ...response, throttleTimeMs } : response),
-    );
+    if (response && throttleTimeMs > (response.throttleTimeMs ?? 0)) {
+      // A consumer that exceeds its quota gets no partitions (KIP-219).
+      const emptied = fetch && fault?.kind === "throttle" && { responses: [], nodeEndpoints: [] };
+      response = { ...response, ...emptied, throttleTimeMs };
+    }
+    const sent = response && fetch ? fetch.finish(response as FetchResponseInit) : response;
+    return applyFault(fault, exchange.send(sent));
   }
 
   #close(reason: string, afterMs = 0): FakeAction[] {

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { type Client, connectBroker, ErrorCode } from "kafka-wire";
 import { createSendCommand } from "kafka-wire/client";
 import { DeleteTopics } from "kafka-wire/messages/delete-topics";
-import { Fetch, FetchServer } from "kafka-wire/messages/fetch";
+import { Fetch } from "kafka-wire/messages/fetch";
 import { OffsetCommit, OffsetCommitServer } from "kafka-wire/messages/offset-commit";
 import { OffsetFetch } from "kafka-wire/messages/offset-fetch";
 import { Produce } from "kafka-wire/messages/produce";
@@ -137,10 +137,10 @@ describe("a cluster client", () => {
 
   it("names a topic that only an earlier request of a fetch session listed", () =>
     withClient("cluster", async (world, client) => {
-      await world.run(client.call(Fetch, FETCH, { version: 17 }));
-      const { topicId } = world.cluster.topic("orders")!;
-      world.broker(1).on(FetchServer, () => ({ responses: [{ topicId, partitions: [] }] }));
-      const next = { ...FETCH, sessionId: 1, sessionEpoch: 1, topics: [] };
+      const first = { ...FETCH, sessionEpoch: 0 };
+      const { sessionId } = await world.run(client.call(Fetch, first, { version: 17 }));
+      world.cluster.appendRecords("orders", ["a"]);
+      const next = { ...FETCH, sessionId, sessionEpoch: 1, topics: [] };
       const { responses } = await world.run(client.call(Fetch, next, { version: 17 }));
       expect(responses[0]!.topic).toBe("orders");
     }));

@@ -113,7 +113,7 @@ describe("a Fetch response", () => {
 
   scenario("with a throttle time and records is used", async (t) => {
     t.append(1);
-    t.cluster.injectFault({ kind: "throttle", api: "Fetch", throttleTimeMs: 10, times: Infinity });
+    for (const broker of t.cluster.brokers) broker.throttleTimeMs = 10;
     const reader = await t.start(ONLY_P0);
     await t.until(() => reader.records.length === 1, 1_000);
   });
