@@ -422,11 +422,11 @@ export class Fetcher {
     partition.isSought = false;
     partition.hasUsedOffset = true;
     if (partition.isBehind) this.#assignment.changed.add(partition);
-    // After compaction, a broker can have nothing new for an offset that is before the end. The
-    // same request would follow at once, and return at once.
+    // The same request would follow at once, and return at once. After compaction, a broker can have
+    // nothing new before the end, and it does not wait at an offset beyond its high watermark.
     const isStuck = records?.length
       ? buffer.fetchOffset === fetchOffset && !buffer.error
-      : isEmptyPoll && partition.isBehind;
+      : fetchOffset > end || isEmptyPoll && partition.isBehind;
     if (isStuck) this.#backOff(partition);
     else partition.failures = 0;
   }

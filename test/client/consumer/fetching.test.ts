@@ -366,7 +366,7 @@ describe("fetching", () => {
     const reader = await t.start({ partitions: [P0] });
     await t.sleep(5_000);
     expect(count).toBeLessThan(20);
-    expect(Object(reader.events("retrying")[0]).error.message).toMatch(/refers to broker 2/);
+    expect(Object(reader.events("retrying")[0]).error.message).toMatch(/refers to node 2/);
   });
 
   // https://github.com/confluentinc/confluent-kafka-javascript/issues/528

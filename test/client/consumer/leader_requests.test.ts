@@ -34,7 +34,7 @@ describe("requests to a leader", () => {
     t.moveLeader();
     await t.sleep(2_000);
     reader.consumer.pause();
-    await t.sleep(6_000);
+    await t.sleep(7_000);
     const inEpoch = (currentLeaderEpoch: number) => (
       { topics: [{ partitions: [{ currentLeaderEpoch }] }] }
     );
@@ -43,7 +43,7 @@ describe("requests to a leader", () => {
       .toMatchObject([{ ...common, ...inEpoch(1) }, { ...common, ...inEpoch(2) }]);
     expect(reader.requests("OffsetForLeaderEpoch"))
       .toMatchObject([{ replicaId: -1, ...inEpoch(2) }]);
-    expect(reader.requests("Fetch").at(-1)).toMatchObject(inEpoch(2));
+    expect(reader.requests("Fetch").findLast(({ topics }) => topics[0])).toMatchObject(inEpoch(2));
   });
 
   scenario("are only long polls while the log is idle", async (t) => {
@@ -140,17 +140,18 @@ describe("a Fetch response", () => {
 
   scenario("from a former leader is dropped", async (t) => {
     t.append(3);
-    const reader = await t.connect({ ...ONLY_P0, metadataMaxAgeMs: 500 });
-    const oldLeader = reader.network.listener(`broker-${t.cluster.findLeader("orders", 0)}:9092`);
-    oldLeader.held.add("Fetch");
-    reader.read();
-    await t.sleep(100);
+    // The metadata comes from the coordinator, which has no Fetch to hold it up.
+    t.cluster.setCoordinator("g", 3);
+    const reader = await t.start({ ...EAGER, metadataMaxAgeMs: 500 });
+    reader.network.listener("broker-1:9092").held.add("Fetch");
+    await t.until(() => reader.requests("Fetch").length > 0);
     t.cluster.truncate("orders", 0, 1n);
-    await t.sleep(3_000);
+    await t.until(() => reader.records.length > 0, 3_000);
+    t.append(1, 0, { bytes: 2 });
     reader.release();
     await t.sleep(1_000);
-    expect(reader.offsets()).toEqual([0]);
-  });
+    expect(reader.records.map(({ value }) => value!.length)).toEqual([1, 2]);
+  }, { topics: [{ name: "orders", assignments: [[1, 2]] }] });
 });
 
 describe("the buffer of a partition", () => {
@@ -208,7 +209,9 @@ describe("the buffer of a partition", () => {
     t.append(40, 0, { bytes: 1_000 });
     const reader = await t.start({ fetchMaxBytes: 10_000 }, hang, 2);
     await t.sleep(2_000);
-    const fetches = reader.requests("Fetch").map(({ topics }) => topics[0].partitions);
+    const fetches = reader.requests("Fetch").flatMap(({ topics }) => topics).map((it) =>
+      it.partitions
+    );
     expect(fetches[0]).toMatchObject(Array(2).fill({ partitionMaxBytes: 1 << 20 }));
     expect(fetches.at(-1)).toMatchObject([{ partition: 1, partitionMaxBytes: 5_000 }]);
   }, ONE_BROKER);
