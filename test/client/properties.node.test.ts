@@ -210,6 +210,7 @@ describe("the properties of producers and consumers", () => {
   it("become plain options", () => {
     expect(read("acks=-1", "linger.ms=20", "group.id=7", "enable.dynamic.config=TRUE"))
       .toEqual({ acks: -1, lingerMs: 20, groupId: "7", enableDynamicConfig: true });
+    expect(read("client.rack=eu-west-1a")).toEqual({ clientRack: "eu-west-1a" });
   });
 
   it("name assignors as Java or librdkafka does", () => {

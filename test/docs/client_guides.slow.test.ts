@@ -252,6 +252,14 @@ describeGuide("docs/guide/consuming.md", {
     expect(section.lines).toEqual(["new"]);
   },
 
+  async "Read from a replica in your zone"(section) {
+    const { bootstrapServers, brokers } = section.kafka;
+    await section.run({ bootstrapServers });
+    const listFetches = () =>
+      brokers.flatMap(({ requests }) => requests).filter(({ apiName }) => apiName === "Fetch");
+    await eventually(() => expect(listFetches()[0]?.body).toMatchObject({ rackId: "eu-west-1a" }));
+  },
+
   async "Measure lag"(section) {
     section.kafka.appendRecords("orders", ["created", "paid"]);
     const consumer = await section.connectConsumer();

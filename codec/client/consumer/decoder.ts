@@ -1,3 +1,4 @@
+import type { OpenBatchOptions } from "../../protocol/records/options.ts";
 import { DecodeError } from "../../protocol/wire/mod.ts";
 import { ADVICE } from "../errors/advice.ts";
 import { ClientError } from "../errors/client_error.ts";
@@ -16,12 +17,19 @@ export class Decoder {
   /** The partitions that may have decoded records, in the order of their turns. */
   readonly partitions: Set<AssignedPartition> = new Set();
   readonly #settings: ConsumerSettings;
+  readonly #options: OpenBatchOptions;
   /** Loops decode one at a time, because the size of a batch is known only afterwards. */
-  #lastDecode: Promise<boolean> = Promise.resolve(false);
+  #decoding: Promise<void> | undefined;
   #bytes = 0;
 
   constructor(settings: ConsumerSettings) {
+    const size = getMaxDecodedBytes(settings);
     this.#settings = settings;
+    this.#options = {
+      decompressors: settings.decompressors,
+      limits: { decompressedBytes: size, budget: size, elements: Infinity },
+      replaceInvalidUtf8: true,
+    };
   }
 
   /** The size of the decoded records. Below `fetchMaxBytes` it is only an upper bound, but free. */
@@ -36,23 +44,23 @@ export class Decoder {
   }
 
   /** Decodes more batches if fewer than `count` records are decoded. Returns whether it did. */
-  decode(partition: AssignedPartition, count: number, isAllowed: () => boolean): Promise<boolean> {
+  async decode(
+    partition: AssignedPartition,
+    count: number,
+    isAllowed: () => boolean,
+  ): Promise<boolean> {
     const { buffer, pass, stopOffset: endOffset } = partition;
     if (this.partitions.delete(partition)) this.partitions.add(partition);
-    if (!buffer?.hasBatches || buffer.decodedCount >= count) return Promise.resolve(false);
-    const { maxPollRecords, maxPartitionFetchBytes: maxBytes, decompressors } = this.#settings;
-    const size = getMaxDecodedBytes(this.#settings);
-    return this.#lastDecode = this.#lastDecode.then(async () => {
-      if (!isAllowed()) return false;
-      await buffer.decode(pass, { count: Math.max(count, maxPollRecords), maxBytes, endOffset }, {
-        decompressors,
-        limits: { decompressedBytes: size, budget: size, elements: Infinity },
-        replaceInvalidUtf8: true,
-      });
-      this.#bytes += buffer.decodedBytes;
-      this.partitions.add(partition);
-      return true;
-    });
+    if (!buffer?.hasBatches || buffer.decodedCount >= count) return false;
+    while (this.#decoding) await this.#decoding;
+    if (!isAllowed()) return false;
+    const { maxPollRecords, maxPartitionFetchBytes: maxBytes } = this.#settings;
+    const limits = { count: Math.max(count, maxPollRecords), maxBytes, endOffset };
+    await (this.#decoding = buffer.decode(pass, limits, this.#options));
+    this.#decoding = undefined;
+    this.#bytes += buffer.decodedBytes;
+    this.partitions.add(partition);
+    return true;
   }
 
   /** Distinguishes a damaged batch from one that this consumer is not set up to read. */

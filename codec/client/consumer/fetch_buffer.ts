@@ -1,4 +1,4 @@
-import type { Batch } from "../../protocol/records/batch.ts";
+import type { Batch, LogRecord } from "../../protocol/records/batch.ts";
 import { type FetchedPartition, scanBatches } from "../../protocol/records/fetched_records.ts";
 import { decompressAndRead } from "../../protocol/records/open_batch.ts";
 import type { OpenBatchOptions } from "../../protocol/records/options.ts";
@@ -119,25 +119,36 @@ export class FetchBuffer {
         const response = this.#responses[0]!;
         const { batch, isVisible } = response.batches.next().value!;
         if (batch.lastOffset < this.#decodedOffset) continue;
-        const bytesBefore = newBytes;
         const records = isVisible ? decompressAndRead(batch, options, RecordBytes) : [];
-        for (const record of records instanceof Promise ? await records : records) {
-          if (record.offset < this.#decodedOffset) continue;
-          if (endOffset !== undefined && record.offset >= endOffset) break;
-          this.#records.push(new FetchedRecord(pass, record));
-          newBytes += getSize(record);
-        }
+        const size = this.#push(
+          records instanceof Promise ? await records : records,
+          pass,
+          endOffset,
+        );
+        newBytes += size;
         this.#decodedOffset = batch.lastOffset + 1n;
         const isLast = this.#decodedOffset === response.endOffset;
         if (isLast) this.#responses.shift();
         const bytes = batch.bytes.length + (isLast ? RESPONSE_OVERHEAD : 0);
         this.bytes -= bytes;
-        if (this.decodedCount > 0) this.decodedBytes += Math.max(bytes, newBytes - bytesBefore);
+        if (this.decodedCount > 0) this.decodedBytes += Math.max(bytes, size);
       }
     } catch (cause) {
       this.#error = { cause };
       this.#responses.length = this.bytes = 0;
     }
+  }
+
+  /** Adds the records of a batch that are in range, and returns their size. */
+  #push(records: readonly LogRecord[], pass: Pass, endOffset: bigint | undefined): number {
+    let size = 0;
+    for (const record of records) {
+      if (record.offset < this.#decodedOffset) continue;
+      if (endOffset !== undefined && record.offset >= endOffset) break;
+      this.#records.push(new FetchedRecord(pass, record));
+      size += getSize(record);
+    }
+    return size;
   }
 
   /**

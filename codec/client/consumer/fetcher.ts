@@ -468,6 +468,7 @@ export class Fetcher {
   #backOff(partition: AssignedPartition): void {
     const context = this.#context;
     partition.retryAtMs = context.clock.nowMs() + context.getBackoffMs(partition.failures++);
+    this.#assignment.changed.add(partition);
   }
 
   #lookUp(broker: Broker, partitions: readonly AssignedPartition[]): void {

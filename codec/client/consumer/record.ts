@@ -174,6 +174,8 @@ function isAttached(bytes: Uint8Array | null): boolean {
 
 export function getSize({ key, value, headers }: Content): number {
   let size = (key?.length ?? 0) + (value?.length ?? 0) + (1 + headers.length) * OBJECT_OVERHEAD;
+  // An empty list is frozen, which makes its iterator slow.
+  if (headers.length === 0) return size;
   for (const header of headers) size += header.key.length + (header.value?.length ?? 0);
   return size;
 }

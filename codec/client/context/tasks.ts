@@ -13,7 +13,7 @@ export class Tasks {
   onFailure: (error: unknown) => void = () => {};
   readonly #clock: Clock;
   /** Each checks the condition of one `waitUntil`. */
-  readonly #waiters = new Set<() => void>();
+  readonly #waiters = new Set<(nowMs: number) => void>();
   readonly #cleanups: (() => void)[] = [];
   #isClosed = false;
 
@@ -32,7 +32,8 @@ export class Tasks {
 
   /** Checks the conditions that others wait for. */
   notify(): void {
-    for (const check of this.#waiters) check();
+    const nowMs = this.#clock.nowMs();
+    for (const check of this.#waiters) check(nowMs);
   }
 
   /**
@@ -42,9 +43,9 @@ export class Tasks {
   waitUntil(condition: () => boolean, deadlineMs: number = Infinity): Promise<boolean> {
     return new Promise((resolve, reject) => {
       let cancelTimer = () => {};
-      const check = () => {
+      const check = (nowMs: number) => {
         const holds = !this.#isClosed && condition();
-        if (!holds && !this.#isClosed && this.#clock.nowMs() < deadlineMs) return false;
+        if (!holds && !this.#isClosed && nowMs < deadlineMs) return false;
         cancelTimer();
         this.#waiters.delete(check);
         if (this.#isClosed) reject(new ClientError("the client is closed", { reason: "CLOSED" }));
@@ -53,9 +54,9 @@ export class Tasks {
       };
       // Timers can fire slightly early.
       const checkOrSetTimer = () => {
-        if (check() || deadlineMs === Infinity) return;
-        const delayMs = timerDelayMs(deadlineMs, this.#clock.nowMs());
-        cancelTimer = this.#clock.schedule(delayMs, checkOrSetTimer);
+        const nowMs = this.#clock.nowMs();
+        if (check(nowMs) || deadlineMs === Infinity) return;
+        cancelTimer = this.#clock.schedule(timerDelayMs(deadlineMs, nowMs), checkOrSetTimer);
       };
       this.#waiters.add(check);
       checkOrSetTimer();

@@ -41,7 +41,7 @@ export function createClientClock(): Clock {
         timer.cancel = systemClock.schedule(timerDelayMs(timer.atMs, nowMs()), timer.fire);
       }
     }
-    return performance.now() + offsetMs;
+    return globals.performance.now() + offsetMs;
   };
   const schedule: Clock["schedule"] = (delayMs, callback) => {
     const fire = () => void (timers.delete(timer) && callback());

@@ -73,6 +73,20 @@ describe("requests to a leader", () => {
     expect(reader.requests("Fetch")).toHaveLength(length);
   });
 
+  scenario("back off while its high watermark is below the position", async (t) => {
+    t.append(3);
+    let count = 0;
+    const partitions = [{ partitionIndex: 0, highWatermark: 1n, lastStableOffset: 1n }];
+    t.on(
+      FetchServer,
+      (request, next) =>
+        ++count < 100 ? { responses: [{ ...request.topics[0]!, partitions }] } : next(request),
+    );
+    await t.start({ ...ONLY_P0, from: 3n });
+    await t.sleep(3_000);
+    expect(count).toBeLessThan(10);
+  });
+
   scenario("start with a short backoff again after a success", async (t) => {
     const reader = await t.start({ ...ONLY_P0, retryBackoffMaxMs: 60_000 });
     for (const count of range(1, 7)) {
