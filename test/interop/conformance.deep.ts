@@ -12,6 +12,7 @@ import { findDifferences, findUnexpectedErrors, record } from "./conformance/com
 import { configScenarios } from "./conformance/configs.ts";
 import { consumerGroupScenarios } from "./conformance/consumer_groups.ts";
 import { coordinatorScenarios } from "./conformance/coordinators.ts";
+import { fetchSessionScenarios } from "./conformance/fetch_sessions.ts";
 import { groupMigrationScenarios } from "./conformance/group_migration.ts";
 import { isKnown, KNOWN_DIFFERENCES } from "./conformance/known_differences.ts";
 import { limitationScenarios } from "./conformance/limitations.ts";
@@ -31,6 +32,7 @@ const SCENARIOS = Object.entries({
   ...topicScenarios,
   ...configScenarios,
   ...recordScenarios,
+  ...fetchSessionScenarios,
   ...topicConfigScenarios,
   ...classicGroupScenarios,
   ...consumerGroupScenarios,

@@ -8,6 +8,7 @@ import { decodeAssignment } from "../../codec/client/mod.ts";
 import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
 import { ConsumerGroupDescribe, DescribeGroups } from "../../codec/protocol/catalog/mod.ts";
 import { ConfigResourceType } from "../../codec/protocol/enums.ts";
+import type { FetchRequest } from "../../codec/protocol/messages/fetch.ts";
 import { type RunningCluster, startCluster } from "../../codec/testing/mod.ts";
 import { Program } from "../support/program.ts";
 import { call } from "../testing/requests.ts";
@@ -231,6 +232,44 @@ describe.concurrent("Against the fake cluster,", () => {
       ]);
       expect(await kafka.readRecords(TOPIC)).toMatchObject([{ value: "committed" }]);
       expect(kafka.offsets.get(TOPIC, TOPIC, 0)?.offset).toBe(1n);
+    }));
+
+  it("the Java consumer uses fetch sessions, and the follower in its rack unless that lags", () =>
+    withCluster(async (kafka) => {
+      const selector = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
+      kafka.configs.set(ConfigResourceType.BROKER, "", { "replica.selector.class": selector });
+      kafka.createTopic({ name: "near", assignments: [[1, 2]] });
+      const follower = kafka.broker(2);
+      follower.node.rack = "b";
+      const consumer = startTool(
+        "console-consumer",
+        ...["--bootstrap-server", kafka.bootstrapServers, "--topic", "near", "--from-beginning"],
+        ...["client.rack=b", "metadata.max.age.ms=3000"].flatMap((
+          it,
+        ) => ["--command-property", it]),
+      );
+      const consume = (value: string) => {
+        kafka.appendRecords("near", [value]);
+        return eventually(() => expect(consumer.lines).toContain(value), TIMEOUT_MS);
+      };
+      /** Waits until the follower receives a request that relies on its session for the partition. */
+      const waitForSession = () =>
+        eventually(() => {
+          const fetches = follower.requests.filter(({ apiName }) => apiName === "Fetch");
+          const { sessionEpoch, topics } = fetches.at(-1)!.body as FetchRequest;
+          expect([sessionEpoch > 1, topics]).toEqual([true, []]);
+        }, TIMEOUT_MS);
+
+      await consume("first");
+      await waitForSession();
+      follower.evictFetchSessions();
+      await consume("evicted");
+      await consume("reopened");
+      await waitForSession();
+      kafka.holdFollower("near", 0, 2);
+      await consume("lagging");
+      await consumer.kill("SIGTERM");
+      expect(consumer.lines).toEqual(["first", "evicted", "reopened", "lagging"]);
     }));
 
   it("kafkajs retries after an injected error, a leader change and a stopped broker", () =>

@@ -66,11 +66,6 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     guide: "`MAX_TIMESTAMP` never finds a deleted record",
   },
   {
-    fields: ["Fetch.sessionId"],
-    scenario: "handles a request for a fetch session",
-    guide: "There are no fetch sessions",
-  },
-  {
     fields: ["Fetch.responses.partitions.abortedTransactions"],
     scenario: "lists aborted transactions in a short fetch",
     guide: "Fetch lists only the aborted transactions that overlap the returned batches",

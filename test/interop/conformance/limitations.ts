@@ -7,11 +7,6 @@ import type { Scenarios } from "./side.ts";
 import { createBatch, Topic } from "./helpers/topic.ts";
 
 export const limitationScenarios: Scenarios = {
-  async "handles a request for a fetch session"(side) {
-    const topic = await Topic.create(side);
-    await topic.fetch({ sessionEpoch: 0 });
-  },
-
   async "lists aborted transactions in a short fetch"(side) {
     const topic = await Topic.create(side);
     const producer = await Producer.start(side, topic, 2);

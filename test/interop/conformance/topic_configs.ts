@@ -238,6 +238,10 @@ export const followerScenarios: Scenarios = {
       await side.fails("NOT_LEADER_OR_FOLLOWER", other!.fetch({}, version));
     }
     await side.fails("OFFSET_OUT_OF_RANGE", follower!.fetch({ fetchOffset: 3n }));
+    // A follower cannot tell a consumer that is ahead of it from one whose log has diverged.
+    await follower!.fetch({ fetchOffset: 3n, lastFetchedEpoch: 0 });
+    const laterEpoch = follower!.fetch({ fetchOffset: 3n, lastFetchedEpoch: 1 });
+    await side.fails("OFFSET_OUT_OF_RANGE", laterEpoch);
   },
 
   async "lists offsets for a replica and for a debugging tool"(side) {
@@ -277,6 +281,9 @@ export const followerScenarios: Scenarios = {
       for (const topic of [leader!, follower!]) await topic.fetch({ rackId });
     }
     await leader!.fetch({ rackId: "r2", fetchOffset: 2n });
+    await leader!.fetch({ rackId: "r2", lastFetchedEpoch: 1 });
+    const { sessionId } = await leader!.fetch({ rackId: "r2", sessionEpoch: 0 });
+    await leader!.fetch({ rackId: "r2", sessionId, sessionEpoch: 1, topics: [] });
     await leader!.fetch({ rackId: "r2", isolationLevel: IsolationLevel.READ_COMMITTED });
     await side.fails("OFFSET_OUT_OF_RANGE", leader!.fetch({ rackId: "r2", fetchOffset: 3n }));
   },
@@ -303,7 +310,9 @@ export const followerScenarios: Scenarios = {
       await side.call(DescribeTopicPartitions, { topics: [{ name: topic.name }] });
       await side.fails("NOT_ENOUGH_REPLICAS", topic.produce(createBatch()));
       await topic.produce(createBatch(), { acks: 1 });
-      await topic.fetch();
+      await topic.fetch({ rackId: "r2" });
+      // This offset is between the high watermark and the end of the log.
+      await topic.fetch({ fetchOffset: 2n });
       await topic.listOffset(OffsetSpec.LATEST);
     } finally {
       await side.target.start(2);
