@@ -160,7 +160,7 @@ const isReplicaFetch = ({ request }: Exchange) => {
 const isNotComparable = ({ apiName, request, response }: Exchange) => {
   const { sessionEpoch = -1, topics } = request as MessageFields;
   switch (apiName) {
-    case "Fetch": // The fake has no fetch sessions, and some clients disconnected while waiting.
+    case "Fetch": // Kafka's session IDs are random, and some clients disconnected while waiting.
       return sessionEpoch > -1 || !response;
     case "Metadata": // The real broker lists all topics in an unspecified order.
       return topics === null || topics?.length === 0;
