@@ -21,16 +21,6 @@ const SUSPENSION_MS = 30_000;
 /** The same for a follower that has not responded, because each attempt holds up the records. */
 const LONG_SUSPENSION_MS = 300_000;
 
-/** The follower that a partition is read from. */
-export interface Follower {
-  readonly nodeId: number;
-  /** When to let the leader choose again. */
-  readonly leaseEndMs: number;
-  /** The leader's end when the follower last caught up, and when that was. */
-  expectedEnd: bigint;
-  caughtUpMs: number;
-}
-
 /** Decides when a partition moves between its leader and a follower. */
 export class Followers {
   readonly #context: ConsumerContext;

@@ -9,8 +9,6 @@ import type { ClientError } from "../errors/client_error.ts";
 import type { PartitionOffset } from "../context/transaction_input.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { FetchBuffer } from "./fetch_buffer.ts";
-import type { FetchSession } from "./fetch_session.ts";
-import type { Follower } from "./followers.ts";
 import type { Pass } from "./record.ts";
 import type { Position } from "./types.ts";
 import { type Schedule, UnfinishedRecords } from "./unfinished_records.ts";
@@ -43,6 +41,23 @@ export type Lookup =
 interface SeekOrigin {
   readonly position: bigint | undefined;
   readonly pass: Pass;
+}
+
+/** The follower that a partition is read from. */
+interface Follower {
+  readonly nodeId: number;
+  /** When to let the leader choose again. */
+  readonly leaseEndMs: number;
+  /** The leader's end when the follower last caught up, and when that was. */
+  expectedEnd: bigint;
+  caughtUpMs: number;
+}
+
+/** What others need from the `FetchSession` that a partition is in. */
+interface Session {
+  readonly nodeId: number;
+  delete(partition: AssignedPartition): void;
+  getConfirmedMs(partition: AssignedPartition): number;
 }
 
 /** The state of a partition that a request is based on. */
@@ -84,7 +99,7 @@ export class AssignedPartition implements TopicPartition {
   /** The follower that its leader has chosen for this position (KIP-392). */
   follower: Follower | undefined;
   /** The session in which it is being fetched. Only that sets this. */
-  session: FetchSession | undefined;
+  session: Session | undefined;
   failures = 0;
   retryAtMs: number = -Infinity;
 
