@@ -371,7 +371,7 @@ export class Fetcher {
       const isEmptyPoll = maxWaitMs === 0 && !outcomes.some(([, it]) => Object(it).records?.length);
       this.#apply(broker, outcomes, nowMs, (partition, result) => {
         return this.#handleFetchResult(partition, result, isEmptyPoll, nowMs);
-      });
+      }, (partition, result) => !isReferral(partition, result));
     });
   }
 
@@ -410,7 +410,7 @@ export class Fetcher {
         partition.refreshEndAtMs = nowMs + MAX_END_OFFSET_AGE_MS;
       }
     }
-    if (preferredReadReplica >= 0 && !follower && preferredReadReplica !== sourceId) {
+    if (isReferral(partition, result)) {
       this.#assignment.changed.add(partition);
       return this.#followers.follow(partition, preferredReadReplica, nowMs);
     }
@@ -540,7 +540,7 @@ export class Fetcher {
     outcomes: readonly Outcome<Result>[],
     nowMs: number,
     onResult: (partition: AssignedPartition, result: Result) => ClientError | void,
-    isProgress?: (partition: AssignedPartition) => boolean,
+    isProgress?: (partition: AssignedPartition, result: Result) => boolean,
   ): void {
     let retriedError: ClientError | undefined;
     for (const [snapshot, result] of outcomes) {
@@ -548,7 +548,9 @@ export class Fetcher {
       if (isTransient(result)) {
         const sinceMs = Math.min(this.#waits.get(partition)?.sinceMs ?? nowMs, dueMs, nowMs);
         this.#waits.set(partition, { sinceMs, error: result });
-      } else if (isProgress?.(partition) ?? true) this.#waits.delete(partition);
+      } else if (result instanceof ClientError || (isProgress?.(partition, result) ?? true)) {
+        this.#waits.delete(partition);
+      }
       if (!partition.isUnchangedSince(snapshot)) {
         this.#assignment.changed.add(partition);
         continue;
@@ -587,4 +589,9 @@ export class Fetcher {
     partition.error = describeReadError(partition, error, partition.position);
     return false;
   }
+}
+
+/** Returns whether a leader sends a partition to a follower, which may yet fail to return records. */
+function isReferral({ follower, leaderId }: AssignedPartition, result: FetchResult): boolean {
+  return !follower && result.preferredReadReplica >= 0 && result.preferredReadReplica !== leaderId;
 }

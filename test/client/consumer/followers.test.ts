@@ -225,12 +225,13 @@ describe("a consumer returns to the leader", () => {
   scenario("with backoff if that insists on a follower that fails", async (t) => {
     t.cluster.broker(LEADER).on(
       FetchServer,
-      (request, { next }) => next({ ...request, rackId: "b" }),
+      (request, context) => context.next({ ...request, rackId: "b" }),
     );
     const errorCode = ErrorCode.KAFKA_STORAGE_ERROR;
     t.cluster.broker(FOLLOWER).injectFault({ kind: "error", api: "Fetch", errorCode, times: 200 });
     const reader = await t.start({ clientRack: "b" });
     await t.sleep(15_000);
+    expect(listFetches(t, FOLLOWER).length).toBeGreaterThan(5);
     expect(listFetches(t, FOLLOWER).length).toBeLessThan(30);
     expect(reader.consumer.status().state).toBe("stalled");
   }, RACKS);
