@@ -67,10 +67,13 @@ export class Followers {
     });
   }
 
-  /** Takes a partition back to its leader, because its follower has failed. */
+  /** Takes a partition back to its leader, because its follower has failed or has lagged too long. */
   abandon(partition: AssignedPartition, cause: ClientError, nowMs: number): void {
     const { topic, partition: index, leaderId } = partition;
-    const { nodeId } = partition.follower!;
+    const { nodeId, caughtUpMs } = partition.follower!;
+    // Redpanda returns this until the follower has learned of the leader's latest high watermark.
+    const isLag = cause.errorCode === ErrorCode.OFFSET_NOT_AVAILABLE;
+    if (isLag && nowMs - caughtUpMs <= MAX_DELAY_MS) return;
     partition.follower = undefined;
     if (nowMs < (this.#suspensions.get(leaderId) ?? 0)) return;
     const isSilent = cause.reason === "STALLED";

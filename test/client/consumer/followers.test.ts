@@ -120,6 +120,14 @@ describe("a consumer with a rack", () => {
     expect(listFetches(t, LEADER).length).toBe(1);
   }, RACKS);
 
+  // https://github.com/redpanda-data/redpanda/pull/31580
+  scenario("stays with a follower that has yet to learn of its offset", async (t) => {
+    const errorCode = ErrorCode.OFFSET_NOT_AVAILABLE;
+    t.cluster.broker(FOLLOWER).injectFault({ kind: "error", api: "Fetch", errorCode, times: 2 });
+    const reader = await startOnFollower(t);
+    expect(reader.events("retrying")).toEqual([]);
+  }, RACKS);
+
   scenario("tells a classic group", async (t) => {
     for (const [options, rackId] of [[{ clientRack: "b" }, "b"], [{}, null]] as const) {
       const reader = await t.start({ ...EAGER, ...options });
@@ -205,7 +213,7 @@ describe("a consumer returns to the leader", () => {
       t.cluster.broker(FOLLOWER).injectFault({ kind: "error", api: "Fetch", errorCode, times: 99 });
       await t.sleep(600);
       t.append(3);
-      await t.sleep(2_000);
+      await t.sleep(name === "OFFSET_NOT_AVAILABLE" ? 5_000 : 2_000);
       expect(await findSource(t, reader)).toBe(LEADER);
       expectEveryRecordOnce(t, reader);
     }, RACKS);
