@@ -70,13 +70,14 @@ export class Followers {
   /** Takes a partition back to its leader, because its follower has failed or has lagged too long. */
   abandon(partition: AssignedPartition, cause: ClientError, nowMs: number): void {
     const { topic, partition: index, leaderId } = partition;
-    const { nodeId, caughtUpMs } = partition.follower!;
+    const { nodeId, caughtUpMs, expectedEnd } = partition.follower!;
     // Redpanda returns this until the follower has learned of the leader's latest high watermark.
     const isLag = cause.errorCode === ErrorCode.OFFSET_NOT_AVAILABLE;
     if (isLag && nowMs - caughtUpMs <= MAX_DELAY_MS) return;
     partition.follower = undefined;
     if (nowMs < (this.#suspensions.get(leaderId) ?? 0)) return;
-    const isSilent = cause.reason === "STALLED";
+    // One that has responded during this lease may only be restarting, or reading from a slow disk.
+    const isSilent = cause.reason === "STALLED" && expectedEnd < 0n;
     const durationMs = isSilent ? LONG_SUSPENSION_MS : SUSPENSION_MS;
     this.#suspensions.set(leaderId, nowMs + durationMs);
     const action = `read ${describePartition(partition)} from its follower on node ${nodeId}`;

@@ -174,6 +174,16 @@ describe("a consumer returns to the leader", () => {
     expect(reader.events("stalled")).toEqual([]);
   }, RACKS);
 
+  scenario("briefly and without a warning if one response of its follower is slow", async (t) => {
+    const reader = await startOnFollower(t);
+    t.cluster.broker(FOLLOWER).injectFault({ kind: "slow", api: "Fetch", delayMs: 6_000 });
+    await t.sleep(7_000);
+    expect(await findSource(t, reader)).toBe(LEADER);
+    await t.sleep(31_000);
+    expect(await findSource(t, reader)).toBe(FOLLOWER);
+    expect(reader.events("retrying")).toMatchObject([{ level: "info" }]);
+  }, RACKS);
+
   // https://github.com/apache/kafka/pull/12877
   for (const inSync of [false, true]) {
     scenario(`if its follower lags, ${inSync ? "inside" : "outside"} the ISR`, async (t) => {
