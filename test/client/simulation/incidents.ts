@@ -4,6 +4,7 @@ import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { errorCodes } from "../../../codec/protocol/catalog/error_codes.ts";
 import type { Fault } from "../../../codec/testing/mod.ts";
 import type { Socket } from "../../support/network.ts";
+import { FETCH_INCIDENTS } from "./fetch_incidents.ts";
 import { GROUP, INPUT, OTHER, type Process, toJson, type World } from "./world.ts";
 
 export const RETRIABLE_CODES: readonly number[] = errorCodes.filter(({ retriable }) => retriable)
@@ -86,6 +87,9 @@ async function takeDown(world: World, how: "stop" | "freeze"): Promise<void> {
   if (!cluster.isUp(nodeId)) return;
   world.trace(() => `${how} ${nodeId}`);
   cluster[how](nodeId);
+  // Another replica takes over, unless this was the last one in sync.
+  const isLast = cluster.topic(INPUT)?.partitions.some(({ leaderId }) => leaderId < 0);
+  const end = world.allowDelay(isLast ? 20_000 : 2_000);
   if (how === "freeze") {
     await world.sleep(random.one([1_000, 9_000]));
     cluster.controller.fence(nodeId);
@@ -93,9 +97,11 @@ async function takeDown(world: World, how: "stop" | "freeze"): Promise<void> {
   await world.sleep(random.one([100, 3_000, 15_000]));
   world.trace(() => `start ${nodeId}`);
   cluster.start(nodeId);
+  end();
 }
 
 export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
+  ...FETCH_INCIDENTS,
   error(world) {
     const [api, errorCode] = [pickApi(world), world.random.one(RETRIABLE_CODES)];
     // For a reader, this one means that the log is damaged.
@@ -181,7 +187,9 @@ export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
   },
   stoppedBroker: (world) => takeDown(world, "stop"),
   frozenBroker: (world) => takeDown(world, "freeze"),
-  leaderMove({ cluster, random, partitions }) {
+  leaderMove(world) {
+    const { cluster, random, partitions } = world;
+    world.allowDelay(1_000)();
     const moved = random.one(partitions.filter(({ topic }) => topic !== OTHER));
     if (!moved) return;
     const { topic, partition } = moved;

@@ -7,6 +7,8 @@ import { build } from "esbuild";
 import type { Violation } from "../history/history.ts";
 import type { Plan } from "./simulation.ts";
 
+type Problem = "no progress" | "passed a seek back" | "reset an offset" | "is late" | "hot loop" | "out of order";
+
 export interface Bug {
   readonly name: string;
   /** The path below `codec/client`. */
@@ -15,7 +17,7 @@ export interface Bug {
   readonly correct: string;
   readonly wrong: string;
   /** The run must have one of these violations, or a problem with these words. */
-  readonly kinds: readonly (Violation["kind"] | "no progress" | "passed a seek back")[];
+  readonly kinds: readonly (Violation["kind"] | Problem)[];
   /** Skips the seeds in which the bug is unlikely to matter. */
   isRelevant(plan: Plan): boolean;
 }
@@ -23,10 +25,12 @@ export interface Bug {
 const isIdempotent = ({ modes }: Plan) => modes.includes("idempotent");
 const isGroup = ({ reader }: Plan) => reader === "group";
 const isUndisturbed = (plan: Plan) => plan.isUndisturbed;
+const isTail = ({ reader }: Plan) => reader === "tail";
 const has = ({ incidents, changes }: Plan, name: string) =>
   [...incidents, ...changes].includes(name);
 const seeksInGroup = (plan: Plan) => isGroup(plan) && has(plan, "seeks");
 const readsDuring = (name: string) => (plan: Plan) => plan.reader !== "none" && has(plan, name);
+const tailsDuring = (name: string) => (plan: Plan) => isTail(plan) && has(plan, name);
 
 export const BUGS: readonly Bug[] = [
   {
@@ -306,6 +310,70 @@ export const BUGS: readonly Bug[] = [
     wrong: "true",
     kinds: ["commitBeyondProcessed"],
     isRelevant: ({ reader }) => reader === "copy",
+  },
+  {
+    name: "resets an offset that only a follower lacks",
+    file: "consumer/fetcher.ts",
+    correct: "this.#followers.abandon(partition, error, nowMs)",
+    wrong: "this.#handleError(partition, error)",
+    kinds: ["reset an offset"],
+    isRelevant: readsDuring("emptyFollower"),
+  },
+  {
+    name: "does not tell its fetch session of a seek back",
+    file: "consumer/fetch_session.ts",
+    correct: "known?.fetchOffset === fetchOffset",
+    wrong: "known?.fetchOffset >= fetchOffset",
+    kinds: ["out of order"],
+    isRelevant: isTail,
+  },
+  {
+    name: "leaves a paused partition in its fetch session",
+    file: "consumer/fetch_session.ts",
+    correct: "this.#members.delete(partition.key)",
+    wrong: "undefined",
+    kinds: ["hot loop"],
+    isRelevant: isTail,
+  },
+  {
+    name: "fetches a resumed partition only when it next looks at all",
+    file: "consumer/assignment.ts",
+    correct: "this.find(it as TopicPartition)",
+    wrong: "undefined",
+    kinds: ["is late"],
+    isRelevant: isTail,
+  },
+  {
+    name: "stays with a follower that lags",
+    file: "consumer/followers.ts",
+    correct: "nowMs <= follower.caughtUpMs + MAX_DELAY_MS",
+    wrong: "true",
+    kinds: ["is late"],
+    isRelevant: tailsDuring("laggingFollower"),
+  },
+  {
+    name: "waits for the request timeout of a silent follower",
+    file: "consumer/followers.ts",
+    correct: "silentMs > MAX_DELAY_MS",
+    wrong: "false",
+    kinds: ["is late"],
+    isRelevant: tailsDuring("unreachableFollower"),
+  },
+  {
+    name: "lets the leader name a follower again that has just failed",
+    file: "consumer/followers.ts",
+    correct: "this.#suspensions.get(nodeId)",
+    wrong: "undefined",
+    kinds: ["is late"],
+    isRelevant: tailsDuring("unreachableFollower"),
+  },
+  {
+    name: "does not back off at an offset beyond a follower's high watermark",
+    file: "consumer/fetcher.ts",
+    correct: "fetchOffset > end",
+    wrong: "false",
+    kinds: ["hot loop"],
+    isRelevant: tailsDuring("laggingFollower"),
   },
 ];
 

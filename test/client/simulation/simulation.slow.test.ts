@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { CHANGES } from "./changes.ts";
+import { SESSION_ERRORS } from "./fetch_incidents.ts";
 import { INCIDENTS, RETRIABLE_CODES } from "./incidents.ts";
 import { LAST_CI_SEED, simulate, simulateSeeds } from "./simulation.ts";
 import { MODES, PROTOCOLS } from "./workloads.ts";
@@ -9,6 +10,7 @@ const EXPECTED = [
   ...Object.keys(INCIDENTS).map((name) => `incident:${name}`),
   ...Object.keys(CHANGES).map((name) => `change:${name}`),
   ...RETRIABLE_CODES.map((code) => `errorCode:${code}`),
+  ...SESSION_ERRORS.map((code) => `sessionError:${code}`),
   ...MODES.map((mode) => `producer:${mode}`),
   ...PROTOCOLS.map((protocol) => `protocol:${protocol}`),
   ...`
@@ -24,6 +26,9 @@ const EXPECTED = [
     seek:first seek:back seek:forward inputs:two inputs:samePartition
     defect:key defect:timestamp defect:type defect:size errorCode:${ErrorCode.UNKNOWN_TOPIC_ID}
     gaveUp:producer gaveUp:consumer gaveUp:copier
+    fetch:incremental fetch:idle fetch:forgotten fetch:follower sessionSlots:0 sessionSlots:1
+    rack:none lease:short lease:long lag:inSync lag:outOfSync unreachable:down unreachable:blackHole
+    tail:pause tail:seek tail:recreate
   `.trim().split(/\s+/),
 ];
 

@@ -8,8 +8,10 @@ import { hashSeed, Random } from "../../support/random.ts";
 import { checkHistory } from "../history/check.ts";
 import { type Group, type HistoryEvent, select, type Violation } from "../history/history.ts";
 import { CHANGES } from "./changes.ts";
+import { FETCH_INCIDENTS } from "./fetch_incidents.ts";
 import { consume } from "./group_member.ts";
 import { INCIDENTS } from "./incidents.ts";
+import { Tail } from "./tail.ts";
 import { chooseMember, copy, MODES, produce, PROTOCOLS } from "./workloads.ts";
 import { GROUP, INPUT, OUTPUT, World } from "./world.ts";
 
@@ -31,13 +33,16 @@ const MAX_RECOVERY_MS = 400_000;
 /** These matter only if they meet a consumer at the right moment. */
 const FREQUENT_CHANGES = ["recreatedTopic", "recreatedTopic", "seeks"];
 
+/** The incidents that state for how long they may delay a record. */
+const TIMED_INCIDENTS = [...Object.keys(FETCH_INCIDENTS), "leaderMove", "stoppedBroker"];
+
 /** Runs one seed. Runs must not overlap, because each replaces the source of random member IDs. */
 export async function simulate(seed: number, trace?: (line: string) => void): Promise<Run> {
   const ids = new Random(seed);
   const getRandomValues = (bytes: Uint8Array) => ids.bytes(bytes.length);
   Object.defineProperty(crypto, "getRandomValues", { value: getRandomValues, configurable: true });
   const plan = createPlan(seed);
-  const world = new World(seed, plan.changes, trace);
+  const world = new World(seed, plan, trace);
   const reportProblem = (error: unknown) =>
     world.reportProblem(`${(error as Error)?.stack ?? error}`);
   process.on("unhandledRejection", reportProblem);
@@ -73,7 +78,7 @@ export function createPlan(seed: number) {
     Array.from({ length: random.one(counts) }, () => random.one(choices));
   const plan = {
     modes: pick([1, 1, 2], ["idempotent", ...MODES]),
-    reader: random.one(["none", "group", "group", "copy", "copy"] as const),
+    reader: random.one(["none", "group", "group", "copy", "copy", "tail"] as const),
     protocol: random.one(PROTOCOLS),
     memberCount: random.one([1, 2, 2, 3]),
     // A run with few kinds of incident gets further with each than one that has them all.
@@ -81,6 +86,9 @@ export function createPlan(seed: number) {
     changes: pick([0, 0, 1, 2, 3, 5], [...Object.keys(CHANGES), ...FREQUENT_CHANGES]),
     isUndisturbed: false,
   };
+  if (plan.reader === "tail") {
+    return { ...plan, modes: [], incidents: pick([1, 1, 2, 4], TIMED_INCIDENTS), changes: [] };
+  }
   if (plan.reader !== "group") return plan;
   // Faults excuse repetitions and delays, so some runs have none.
   if (random.chance(20)) {
@@ -103,11 +111,11 @@ async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<voi
   world.note(`protocol:${protocol}`);
   const readsUncommitted = reader === "group" && random.chance(15);
   const isolationLevel = readsUncommitted ? "read_uncommitted" : "read_committed";
-  if (reader !== "none") {
+  if (reader === "group" || reader === "copy") {
     const copiesTo = reader === "copy" && { copiesTo: OUTPUT };
     groups.push({ name: GROUP, topics: [INPUT], readsUncommitted, isUndisturbed, ...copiesTo });
   }
-  let activeCount = reader === "none" ? 0 : memberCount;
+  let activeCount = groups.length * memberCount;
   const members = Array.from({ length: activeCount }, async () => {
     const options = { ...chooseMember(world, protocol), isolationLevel } as const;
     if (reader === "copy") world.transactionalIds.push(world.createId("copier"));
@@ -116,12 +124,19 @@ async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<voi
     await (reader === "copy" ? copy(world, options, transactionalId) : consume(world, options));
     activeCount--;
   });
+  const tail = reader === "tail" ? new Tail(world) : undefined;
+  // The delays that these cause do not cover the loss of a coordinator.
+  const isCoordinatorSafe = !plan.incidents.some((it) => /unreachable|stopped/.test(it));
+  if (tail) members.push(tail.run(isCoordinatorSafe && random.chance(50)));
 
   const intervalMs = isUndisturbed ? 4_000 : random.one([1_000, 2_500, 6_000]);
+  // The delays that overlapping incidents allow add up, and hide more.
+  const mayOverlap = !tail || random.chance(25);
   const incidents: unknown[] = [];
   while (clock.nowMs() < FAULT_PHASE_MS) {
     await world.sleep(random.below(intervalMs));
     incidents.push(INCIDENTS[world.choose("incident", plan.incidents)]!(world));
+    if (!mayOverlap) await incidents.at(-1);
     if (plan.changes.length > 0 && random.below(intervalMs + 3_000) < intervalMs) {
       incidents.push(CHANGES[world.choose("change", plan.changes)]!(world));
     }
@@ -138,7 +153,7 @@ async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<voi
     if (!areProducersDone) return "a producer neither writes nor says why it cannot";
     cluster.transactions.expire(clock.nowMs());
     if (cluster.transactions.deadlineMs < Infinity) return "a transaction is open";
-    if (activeCount === 0) return undefined;
+    if (activeCount === 0) return tail?.findUnconsumed();
     if (mustStop) return "a consumer does not report the permanent change";
     const [stall] = [...world.processes].flatMap((it) => it.isRunning ? it.listStalls() : []);
     if (stall && !world.permanent) return `a client stays stalled: ${stall.message}`;

@@ -260,6 +260,17 @@ export function produce(world: World, mode: typeof MODES[number]): Promise<void>
   });
 }
 
+/** Returns a consumer's rack, which is mostly that of the last broker, and its lease on a follower. */
+export function chooseFetching(world: World): ConsumerOptions {
+  const { random, cluster } = world;
+  if (world.choose("rack", ["none", "own", "own", "own"]) === "none") return {};
+  return {
+    clientRack: `r${random.chance(80) ? cluster.brokers.length : 1 + random.below(4)}`,
+    ...world.choose("lease", ["short", "long", "long"]) === "short" &&
+      { metadataMaxAgeMs: random.one(world.reader === "tail" ? [2_000, 10_000] : [10_000]) },
+  };
+}
+
 /** Connects a member of the group, and records the changes of its assignment. */
 export function connectMember(
   world: World,
@@ -280,6 +291,7 @@ export function connectMember(
     maxPollIntervalMs: world.isUndisturbed ? 60_000 : random.one([MIN_POLL_INTERVAL_MS, 60_000]),
     maxPollRecords: random.one([2, 500]),
     autoCommitIntervalMs: random.one([200, 5_000]),
+    ...chooseFetching(world),
     fetchMaxWaitMs: 5_000,
     maxPartitionFetchBytes: random.one([200, 1 << 20]),
     fetchMaxBytes: random.one([5_000, 1 << 20]),

@@ -11,6 +11,7 @@ import {
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
 import { ConsumerGroupHeartbeatServer } from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";
+import { FetchServer } from "../../../codec/protocol/messages/fetch.ts";
 import { InitProducerIdServer } from "../../../codec/protocol/messages/init-producer-id.ts";
 import { ABORT_TYPE, readControlType } from "../../../codec/protocol/records/control_record.ts";
 import { readBatches } from "../../../codec/protocol/records/read_batches.ts";
@@ -30,6 +31,8 @@ import {
   type Partition,
   select,
 } from "../history/history.ts";
+import { watchFetches } from "./fetches.ts";
+import type { Plan } from "./simulation.ts";
 
 export const INPUT = "in";
 export const OUTPUT = "out";
@@ -43,6 +46,8 @@ export type Role = "producer" | "consumer" | "copier";
 
 /** How often a client may read the clock within one millisecond. */
 const MAX_CLOCK_READS = 20_000;
+
+const RACK_AWARE = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
 const decoder = new TextDecoder();
 
@@ -65,6 +70,7 @@ export function toFailure(error: ClientError): Failure {
 export class World {
   /** The names of the changes that can occur. */
   readonly changes: readonly string[];
+  readonly reader: Plan["reader"];
   readonly clock: VirtualClock = new VirtualClock();
   readonly random: Random;
   readonly cluster: FakeCluster;
@@ -98,28 +104,42 @@ export class World {
   readonly isCompacted: boolean;
   /** Until when a delayed request can still arrive. */
   lateUntilMs = 0;
+  /** The brokers that have no offset of the partitions that they do not lead. */
+  readonly emptyFollowerIds: Set<number> = new Set();
+  readonly #delays: { readonly cause: unknown; readonly delayMs: number; endMs: number }[] = [];
   readonly #trace: ((line: string) => void) | undefined;
   readonly #maxMessageBytes: number;
   readonly #deletedTopics: FakeTopic[] = [];
   #nextId = 0;
 
-  constructor(seed: number, changes: readonly string[], trace?: (line: string) => void) {
+  constructor(seed: number, { changes, reader }: Plan, trace?: (line: string) => void) {
     const random = this.random = new Random(Math.imul(seed, 0x9e3779b1));
     this.changes = changes;
+    this.reader = reader;
     this.#maxMessageBytes = random.chance(25) ? 300 : 100_000;
     this.isCompacted = changes.includes("invalidRecords") && random.chance(50);
     this.requiresLogin = changes.includes("rejectedLogins") || changes.includes("removedUser");
     for (const role of ["producer", "consumer", "copier"] as const) this.passwords[role] = role;
     this.#trace = trace;
+    const brokerCount = random.one(reader === "tail" ? [2, 3] : [1, 2, 3, 3]);
+    const sessionSlots = this.choose("sessionSlots", [0, 1, 1_000, 1_000, 1_000, 1_000]);
     this.cluster = new FakeCluster({
-      brokers: random.one([1, 2, 3, 3]),
+      brokers: Array.from({ length: brokerCount }, (_, i) => ({ rack: `r${i + 1}` })),
       ...this.requiresLogin && { sasl: { users: this.passwords } },
-      defaultConfigs: { "allow.everyone.if.no.acl.found": "true" },
+      defaultConfigs: {
+        "allow.everyone.if.no.acl.found": "true",
+        "max.incremental.fetch.session.cache.slots": `${sessionSlots}`,
+        ...random.chance(90) && { "replica.selector.class": RACK_AWARE },
+      },
       transactionVersion: this.choose("transactionVersion", [1, 2] as const),
       clock: this.clock,
       seed,
     });
-    for (const name of [INPUT, OUTPUT, OTHER]) this.createTopic(name, 1 + random.below(4));
+    // With so many partitions, each fetch session has idle ones.
+    const isWide = reader === "tail" || random.chance(10);
+    this.createTopic(INPUT, (isWide ? 7 : 1) + random.below(4));
+    for (const name of [OUTPUT, OTHER]) this.createTopic(name, 1 + random.below(4));
+    this.#observeFollowers();
     this.#observeCoordinators();
   }
 
@@ -167,8 +187,8 @@ export class World {
     return this.random.one([this.isCompacted ? "c" : null, "a", "a", "b", rare, rare]);
   }
 
-  /** Writes records to the input topic without a producer. */
-  append(partition: number, count: number): void {
+  /** Writes records to the input topic without a producer, and returns their IDs. */
+  append(partition: number, count: number): string[] {
     const records = Array.from({ length: count }, () => (
       { partition, key: this.chooseKey(), value: this.createId("r") }
     ));
@@ -176,6 +196,24 @@ export class World {
       this.record({ type: "send", client: "operator", id, key });
     }
     this.cluster.appendRecords(INPUT, records);
+    return records.map(({ value }) => value);
+  }
+
+  /**
+   * Lets an incident delay records by `delayMs`. Call the result when the incident has ended. Incidents
+   * with the same `cause` delay a record only once.
+   */
+  allowDelay(delayMs: number, cause: unknown = {}): () => void {
+    const delay = { cause, delayMs, endMs: Infinity };
+    this.#delays.push(delay);
+    return () => delay.endMs = this.clock.nowMs() + delayMs;
+  }
+
+  /** Returns by how much the incidents may have delayed a record that has waited since `sinceMs`. */
+  getAllowedDelayMs(sinceMs: number): number {
+    const delays = this.#delays.filter(({ endMs }) => endMs >= sinceMs);
+    const byCause = new Map(delays.map(({ cause, delayMs }) => [cause, delayMs]));
+    return [...byCause.values()].reduce((sum, delayMs) => sum + delayMs, 0);
   }
 
   createId(prefix: string): string {
@@ -244,6 +282,24 @@ export class World {
       if (isTransactional) open.set(producerId, [...open.get(producerId) ?? [], ...added]);
     }
     return { topic, partition, records, endOffset: Number(log.endOffset) };
+  }
+
+  #observeFollowers(): void {
+    for (const broker of this.cluster.brokers) {
+      const { nodeId } = broker.node;
+      broker.on(FetchServer, (request, context) => {
+        const topics = request.topics.map((topic) => ({
+          ...topic,
+          partitions: topic.partitions.map((it) => {
+            const { leaderId = nodeId } = this.cluster.topic(INPUT)?.partitions[it.partition] ?? {};
+            if (leaderId === nodeId) return it;
+            if (it.fetchOffset > 0n) this.seen.add("fetch:follower");
+            return this.emptyFollowerIds.has(nodeId) ? { ...it, fetchOffset: 1n << 40n } : it;
+          }),
+        }));
+        return context.next({ ...request, topics });
+      });
+    }
   }
 
   #observeCoordinators(): void {
@@ -316,7 +372,8 @@ export class Process {
   #timerCount = 0;
   #reads = { nowMs: 0, count: 0 };
 
-  constructor(world: World, role: Role) {
+  /** @param latencyMs That of a network without jitter. By default, both are random. */
+  constructor(world: World, role: Role, latencyMs?: number) {
     const { random, clock, cluster } = this.#world = world;
     this.name = world.createId(role);
     this.role = role;
@@ -324,9 +381,10 @@ export class Process {
     this.network = new Network(
       (host) =>
         this.state === "crashed" ? undefined : cluster.brokers.find((it) => it.host === host),
-      { seed: random.uint32(), latencyMs: random.one([1, 1, 10, 50]), clock },
+      { seed: random.uint32(), latencyMs: latencyMs ?? random.one([1, 1, 10, 50]), clock },
     );
-    this.network.jittersMs = random.one([[0], [0, 0, 1, 5], [0, 3, 40]]);
+    if (!latencyMs) this.network.jittersMs = random.one([[0], [0, 0, 1, 5], [0, 3, 40]]);
+    this.network.onRequest = watchFetches(world, this.name);
     world.processes.add(this);
   }
 
@@ -477,6 +535,9 @@ export class Process {
     const world = this.#world;
     world.seen.add(`event:${event.type}`);
     world.trace(() => `${this.name} event ${event.type} ${event.message}`);
+    if (event.type === "offsetReset" && !world.hasReplacedRecords) {
+      world.reportProblem(`${this.name} has reset an offset that the leader has: ${event.message}`);
+    }
     if (!("error" in event)) return;
     world.seen.add(`errorCode:${event.error.errorCode}`);
     if (event.error.sent === "maybe") this.record({ type: "interrupted", client: this.name });
