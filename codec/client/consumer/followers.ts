@@ -39,21 +39,26 @@ export class Followers {
   /** Moves a partition to the follower that its leader prefers. */
   follow(partition: AssignedPartition, nodeId: number, nowMs: number): void {
     const leaseEndMs = nowMs + this.#context.settings.metadataMaxAgeMs;
-    partition.follower = { nodeId, leaseEndMs, expectedEnd: -1n, caughtUpMs: nowMs };
+    partition.follower = { nodeId, leaseEndMs, end: -1n, expectedEnd: -1n, caughtUpMs: nowMs };
   }
 
   /** Ends a lease that has expired, or whose follower's response is late by `silentMs`. */
   checkLease(partition: AssignedPartition, silentMs: number, nowMs: number): void {
+    const { leaseEndMs, end } = partition.follower!;
     if (silentMs > MAX_DELAY_MS) {
       const advice = "Check that the consumer can reach every broker in its rack.";
       const error = new ClientError("it has not responded", { reason: "STALLED", advice });
       this.abandon(partition, error, nowMs);
-    } else if (nowMs >= partition.follower!.leaseEndMs) partition.follower = undefined;
+    } else if (nowMs >= leaseEndMs && end >= partition.endOffset!) {
+      // A follower that is behind keeps its lease, because a new one would give it more time.
+      partition.follower = undefined;
+    }
   }
 
   /** Takes the end that a partition's follower has reported, and returns an error if it lags. */
   checkEnd(partition: AssignedPartition, end: bigint, nowMs: number): ClientError | undefined {
     const follower = partition.follower!;
+    follower.end = end;
     if (end > (partition.endOffset ?? -1n)) partition.endOffset = end;
     if (end >= follower.expectedEnd) {
       follower.expectedEnd = partition.endOffset!;

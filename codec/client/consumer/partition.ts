@@ -48,6 +48,8 @@ interface Follower {
   readonly nodeId: number;
   /** When to let the leader choose again. */
   readonly leaseEndMs: number;
+  /** The end that it has last reported, or -1. */
+  end: bigint;
   /** The leader's end when the follower last caught up, and when that was. */
   expectedEnd: bigint;
   caughtUpMs: number;

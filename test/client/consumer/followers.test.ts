@@ -182,6 +182,13 @@ describe("a consumer returns to the leader", () => {
     }, RACKS);
   }
 
+  scenario("if its follower lags, even if leases are too short to show that", async (t) => {
+    const reader = await startOnFollower(t, { metadataMaxAgeMs: 1_000 });
+    t.cluster.holdFollower("orders", 0, FOLLOWER, { inSync: true });
+    t.append(3);
+    await t.until(() => reader.records.length === 4, 10_000);
+  }, RACKS);
+
   scenario("without spinning if the follower's high watermark is below its position", async (t) => {
     t.cluster.holdFollower("orders", 0, FOLLOWER, { inSync: true });
     t.append(5);
