@@ -100,7 +100,8 @@ async function waitForSources(nodes: number[], timeoutMs = 120_000): Promise<Cap
     const fetches = await reader.sample();
     expect(new Set(fetches.map(getNode))).toEqual(new Set(nodes));
     expect(fetches.filter(({ request }) => request.sessionEpoch <= 0)).toEqual([]);
-    expect(countRecords(fetches)).toBeGreaterThan(0);
+    // Until a failed follower has left the ISR, the leaders have few new records to return.
+    expect(countRecords(fetches)).toBeGreaterThan(20);
     return fetches;
   }, timeoutMs);
   const bytes = Math.max(...fetches.map(({ requestBytes }) => requestBytes));
@@ -227,7 +228,6 @@ describe("a consumer with a rack", () => {
         } records.`,
       );
     }
-    for (const e of reader.events) if (e.level !== "debug") console.log(e.level, e.message); // DEBUG
     console.log(`Of ${sends.length} records, the capture has ${countRecords(fetches)}.`);
     console.log(`At most ${peak} requests in a second have returned no records.`);
     expect(peak).toBeLessThan(30);

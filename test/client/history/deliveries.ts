@@ -41,6 +41,8 @@ interface Assignment extends Partition {
   readonly deliveries: Map<number, Delivery>;
   /** Whether an offset can mean two records, because the log was truncated or deleted. */
   isAmbiguous: boolean;
+  /** How many deliveries of a record a cancelled loop can have counted, but not passed on. */
+  unseenCount: number;
 }
 
 /** Returns whether a record has to wait for an earlier one of its partition. */
@@ -74,7 +76,13 @@ export function checkDeliveries(
     switch (event.type) {
       case "assigned":
         for (const it of event.partitions) {
-          const added = { ...it, client, deliveries: new Map(), isAmbiguous: false };
+          const added = {
+            ...it,
+            client,
+            deliveries: new Map(),
+            isAmbiguous: false,
+            unseenCount: 0,
+          };
           assignments.set(getName(client, it), added);
         }
         break;
@@ -92,9 +100,9 @@ export function checkDeliveries(
       case "loopStarted": {
         const running = member?.running ?? new Set();
         members.set(client, { loop: event, failedMs: Infinity, activeMs: atMs, running });
-        for (
-          const { deliveries } of [...assignments.values()].filter((it) => it.client === client)
-        ) {
+        for (const own of [...assignments.values()].filter((it) => it.client === client)) {
+          const { deliveries } = own;
+          if (event.followsCancellation) own.unseenCount++;
           for (const it of deliveries.values()) if (it.state === "started") it.state = "returned";
         }
         break;
@@ -157,13 +165,17 @@ function checkHandlers({ loop, running, failedMs }: Member, next: Delivery, fail
   }
 }
 
-function checkSequence({ deliveries }: Assignment, next: Delivery, fail: Report): void {
+function checkSequence(
+  { deliveries, unseenCount }: Assignment,
+  next: Delivery,
+  fail: Report,
+): void {
   const { offset, atMs, deliveryCount } = next.event;
   const previous = deliveries.get(offset);
   const expectedCount = (previous?.event.deliveryCount ?? 0) + 1;
   if (previous?.state === "started" || previous?.state === "finished") {
     fail("duplicated", `which is ${previous.state}`);
-  } else if (deliveryCount !== expectedCount) {
+  } else if (!(deliveryCount! >= expectedCount && deliveryCount! <= expectedCount + unseenCount)) {
     fail("wrongDeliveryCount", `as delivery ${deliveryCount} instead of ${expectedCount}`);
   }
   if (previous && atMs < previous.dueMs - TOLERANCE_MS) {

@@ -100,6 +100,8 @@ export type Observation =
     readonly ordering: Ordering;
     /** Only for `forEach`, whose handlers record `handlerEnded`. */
     readonly concurrency?: number | undefined;
+    /** Whether the previous loop was ended while it may have had a record on its way to the member. */
+    readonly followsCancellation?: boolean;
   }
   | { readonly type: "delivered"; readonly deliveryCount?: number } & Delivery
   /** In a transaction, a record is finished at the end of the callback. */

@@ -73,9 +73,12 @@ export const FETCH_INCIDENTS: Readonly<Record<string, (world: World) => unknown>
   /** Only the other brokers can reach a follower, so it stays in sync. */
   async unreachableFollower(world) {
     const { cluster, random, clock } = world;
-    const { node: { nodeId }, host, port } = cluster.broker(pickFollower(world));
+    const { node: { nodeId }, host, port } = cluster.brokers.at(-1)!;
+    const allowOutage = () => world.allowDelay(30_000, "outage")();
     const listLed = () =>
       (cluster.topic(INPUT)?.partitions ?? []).filter(({ leaderId }) => leaderId === nodeId);
+    // Another incident may keep a consumer from finding the new leaders in time.
+    if (listLed().length > 0 && world.getAllowedDelayMs(clock.nowMs()) > 0) allowOutage();
     for (const { index, isr } of listLed()) {
       const leaderId = isr.find((id) => id !== nodeId && cluster.isUp(id));
       if (leaderId !== undefined) cluster.setLeader(INPUT, index, leaderId);
@@ -95,7 +98,7 @@ export const FETCH_INCIDENTS: Readonly<Record<string, (world: World) => unknown>
     const endMs = clock.nowMs() + random.one([2_000, 15_000, 15_000]);
     for (; clock.nowMs() < endMs; await world.sleep(250)) {
       // Nothing can take the place of a leader.
-      if (listLed().length > 0) world.allowDelay(30_000)();
+      if (listLed().length > 0) allowOutage();
     }
     for (const network of networks) network.listener(`${host}:${port}`).mode = "normal";
     end();

@@ -53,6 +53,8 @@ class Member {
   readonly #retryPercent: number;
   readonly #deliveries = new Map<ConsumerRecord, number>();
   #isReadingAhead = false;
+  /** Whether a loop that reads ahead is waiting for its next item, or was when it ended. */
+  #isRequesting = false;
 
   constructor(world: World, process: Process, consumer: Consumer, options: ConsumerOptions) {
     this.#world = world;
@@ -136,7 +138,11 @@ class Member {
     let fail!: (error: unknown) => void;
     const failure = new Promise<never>((_, reject) => fail = reject);
     const read = async () => {
-      for (let next; !(next = await loop.next()).done;) {
+      for (;;) {
+        this.#isRequesting = true;
+        const next = await loop.next();
+        if (next.done) return;
+        this.#isRequesting = false;
         const task = this.#handle(toRecords(next.value));
         task.then(() => pending.delete(task), fail);
         if (pending.add(task).size >= limit) await Promise.race(pending);
@@ -199,6 +205,8 @@ class Member {
 
   #recordLoop(ordering: Ordering, concurrency?: number): void {
     const client = this.#process.name;
-    this.#process.record({ type: "loopStarted", client, group: GROUP, ordering, concurrency });
+    const loop = { ordering, concurrency, followsCancellation: this.#isRequesting };
+    this.#isRequesting = false;
+    this.#process.record({ type: "loopStarted", client, group: GROUP, ...loop });
   }
 }

@@ -7,7 +7,13 @@ import { build } from "esbuild";
 import type { Violation } from "../history/history.ts";
 import type { Plan } from "./simulation.ts";
 
-type Problem = "no progress" | "passed a seek back" | "reset an offset" | "is late" | "hot loop" | "out of order";
+type Problem =
+  | "no progress"
+  | "passed a seek back"
+  | "reset an offset"
+  | "is late"
+  | "hot loop"
+  | "out of order";
 
 export interface Bug {
   readonly name: string;
