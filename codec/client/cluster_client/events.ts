@@ -47,6 +47,8 @@ export type ClientEvent =
     }
     /** An automatic commit has failed. Unless a later one succeeds, records are delivered again. */
     | { readonly type: "commitFailed"; readonly error: ClientError }
+    /** No broker was in the `clientRack` of a consumer when it connected. */
+    | { readonly type: "unknownRack" }
     /** As the group's leader, a consumer could not read the subscription of another member. */
     | { readonly type: "memberIgnored"; readonly error: ClientError }
     /**

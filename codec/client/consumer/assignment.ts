@@ -96,10 +96,11 @@ export class Assignment implements Iterable<AssignedPartition> {
       }
       this.#pauses.set(target.topic, pauses);
     }
-    const hasNoTopic = targets?.every((it) => "partition" in it);
-    this.markChanged(
-      hasNoTopic ? targets!.flatMap((it) => this.find(it as TopicPartition) ?? []) : this,
-    );
+    const affected = targets?.every((it) => "partition" in it)
+      ? targets.flatMap((it) => this.find(it) ?? [])
+      : this;
+    for (const partition of affected) this.readable.add(partition);
+    this.markChanged(affected);
   }
 }
 

@@ -338,9 +338,10 @@ export class Delivery {
       }
     }
     for (const partition of readable) {
-      // Whatever gives it work adds it again, so that busy partitions do not slow this search down.
-      if (!this.#hasWork(partition)) readable.delete(partition);
-      else if (!this.#mayDeliver(partition, nowMs)) continue;
+      // Whatever gives it work or resumes it adds it again, so that it does not slow this search down.
+      if (!this.#hasWork(partition) || this.#assignment.isPaused(partition)) {
+        readable.delete(partition);
+      } else if (!this.#mayDeliver(partition, nowMs)) continue;
       else if (partition.unfinished.nextReady || this.#mayDecode) return partition;
     }
     return undefined;

@@ -73,20 +73,15 @@ export class FetchSession {
     return this.#members.size === 0;
   }
 
-  listPartitions(): AssignedPartition[] {
-    return Array.from(this.#members.values(), ({ partition }) => partition);
-  }
-
   /** Returns when a response has last had no error for a partition, even by leaving it out. */
   getConfirmedMs({ key }: AssignedPartition): number {
     return this.#entries.get(key)?.ends ? this.#respondedMs : -Infinity;
   }
 
-  /** Fetches a partition from where its buffer ends. No request may be in flight. */
+  /** Fetches a partition from where its buffer ends. It has left any other session, and no request is in flight. */
   set(assigned: AssignedPartition, partitionMaxBytes: number): void {
     const { key, topic, topicId = ZERO_UUID, partition, leaderEpoch } = assigned;
     const { fetchOffset } = assigned.buffer!;
-    if (assigned.session !== this) assigned.session?.delete(assigned);
     assigned.session = this;
     this.#members.set(key, assigned.takeSnapshot());
     const known = this.#entries.get(key);
@@ -154,6 +149,7 @@ export class FetchSession {
     const isFull = this.#epoch === this.#firstEpoch;
     if (response instanceof ClientError || response.errorCode !== ErrorCode.NONE) {
       this.#epoch = this.#firstEpoch;
+      if (response.errorCode === ErrorCode.FETCH_SESSION_ID_NOT_FOUND) this.#id = 0;
       if (!isFull && SESSION_ERRORS.includes(response.errorCode!)) return [];
       const error = response instanceof ClientError
         ? response

@@ -53,8 +53,6 @@ interface Broker {
    */
   silentMs: number;
   lastFetchMs: number;
-  /** Whether the buffers had space when the session was last updated. */
-  hadSpace: boolean;
 }
 
 /**
@@ -83,6 +81,8 @@ export class Fetcher {
   #isHeldBack = false;
   /** Whether it has stopped fetching altogether, because the loops have enough to do. */
   #isSuspended = false;
+  /** Whether the buffers had space when it last fetched. That decides the limit of every partition. */
+  #hadSpace = true;
 
   constructor(
     context: ConsumerContext,
@@ -153,6 +153,10 @@ export class Fetcher {
     const hasSpace = this.#freeSpace();
     this.#isHeldBack = !hasSpace;
     this.#isSuspended = !hasSpace && !this.#isLoopStarved();
+    if (!this.#isSuspended && hasSpace !== this.#hadSpace) {
+      this.#hadSpace = hasSpace;
+      for (const partition of this.#assignment) changed.add(partition);
+    }
     for (const partition of changed) this.#distribute(partition);
     tasks.notify();
     changed.clear();
@@ -207,7 +211,6 @@ export class Fetcher {
         dueMs: Infinity,
         silentMs: 0,
         lastFetchMs: -Infinity,
-        hadSpace: true,
       };
       this.#brokers.set(nodeId, broker);
     }
@@ -325,11 +328,6 @@ export class Fetcher {
   ): number {
     const { nodeId, session, pending } = broker;
     const { maxPartitionFetchBytes, fetchMaxBytes, fetchMaxWaitMs } = this.#context.settings;
-    if (hasSpace !== broker.hadSpace) {
-      broker.hadSpace = hasSpace;
-      for (const partition of session.listPartitions()) pending.add(partition);
-      return this.#serve(broker, nowMs, hasSpace);
-    }
     const share = hasSpace ? Infinity : Math.ceil(fetchMaxBytes / this.#assignment.size);
     const open: AssignedPartition[] = [];
     let hasFull = false;
@@ -414,7 +412,10 @@ export class Fetcher {
       this.#assignment.changed.add(partition);
       return this.#followers.follow(partition, preferredReadReplica, nowMs);
     }
-    if (preferredReadReplica >= 0 && partition.isBehind && !records?.length) {
+    if (
+      preferredReadReplica >= 0 && !records?.length &&
+      (partition.isBehind || preferredReadReplica !== sourceId)
+    ) {
       const problem = `node ${sourceId} refers to node ${preferredReadReplica} for the records`;
       const advice = "Check the broker's replica.selector.class.";
       return new ClientError(problem, { reason: "PROTOCOL_ERROR", advice });

@@ -28,7 +28,14 @@ export class Followers {
   readonly #suspensions = new Map<number, number>();
 
   constructor(context: ConsumerContext) {
+    const { clientRack } = context.settings;
+    const racks = new Set(context.cluster.view.nodes.flatMap(({ rack }) => rack ?? []));
     this.#context = context;
+    if (clientRack === "" || racks.has(clientRack)) return;
+    const message =
+      `No broker is in the rack ${JSON.stringify(clientRack)} of clientRack, so records ` +
+      `come from other racks. The brokers' racks are ${JSON.stringify([...racks].sort())}.`;
+    context.emit({ type: "unknownRack", level: "warn", message });
   }
 
   /** Returns the `rackId` for a Fetch to a broker. */
@@ -75,14 +82,14 @@ export class Followers {
   /** Takes a partition back to its leader, because its follower has failed or has lagged too long. */
   abandon(partition: AssignedPartition, cause: ClientError, nowMs: number): void {
     const { topic, partition: index, leaderId } = partition;
-    const { nodeId, caughtUpMs, expectedEnd } = partition.follower!;
+    const { nodeId, caughtUpMs, end } = partition.follower!;
     // Redpanda returns this until the follower has learned of the leader's latest high watermark.
     const isLag = cause.errorCode === ErrorCode.OFFSET_NOT_AVAILABLE;
     if (isLag && nowMs - caughtUpMs <= MAX_DELAY_MS) return;
     partition.follower = undefined;
     if (nowMs < (this.#suspensions.get(leaderId) ?? 0)) return;
     // One that has responded during this lease may only be restarting, or reading from a slow disk.
-    const isSilent = cause.reason === "STALLED" && expectedEnd < 0n;
+    const isSilent = cause.reason === "STALLED" && end < 0n;
     const durationMs = isSilent ? LONG_SUSPENSION_MS : SUSPENSION_MS;
     this.#suspensions.set(leaderId, nowMs + durationMs);
     const action = `read ${describePartition(partition)} from its follower on node ${nodeId}`;

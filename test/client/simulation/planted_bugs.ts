@@ -344,7 +344,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "fetches a resumed partition only when it next looks at all",
     file: "consumer/assignment.ts",
-    correct: "this.find(it as TopicPartition)",
+    correct: "this.find(it)",
     wrong: "undefined",
     kinds: ["is late"],
     isRelevant: isTail,
