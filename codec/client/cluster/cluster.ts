@@ -205,8 +205,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   get #nextDeadlineMs(): number {
-    const connectionMs = this.#pool.findNextDue()?.deadlineMs ?? Infinity;
-    return Math.min(this.#engine.timers.deadlineMs, connectionMs);
+    return Math.min(this.#engine.timers.deadlineMs, this.#pool.deadlineMs);
   }
 
   // Inputs
@@ -278,14 +277,14 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     for (const connection of this.#pool.all()) connection.handle({ type: "close" });
     this.#readConnectionEffects();
     for (const call of this.#queue.all()) this.#dispatcher.failAsClosed(call);
-    this.#engine.timers.clear(...TIMERS);
+    for (const timer of TIMERS) this.#engine.timers.clear(timer);
     this.#effects.emit({ type: "closed" });
   }
 
   // The main loop
 
   #run(): void {
-    const { timers } = this.#engine;
+    const { nowMs, timers } = this.#engine;
     for (;;) {
       this.#readConnectionEffects();
       if (this.#state === "closed") return;
@@ -294,27 +293,30 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         for (const connection of this.#pool.all()) connection.handle({ type: "drain" });
         return this.#close();
       }
-      if (this.#fireNextTimer()) continue;
+      if (this.#nextDeadlineMs <= nowMs) {
+        this.#fireNextTimer();
+        continue;
+      }
       // The steps below set these again if they are still needed, so an idle cluster stays asleep.
-      timers.clear("slowConnect", "rebootstrap");
-      if (this.#queue.isEmpty) timers.clear("callDeadline", "retry");
+      timers.clear("slowConnect");
+      timers.clear("rebootstrap");
+      if (this.#queue.isEmpty) {
+        timers.clear("callDeadline");
+        timers.clear("retry");
+      }
       this.#dispatcher.routeCalls();
       this.#updater.maybeRefresh();
       this.#dispatcher.sendCalls();
       this.#dispatcher.scheduleBacklogCheck();
-      const hasWork = this.#pool.unread.size > 0 || this.#queue.unrouted.size > 0;
-      if (!hasWork && this.#nextDeadlineMs > this.#engine.nowMs) return;
+      const hasWork = this.#pool.hasUnread || this.#queue.unrouted.size > 0;
+      if (!hasWork && this.#nextDeadlineMs > nowMs) return;
     }
   }
 
-  /** Fires the earliest due timer of a connection or of the cluster. Returns whether one was due. */
-  #fireNextTimer(): boolean {
+  /** Fires the earliest timer of a connection or of the cluster, which must be due. */
+  #fireNextTimer(): void {
     const { nowMs, timers } = this.#engine;
-    const connection = this.#pool.findNextDue();
-    if (connection && connection.deadlineMs <= Math.min(nowMs, timers.deadlineMs)) {
-      connection.handle({ type: "tick" });
-      return true;
-    }
+    if (this.#pool.deadlineMs <= timers.deadlineMs) return this.#pool.tickNext();
     // The timers not named here only make the main loop run again.
     const timer = timers.due(nowMs);
     if (timer === "callDeadline") this.#dispatcher.expireCalls();
@@ -322,13 +324,12 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     else if (timer === "connectionWait") this.#dispatcher.checkBacklogs();
     else if (timer === "podExpiry") this.#cache.expireStalePods();
     else if (timer === "drainTimeout") this.#close();
-    return timer !== undefined;
   }
 
   // Effects of connections
 
   #readConnectionEffects(): void {
-    for (const connection of this.#pool.unread) {
+    for (let connection; (connection = this.#pool.takeUnread());) {
       const effects = connection.readNewEffects();
       // Requests fail before `disconnected` is emitted, and their errors need its details.
       const disconnect = effects.find((effect) => effect.type === "disconnected");

@@ -18,6 +18,8 @@ import type { ClusterSettings } from "./options.ts";
  */
 export type ConnectionKind = "main" | "coordinator";
 
+type Slot = { readonly id: string; readonly count: number };
+
 /** An odd number near 2³² divided by the golden ratio, to spread the seeds of connections. */
 const SEED_STEP = 0x9e3779b1;
 
@@ -29,9 +31,11 @@ export class ConnectionPool {
   readonly #health: NodeHealth;
   /** All connections by ID, including retired ones whose `closed` event has not been polled. */
   readonly #connections = new Map<string, NodeConnection>();
-  /** For each node and kind, its newest connection and how many it has had. */
-  readonly #slots = new Map<string, { id: string; count: number }>();
-  readonly #unread = new Set<NodeConnection>();
+  /** For each kind and node ID, the newest connection and how many there have been. */
+  readonly #slots = { main: new Map<number, Slot>(), coordinator: new Map<number, Slot>() };
+  /** The connections that have had an input since the cluster last read their effects. */
+  readonly #unread: NodeConnection[] = [];
+  #deadlineMs = Infinity;
   #redirector: Redirector | null;
   /** Whether any node so far can confirm its IDs (KIP-1242). */
   #canVerifyIdentity = false;
@@ -55,9 +59,29 @@ export class ConnectionPool {
     return this.#redirector;
   }
 
-  /** The connections that may have new effects. Reading them removes a connection from the set. */
-  get unread(): ReadonlySet<NodeConnection> {
-    return this.#unread;
+  get hasUnread(): boolean {
+    return this.#unread.length > 0;
+  }
+
+  /** When the next timer of a connection fires, provided that no connection is unread. */
+  get deadlineMs(): number {
+    return this.#deadlineMs;
+  }
+
+  /** Returns the next connection that may have new effects, which the caller must read. */
+  takeUnread(): NodeConnection | undefined {
+    const connection = this.#unread.shift();
+    if (!connection) return undefined;
+    const wasNext = connection.deadlineMs === this.#deadlineMs;
+    connection.markRead();
+    if (connection.deadlineMs <= this.#deadlineMs) this.#deadlineMs = connection.deadlineMs;
+    else if (wasNext) {
+      this.#deadlineMs = Infinity;
+      this.#connections.forEach(({ deadlineMs }) => {
+        if (deadlineMs < this.#deadlineMs) this.#deadlineMs = deadlineMs;
+      });
+    }
+    return connection;
   }
 
   all(): IterableIterator<NodeConnection> {
@@ -72,22 +96,18 @@ export class ConnectionPool {
     this.#connections.delete(id);
   }
 
-  /** Returns the connection whose timer fires first, if any timer is running. */
-  findNextDue(): NodeConnection | undefined {
-    let first: NodeConnection | undefined;
-    let firstMs = Infinity;
+  /** Passes a tick to the connection whose timer fires first. */
+  tickNext(): void {
     for (const connection of this.#connections.values()) {
-      const { deadlineMs } = connection;
-      if (deadlineMs >= firstMs) continue;
-      first = connection;
-      firstMs = deadlineMs;
+      if (connection.deadlineMs === this.#deadlineMs) {
+        return void connection.handle({ type: "tick" });
+      }
     }
-    return first;
   }
 
   /** Returns the connection that is in use for a node, if there is one. */
   find(nodeId: number, kind: ConnectionKind = "main"): NodeConnection | undefined {
-    const slot = this.#slots.get(this.#toSlotName(nodeId, kind));
+    const slot = this.#slots[kind].get(nodeId);
     const connection = slot && this.#connections.get(slot.id);
     return connection?.isRetired ? undefined : connection;
   }
@@ -97,7 +117,7 @@ export class ConnectionPool {
     const existing = this.find(node.id, kind);
     if (existing) return existing;
     const slotName = this.#toSlotName(node.id, kind);
-    const count = (this.#slots.get(slotName)?.count ?? 0) + 1;
+    const count = (this.#slots[kind].get(node.id)?.count ?? 0) + 1;
     const id = count === 1 ? slotName : `${slotName}.${count}`;
     const machine = this.#createMachine(node, kind);
     const created = new NodeConnection(
@@ -107,7 +127,7 @@ export class ConnectionPool {
       this.#engine,
       this.#unread,
     );
-    this.#slots.set(slotName, { id, count });
+    this.#slots[kind].set(node.id, { id, count });
     this.#connections.set(id, created);
     return created;
   }

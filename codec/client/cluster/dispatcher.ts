@@ -184,12 +184,7 @@ export class Dispatcher {
   sendCalls(): void {
     const holdUntilMs = this.#holdUntilMs;
     if (this.#engine.nowMs < holdUntilMs) return this.#engine.wakeBy("retry", holdUntilMs);
-    for (const connection of this.#pool.all()) {
-      const backlog = this.#queue.findBacklog(connection);
-      if (backlog && (backlog.wait || backlog.calls.size > 0)) {
-        this.#sendBacklog(connection, backlog);
-      }
-    }
+    this.#queue.forEachBacklog((connection, backlog) => this.#sendBacklog(connection, backlog));
     this.#queue.forEachGroup((route, calls) => {
       for (const call of calls) {
         const selected = this.#selector.select(listGroupNodes(route, this.#cache));
@@ -307,10 +302,9 @@ export class Dispatcher {
 
   scheduleBacklogCheck(): void {
     let nextCheckMs = Infinity;
-    for (const connection of this.#pool.all()) {
-      const wait = this.#queue.findBacklog(connection)?.wait;
+    this.#queue.backlogs.forEach(({ wait }) => {
       if (wait) nextCheckMs = Math.min(nextCheckMs, wait.nextCheckMs);
-    }
+    });
     this.#engine.timers.set("connectionWait", nextCheckMs);
   }
 
@@ -320,9 +314,8 @@ export class Dispatcher {
    */
   checkBacklogs(): void {
     const { nowMs } = this.#engine;
-    for (const connection of this.#pool.all()) {
-      const backlog = this.#queue.findBacklog(connection);
-      if (!backlog?.wait || backlog.wait.nextCheckMs > nowMs) continue;
+    for (const [connection, backlog] of this.#queue.backlogs) {
+      if (!backlog.wait || backlog.wait.nextCheckMs > nowMs) continue;
       if (connection.state === "ready") {
         backlog.wait = undefined;
       } else if (nowMs < backlog.wait.sinceMs + this.#settings.requestTimeoutMs) {
@@ -345,7 +338,7 @@ export class Dispatcher {
   /** After a retriable connection failure, waits for new metadata in case the role has moved. */
   handleRetriableFailure(connection: NodeConnection): void {
     this.#cache.invalidateCoordinatorsAt(connection.nodeId);
-    for (const call of this.#queue.findBacklog(connection)?.calls ?? []) {
+    for (const call of this.#queue.backlogs.get(connection)?.calls ?? []) {
       if (!isRoleRoute(call.route)) continue;
       call.minRefreshCount = this.#schedule.nextEndedCount;
       this.#queue.reroute(call);
@@ -357,7 +350,7 @@ export class Dispatcher {
    * every node has failed in such a way, it fails all calls that are not in flight.
    */
   handleFatalFailure(connection: NodeConnection, reason: FatalReason, detail: FailureDetail): void {
-    const backlog = this.#queue.findBacklog(connection);
+    const backlog = this.#queue.backlogs.get(connection);
     const haveAllFailed = this.#cache.knownNodes.every(({ id }) =>
       this.#health.findFailure(id)?.isFinal
     );

@@ -33,10 +33,13 @@ export class NodeConnection {
   invalidatedBy: RequestFailureReason | null = null;
   /** The address of the latest attempt, after redirection. */
   dialled: Endpoint | null = null;
+  /** When its next timer fires, as of the last `markRead`. */
+  deadlineMs: number = Infinity;
   readonly #machine: Connection;
   readonly #engine: ClusterEngine;
-  /** The pool's set of connections that may have unread effects. */
-  readonly #unread: Set<NodeConnection>;
+  /** The pool's list of connections that may have unread effects. */
+  readonly #unread: NodeConnection[];
+  #isUnread = false;
   #advertised: ClusterNode;
   #lastReadSeq = -1;
   #unpolledCount = 0;
@@ -46,7 +49,7 @@ export class NodeConnection {
     advertised: ClusterNode,
     machine: Connection,
     engine: ClusterEngine,
-    unread: Set<NodeConnection>,
+    unread: NodeConnection[],
   ) {
     this.id = id;
     this.nodeId = advertised.nodeId;
@@ -72,10 +75,6 @@ export class NodeConnection {
     return this.#machine.load(this.#engine.nowMs);
   }
 
-  get deadlineMs(): number {
-    return this.#machine.deadlineMs ?? Infinity;
-  }
-
   /** Whether it has a socket or is opening one. */
   get isActive(): boolean {
     const { state } = this;
@@ -88,7 +87,8 @@ export class NodeConnection {
   }
 
   handle(input: ConnectionInput): CommandResult {
-    this.#unread.add(this);
+    if (!this.#isUnread) this.#unread.push(this);
+    this.#isUnread = true;
     return this.#machine.handle(input, this.#engine.nowMs);
   }
 
@@ -115,9 +115,14 @@ export class NodeConnection {
       this.#machine.wouldDialElsewhere(node.toClusterNode());
   }
 
+  /** Records that the pool has taken it from its list of unread connections. */
+  markRead(): void {
+    this.#isUnread = false;
+    this.deadlineMs = this.#machine.deadlineMs ?? Infinity;
+  }
+
   /** Returns the effects that the cluster has not read yet. They remain available to `poll`. */
   readNewEffects(): readonly ConnectionEffect[] {
-    this.#unread.delete(this);
     const effects = this.#machine.peekEffectsAfter(this.#lastReadSeq);
     for (const effect of effects) {
       this.#lastReadSeq = effect.seq;
@@ -137,7 +142,7 @@ export class NodeConnection {
 
   /** Frees the remaining effects, such as responses, once neither reader needs any of them. */
   releaseInternalEffects(): void {
-    if (this.#unpolledCount > 0 || this.#unread.has(this)) return;
+    if (this.#unpolledCount > 0 || this.#isUnread) return;
     while (this.#machine.poll() !== undefined) continue;
   }
 }

@@ -23,7 +23,7 @@ export class RequestQueue {
   readonly #unrouted = new Set<Call>();
   readonly #awaitingCoordinator = new Map<string, Set<Call>>();
   readonly #groups = new Map<string, { readonly route: GroupRoute; readonly calls: Set<Call> }>();
-  #backlogs = new WeakMap<NodeConnection, Backlog & { readonly calls: Set<Call> }>();
+  readonly #backlogs = new Map<NodeConnection, Backlog & { readonly calls: Set<Call> }>();
   /** The calls that must not overtake each other, by the node ID in their route and oldest first. */
   readonly #ordered = new Map<number, Set<Call>>();
   /** Calls by request ID. An entry outlives a call that times out or is aborted in flight. */
@@ -43,6 +43,11 @@ export class RequestQueue {
   /** The calls that must be routed. Moving a call elsewhere removes it from the set. */
   get unrouted(): ReadonlySet<Call> {
     return this.#unrouted;
+  }
+
+  /** The connections that calls wait for. A backlog may have become empty since the last sending. */
+  get backlogs(): ReadonlyMap<NodeConnection, Backlog> {
+    return this.#backlogs;
   }
 
   /** Iterates over all pending calls, oldest first. */
@@ -141,8 +146,12 @@ export class RequestQueue {
     return backlog;
   }
 
-  findBacklog(connection: NodeConnection): Backlog | undefined {
-    return this.#backlogs.get(connection);
+  /** Passes each backlog to `send`, and then drops those that have become empty. */
+  forEachBacklog(send: (connection: NodeConnection, backlog: Backlog) => void): void {
+    this.#backlogs.forEach((backlog, connection) => {
+      send(connection, backlog);
+      if (backlog.calls.size === 0) this.#backlogs.delete(connection);
+    });
   }
 
   awaitGroup(call: Call, route: GroupRoute): void {
@@ -154,10 +163,10 @@ export class RequestQueue {
 
   /** Passes each group's calls to `send`, and then drops the groups that have become empty. */
   forEachGroup(send: (route: GroupRoute, calls: ReadonlySet<Call>) => void): void {
-    for (const [key, { route, calls }] of this.#groups) {
+    this.#groups.forEach(({ route, calls }, key) => {
       send(route, calls);
       if (calls.size === 0) this.#groups.delete(key);
-    }
+    });
   }
 
   markInFlight(call: RequestCall, connection: NodeConnection, requestId: number): void {
@@ -195,7 +204,7 @@ export class RequestQueue {
   /** Reroutes every call that waits for a node, including those that wait for a coordinator. */
   rerouteAfterRebootstrap(): void {
     this.#awaitingCoordinator.clear();
-    this.#backlogs = new WeakMap();
+    this.#backlogs.clear();
     this.rerouteAfterUpdate();
   }
 

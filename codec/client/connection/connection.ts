@@ -126,6 +126,9 @@ const AWAITED_SERVICES: Partial<Record<ConnectionState, string>> = {
   resolving: "DNS",
 };
 
+/** The timers that end with an attempt. */
+const ATTEMPT_TIMERS: readonly Timer[] = ["connectTimeout", "setupTimeout", "idleExpiry"];
+
 /** The timers that `postponeTimeouts` affects: those that give up on I/O. */
 const TIMEOUTS: readonly Timer[] = [
   "connectTimeout",
@@ -815,8 +818,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     }
     this.session.clear();
     this.isProbing = false;
-    if (next === "closed") engine.timers.clear(...TIMERS);
-    else engine.timers.clear("connectTimeout", "setupTimeout", "idleExpiry");
+    for (const timer of next === "closed" ? TIMERS : ATTEMPT_TIMERS) engine.timers.clear(timer);
     this.enter(next, cause);
   }
 

@@ -1,5 +1,7 @@
 /** A fixed set of named timers. Those with equal deadlines fire in the order of their names. */
 export class Timers<Name extends string> {
+  /** When the next timer fires, or `Infinity` if none is set. Only this class changes it. */
+  deadlineMs: number = Infinity;
   private readonly names: readonly Name[];
   /** The deadline of each timer, or `Infinity` if it is not set. */
   private readonly deadlines: number[];
@@ -13,11 +15,15 @@ export class Timers<Name extends string> {
 
   /** Sets a timer, replacing its previous deadline. A deadline of `Infinity` clears it. */
   set(name: Name, deadlineMs: number): void {
-    this.deadlines[this.names.indexOf(name)] = deadlineMs;
+    const index = this.names.indexOf(name);
+    const previousMs = this.deadlines[index]!;
+    if (deadlineMs === previousMs) return;
+    this.deadlines[index] = deadlineMs;
+    if (previousMs <= this.deadlineMs || deadlineMs < this.deadlineMs) this.update();
   }
 
-  clear(...names: readonly Name[]): void {
-    for (const name of names) this.set(name, Infinity);
+  clear(name: Name): void {
+    this.set(name, Infinity);
   }
 
   /** Returns the deadline that a timer was set to, or `Infinity` if it is not set. */
@@ -29,34 +35,26 @@ export class Timers<Name extends string> {
   hold(names: readonly Name[], untilMs: number): void {
     this.held = names;
     this.heldUntilMs = untilMs;
-  }
-
-  /** When the next timer fires, or `Infinity` if none is set. */
-  get deadlineMs(): number {
-    const next = this.findNext();
-    return next < 0 ? Infinity : this.firesAt(next);
+    this.update();
   }
 
   /** Clears and returns the next timer, if it is due at `nowMs`. */
   due(nowMs: number): Name | undefined {
-    const next = this.findNext();
-    if (next < 0 || this.firesAt(next) > nowMs) return undefined;
-    this.deadlines[next] = Infinity;
+    if (this.deadlineMs > nowMs) return undefined;
+    // Held timers keep the order of their deadlines.
+    let next = -1;
+    for (let i = 0; i < this.deadlines.length; i++) {
+      if (this.firesAt(i) !== this.deadlineMs) continue;
+      if (next < 0 || this.deadlines[i]! < this.deadlines[next]!) next = i;
+    }
+    this.clear(this.names[next]!);
     return this.names[next];
   }
 
-  /** Returns the index of the next timer, or -1. Held timers keep the order of their deadlines. */
-  private findNext(): number {
-    let next = -1;
-    let nextMs = Infinity;
-    for (let i = 0; i < this.deadlines.length; i++) {
-      const atMs = this.firesAt(i);
-      if (atMs > nextMs || atMs === Infinity) continue;
-      if (atMs === nextMs && this.deadlines[i]! >= this.deadlines[next]!) continue;
-      next = i;
-      nextMs = atMs;
-    }
-    return next;
+  private update(): void {
+    this.deadlineMs = Math.min(...this.deadlines);
+    if (this.deadlineMs >= this.heldUntilMs) return;
+    this.deadlineMs = Math.min(...this.names.map((_, index) => this.firesAt(index)));
   }
 
   private firesAt(index: number): number {
