@@ -78,7 +78,7 @@ export class BrokerLink {
     const isSettingUp = () => this.#setup !== undefined;
     this.#driver = new Driver<ConnectionInput, ConnectionEvent>(
       {
-        handle: (input, nowMs) => connection.handle(input, nowMs),
+        step: (input, nowMs) => connection.step(input, nowMs),
         poll: () => connection.poll(),
         get deadlineMs() {
           return isSettingUp() ? connection.deadlineMs : undefined;

@@ -150,6 +150,13 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
    */
   handle(input: ClusterInput, nowMs: number): CommandResult {
     validateInput(input);
+    // A call keeps its command, which the application may go on to reuse.
+    const isKept = input.type === "call" || input.type === "awaitRoute";
+    return this.step(isKept ? { ...input } : input, nowMs);
+  }
+
+  /** @internal Like `handle`, for the inputs that the library creates, which need no validation. */
+  step(input: ClusterInput, nowMs: number): CommandResult {
     if (input.type === "setRedirector") {
       throwOnErrors(
         findConnectionConflicts({ ...this.#settings, redirector: input.redirector }, {}),
@@ -218,7 +225,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     switch (input.type) {
       case "call":
       case "awaitRoute":
-        return this.#start({ ...input });
+        return this.#start(input);
       case "abortCall":
         for (const id of [input.id].flat()) {
           const call = this.#queue.get(id);

@@ -89,7 +89,7 @@ export class NodeConnection {
   handle(input: ConnectionInput): CommandResult {
     if (!this.#isUnread) this.#unread.push(this);
     this.#isUnread = true;
-    return this.#machine.handle(input, this.#engine.nowMs);
+    return this.#machine.step(input, this.#engine.nowMs);
   }
 
   /** Returns whether it accepts a request now. After a long idle time, it starts a probe instead. */

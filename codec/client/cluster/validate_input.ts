@@ -39,7 +39,7 @@ export const aTopicName: Check = {
     isWellFormed(value),
 };
 
-const anApi: Check = {
+export const anApi: Check = {
   expected: "an API such as Metadata",
   test: (value) =>
     isObject(value) && Number.isInteger(value["key"]) &&

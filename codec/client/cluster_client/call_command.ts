@@ -4,6 +4,7 @@ import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { aNumber, validateOptions } from "../../protocol/options/validate.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import type { CallCommand } from "../cluster/inputs.ts";
+import { anApi } from "../cluster/validate_input.ts";
 import { hasResponse } from "../connection/calls.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { CALL_OPTIONS, type CallOptions } from "./options.ts";
@@ -34,7 +35,7 @@ export function createCallCommand(
 
 /** A missing response, or an unexpected one, would end the connection for all other calls. */
 function checkRequest(api: Api<unknown, unknown>, message: unknown, expectResponse: boolean): void {
-  if (typeof api?.encodeRequest !== "function") {
+  if (!anApi.test(api)) {
     throw new TypeError(
       'Cannot call: the first argument must be an API, such as Metadata from "kafka-wire/messages/metadata".',
     );

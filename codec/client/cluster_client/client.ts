@@ -4,6 +4,7 @@ import { type Api, EncodeError } from "../../protocol/wire/mod.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { CallFailedEvent } from "../cluster/effects.ts";
 import type { ClusterInput, Route } from "../cluster/inputs.ts";
+import { hasResponse } from "../connection/calls.ts";
 import type { Clock } from "../driver/clock.ts";
 import { Driver } from "../driver/driver.ts";
 import { createFailureError, type Failure } from "../errors/causes.ts";
@@ -175,26 +176,54 @@ export class BaseClient {
   }
 
   call<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<Res> {
+    return this.#startCall("call", api, message, options) as Promise<Res>;
+  }
+
+  send<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<void> {
+    return this.#startCall("send", api, message, options) as Promise<void>;
+  }
+
+  /** Starts a call of the application, whose arguments may be invalid and whose memory is limited. */
+  #startCall(
+    method: "call" | "send",
+    api: Api<unknown, unknown>,
+    message: unknown,
+    options: CallOptions | undefined,
+  ): Promise<unknown> {
     try {
       const id = this.createId();
-      const command = createCallCommand(
-        "call",
-        id,
-        api,
-        message,
-        this.#defaultApiTimeoutMs,
-        options,
-      );
-      return this.start(command, options?.signal) as Promise<Res>;
+      const timeoutMs = this.#defaultApiTimeoutMs;
+      const command = createCallCommand(method, id, api, message, timeoutMs, options);
+      return this.start(command, options?.signal, estimateSize(message, MAX_PENDING_BYTES));
     } catch (error) {
       return Promise.reject(error);
     }
   }
 
-  async send<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<void> {
+  /**
+   * Sends a request of a producer or a consumer, which has valid options and limits its own memory.
+   * It is not retried, because that would hide attempts and let later calls overtake earlier ones.
+   * For Produce with `acks: 0`, it resolves with `undefined` when `send` would.
+   */
+  callOnce<Req, Res>(
+    api: Api<Req, Res>,
+    message: Req,
+    route: Route,
+    timeoutMs: number,
+  ): Promise<Res> {
     const id = this.createId();
-    const command = createCallCommand("send", id, api, message, this.#defaultApiTimeoutMs, options);
-    await this.start(command, options?.signal);
+    const idempotent = hasResponse(api, message);
+    const command = {
+      type: "call",
+      id,
+      api,
+      message,
+      route,
+      idempotent,
+      retries: 0,
+      timeoutMs,
+    } as const;
+    return this.start(command, undefined) as Promise<Res>;
   }
 
   /**
@@ -237,12 +266,14 @@ export class BaseClient {
     return { route, ...failure };
   }
 
-  /** Passes a command to the machine. Resolves with the response of a call, or else with the event. */
-  protected start(command: Command, signal: AbortSignal | undefined): Promise<unknown> {
-    // Reading the message can run code that closes the client or aborts the signal, so it is first.
-    const size = command.type === "call" ? estimateSize(command.message, MAX_PENDING_BYTES) : 0;
+  /**
+   * Passes a command to the machine. Resolves with the response of a call, or else with the event.
+   *
+   * @param size How many bytes it counts towards the limit on what is pending.
+   */
+  protected start(command: Command, signal: AbortSignal | undefined, size = 0): Promise<unknown> {
     const failure = signal?.aborted ? toAbort(signal) : this.#findObstacle(size);
-    if (failure) throw this.#createError(command, failure);
+    if (failure) return Promise.reject(this.#createError(command, failure));
     let operation!: Operation;
     const promise = new Promise((resolve, reject) => {
       operation = { command, signal, size, resolve, reject, abortedBy: undefined };

@@ -48,6 +48,9 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
     const problem = `the broker ${describeUnsupportedApi(api, range)}`;
     throw new EncodeError(`${api.name}Request`, [], problem);
   }
+  if (!Number.isInteger(highest)) {
+    throw new TypeError(`Cannot call ${api.name}: its versions must be integers.`);
+  }
   const { apiVersion, body } = encodeRequest(api, message, range!, highest);
   if (!isBytes(body)) {
     throw new TypeError(`Cannot call ${api.name}: encodeRequest() must return a Uint8Array.`);

@@ -226,8 +226,13 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
   /** Applies one input at time `nowMs`, then fires the timers that are due. See {@linkcode Machine}. */
   handle(input: ConnectionInput, nowMs: number): CommandResult {
-    const { engine } = this;
     checkInput(input);
+    return this.step(input, nowMs);
+  }
+
+  /** @internal Like `handle`, for the inputs that the library creates, which need no validation. */
+  step(input: ConnectionInput, nowMs: number): CommandResult {
+    const { engine } = this;
     engine.advance(nowMs, input.type);
     let result = OK;
     if (input.type in REPORT_STATES) this.handleReport(input as ConnectionReport);

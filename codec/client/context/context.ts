@@ -127,10 +127,7 @@ export class Context<Settings extends CommonSettings> {
     return Math.max(exponentialBackoff(failures, baseMs, retryBackoffMaxMs, this.random), 1);
   }
 
-  /**
-   * Sends a request once. The cluster client's retries are off, because they would hide attempts and
-   * let later calls overtake earlier ones.
-   */
+  /** Sends a request once, without the retries of the cluster client. */
   async call<Req, Res>(
     api: Api<Req, Res>,
     request: Req,
@@ -138,12 +135,8 @@ export class Context<Settings extends CommonSettings> {
     timeoutMs: number = this.settings.requestTimeoutMs,
   ): Promise<Res> {
     try {
-      const response = await this.client.call(api, request, {
-        route,
-        retries: 0,
-        idempotent: true,
-        timeoutMs: Math.min(timeoutMs, MAX_TIMEOUT_MS),
-      });
+      const limitMs = Math.min(timeoutMs, MAX_TIMEOUT_MS);
+      const response = await this.client.callOnce(api, request, route, limitMs);
       this.onResult(api, route);
       return response;
     } catch (thrown) {

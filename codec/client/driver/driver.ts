@@ -18,6 +18,11 @@ export interface MachineEvent {
   readonly to?: ConnectionState;
 }
 
+/** A machine whose `step` is `handle` without validation. The driver's inputs must be valid. */
+type DrivenMachine<Input, Effect> = Omit<Machine<Input, Effect>, "handle"> & {
+  step(input: Input, nowMs: number): CommandResult;
+};
+
 /** What a driver performs I/O with. */
 export interface DriverConfig {
   readonly dialer: Dialer;
@@ -45,7 +50,7 @@ const STATES_WITHOUT_TRANSPORT: readonly ConnectionState[] = ["idle", "backoff",
 
 /** Performs the I/O of a `Connection` or `Cluster` machine and runs its timer. */
 export class Driver<Input, Event extends MachineEvent> {
-  readonly #machine: Machine<Input, Event | Action>;
+  readonly #machine: DrivenMachine<Input, Event | Action>;
   readonly #config: DriverConfig;
   readonly #timer: DeadlineTimer;
   readonly #onEvent: (event: Event) => void;
@@ -60,7 +65,7 @@ export class Driver<Input, Event extends MachineEvent> {
    * @param afterInput Called when all effects of a report or a timer tick have been handled.
    */
   constructor(
-    machine: Machine<Input, Event | Action>,
+    machine: DrivenMachine<Input, Event | Action>,
     config: DriverConfig,
     onEvent: (event: Event) => void,
     afterInput: () => void = () => {},
@@ -97,9 +102,9 @@ export class Driver<Input, Event extends MachineEvent> {
       const nowMs = this.#config.clock.nowMs();
       if (this.#timer.startGraceIfLate(nowMs)) {
         const delayMs = this.#timer.graceEndMs - nowMs;
-        this.#machine.handle({ type: "postponeTimeouts", delayMs } as Input, nowMs);
+        this.#machine.step({ type: "postponeTimeouts", delayMs } as Input, nowMs);
       }
-      result = this.#machine.handle(input, nowMs);
+      result = this.#machine.step(input, nowMs);
     } finally {
       this.#isBusy = false;
     }
@@ -157,7 +162,11 @@ export class Driver<Input, Event extends MachineEvent> {
   }
 
   #report({ connection, attempt }: Action, report: Report): void {
-    this.handle({ ...report, attempt, ...(connection && { connection }) } as Input);
+    // Every report is a new object, so it needs no copy.
+    const input = report as { attempt?: number; connection?: string | undefined };
+    input.attempt = attempt;
+    input.connection = connection;
+    this.handle(input as Input);
     this.#afterInput();
   }
 
