@@ -11,6 +11,8 @@ import type { SendCommand } from "./inputs.ts";
 import type { ConnectionSettings } from "./options.ts";
 
 const SIZE_BYTES = 4;
+/** The API key, its version and the correlation ID, which are all of a request header of version 0. */
+const FIXED_HEADER_BYTES = 8;
 const CORRELATION_ID_BYTES = 4;
 /** Kafka's `SaslClientAuthenticator` reserves the correlation IDs from here to 2³¹ − 1. */
 const MIN_RESERVED_CORRELATION_ID = 2_147_483_640;
@@ -64,23 +66,26 @@ export class InFlightRequests {
   private flushedWriteSeq = -1;
   /** The correlation ID of this socket's latest request that expects no response. */
   private lastOneWayId: number | undefined = undefined;
+  /** A request header of version 2 with the client ID. Those of other versions are its prefixes. */
+  private readonly header: Uint8Array;
   private readonly options: ConnectionSettings;
   private readonly engine: ConnectionEngine;
 
   constructor(options: ConnectionSettings, engine: ConnectionEngine) {
     this.options = options;
     this.engine = engine;
+    const { clientId } = options;
+    const header = { requestApiKey: 0, requestApiVersion: 0, correlationId: 0, clientId };
+    this.header = encodeRequestHeader(header, 2);
   }
 
   get isEmpty(): boolean {
     return this.queue.length === 0;
   }
 
-  /** The number of the application's requests. The connection's own are not counted. */
+  /** The number of the application's requests. The connection's own are never in flight with them. */
   get count(): number {
-    let count = 0;
-    for (const { id } of this.queue) if (id !== null) count++;
-    return count;
+    return this.queue[0]?.id === null ? 0 : this.queue.length;
   }
 
   /** As in the Java client, a request can only be written once the previous one is flushed. */
@@ -115,24 +120,21 @@ export class InFlightRequests {
   send(request: OutgoingRequest): number | undefined {
     const { id, apiKey, apiVersion, flexible, body, expectResponse = true } = request;
     const { engine: { nowMs }, options, nextCorrelationId: correlationId } = this;
-    const hasNoClientId = apiKey === ApiKey.ControlledShutdown && apiVersion === 0;
-    const header = encodeRequestHeader(
-      {
-        requestApiKey: apiKey,
-        requestApiVersion: apiVersion,
-        correlationId,
-        clientId: options.clientId,
-      },
-      hasNoClientId ? 0 : flexible ? 2 : 1,
-    );
+    let { header } = this;
+    if (!flexible) header = header.subarray(0, -1);
+    if (apiKey === ApiKey.ControlledShutdown && apiVersion === 0) {
+      header = header.subarray(0, FIXED_HEADER_BYTES);
+    }
     if (id !== null && header.length + body.length > options.receiveMaxFrameBytes) return undefined;
+    setInt32(header, 0, apiKey << 16 | apiVersion & 0xffff);
+    setInt32(header, 4, correlationId);
     const writeSeq = this.write(header, body, id === null && apiKey === ApiKey.SaslAuthenticate);
     const timeoutMs = request.timeoutMs ?? options.requestTimeoutMs;
     // A response cannot overtake an earlier one, such as that of a JoinGroup that takes minutes.
     // Only a timeout that the application has shortened can expire before those ahead of it.
     let deadlineMs = nowMs + timeoutMs;
     if (timeoutMs >= options.requestTimeoutMs) {
-      for (const ahead of this.queue) deadlineMs = Math.max(deadlineMs, ahead.deadlineMs);
+      deadlineMs = this.queue.reduce((ms, ahead) => Math.max(ms, ahead.deadlineMs), deadlineMs);
     }
     this.queue.push({
       id,
@@ -177,7 +179,7 @@ export class InFlightRequests {
     const size = header.length + body.length;
     const isSeparate = body.length >= MIN_SEPARATE_BODY_BYTES;
     const bytes = new Uint8Array(SIZE_BYTES + (isSeparate ? header.length : size));
-    for (let i = 0; i < SIZE_BYTES; i++) bytes[i] = size >>> 24 - 8 * i;
+    setInt32(bytes, 0, size);
     bytes.set(header, SIZE_BYTES);
     if (isSeparate) this.emitWrite(bytes, secret);
     else bytes.set(body, SIZE_BYTES + header.length);
@@ -195,6 +197,7 @@ export class InFlightRequests {
   markFlushed(writeSeq: number): boolean {
     if (writeSeq >= this.nextWriteSeq) return false;
     this.flushedWriteSeq = Math.max(this.flushedWriteSeq, writeSeq);
+    if (!this.hasSentOneWay) return true;
     const done = this.queue.filter((request) =>
       !request.expectResponse && request.writeSeq <= writeSeq
     );
@@ -334,21 +337,32 @@ export class InFlightRequests {
     else this.queue.splice(this.queue.indexOf(request), 1);
     // `send` may have extended this deadline to wait for earlier requests, and none is left now.
     // The broker reads nothing during a throttle, so the timeout counts from the end of that.
-    const [next] = this.queue;
+    const next = this.queue[0];
     const startMs = Math.max(this.engine.nowMs, this.throttledUntilMs);
     if (next) next.deadlineMs = Math.min(next.deadlineMs, startMs + next.timeoutMs);
     this.updateTimer();
   }
 
   private updateTimer(): void {
-    let earliestMs = Infinity;
-    for (const { deadlineMs } of this.queue) earliestMs = Math.min(earliestMs, deadlineMs);
+    const earliestMs = this.queue.reduce(
+      (ms, { deadlineMs }) => Math.min(ms, deadlineMs),
+      Infinity,
+    );
     this.engine.timers.set("requestTimeout", earliestMs);
   }
 }
 
+/** Unlike a `DataView`, this leaves a small array on V8's heap, where it is cheap to allocate. */
+function setInt32(bytes: Uint8Array, offset: number, value: number): void {
+  bytes[offset] = value >> 24;
+  bytes[offset + 1] = value >> 16;
+  bytes[offset + 2] = value >> 8;
+  bytes[offset + 3] = value;
+}
+
 /** Returns the length of a response header of version 1. */
 function measureFlexibleHeader(frame: Uint8Array): number {
+  if (frame[CORRELATION_ID_BYTES] === 0) return CORRELATION_ID_BYTES + 1; // It has no tagged fields.
   let reader: Reader | undefined;
   decodeResponseHeader(frame, 1, {
     ...LENIENT_DECODING,
