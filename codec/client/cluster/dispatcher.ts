@@ -4,7 +4,7 @@ import type { FindCoordinatorResponse } from "../../protocol/messages/find-coord
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import { describeUnsupportedApi, findCommonVersion, hasResponse } from "../connection/calls.ts";
 import type { FailureDetail, RequestFailureReason } from "../connection/effects.ts";
-import { addTopicIds, listRequiredLookups } from "../connection/topic_ids.ts";
+import { addTopicIds, lacksTopicId, listRequiredLookups } from "../connection/topic_ids.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import { type FatalReason, getMessage } from "../machine/failure.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
@@ -246,6 +246,7 @@ export class Dispatcher {
     let request;
     try {
       if (command.type === "lookup") call.sentMessage = createLookupRequest(lookup!, version);
+      else if (!lacksTopicId(api, command.message)) call.sentMessage = command.message;
       else if (!this.#addTopicIds(call, command, connection)) return;
       request = this.#pool.encode(connection, api, call.sentMessage, timeoutMs);
       if (!connection.handle(request).ok) {

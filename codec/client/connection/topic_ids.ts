@@ -17,11 +17,21 @@ const LAST_VERSION_WITH_TOPIC_NAMES = 5;
 /** One entry of a list of topics. */
 interface Topic {
   readonly struct: Struct;
-  readonly nameField: string;
-  /** The location of the entry in its message. */
-  readonly path: readonly (string | number)[];
+  readonly list: TopicList;
+  /** Its index in each of the nested arrays of `list.path`. */
+  readonly indexes: readonly number[];
   readonly name: string | undefined;
   readonly id: string | undefined;
+}
+
+/** The topics of a message. */
+interface Topics {
+  readonly topics: Topic[];
+  /** The first topic that has no ID, and the first that has no name. */
+  withoutId: Topic | undefined;
+  withoutName: Topic | undefined;
+  /** Whether one of the lists is `null`. */
+  selectsAll: boolean;
 }
 
 /**
@@ -45,23 +55,21 @@ export function selectVersion(
   }
   if (!api.topicIds) return highest;
   const { from, request } = api.topicIds;
-  const { topics, selectsAll } = findTopics(message, request);
-  const withoutId = topics.find(({ id }) => id === undefined);
-  const withoutName = topics.find(({ name }) => name === undefined);
+  const { withoutId, withoutName, selectsAll } = findTopics(message, request);
   // The response to a request for all topics would have IDs that the client has never seen.
   if ((withoutId || selectsAll) && !withoutName && lowest < from) {
     return Math.min(highest, from - 1);
   }
   const invalid = highest < from ? withoutName : withoutId;
   if (!invalid) return highest;
-  const { name, nameField, path } = invalid;
+  const { name, list: { nameField } } = invalid;
   let problem = `set ${nameField} to the name of the topic`;
   if (highest < from) problem = `version ${highest} identifies topics by name, so ${problem}`;
   else if (name !== undefined) {
     problem = `version ${highest} identifies topics by ID, and the ID of ${JSON.stringify(name)} ` +
       `is unknown. Check that the topic exists, set topicId, or use a version below ${from}.`;
   }
-  throw new EncodeError(`${api.name}Request`, path, problem);
+  throw new EncodeError(`${api.name}Request`, getPath(invalid), problem);
 }
 
 /** Moves the `topics` of DeleteTopics to `topicNames` if the version needs that and none has an ID. */
@@ -74,6 +82,11 @@ export function moveTopicNames<Req>(api: TopicApi, message: Req, version: number
   return isMovable ? { ...rest, topicNames: names } : message;
 }
 
+/** Returns whether a request has a topic without an ID, which some versions of its API would need. */
+export function lacksTopicId(api: TopicApi, message: unknown): boolean {
+  return !!api.topicIds && findTopics(message, api.topicIds.request).withoutId !== undefined;
+}
+
 /** Returns the names of the topics whose IDs must be looked up before a request can be sent. */
 export function listRequiredLookups(
   api: TopicApi,
@@ -84,10 +97,8 @@ export function listRequiredLookups(
   if (!api.topicIds || !range) return [];
   const { from, request } = api.topicIds;
   if (Math.min(api.maxVersion, range.max) < from) return [];
-  const { topics } = findTopics(message, request);
-  const canUseNames = Math.max(api.minVersion, range.min) < from &&
-    topics.every(({ name }) => name !== undefined);
-  if (canUseNames) return [];
+  const { topics, withoutName } = findTopics(message, request);
+  if (Math.max(api.minVersion, range.min) < from && !withoutName) return [];
   return [...new Set(topics.flatMap(({ name, id }) => id === undefined ? name ?? [] : []))];
 }
 
@@ -109,11 +120,12 @@ export function addTopicIds(
     }
     return copies.get(value)!;
   };
-  for (const { name, id, path } of findTopics(message, api.topicIds.request).topics) {
+  for (const topic of findTopics(message, api.topicIds.request).topics) {
+    const { name, id } = topic;
     const topicId = id === undefined && name !== undefined ? findId(name) : undefined;
     if (topicId === undefined || topicId === ZERO_UUID) continue;
     let parent = copy(message as Struct);
-    for (const key of path) parent = parent[key] = copy(parent[key] as Struct);
+    for (const key of getPath(topic)) parent = parent[key] = copy(parent[key] as Struct);
     parent["topicId"] = topicId;
   }
   return copies.get(message) ?? message;
@@ -127,40 +139,49 @@ export function addTopicNames(
   findName: (id: string) => string | undefined,
 ): void {
   if (!api.topicIds) return;
-  const { topics } = findTopics(request, api.topicIds.request);
-  const names = new Map(topics.map(({ id, name }) => [id, name]));
-  for (
-    const { struct, nameField, name, id } of findTopics(response, api.topicIds.response).topics
-  ) {
-    if (name === undefined && id !== undefined) {
-      struct[nameField] = names.get(id) ?? findName(id) ?? "";
-    }
-  }
+  const names = new Map<string | undefined, string | undefined>();
+  findTopics(request, api.topicIds.request).topics.forEach(({ id, name }) => names.set(id, name));
+  findTopics(response, api.topicIds.response).topics.forEach(({ struct, list, name, id }) => {
+    if (name !== undefined || id === undefined) return;
+    struct[list.nameField] = names.get(id) ?? findName(id) ?? "";
+  });
 }
 
-/** Lists the topics of a message. `selectsAll` is whether one of the lists is `null`. */
-function findTopics(
-  message: unknown,
-  lists: readonly TopicList[],
-): { topics: Topic[]; selectsAll: boolean } {
-  const topics: Topic[] = [];
-  let selectsAll = false;
-  const visit = (value: unknown, list: TopicList, depth: number, path: Topic["path"]): void => {
-    if (typeof value !== "object" || value === null) return;
-    const struct = value as Struct;
-    const key = list.path[depth];
-    if (key === undefined) {
-      const { nameField } = list;
-      const { [nameField]: name, topicId } = struct as Record<string, string | undefined>;
-      const id = topicId === ZERO_UUID ? undefined : topicId;
-      topics.push({ struct, nameField, path, name: name || undefined, id });
-      return;
-    }
-    const elements = struct[key];
-    selectsAll ||= elements === null;
-    if (!Array.isArray(elements)) return;
-    elements.forEach((element, i) => visit(element, list, depth + 1, [...path, key, i]));
+/** Returns the location of a topic in its message. */
+function getPath({ list, indexes }: Topic): (string | number)[] {
+  return list.path.flatMap((key, depth) => [key, indexes[depth]!]);
+}
+
+function findTopics(message: unknown, lists: readonly TopicList[]): Topics {
+  const found: Topics = {
+    topics: [],
+    withoutId: undefined,
+    withoutName: undefined,
+    selectsAll: false,
   };
-  for (const list of lists) visit(message, list, 0, []);
-  return { topics, selectsAll };
+  for (let i = 0; i < lists.length; i++) collectTopics(message, lists[i]!, [], found);
+  return found;
+}
+
+/** Adds the topics in `value`, to which `indexes` lead, to `found`. */
+function collectTopics(value: unknown, list: TopicList, indexes: number[], found: Topics): void {
+  if (typeof value !== "object" || value === null) return;
+  const struct = value as Struct;
+  if (indexes.length === list.path.length) {
+    const name = struct[list.nameField] as string || undefined;
+    const id = struct["topicId"] === ZERO_UUID
+      ? undefined
+      : struct["topicId"] as string | undefined;
+    const topic = { struct, list, indexes, name, id };
+    found.topics.push(topic);
+    if (id === undefined) found.withoutId ??= topic;
+    if (name === undefined) found.withoutName ??= topic;
+    return;
+  }
+  const elements = struct[list.path[indexes.length]!];
+  found.selectsAll ||= elements === null;
+  if (!Array.isArray(elements)) return;
+  for (let i = 0; i < elements.length; i++) {
+    collectTopics(elements[i], list, [...indexes, i], found);
+  }
 }
