@@ -292,6 +292,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
 
   #run(): void {
     const { nowMs, timers } = this.#engine;
+    const { unrouted } = this.#queue;
     for (;;) {
       this.#readConnectionEffects();
       if (this.#state === "closed") return;
@@ -311,11 +312,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         timers.clear("callDeadline");
         timers.clear("retry");
       }
-      this.#dispatcher.routeCalls();
+      if (unrouted.size > 0) this.#dispatcher.routeCalls();
       this.#updater.maybeRefresh();
-      this.#dispatcher.sendCalls();
-      this.#dispatcher.scheduleBacklogCheck();
-      const hasWork = this.#pool.hasUnread || this.#queue.unrouted.size > 0;
+      if (this.#queue.hasCallsToSend) this.#dispatcher.sendCalls();
+      const hasWork = this.#pool.hasUnread || unrouted.size > 0;
       if (!hasWork && this.#nextDeadlineMs > nowMs) return;
     }
   }
@@ -336,17 +336,18 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   // Effects of connections
 
   #readConnectionEffects(): void {
-    for (let connection; (connection = this.#pool.takeUnread());) {
+    while (this.#pool.hasUnread) {
+      const connection = this.#pool.takeUnread();
       const effects = connection.readNewEffects();
       // Requests fail before `disconnected` is emitted, and their errors need its details.
       const disconnect = effects.find((effect) => effect.type === "disconnected");
       if (disconnect && !connection.isRetired && !ORDERLY_DISCONNECTS.includes(disconnect.reason)) {
         this.#health.recordFailure(connection.nodeId, disconnect, this.#engine.nowMs);
       }
-      for (const effect of effects) {
-        if (!isInternalEffect(effect)) this.#effects.forward(connection);
+      effects.forEach((effect) => {
+        if (!isInternalEffect(effect)) connection.forwardTo(this.#effects);
         this.#handleEffect(connection, effect);
-      }
+      });
       connection.releaseInternalEffects();
     }
   }

@@ -68,10 +68,9 @@ export class ConnectionPool {
     return this.#deadlineMs;
   }
 
-  /** Returns the next connection that may have new effects, which the caller must read. */
-  takeUnread(): NodeConnection | undefined {
-    const connection = this.#unread.shift();
-    if (!connection) return undefined;
+  /** If `hasUnread`, returns the next such connection. The caller must read its new effects. */
+  takeUnread(): NodeConnection {
+    const connection = this.#unread.shift()!;
     const wasNext = connection.deadlineMs === this.#deadlineMs;
     connection.markRead();
     if (connection.deadlineMs <= this.#deadlineMs) this.#deadlineMs = connection.deadlineMs;

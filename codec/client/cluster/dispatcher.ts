@@ -93,7 +93,7 @@ export class Dispatcher {
 
   /** Moves every unrouted call to the queue for its destination. */
   routeCalls(): void {
-    for (const call of this.#queue.unrouted) this.#route(call);
+    this.#queue.unrouted.forEach((call) => this.#route(call));
   }
 
   #route(call: Call): void {
@@ -183,7 +183,16 @@ export class Dispatcher {
   /** Sends the calls that can be sent, and opens the connections that the others need. */
   sendCalls(): void {
     const holdUntilMs = this.#holdUntilMs;
-    if (this.#engine.nowMs < holdUntilMs) return this.#engine.wakeBy("retry", holdUntilMs);
+    if (this.#engine.nowMs < holdUntilMs) this.#engine.wakeBy("retry", holdUntilMs);
+    else this.#sendWaitingCalls();
+    let nextCheckMs = Infinity;
+    this.#queue.backlogs.forEach(({ wait }) => {
+      if (wait) nextCheckMs = Math.min(nextCheckMs, wait.nextCheckMs);
+    });
+    this.#engine.timers.set("connectionWait", nextCheckMs);
+  }
+
+  #sendWaitingCalls(): void {
     this.#queue.forEachBacklog((connection, backlog) => this.#sendBacklog(connection, backlog));
     this.#queue.forEachGroup((route, calls) => {
       for (const call of calls) {
@@ -299,14 +308,6 @@ export class Dispatcher {
   #computeNextCheckMs(sinceMs: number): number {
     const limitMs = sinceMs + this.#settings.requestTimeoutMs;
     return Math.min(limitMs, this.#engine.nowMs + BACKLOG_CHECK_INTERVAL_MS);
-  }
-
-  scheduleBacklogCheck(): void {
-    let nextCheckMs = Infinity;
-    this.#queue.backlogs.forEach(({ wait }) => {
-      if (wait) nextCheckMs = Math.min(nextCheckMs, wait.nextCheckMs);
-    });
-    this.#engine.timers.set("connectionWait", nextCheckMs);
   }
 
   /**

@@ -35,7 +35,9 @@ export class EffectQueue {
         this.#head = 0;
       }
       const effect = "poll" in entry ? entry.poll() : entry;
-      if (effect) return Object.assign(effect, { seq: this.#nextSeq++ }) as ClusterEffect;
+      if (!effect) continue;
+      (effect as { seq?: number }).seq = this.#nextSeq++;
+      return effect as ClusterEffect;
     }
     return undefined;
   }

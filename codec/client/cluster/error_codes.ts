@@ -62,30 +62,37 @@ export function getThrottleMs(
 }
 
 /**
- * Returns the outcome of each part of a response. Unlike `findErrors`, it includes the successes,
+ * Returns the distinct outcomes of the parts of a response. Unlike `findErrors`, it includes success,
  * which a retry would repeat, and omits secondary codes such as `acknowledgeErrorCode`. A 0 is left
  * out if it only encloses other codes, such as that of a topic whose partitions have their own.
  */
-export function collectErrorCodes(value: unknown, codes: number[] = []): number[] {
-  if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return codes;
+export function collectErrorCodes(response: unknown): number[] {
+  const codes: number[] = [];
+  if (typeof response === "object") addErrorCodes(response, codes);
+  return codes;
+}
+
+/** Returns whether `value` has a code. */
+function addErrorCodes(value: object | null, codes: number[]): boolean {
+  if (value === null || ArrayBuffer.isView(value)) return false;
+  let hasCode = false;
   if (Array.isArray(value)) {
     // The elements of an array have one type, so the lists of replicas need no walk.
-    if (typeof value[0] !== "object") return codes;
-    for (const element of value) collectErrorCodes(element, codes);
-    return codes;
+    for (let i = 0; i < value.length && typeof value[i] === "object"; i++) {
+      if (addErrorCodes(value[i], codes)) hasCode = true;
+    }
+    return hasCode;
   }
-  const countBefore = codes.length;
   for (const name in value) {
     const member = (value as Record<string, unknown>)[name];
-    if (typeof member === "object") collectErrorCodes(member, codes);
+    if (typeof member === "object" && addErrorCodes(member, codes)) hasCode = true;
   }
   // Only AddPartitionsToTxn has the second name.
   const struct = value as { readonly errorCode?: unknown; readonly partitionErrorCode?: unknown };
   const errorCode = struct.errorCode ?? struct.partitionErrorCode;
-  if (typeof errorCode === "number" && (errorCode !== 0 || codes.length === countBefore)) {
-    codes.push(errorCode);
-  }
-  return codes;
+  if (typeof errorCode !== "number" || errorCode === 0 && hasCode) return hasCode;
+  if (!codes.includes(errorCode)) codes.push(errorCode);
+  return true;
 }
 
 /**
@@ -97,7 +104,7 @@ export function isRetriableResponse(
   codes: readonly number[],
   usesControllers: boolean,
 ): boolean {
-  return codes.length > 0 && codes.every((code) => {
+  return codes.length > 0 && !codes.includes(ErrorCode.NONE) && codes.every((code) => {
     if (isTopicIdError(code)) {
       if (retryCount >= MAX_TOPIC_ID_RETRIES) return false;
       // The IDs came from the cache, and the topic may have been recreated since.

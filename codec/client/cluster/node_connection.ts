@@ -9,6 +9,7 @@ import type { ConnectionInput } from "../connection/inputs.ts";
 import type { Unnumbered } from "../machine/engine.ts";
 import type { CommandResult } from "../machine/machine.ts";
 import type { Endpoint } from "../redirect/decision.ts";
+import type { EffectQueue } from "./effect_queue.ts";
 import type { ClusterEffect } from "./effects.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { Node } from "./node.ts";
@@ -124,11 +125,14 @@ export class NodeConnection {
   /** Returns the effects that the cluster has not read yet. They remain available to `poll`. */
   readNewEffects(): readonly ConnectionEffect[] {
     const effects = this.#machine.peekEffectsAfter(this.#lastReadSeq);
-    for (const effect of effects) {
-      this.#lastReadSeq = effect.seq;
-      if (!isInternalEffect(effect)) this.#unpolledCount++;
-    }
+    if (effects.length > 0) this.#lastReadSeq = effects[effects.length - 1]!.seq;
     return effects;
+  }
+
+  /** Keeps the effect that the cluster is reading, until the application polls it from `queue`. */
+  forwardTo(queue: EffectQueue): void {
+    this.#unpolledCount++;
+    queue.forward(this);
   }
 
   /** Returns the next effect for the application, or `undefined` if it was withdrawn. */
@@ -137,7 +141,8 @@ export class NodeConnection {
     while (effect && isInternalEffect(effect)) effect = this.#machine.poll();
     this.#unpolledCount--;
     this.releaseInternalEffects();
-    return effect && Object.assign(effect, { connection: this.id }) as ClusterEffect;
+    if (effect) (effect as { connection?: string }).connection = this.id;
+    return effect as ClusterEffect | undefined;
   }
 
   /** Frees the remaining effects, such as responses, once neither reader needs any of them. */

@@ -40,6 +40,11 @@ export class RequestQueue {
     return false;
   }
 
+  /** Whether a call may be waiting for a connection, or for any node of a group. */
+  get hasCallsToSend(): boolean {
+    return this.#backlogs.size + this.#groups.size > 0;
+  }
+
   /** The calls that must be routed. Moving a call elsewhere removes it from the set. */
   get unrouted(): ReadonlySet<Call> {
     return this.#unrouted;
