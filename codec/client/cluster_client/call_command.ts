@@ -76,9 +76,9 @@ export function estimateSize(value: unknown, maxBytes: number, depth: number = 0
   if (typeof value !== "object" || value === null || depth > MAX_DEPTH) return 4;
   if (ArrayBuffer.isView(value)) return value.byteLength + 4;
   let size = 4;
-  for (const member of Array.isArray(value) ? value : Object.values(value)) {
-    size += estimateSize(member, maxBytes - size, depth + 1);
-    if (size >= maxBytes) break;
+  const members = Array.isArray(value) ? value : Object.values(value);
+  for (let i = 0; i < members.length && size < maxBytes; i++) {
+    size += estimateSize(members[i], maxBytes - size, depth + 1);
   }
   return size;
 }
