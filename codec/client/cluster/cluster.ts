@@ -37,14 +37,13 @@ import type { Redirector } from "../redirect/decision.ts";
 import type { Command, RequestCall } from "./call.ts";
 import { ConnectionPool } from "./connection_pool.ts";
 import { Dispatcher } from "./dispatcher.ts";
-import { EffectQueue } from "./effect_queue.ts";
 import type { ClusterEffect } from "./effects.ts";
 import { ClusterEngine, type Timer, TIMERS } from "./engine.ts";
 import { collectErrorCodes, getThrottleMs, isStaleMetadataError } from "./error_codes.ts";
 import type { ClusterInput, Route } from "./inputs.ts";
 import { MetadataCache } from "./metadata_cache.ts";
 import { MetadataUpdater, type RefreshFailure } from "./metadata_updater.ts";
-import { isInternalEffect, type NodeConnection } from "./node_connection.ts";
+import type { NodeConnection } from "./node_connection.ts";
 import { NodeHealth } from "./node_health.ts";
 import { NodeSelector } from "./node_selector.ts";
 import { type ClusterOptions, type ClusterSettings, resolveClusterOptions } from "./options.ts";
@@ -98,7 +97,6 @@ export const ORDERLY_DISCONNECTS: readonly FailureReason[] = [
 export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   readonly #settings: ClusterSettings;
   readonly #engine: ClusterEngine;
-  readonly #effects = new EffectQueue();
   readonly #queue = new RequestQueue();
   readonly #health = new NodeHealth();
   readonly #cache: MetadataCache;
@@ -112,6 +110,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #hasReportedOutage = false;
   /** Whether a broker has closed an idle connection since a connection last became ready. */
   #wasDropped = false;
+  #polledCount = 0;
 
   /**
    * Creates a cluster that knows only its bootstrap addresses. It starts with its first input.
@@ -122,17 +121,26 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   /** @internal Creates a cluster of one node, for `connectBroker`. It needs no bootstrap list. */
   constructor(options: ClusterOptions, onlyNode: NodeOptions);
   constructor(options: ClusterOptions, onlyNode?: NodeOptions) {
-    const effects = this.#effects;
     const queue = this.#queue;
     const health = this.#health;
     const settings = this.#settings = resolveClusterOptions(options, onlyNode);
     const engine = this.#engine = new ClusterEngine(settings.seed);
-    const cache = this.#cache = new MetadataCache(settings, engine, effects);
+    const cache = this.#cache = new MetadataCache(settings, engine, engine);
     const schedule = this.#schedule = new RefreshSchedule(settings, engine);
     const pool = this.#pool = new ConnectionPool(settings, engine, cache, health);
-    const redirects = this.#redirects = new RedirectMonitor(settings, effects, cache, pool);
+    const redirects = this.#redirects = new RedirectMonitor(settings, engine, cache, pool);
     const selector = new NodeSelector(settings, engine, pool, health);
-    const parts = { settings, engine, effects, queue, cache, schedule, pool, health, selector };
+    const parts = {
+      settings,
+      engine,
+      effects: engine,
+      queue,
+      cache,
+      schedule,
+      pool,
+      health,
+      selector,
+    };
     this.#dispatcher = new Dispatcher(parts);
     this.#updater = new MetadataUpdater(parts, redirects, this.#dispatcher);
   }
@@ -173,8 +181,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
 
   /** Removes and returns the oldest pending effect, or `undefined` if there is none. */
   poll(): ClusterEffect | undefined {
-    const effect = this.#effects.poll();
-    if (effect?.type === "closed" && effect.connection) this.#pool.delete(effect.connection);
+    const effect = this.#engine.poll();
+    if (!effect) return undefined;
+    // The engine's own numbers have gaps where writes were withdrawn.
+    (effect as { seq: number }).seq = this.#polledCount++;
+    if (effect.type === "closed" && effect.connection) this.#pool.delete(effect.connection);
     return effect;
   }
 
@@ -285,7 +296,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#readConnectionEffects();
     for (const call of this.#queue.all()) this.#dispatcher.failAsClosed(call);
     for (const timer of TIMERS) this.#engine.timers.clear(timer);
-    this.#effects.emit({ type: "closed" });
+    this.#engine.emit({ type: "closed" });
   }
 
   // The main loop
@@ -297,7 +308,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       this.#readConnectionEffects();
       if (this.#state === "closed") return;
       if (this.#state === "draining" && !this.#queue.hasApplicationCalls) {
-        this.#effects.emit({ type: "drained" });
+        this.#engine.emit({ type: "drained" });
         for (const connection of this.#pool.all()) connection.handle({ type: "drain" });
         return this.#close();
       }
@@ -338,20 +349,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #readConnectionEffects(): void {
     while (this.#pool.hasUnread) {
       const connection = this.#pool.takeUnread();
-      const effects = connection.readNewEffects();
-      // Requests fail before `disconnected` is emitted, and their errors need its details.
-      const disconnect = effects.find((effect) => effect.type === "disconnected");
-      if (disconnect && !connection.isRetired && !ORDERLY_DISCONNECTS.includes(disconnect.reason)) {
-        this.#health.recordFailure(connection.nodeId, disconnect, this.#engine.nowMs);
-      }
-      effects.forEach((effect) => {
-        if (!isInternalEffect(effect)) connection.forwardTo(this.#effects);
-        this.#handleEffect(connection, effect);
-      });
-      connection.releaseInternalEffects();
+      for (let effect; (effect = connection.poll());) this.#handleEffect(connection, effect);
     }
   }
 
+  /** Handles the events about requests, and passes all other effects on to the application. */
   #handleEffect(connection: NodeConnection, effect: ConnectionEffect): void {
     switch (effect.type) {
       case "response": {
@@ -367,6 +369,13 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         if (!call) return this.#updater.handleRequestFailure(effect.id);
         return this.#dispatcher.handleRequestFailure(call, effect, this.#state === "closed");
       }
+      case "hint":
+        return this.#schedule.requestRefresh();
+    }
+    const forwarded = effect as typeof effect & { connection: string };
+    forwarded.connection = connection.id;
+    this.#engine.emit(forwarded);
+    switch (effect.type) {
       case "ready":
         // The broker may have shut down, and another cluster may have its address by now.
         if (this.#wasDropped && !effect.identity.verified) this.#schedule.requestRefresh();
@@ -376,11 +385,16 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case "redirectDecided":
         return this.#redirects.recordTarget(connection, effect.target);
       case "stateChanged": {
+        // Requests fail before `disconnected` is emitted, and their errors need its details.
+        const disconnect = connection.peekDisconnect();
+        if (
+          disconnect && !connection.isRetired && !ORDERLY_DISCONNECTS.includes(disconnect.reason)
+        ) {
+          this.#health.recordFailure(connection.nodeId, disconnect, this.#engine.nowMs);
+        }
         const node = this.#cache.findNode(connection.nodeId);
         return node && connection.retarget(node);
       }
-      case "hint":
-        this.#schedule.requestRefresh();
     }
   }
 
@@ -469,6 +483,6 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     );
     if (!isOutage || this.#hasReportedOutage) return;
     this.#hasReportedOutage = true;
-    this.#effects.emit({ type: "allNodesDown" });
+    this.#engine.emit({ type: "allNodesDown" });
   }
 }

@@ -18,6 +18,7 @@ import type { ClusterSettings } from "./options.ts";
  */
 export type ConnectionKind = "main" | "coordinator";
 
+/** The newest connection of one kind to one node, and how many there have been. */
 type Slot = { readonly id: string; readonly count: number };
 
 /** An odd number near 2³² divided by the golden ratio, to spread the seeds of connections. */
@@ -31,9 +32,8 @@ export class ConnectionPool {
   readonly #health: NodeHealth;
   /** All connections by ID, including retired ones whose `closed` event has not been polled. */
   readonly #connections = new Map<string, NodeConnection>();
-  /** For each kind and node ID, the newest connection and how many there have been. */
   readonly #slots = { main: new Map<number, Slot>(), coordinator: new Map<number, Slot>() };
-  /** The connections that have had an input since the cluster last read their effects. */
+  /** The connection of each input whose effects the cluster has yet to read. */
   readonly #unread: NodeConnection[] = [];
   #deadlineMs = Infinity;
   #redirector: Redirector | null;
@@ -72,7 +72,7 @@ export class ConnectionPool {
   takeUnread(): NodeConnection {
     const connection = this.#unread.shift()!;
     const wasNext = connection.deadlineMs === this.#deadlineMs;
-    connection.markRead();
+    connection.updateDeadline();
     if (connection.deadlineMs <= this.#deadlineMs) this.#deadlineMs = connection.deadlineMs;
     else if (wasNext) {
       this.#deadlineMs = Infinity;
@@ -118,7 +118,7 @@ export class ConnectionPool {
     const slotName = this.#toSlotName(node.id, kind);
     const count = (this.#slots[kind].get(node.id)?.count ?? 0) + 1;
     const id = count === 1 ? slotName : `${slotName}.${count}`;
-    const machine = this.#createMachine(node, kind);
+    const machine = this.#createMachine(id, node, kind);
     const created = new NodeConnection(
       id,
       node.toClusterNode(),
@@ -137,7 +137,7 @@ export class ConnectionPool {
     return `${prefix}:${nodeId}/${kind}`;
   }
 
-  #createMachine(node: Node, kind: ConnectionKind): Connection {
+  #createMachine(id: string, node: Node, kind: ConnectionKind): Connection {
     const settings = this.#settings;
     const cache = this.#cache;
     const isBootstrap = node.id < 0;
@@ -168,6 +168,8 @@ export class ConnectionPool {
       get generation() {
         return cache.generation;
       },
+      withdrawWrites: () =>
+        this.#engine.withdraw((it) => it.type === "write" && it.connection === id).length,
     });
   }
 

@@ -54,7 +54,6 @@ const BATCHED_LOOKUP_VERSION = 4;
 export class Dispatcher {
   readonly #settings: ClusterSettings;
   readonly #engine: ClusterEngine;
-  readonly #effects: EffectQueue;
   readonly #cache: MetadataCache;
   readonly #schedule: RefreshSchedule;
   readonly #pool: ConnectionPool;
@@ -66,7 +65,6 @@ export class Dispatcher {
   constructor(parts: ClusterParts) {
     this.#settings = parts.settings;
     this.#engine = parts.engine;
-    this.#effects = parts.effects;
     this.#cache = parts.cache;
     this.#schedule = parts.schedule;
     this.#pool = parts.pool;
@@ -103,7 +101,7 @@ export class Dispatcher {
         return this.#queue.awaitMetadata(call);
       }
       this.#queue.remove(call);
-      return this.#effects.emit({ type: "metadataRefreshed", id: command.id });
+      return this.#engine.emit({ type: "metadataRefreshed", id: command.id });
     }
     const { usesControllers } = this.#settings;
     const topic = typeof route === "object" && "leader" in route ? route.leader : undefined;
@@ -236,7 +234,7 @@ export class Dispatcher {
       this.#queue.remove(call);
       const { id } = call.command;
       const nodeId = Math.max(connection.nodeId, -1);
-      return this.#effects.emit({ type: "routeReady", id, nodeId, versions: connection.versions });
+      return this.#engine.emit({ type: "routeReady", id, nodeId, versions: connection.versions });
     }
     const { command } = call;
     const { api } = command;
@@ -418,7 +416,7 @@ export class Dispatcher {
 
   #complete(call: RequestCall, response: unknown): void {
     this.#queue.remove(call);
-    this.#effects.emit({
+    this.#engine.emit({
       type: "callCompleted",
       id: call.command.id,
       nodeId: call.nodeId! < 0 ? null : call.nodeId!,
@@ -565,7 +563,7 @@ export class Dispatcher {
       }
       return;
     }
-    this.#effects.emit({
+    this.#engine.emit({
       type: "callFailed",
       id,
       reason,

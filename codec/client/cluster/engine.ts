@@ -1,4 +1,5 @@
 import { Engine } from "../machine/engine.ts";
+import type { ClusterEffect } from "./effects.ts";
 
 /** The timers of a cluster. Of two timers with the same deadline, the earlier one here fires first. */
 export const TIMERS = [
@@ -14,8 +15,8 @@ export const TIMERS = [
 
 export type Timer = typeof TIMERS[number];
 
-/** The clock, timers and random numbers of a cluster. Effects go through `EffectQueue` instead. */
-export class ClusterEngine extends Engine<never, Timer> {
+/** The clock, timers, random numbers and effects of a cluster. */
+export class ClusterEngine extends Engine<ClusterEffect, Timer> {
   constructor(seed: number) {
     super(TIMERS, seed);
   }

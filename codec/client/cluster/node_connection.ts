@@ -6,24 +6,14 @@ import type {
   VersionTable,
 } from "../connection/effects.ts";
 import type { ConnectionInput } from "../connection/inputs.ts";
-import type { Unnumbered } from "../machine/engine.ts";
+import type { Disconnected } from "../connection/rejected_logins.ts";
 import type { CommandResult } from "../machine/machine.ts";
 import type { Endpoint } from "../redirect/decision.ts";
-import type { EffectQueue } from "./effect_queue.ts";
-import type { ClusterEffect } from "./effects.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { Node } from "./node.ts";
 import type { ClusterNode } from "./view.ts";
 
-/** Returns whether the cluster consumes an effect instead of passing it to the application. */
-export function isInternalEffect({ type }: ConnectionEffect): boolean {
-  return type === "response" || type === "completed" || type === "requestFailed" || type === "hint";
-}
-
-/**
- * One connection of a cluster. It has two readers: the cluster reads each effect as soon as it
- * occurs, and the application polls it later.
- */
+/** One connection of a cluster. */
 export class NodeConnection {
   /** The `connection` field of its effects and reports. */
   readonly id: string;
@@ -34,16 +24,13 @@ export class NodeConnection {
   invalidatedBy: RequestFailureReason | null = null;
   /** The address of the latest attempt, after redirection. */
   dialled: Endpoint | null = null;
-  /** When its next timer fires, as of the last `markRead`. */
+  /** When its next timer fires, as of the last `updateDeadline`. */
   deadlineMs: number = Infinity;
   readonly #machine: Connection;
   readonly #engine: ClusterEngine;
   /** The pool's list of connections that may have unread effects. */
   readonly #unread: NodeConnection[];
-  #isUnread = false;
   #advertised: ClusterNode;
-  #lastReadSeq = -1;
-  #unpolledCount = 0;
 
   constructor(
     id: string,
@@ -88,8 +75,7 @@ export class NodeConnection {
   }
 
   handle(input: ConnectionInput): CommandResult {
-    if (!this.#isUnread) this.#unread.push(this);
-    this.#isUnread = true;
+    this.#unread.push(this);
     return this.#machine.step(input, this.#engine.nowMs);
   }
 
@@ -116,38 +102,17 @@ export class NodeConnection {
       this.#machine.wouldDialElsewhere(node.toClusterNode());
   }
 
-  /** Records that the pool has taken it from its list of unread connections. */
-  markRead(): void {
-    this.#isUnread = false;
+  updateDeadline(): void {
     this.deadlineMs = this.#machine.deadlineMs ?? Infinity;
   }
 
-  /** Returns the effects that the cluster has not read yet. They remain available to `poll`. */
-  readNewEffects(): readonly ConnectionEffect[] {
-    const effects = this.#machine.peekEffectsAfter(this.#lastReadSeq);
-    if (effects.length > 0) this.#lastReadSeq = effects[effects.length - 1]!.seq;
-    return effects;
+  poll(): ConnectionEffect | undefined {
+    return this.#machine.poll();
   }
 
-  /** Keeps the effect that the cluster is reading, until the application polls it from `queue`. */
-  forwardTo(queue: EffectQueue): void {
-    this.#unpolledCount++;
-    queue.forward(this);
-  }
-
-  /** Returns the next effect for the application, or `undefined` if it was withdrawn. */
-  poll(): Unnumbered<ClusterEffect> | undefined {
-    let effect = this.#machine.poll();
-    while (effect && isInternalEffect(effect)) effect = this.#machine.poll();
-    this.#unpolledCount--;
-    this.releaseInternalEffects();
-    if (effect) (effect as { connection?: string }).connection = this.id;
-    return effect as ClusterEffect | undefined;
-  }
-
-  /** Frees the remaining effects, such as responses, once neither reader needs any of them. */
-  releaseInternalEffects(): void {
-    if (this.#unpolledCount > 0 || this.#isUnread) return;
-    while (this.#machine.poll() !== undefined) continue;
+  /** Returns the next event if it is `disconnected`, apart from the failures of requests. */
+  peekDisconnect(): Disconnected | undefined {
+    const next = this.#machine.peekEffects().find(({ type }) => type !== "requestFailed");
+    return next?.type === "disconnected" ? next : undefined;
   }
 }

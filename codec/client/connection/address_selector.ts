@@ -15,10 +15,12 @@ import type { Failure } from "./failure.ts";
 import type { InputOf } from "./inputs.ts";
 import type { ConnectionSettings } from "./options.ts";
 
-/** What a cluster shares with its connections. They read it at the start of every attempt. */
+/** What a cluster shares with its connections. They read its fields at the start of every attempt. */
 export interface ClusterInfo extends Pick<RedirectInput, "clusterId" | "generation"> {
   /** Replaces the `redirector` option. */
   readonly redirector: Redirector | null;
+  /** Removes this connection's writes that the application has not polled, and returns how many. */
+  withdrawWrites(): number;
 }
 
 /** A broker as the cluster advertises it. */

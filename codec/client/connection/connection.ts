@@ -219,7 +219,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.engine = new Engine(TIMERS, settings.seed);
     this.history = new AttemptHistory(this.options, this.engine.random);
     this.addresses = new AddressSelector(this.options, this.history, cluster);
-    this.requests = new InFlightRequests(this.options, this.engine);
+    this.requests = new InFlightRequests(this.options, this.engine, cluster);
     this.negotiator = new VersionNegotiator(this.options, this.requests);
     this.session = new SaslSession(sasl, this.engine, this.requests);
   }
@@ -279,9 +279,9 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     return { state, inFlight, isOpen, probe };
   }
 
-  /** @internal Returns the pending effects whose `seq` is above `seq`, without removing them. */
-  peekEffectsAfter(seq: number): readonly ConnectionEffect[] {
-    return this.engine.peekAfter(seq);
+  /** @internal Returns the pending effects without removing them. */
+  peekEffects(): readonly ConnectionEffect[] {
+    return this.engine.peek();
   }
 
   /** @internal Returns whether the redirector would now send `node` to a different address. */

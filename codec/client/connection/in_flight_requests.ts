@@ -3,6 +3,7 @@ import { FrameReader } from "../../protocol/frame/frame_reader.ts";
 import { encodeRequestHeader } from "../../protocol/messages/request-header.ts";
 import { decodeResponseHeader } from "../../protocol/messages/response-header.ts";
 import { type Api, DecodeError, Reader } from "../../protocol/wire/mod.ts";
+import type { ClusterInfo } from "./address_selector.ts";
 import { LENIENT_DECODING } from "./calls.ts";
 import type { RequestFailureReason } from "./effects.ts";
 import type { ConnectionEngine } from "./engine.ts";
@@ -70,10 +71,12 @@ export class InFlightRequests {
   private readonly header: Uint8Array;
   private readonly options: ConnectionSettings;
   private readonly engine: ConnectionEngine;
+  private readonly cluster: ClusterInfo | undefined;
 
-  constructor(options: ConnectionSettings, engine: ConnectionEngine) {
+  constructor(options: ConnectionSettings, engine: ConnectionEngine, cluster?: ClusterInfo) {
     this.options = options;
     this.engine = engine;
+    this.cluster = cluster;
     const { clientId } = options;
     const header = { requestApiKey: 0, requestApiVersion: 0, correlationId: 0, clientId };
     this.header = encodeRequestHeader(header, 2);
@@ -303,6 +306,7 @@ export class InFlightRequests {
   /** Fails the application's requests in order, and withdraws writes that were never polled. */
   failAll({ reason: cause, undecodableId }: Pick<Failure, "reason" | "undecodableId">): void {
     this.nextWriteSeq -= this.engine.withdraw(({ type }) => type === "write").length;
+    this.nextWriteSeq -= this.cluster?.withdrawWrites() ?? 0;
     for (const { id, writeSeq, correlationId, deadlineMs } of this.queue) {
       if (id === null) continue;
       const timedOut = cause === "REQUEST_TIMEOUT" && deadlineMs <= this.engine.nowMs;

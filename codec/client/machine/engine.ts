@@ -63,16 +63,14 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
     return effect;
   }
 
-  /** Returns the pending effects whose `seq` is above `seq`, without removing them. */
-  peekAfter(seq: number): readonly Effect[] {
-    let start = this.effects.length;
-    while (start > this.head && this.effects[start - 1]!.seq > seq) start--;
-    return this.effects.slice(start);
+  /** Returns the pending effects without removing them. */
+  peek(): readonly Effect[] {
+    return this.effects.slice(this.head);
   }
 
   /** Removes and returns the pending effects that match `predicate`. */
   withdraw(predicate: (effect: Effect) => boolean): readonly Effect[] {
-    const pending = this.effects.slice(this.head);
+    const pending = this.peek();
     this.effects = pending.filter((effect) => !predicate(effect));
     this.head = 0;
     return pending.filter(predicate);
