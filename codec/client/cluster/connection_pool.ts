@@ -75,10 +75,9 @@ export class ConnectionPool {
     connection.updateDeadline();
     if (connection.deadlineMs <= this.#deadlineMs) this.#deadlineMs = connection.deadlineMs;
     else if (wasNext) {
-      this.#deadlineMs = Infinity;
-      this.#connections.forEach(({ deadlineMs }) => {
-        if (deadlineMs < this.#deadlineMs) this.#deadlineMs = deadlineMs;
-      });
+      let nextMs = Infinity;
+      for (const { deadlineMs } of this.all()) if (deadlineMs < nextMs) nextMs = deadlineMs;
+      this.#deadlineMs = nextMs;
     }
     return connection;
   }
