@@ -313,10 +313,12 @@ describe("canaries", () => {
       };
       const listFetched = async (consumer: Consumer) => {
         const sinceMs = deployment.clock.nowMs();
+        // Only the first request of a session lists all partitions.
+        for (const broker of deployment.cluster.brokers) broker.evictFetchSessions();
         await deployment.sleep(2_000);
         const partitions = listRequests(deployment, consumer, "Fetch")
           .filter(({ atMs }) => atMs >= sinceMs)
-          .flatMap(({ body }) => body.topics[0].partitions)
+          .flatMap(({ body }) => body.topics[0]?.partitions ?? [])
           .map(({ partition }) => partition);
         return [...new Set(partitions)].sort();
       };

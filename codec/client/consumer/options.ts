@@ -91,8 +91,8 @@ export interface ConsumerOptions extends CommonOptions {
   /** `"read_committed"` (the default, unlike Java's) hides open and aborted transactions. */
   readonly isolationLevel?: "read_committed" | "read_uncommitted";
   /**
-   * The consumer's rack or zone, as in the brokers' `broker.rack`. If they have a
-   * `replica.selector.class`, it reads from a replica in that rack (KIP-392). Its group is told too.
+   * The consumer's rack or zone, as the brokers name theirs. If they have a replica selector, it reads
+   * from a replica in that rack (KIP-392). Its group is told too. Default `""`, which is no rack.
    */
   readonly clientRack?: string;
   /** The bytes that a broker collects before it responds to a Fetch. Default 1. */

@@ -76,11 +76,16 @@ describe("requests to a leader", () => {
   scenario("back off while its high watermark is below the position", async (t) => {
     t.append(3);
     let count = 0;
-    const partitions = [{ partitionIndex: 0, highWatermark: 1n, lastStableOffset: 1n }];
+    const { topicId } = t.cluster.topic("orders")!;
+    const partitions = [{
+      partitionIndex: 0,
+      errorCode: 0,
+      highWatermark: 1n,
+      lastStableOffset: 1n,
+    }];
     t.on(
       FetchServer,
-      (request, next) =>
-        ++count < 100 ? { responses: [{ ...request.topics[0]!, partitions }] } : next(request),
+      (request, next) => ++count < 100 ? { responses: [{ topicId, partitions }] } : next(request),
     );
     await t.start({ ...ONLY_P0, from: 3n });
     await t.sleep(3_000);
