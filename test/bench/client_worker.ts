@@ -1,11 +1,12 @@
 // Runs the job in its argument with one library's producer or consumer, and prints the outcome.
 
 import { readFileSync } from "node:fs";
+import { Socket } from "node:net";
 import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createKey, createValue, list, readId } from "./data.ts";
 import type { Library, Sample } from "./measure.ts";
-import { CLIENTS, type Handler, type OutgoingRecord } from "./peers/clients.ts";
+import { CLIENTS, type Handler, type OutgoingRecord, type Subscription } from "./peers/clients.ts";
 
 /** A topic whose values have the IDs from 0 to `count - 1`. */
 interface Backlog {
@@ -15,35 +16,43 @@ interface Backlog {
 
 export type Workload =
   | { kind: "produce"; recordsPerCall: number; concurrency: number }
+  | { kind: "await" }
+  | { kind: "firstRecords" }
   | { kind: "consume"; count: number }
+  | { kind: "trickle" }
   | { kind: "latency" };
 
 export interface Job {
   readonly library: Library;
   readonly brokers: string[];
   readonly workload: Workload;
-  /** An empty topic to write to. */
-  readonly topic: string;
+  /** The topics to use. Only `firstRecords` has more than one. */
+  readonly topics: readonly string[];
+  readonly partitions: number;
   /** What a consumer reads to warm up, and then to be measured. */
   readonly backlogs: readonly Backlog[];
   readonly valueBytes: number;
   readonly warmUpMs: number;
   readonly sampleMs: number;
+  /** How many of its first records count as cold. */
+  readonly coldCount: number;
 }
 
 export interface Outcome {
-  readonly sample: Sample;
-  /** The duration of the measurement. */
-  readonly elapsedMs: number;
+  /** One sample, or a cold and a warm one. */
+  readonly samples: readonly Sample[];
   /** The number of records that were sent, including those of the warm-up. */
   readonly sent: number;
 }
 
+/** With a request for each record, the compiler needs this many times as long to finish. */
+const SLOW_WARM_UP = 2.5;
+
 const job: Job = JSON.parse(process.argv[2]!);
-const { library, brokers, workload, topic, backlogs, valueBytes, warmUpMs, sampleMs } = job;
+const { library, brokers, workload, backlogs, valueBytes, warmUpMs, sampleMs, coldCount } = job;
+const topic = job.topics[0]!;
 const client = await CLIENTS[library]();
 let sent = 0;
-let elapsedMs = 0;
 
 /** Verifies that each record arrives once and with its size. */
 class Receiver {
@@ -69,6 +78,10 @@ class Receiver {
     if (++this.#count === this.#waiter.count) this.#waiter.resolve();
   };
 
+  hasAll(firstId: number, count: number): boolean {
+    return !this.#seen.subarray(firstId, firstId + count).includes(0);
+  }
+
   /** Waits until `count` records have arrived. If one is missing, the process times out. */
   async waitFor(count: number): Promise<void> {
     if (this.#count < count) {
@@ -77,31 +90,42 @@ class Receiver {
   }
 }
 
-const sample = { ...await run(), peakBytes: readPeakRss() };
-const outcome: Outcome = { sample, elapsedMs, sent };
+const outcome: Outcome = { samples: [await run()].flat(), sent };
 process.stdout.write(`\n${JSON.stringify(outcome)}`, () => process.exit());
 
-function run(): Promise<Sample> {
+function run(): Promise<Sample | Sample[]> {
   switch (workload.kind) {
     case "produce":
       return measureProducer(workload.recordsPerCall, workload.concurrency);
+    case "await":
+      return measureAwaitedSends();
+    case "firstRecords":
+      return measureFirstRecords();
     case "consume":
       return measureConsumer(backlogs[0]!, backlogs[1]!);
+    case "trickle":
+      return measureTrickle();
     case "latency":
       return measureLatency();
   }
 }
 
+/** Returns a function that creates a new record each time, because some libraries modify it. */
+function prepareRecords(): () => OutgoingRecord {
+  // With fewer keys, some partitions would get none.
+  const keys = list(Math.max(1_000, 10 * job.partitions), String);
+  const values = list(1_000, (id) => createValue(id, valueBytes));
+  return () => ({ topic, key: keys[sent % keys.length]!, value: values[sent++ % values.length]! });
+}
+
+function consume(topic: string, from: Subscription["from"], { handle }: Receiver) {
+  return client.consume({ brokers, topics: [topic], groupId: crypto.randomUUID(), from }, handle);
+}
+
 async function measureProducer(perCall: number, concurrency: number) {
   const producer = await client.connectProducer(brokers);
-  const sendOne = concurrency > 1 && producer.enqueue || producer.send;
-  const keys = list(1_000, createKey);
-  const values = list(1_000, (id) => createValue(id, valueBytes));
-  // Each record is a new object, because some libraries modify it.
-  function createRecord(): OutgoingRecord {
-    const index = sent++ % keys.length;
-    return { topic, key: keys[index]!, value: values[index]! };
-  }
+  const sendOne = producer.enqueue ?? producer.send;
+  const createRecord = prepareRecords();
   const send = perCall === 1
     ? () => sendOne(createRecord())
     : () => producer.sendAll(list(perCall, createRecord));
@@ -124,12 +148,34 @@ async function measureProducer(perCall: number, concurrency: number) {
   return await measure(() => sendFor(sampleMs, concurrency));
 }
 
+async function measureAwaitedSends(): Promise<Sample[]> {
+  const producer = await client.connectProducer(brokers);
+  const createRecord = prepareRecords();
+  async function send(count: number): Promise<number> {
+    for (let i = 0; i < count; i++) await producer.send(createRecord());
+    return count;
+  }
+  await send(1); // Some libraries connect only now.
+  const cold = await measure(() => send(coldCount));
+  await repeatFor(SLOW_WARM_UP * warmUpMs, () => send(100));
+  return [cold, await measure(() => repeatFor(sampleMs, () => send(100)))];
+}
+
+/** Sends one record to each topic, all at once. */
+async function measureFirstRecords(): Promise<Sample> {
+  const producer = await client.connectProducer(brokers);
+  const createRecord = prepareRecords();
+  await producer.send(createRecord());
+  const records = job.topics.map((topic) => ({ ...createRecord(), topic }));
+  const send = producer.sendToTopics ?? producer.sendAll;
+  return await measure(() => send(records).then(() => job.topics.length));
+}
+
 /** Measures whole backlogs, because some libraries decode 50 MB before they deliver a record. */
 async function measureConsumer(warmUp: Backlog, backlog: Backlog) {
   async function read({ topic, count }: Backlog): Promise<number> {
     const receiver = new Receiver(count);
-    const groupId = crypto.randomUUID();
-    const close = await client.consume({ brokers, topics: [topic], groupId }, receiver.handle);
+    const close = await consume(topic, "earliest", receiver);
     await receiver.waitFor(count);
     void close(); // Some consumers first wait 5 s for the response to their last fetch.
     return count;
@@ -138,13 +184,44 @@ async function measureConsumer(warmUp: Backlog, backlog: Backlog) {
   return await measure(() => repeatFor(sampleMs, () => read(backlog)));
 }
 
-async function measureLatency(): Promise<Sample> {
+/** Reads the records that another process is sending. */
+async function measureTrickle(): Promise<Sample> {
+  const sockets = trackSockets();
+  const countBytes = () => sockets.reduce((sum, it) => sum + it.bytesRead + it.bytesWritten, 0);
+  let highestId = 0;
+  const receiver = new Receiver(100_000, (id) => highestId = Math.max(highestId, id));
+  await consume(topic, "latest", receiver);
+  await receiver.waitFor(1);
+  await sleep(warmUpMs);
+  const [firstId, count, startBytes] = [highestId + 1, Math.ceil(sampleMs / 4), countBytes()];
+  const { cpuMicros, peakBytes } = await measure(async () => {
+    await sleep(11 * count);
+    while (!receiver.hasAll(firstId, count)) await sleep(20);
+    return highestId + 1 - firstId;
+  });
+  const networkBytes = (countBytes() - startBytes) / (highestId + 1 - firstId);
+  return { cpuMicros, peakBytes, networkBytes };
+}
+
+/** Returns a list to which every socket is added when it connects. */
+function trackSockets(): Socket[] {
+  const sockets: Socket[] = [];
+  Socket.prototype.connect = new Proxy(Socket.prototype.connect, {
+    apply(connect, socket, args) {
+      if (!sockets.includes(socket)) sockets.push(socket);
+      return Reflect.apply(connect, socket, args);
+    },
+  });
+  return sockets;
+}
+
+async function measureLatency(): Promise<Sample[]> {
   const producer = await client.connectProducer(brokers);
   const sendOne = producer.enqueue ?? producer.send;
   const sentAt: number[] = [];
   const latencies: number[] = [];
   const receiver = new Receiver(100_000, (id) => latencies.push(performance.now() - sentAt[id]!));
-  await client.consume({ brokers, topics: [topic], groupId: crypto.randomUUID() }, receiver.handle);
+  await consume(topic, "earliest", receiver);
   function send(): Promise<unknown> {
     const record = { topic, key: createKey(sent), value: createValue(sent, valueBytes) };
     sentAt[sent++] = performance.now();
@@ -161,13 +238,22 @@ async function measureLatency(): Promise<Sample> {
     return count;
   }
 
+  async function measureAtRate(count: number): Promise<Sample> {
+    latencies.length = 0;
+    const { cpuMicros, peakBytes } = await measure(() => sendAtRate(count));
+    latencies.sort((a, b) => a - b);
+    const findMicros = (rank: number) => latencies[Math.ceil(rank * latencies.length) - 1]! * 1e3;
+    return { cpuMicros, peakBytes, p50Micros: findMicros(0.5), p99Micros: findMicros(0.99) };
+  }
+
   await sendAtRate(1);
-  await sendAtRate(2 * warmUpMs);
-  latencies.length = 0;
-  const { cpuMicros } = await measure(() => sendAtRate(2 * sampleMs));
-  latencies.sort((a, b) => a - b);
-  const findPercentile = (rank: number) => latencies[Math.ceil(rank * latencies.length) - 1]! * 1e3;
-  return { cpuMicros, p50Micros: findPercentile(0.5), p99Micros: findPercentile(0.99) };
+  const cold = await measureAtRate(coldCount);
+  // Without pauses, the same code warms up sooner.
+  await repeatFor(SLOW_WARM_UP * warmUpMs, async () => {
+    await Promise.all([send(), receiver.waitFor(sent)]);
+    return 1;
+  });
+  return [cold, await measureAtRate(2 * sampleMs)];
 }
 
 /** Repeats `work` until `ms` have passed, and returns the sum of its results. */
@@ -177,14 +263,14 @@ async function repeatFor(ms: number, work: () => Promise<number>): Promise<numbe
   return count;
 }
 
-/** Returns the time per record of `work`, which returns its number of records. */
+/** Returns the time per record of `work`, which returns its number of records, and the memory. */
 async function measure(work: () => Promise<number>) {
   const start = performance.now();
   const startUsage = process.cpuUsage();
   const count = await work();
   const { user, system } = process.cpuUsage(startUsage);
-  elapsedMs = performance.now() - start;
-  return { cpuMicros: (user + system) / count, wallMicros: elapsedMs * 1_000 / count };
+  const wallMicros = (performance.now() - start) * 1_000 / count;
+  return { cpuMicros: (user + system) / count, wallMicros, peakBytes: readPeakRss() };
 }
 
 function readPeakRss(): number {

@@ -5,7 +5,7 @@ import { execFile } from "node:child_process";
 import process from "node:process";
 import { promisify } from "node:util";
 import type { Job, Outcome, Workload } from "./client_worker.ts";
-import { createTopic, provideKafka } from "./kafka.ts";
+import { createBacklog, createTopics, provideKafka, startTrickle, type Topics } from "./kafka.ts";
 import {
   APPLICATION,
   compare,
@@ -13,30 +13,41 @@ import {
   type Row,
   type Runtime,
   type Settings,
+  takeTurns,
 } from "./measure.ts";
 import { CLIENTS } from "./peers/clients.ts";
 
 /** How long to measure. `scale` multiplies the sizes of the backlogs. */
 const EFFORT = {
-  full: { warmUpMs: 1_000, sampleMs: 750, rounds: 3, scale: 1 },
-  quick: { warmUpMs: 100, sampleMs: 150, rounds: 1, scale: 0.1 },
+  full: { warmUpMs: 1_000, sampleMs: 750, coldCount: 2_000, rounds: 3, scale: 1 },
+  quick: { warmUpMs: 100, sampleMs: 150, coldCount: 200, rounds: 1, scale: 0.1 },
 };
-/** A measurement of this length is steady enough to be used for all rounds, which saves time. */
-const LONG_RUN_MS = 2_000;
+/** To save time, a peer runs only once if it needs this many times the CPU of the best peer. */
+const FAR_BEHIND = 1.25;
 const RUN_TIMEOUT_MS = 60_000;
 
 const EACH: Workload = { kind: "produce", recordsPerCall: 1, concurrency: 5_000 };
 const BULK: Workload = { kind: "produce", recordsPerCall: 1_000, concurrency: 5 };
-const CASES: readonly [name: string, valueBytes: number, workload: Workload][] = [
+const WIDE = { partitions: 1_000 };
+/**
+ * The topics of a `layout` serve all runs, because creating them takes seconds. Those cases come
+ * last, so that the broker does not have their partitions during the others.
+ */
+const CASES: readonly [name: string, valueBytes: number, workload: Workload, layout?: Layout][] = [
   ["send each, 100 B", 100, EACH],
   ["send each, 1 kB", 1_000, EACH],
   ["send 1,000 per call, 100 B", 100, BULK],
-  ["send 1,000 per call, 1 kB", 1_000, BULK],
-  ["await each send, 100 B", 100, { ...EACH, concurrency: 1 }],
+  ["await each send, 100 B", 100, { kind: "await" }],
   ["consume, 100 B", 100, { kind: "consume", count: 500_000 }],
   ["consume, 1 kB", 1_000, { kind: "consume", count: 150_000 }],
   ["send to handler, 100 B", 100, { kind: "latency" }],
+  ["consume 90 per second", 100, { kind: "trickle" }, {}],
+  ["consume 90 per second, 1,000 partitions", 100, { kind: "trickle" }, WIDE],
+  ["send 1,000 per call, 100 B, 1,000 partitions", 100, BULK, WIDE],
+  ["first send to 1,000 topics", 100, { kind: "firstRecords" }, { topics: 1_000, partitions: 1 }],
 ];
+
+type Layout = Parameters<typeof createTopics>[1];
 
 /** Measures the selected cases on every runtime, and throws unless every record arrived. */
 export async function* measureClients(settings: Settings): AsyncGenerator<Row> {
@@ -46,46 +57,88 @@ export async function* measureClients(settings: Settings): AsyncGenerator<Row> {
   await using brokerStack = new AsyncDisposableStack();
   const servers = await provideKafka(brokerStack);
   // Otherwise, the first library would share the processor with the JVM's compiler.
-  brokerStack.use(await createTopic(servers, 100_000 * scale, 1_000));
+  brokerStack.use(await createBacklog(servers, 100_000 * scale, 1_000));
 
-  for (const [name, valueBytes, workload] of cases) {
+  const layouts = new Map<Layout, Topics>();
+  for (const [name, valueBytes, workload, layout] of cases) {
     await using stack = new AsyncDisposableStack();
     const backlogs = [];
     if (workload.kind === "consume") {
       for (const count of [workload.count * scale / 5, workload.count * scale]) {
         backlogs.push({
-          topic: stack.use(await createTopic(servers, count, valueBytes)).name,
+          topic: stack.use(await createBacklog(servers, count, valueBytes)).name,
           count,
         });
       }
     }
+    if (layout && !layouts.has(layout)) {
+      layouts.set(layout, brokerStack.use(await createTopics(servers, layout)));
+    }
+    const shared = layouts.get(layout);
+    const isTrickle = workload.kind === "trickle";
+    if (isTrickle) stack.use(await startTrickle(servers, shared!, valueBytes));
     const job = { ...durations, brokers: servers.split(","), valueBytes, workload, backlogs };
     for (const runtime of settings.runtimes) {
-      const samplers = new Map((Object.keys(CLIENTS) as Library[]).map((library) => {
-        let last: Outcome | undefined;
-        return [library, async () => {
-          if (!last || last.elapsedMs < LONG_RUN_MS) last = await run(runtime, { ...job, library });
-          return last.sample;
-        }];
-      }));
-      const results = await compare(rounds, samplers);
-      yield { section: "clients", name, runtime: runtime.name, results };
+      // A trickle takes long, and most of that time the processor is idle.
+      const outcomes = await sample(
+        isTrickle ? 1 : rounds,
+        (library) => run(runtime, { ...job, library }, shared),
+      );
+      const isTwofold = outcomes.get("kafka-wire")![0]!.samples.length > 1;
+      for (const [phase, suffix] of (isTwofold ? [", cold", ", warm"] : [""]).entries()) {
+        const samples = [...outcomes].map(([library, rounds]) =>
+          [library, rounds.map(({ samples }) => samples[phase]!)] as const
+        );
+        const results = compare(new Map(samples));
+        yield { section: "clients", name: name + suffix, runtime: runtime.name, results };
+      }
     }
   }
 }
 
-async function run({ name, command }: Runtime, job: Omit<Job, "topic">): Promise<Outcome> {
+/** Returns each library's outcome of each round. That of a peer which is far behind is repeated. */
+function sample(rounds: number, run: (library: Library) => Promise<Outcome>) {
+  const firsts = new Map<Library, Outcome>();
+  const isFarBehind = ({ samples }: Outcome) =>
+    samples.every(({ cpuMicros }, phase) =>
+      [...firsts].some(([library, other]) =>
+        library !== "kafka-wire" && cpuMicros > FAR_BEHIND * other.samples[phase]!.cpuMicros
+      )
+    );
+  const samplers = (Object.keys(CLIENTS) as Library[]).map((library) =>
+    [library, async () => {
+      const first = firsts.get(library);
+      if (first && library !== "kafka-wire" && isFarBehind(first)) return first;
+      const outcome = await run(library);
+      if (!first) firsts.set(library, outcome);
+      return outcome;
+    }] as const
+  );
+  return takeTurns(rounds, new Map(samplers));
+}
+
+async function run(
+  { name, command }: Runtime,
+  job: Omit<Job, "topics" | "partitions">,
+  shared: Topics | undefined,
+): Promise<Outcome> {
+  await using stack = new AsyncDisposableStack();
   // A new topic for each run frees the disk.
-  await using topic = await createTopic(job.brokers.join());
+  const { names: topics, partitions, countRecords } = shared ??
+    stack.use(await createTopics(job.brokers.join()));
+  const countBefore = shared ? await countRecords() : 0;
   const { stdout } = await promisify(execFile)(
     command[0]!,
-    [...command.slice(1), "client_worker.js", JSON.stringify({ ...job, topic: topic.name })],
+    [...command.slice(1), "client_worker.js", JSON.stringify({ ...job, topics, partitions })],
     { cwd: APPLICATION, env: { ...process.env, NODE_NO_WARNINGS: "1" }, timeout: RUN_TIMEOUT_MS },
   ).catch(({ killed, stderr }) => {
     const reason = killed ? `Not all records arrived within ${RUN_TIMEOUT_MS} ms` : stderr;
     throw new Error(`${job.library} failed on ${name}: ${reason}`);
   });
   const outcome: Outcome = JSON.parse(stdout.split("\n").at(-1)!);
-  assert.equal(await topic.countRecords(), outcome.sent, `${job.library} lost or repeated records`);
+  if (outcome.sent > 0) {
+    const count = await countRecords() - countBefore;
+    assert.equal(count, outcome.sent, `${job.library} lost or repeated records`);
+  }
   return outcome;
 }

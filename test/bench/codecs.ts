@@ -11,6 +11,7 @@ import {
   type Runtime,
   type Sample,
   type Settings,
+  takeTurns,
 } from "./measure.ts";
 import { MESSAGE_CASES } from "./messages.ts";
 
@@ -36,7 +37,8 @@ export async function* measureCodecs(settings: Settings): AsyncGenerator<Row> {
           await worker.run(name, isFirst ? firstWarmUpMs : warmUpMs);
           samplers.set(library, () => worker.run(name, sampleMs));
         }
-        yield { section, name, runtime: runtime.name, results: await compare(rounds, samplers) };
+        const results = compare(await takeTurns(rounds, samplers));
+        yield { section, name, runtime: runtime.name, results };
       }
     }
   }

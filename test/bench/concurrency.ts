@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { connectConsumer, connectProducer } from "kafka-wire";
-import { createTopic, provideKafka } from "./kafka.ts";
+import { createTopics, provideKafka } from "./kafka.ts";
 
 const HANDLER_MS = 20;
 const KEYS = 2_000;
@@ -10,7 +10,7 @@ const SAMPLE_MS = 3_000;
 
 await using stack = new AsyncDisposableStack();
 const bootstrapServers = await provideKafka(stack);
-const topic = stack.use(await createTopic(bootstrapServers)).name;
+const topic = stack.use(await createTopics(bootstrapServers)).name;
 await using producer = await connectProducer({ bootstrapServers, bufferMemory: 1 << 28 });
 await Promise.all(Array.from({ length: 200_000 }, () => {
   const key = `${Math.floor(Math.random() * KEYS)}`;

@@ -2,12 +2,13 @@
 
 import assert from "node:assert/strict";
 import process from "node:process";
-import { connectCluster, connectProducer, throwOnError } from "kafka-wire";
+import { setTimeout as sleep } from "node:timers/promises";
+import { connectCluster, connectProducer, throwOnError, type TopicPartition } from "kafka-wire";
+import { groupByLeader } from "kafka-wire/client";
 import { CreateTopics, DeleteTopics, ListOffsets, OffsetSpec } from "kafka-wire/messages";
 import { Broker } from "../interop/broker.ts";
 import { createKey, createValue, list } from "./data.ts";
 
-const PARTITIONS = 6;
 const timeoutMs = 60_000;
 
 /** By default, broker.sh limits the JIT compiler and the heap to start quickly. */
@@ -28,43 +29,90 @@ export async function provideKafka(stack: AsyncDisposableStack): Promise<string>
   return `127.0.0.1:${broker.port}`;
 }
 
-/** Creates a topic with one replica and a backlog of `count` records. Disposal deletes it. */
-export async function createTopic(bootstrapServers: string, count = 0, valueBytes = 0) {
-  const name = `bench-${crypto.randomUUID()}`;
+/** Creates topics with one replica. The first is called `name`. Disposal deletes them. */
+export async function createTopics(bootstrapServers: string, { topics = 1, partitions = 6 } = {}) {
+  const prefix = `bench-${crypto.randomUUID().slice(0, 8)}`;
+  const names = list(topics, (index) => `${prefix}-${index}`);
   const client = await connectCluster({ bootstrapServers });
-  const topics = [{ name, numPartitions: PARTITIONS, replicationFactor: 1 }];
-  throwOnError(await client.call(CreateTopics, { topics, timeoutMs }));
+  const created = names.map((name) => ({ name, numPartitions: partitions, replicationFactor: 1 }));
+  throwOnError(await client.call(CreateTopics, { topics: created, timeoutMs }, { timeoutMs }));
+  client.useTopics(names);
+  const all = names.flatMap((topic) => list(partitions, (partition) => ({ topic, partition })));
 
+  /** Repeats its requests until every partition has a leader that responds. */
   async function countRecords(): Promise<number> {
-    let total = 0;
-    for (let partition = 0; partition < PARTITIONS; partition++) {
-      const partitions = [{ partitionIndex: partition, timestamp: OffsetSpec.LATEST }];
-      const request = { replicaId: -1, topics: [{ name, partitions }] };
-      const response = await client.call(ListOffsets, request, {
-        route: { leader: name, partition },
-      });
-      total += Number(throwOnError(response).topics[0]!.partitions[0]!.offset);
+    for (const end = performance.now() + timeoutMs;; await sleep(100)) {
+      try {
+        let total = 0;
+        for (const { route, topics } of groupByLeader(await client.refreshMetadata(), all)) {
+          const response = await client.call(ListOffsets, toListOffsets(topics), { route });
+          const results = throwOnError(response).topics.flatMap(({ partitions }) => partitions);
+          for (const { offset } of results) total += Number(offset);
+        }
+        return total;
+      } catch (error) {
+        if (performance.now() > end) throw error;
+      }
     }
-    return total;
   }
 
+  assert.equal(await countRecords(), 0);
+  return {
+    name: names[0]!,
+    names,
+    partitions,
+    countRecords,
+    async [Symbol.asyncDispose]() {
+      const request = { topicNames: names, timeoutMs };
+      throwOnError(await client.call(DeleteTopics, request, { version: 5, timeoutMs }));
+      await client.close();
+    },
+  };
+}
+
+export type Topics = Awaited<ReturnType<typeof createTopics>>;
+
+function toListOffsets(
+  topics: readonly { topic: string; partitions: readonly TopicPartition[] }[],
+) {
+  const timestamp = OffsetSpec.LATEST;
+  return {
+    replicaId: -1,
+    topics: topics.map(({ topic, partitions }) => ({
+      name: topic,
+      partitions: partitions.map(({ partition }) => ({ partitionIndex: partition, timestamp })),
+    })),
+  };
+}
+
+/** Creates a topic with a backlog of `count` records. */
+export async function createBacklog(bootstrapServers: string, count: number, valueBytes: number) {
+  const topic = await createTopics(bootstrapServers);
   // The batches have the Java producer's default size.
   await using producer = await connectProducer({ bootstrapServers, batchSize: 16_384 });
   for (let first = 0; first < count; first += 10_000) {
     await Promise.all(list(Math.min(10_000, count - first), (index) => {
-      const id = first + index;
-      const value = createValue(id, valueBytes);
-      return producer.send({ topic: name, partition: id % PARTITIONS, key: createKey(id), value });
+      return producer.send(createRecord(topic, first + index, valueBytes));
     }));
   }
-  assert.equal(await countRecords(), count); // This also waits for the leaders.
+  assert.equal(await topic.countRecords(), count);
+  return topic;
+}
+
+/** Sends about 90 records a second to a topic, one at a time, until it is disposed of. */
+export async function startTrickle(bootstrapServers: string, topic: Topics, valueBytes: number) {
+  const producer = await connectProducer({ bootstrapServers });
+  let id = 0;
+  const timer = setInterval(() => producer.send(createRecord(topic, id++, valueBytes)), 11);
   return {
-    name,
-    countRecords,
-    async [Symbol.asyncDispose]() {
-      const request = { topicNames: [name], timeoutMs };
-      throwOnError(await client.call(DeleteTopics, request, { version: 5 }));
-      await client.close();
+    [Symbol.asyncDispose]() {
+      clearInterval(timer);
+      return producer.close();
     },
   };
+}
+
+function createRecord({ name, partitions }: Topics, id: number, valueBytes: number) {
+  const value = createValue(id, valueBytes);
+  return { topic: name, partition: id % partitions, key: createKey(id), value };
 }

@@ -31,6 +31,8 @@ export interface Sample {
   readonly wallMicros?: number;
   /** The peak resident memory of the process. */
   readonly peakBytes?: number;
+  /** What the sockets have sent and received. */
+  readonly networkBytes?: number;
   /** Percentiles of the time from sending a record to receiving it. */
   readonly p50Micros?: number;
   readonly p99Micros?: number;
@@ -51,16 +53,21 @@ export interface Row {
 }
 
 /** Samples the libraries in turns, so that a temporary slowdown affects all of them. */
-export async function compare(
+export async function takeTurns<T>(
   rounds: number,
-  samplers: ReadonlyMap<string, () => Promise<Sample>>,
-): Promise<Result[]> {
+  samplers: ReadonlyMap<string, () => Promise<T>>,
+): Promise<Map<string, T[]>> {
   const order = [...samplers];
-  const samples = new Map(order.map(([library]) => [library, [] as Sample[]]));
+  const samples = new Map(order.map(([library]) => [library, [] as T[]]));
   for (let round = 0; round < rounds; round++) {
     for (const [library, sample] of order) samples.get(library)!.push(await sample());
     order.push(order.shift()!);
   }
+  return samples;
+}
+
+/** Returns the result of each library, from its sample of each round. */
+export function compare(samples: ReadonlyMap<string, readonly Sample[]>): Result[] {
   const own = samples.get("kafka-wire")!;
   return [...samples].map(([library, rounds]) => {
     const metrics = Object.keys(rounds[0]!) as (keyof Sample)[];

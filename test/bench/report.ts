@@ -8,6 +8,7 @@ const METRICS: Record<Metric, [name: string, format: (value: number) => string]>
   cpuMicros: ["CPU time", formatTime],
   wallMicros: ["throughput", (micros) => `${formatNumber(1e6 / micros)}/s`],
   peakBytes: ["peak memory", (bytes) => `${formatNumber(bytes / 1e6)} MB`],
+  networkBytes: ["traffic", (bytes) => `${formatNumber(bytes)} B`],
   p50Micros: ["median latency", formatTime],
   p99Micros: ["p99 latency", formatTime],
 };
@@ -44,6 +45,7 @@ export function formatPage(template: string, rows: readonly Row[], environment: 
       contests.map(([subject, rows, metric]) => summarize(subject, rows, metric)),
     ),
     clients: formatCases(clients),
+    traffic: formatCases(clients.filter((it) => "networkBytes" in it.results[0]!), "networkBytes"),
     messages: formatCases(messages),
     batches: formatCases(batches),
     environment,
@@ -68,14 +70,14 @@ function summarize(subject: string, rows: readonly Row[], metric: Metric): strin
   return [`${subject}, ${METRICS[metric][0]}`, `${wins} of ${cases.length}`, ...extremes];
 }
 
-function formatCases(rows: readonly Row[]): string {
+function formatCases(rows: readonly Row[], metric: Metric = "cpuMicros"): string {
   const runtimes = [...new Set(rows.map(({ runtime }) => runtime))];
   const cases = [...Map.groupBy(rows, ({ name }) => name)].map(([name, rows]) => [
     name,
     ...rows.flatMap((row) => {
-      const { library, ratio } = findBestPeer(row, "cpuMicros");
+      const { library, ratio } = findBestPeer(row, metric);
       const text = `${formatRatio(ratio)} vs. ${library}`;
-      return [formatTime(row.results[0]!.cpuMicros), ratio < 1 ? `**${text}**` : text];
+      return [METRICS[metric][1](row.results[0]![metric]!), ratio < 1 ? `**${text}**` : text];
     }),
   ]);
   return formatTable(["Case", ...runtimes.flatMap((name) => [name, "Ratio"])], cases);

@@ -20,6 +20,8 @@ export interface Producer {
   send(record: OutgoingRecord): Promise<unknown>;
   /** Sends records of one topic. */
   sendAll(records: OutgoingRecord[]): Promise<unknown>;
+  /** Replaces `sendAll` for records of different topics, if that does not accept them. */
+  readonly sendToTopics?: (records: OutgoingRecord[]) => Promise<unknown>;
   /** Replaces `send` for concurrent calls, if the library has a separate API that batches them. */
   readonly enqueue?: (record: OutgoingRecord) => Promise<unknown>;
 }
@@ -28,6 +30,7 @@ export interface Subscription {
   readonly brokers: string[];
   readonly groupId: string;
   readonly topics: string[];
+  readonly from: "earliest" | "latest";
 }
 
 export type Handler = (key: Field, value: Field) => void;
@@ -35,7 +38,7 @@ type Field = Uint8Array | string | null;
 
 export interface Client {
   connectProducer(brokers: string[]): Promise<Producer>;
-  /** Joins a group and reads from the start. Returns a function that closes the consumer. */
+  /** Joins a group and reads. Returns a function that closes the consumer. */
   consume(subscription: Subscription, handle: Handler): Promise<() => Promise<unknown>>;
 }
 
@@ -57,11 +60,12 @@ async function loadKafkaWire(): Promise<Client> {
       const send = (record: OutgoingRecord) => producer.send(record);
       return { send, sendAll: (records) => Promise.all(records.map(send)) };
     },
-    async consume({ brokers, groupId, topics }, handle) {
+    async consume({ brokers, groupId, topics, from }, handle) {
       const consumer = await connectConsumer({
         bootstrapServers: brokers.join(),
         groupId,
         topics,
+        autoOffsetReset: from,
         autoCommitIntervalMs: COMMIT_INTERVAL_MS,
       });
       void (async () => {
@@ -95,10 +99,10 @@ async function loadPlatformatic(): Promise<Client> {
           }),
       });
     },
-    async consume({ brokers: bootstrapBrokers, groupId, topics }, handle) {
+    async consume({ brokers: bootstrapBrokers, groupId, topics, from }, handle) {
       const options = { clientId: "bench", bootstrapBrokers, groupId };
       const consumer = new Consumer({ ...options, autocommit: COMMIT_INTERVAL_MS });
-      const stream = await consumer.consume({ topics, mode: "earliest" });
+      const stream = await consumer.consume({ topics, mode: from });
       stream.on("data", ({ key, value }) => handle(key, value)); // Faster than its async iterator.
       return async () => await consumer.close(true);
     },
@@ -114,12 +118,16 @@ function loadKafkajs(): Client {
       await producer.connect();
       const sendAll = (messages: OutgoingRecord[]) =>
         producer.send({ topic: messages[0]!.topic, acks: -1, messages });
-      return { send: (record) => sendAll([record]), sendAll };
+      const sendToTopics = (records: OutgoingRecord[]) => {
+        const topicMessages = records.map((it) => ({ topic: it.topic, messages: [it] }));
+        return producer.sendBatch({ acks: -1, topicMessages });
+      };
+      return { send: (record) => sendAll([record]), sendAll, sendToTopics };
     },
-    async consume({ brokers, groupId, topics }, handle) {
+    async consume({ brokers, groupId, topics, from }, handle) {
       const consumer = create(brokers).consumer({ groupId });
       await consumer.connect();
-      await consumer.subscribe({ topics, fromBeginning: true });
+      await consumer.subscribe({ topics, fromBeginning: from === "earliest" });
       await consumer.run({
         autoCommitInterval: COMMIT_INTERVAL_MS,
         eachMessage: ({ message }) => Promise.resolve(handle(message.key, message.value)),
@@ -145,11 +153,11 @@ function loadKafkaTs(): Client {
       const sendAll = (records: OutgoingRecord[]) => producer.send(records);
       return Promise.resolve({ send: (record) => sendAll([record]), sendAll });
     },
-    async consume({ brokers, groupId, topics }, handle) {
+    async consume({ brokers, groupId, topics, from }, handle) {
       const consumer = await create(brokers).startConsumer({
         groupId,
         topics,
-        fromTimestamp: -2n, // The earliest offset.
+        fromTimestamp: from === "earliest" ? -2n : -1n,
         onBatch: (records) => records.forEach(({ key, value }) => handle(key, value)),
       });
       return () => consumer.close();
@@ -168,14 +176,16 @@ async function loadKafkats(): Promise<Client> {
   return {
     async connectProducer(brokers) {
       const producer = (await connect(brokers)).producer({ acks: "all", idempotent: true });
+      const send = (record: OutgoingRecord) => producer.send(topic(record.topic, codecs), record);
       return {
-        send: (record) => producer.send(topic(record.topic, codecs), record),
+        send,
+        sendToTopics: (records) => Promise.all(records.map(send)),
         sendAll: (records) => producer.send(topic(records[0]!.topic, codecs), records),
       };
     },
-    async consume({ brokers, groupId, topics }, handle) {
+    async consume({ brokers, groupId, topics, from }, handle) {
       const client = await connect(brokers);
-      const consumer = client.consumer({ groupId, autoOffsetReset: "earliest" });
+      const consumer = client.consumer({ groupId, autoOffsetReset: from });
       const running = consumer.runEach(
         topics,
         ({ key, value }) => Promise.resolve(handle(key, value)),
