@@ -246,6 +246,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case "useTopics":
         this.#schedule.useTopics(input.topics);
         break;
+      case "addTopics":
+        for (const topic of input.topics) this.#schedule.addTopic(topic);
+        break;
       case "refreshMetadata":
         this.#health.forgetRejections();
         this.#schedule.forceRefresh();

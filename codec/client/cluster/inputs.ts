@@ -66,6 +66,8 @@ export type ClusterInput =
   | { readonly type: "abortCall"; readonly id: number | readonly number[] }
   /** Sets the topics to fetch metadata for, in addition to those in routes. `null` means all. */
   | { readonly type: "useTopics"; readonly topics: readonly string[] | null }
+  /** Adds to the topics of `useTopics`, and refreshes the metadata of only these topics. */
+  | { readonly type: "addTopics"; readonly topics: readonly string[] }
   /**
    * Refreshes the metadata as soon as the retry backoff allows. With an `id` it is a call, which
    * ends with `metadataRefreshed` once a Metadata request sent after this command has succeeded, or

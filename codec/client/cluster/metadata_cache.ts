@@ -37,6 +37,9 @@ export class MetadataCache {
   #nodes: readonly Node[] = [];
   #nodesById: ReadonlyMap<number, Node> = new Map();
   readonly #topics = new Map<string, TopicMetadata>();
+  /** An earlier copy of `#topics`. Views share it, and copy only the topics that differ from it. */
+  #sharedTopics: ReadonlyMap<string, TopicMetadata> = new Map();
+  readonly #unsharedTopics = new Map<string, TopicMetadata | undefined>();
   /** Topics that now return an error, kept so that their leader epochs cannot go back. */
   readonly #failedTopics = new Map<string, TopicMetadata>();
   /** The error codes of topics, and the generation that reported each. */
@@ -66,6 +69,7 @@ export class MetadataCache {
     this.#nodesById = new Map();
     for (const name of this.#listTopicNames()) this.#discardedTopics.add(name);
     this.#topics.clear();
+    this.#publishTopics(this.#discardedTopics);
     this.#topicNames = undefined;
     this.#failedTopics.clear();
     this.#topicErrors.clear();
@@ -123,7 +127,7 @@ export class MetadataCache {
   }
 
   findTopicName(topicId: string): string | undefined {
-    return (this.#topicNames ??= indexTopicNames(this.#topics)).get(topicId);
+    return (this.#topicNames ??= indexTopicNames([...this.#topics.values()])).get(topicId);
   }
 
   findPartition(topic: string, partition: number): ClusterPartition | undefined {
@@ -267,6 +271,7 @@ export class MetadataCache {
     for (const name of (isFull ? this.#topics : failedTopics).keys()) {
       if (!listed.has(name) && this.#topics.delete(name)) hasChanged = true;
     }
+    this.#publishTopics(affected);
     const changed = before.filter(({ name, topic, errorCode }) =>
       errorCode !== this.findTopicError(name) || !hasSameLeaders(topic, this.#topics.get(name))
     );
@@ -304,10 +309,19 @@ export class MetadataCache {
         errorCodes: new Map([...topic.errorCodes].filter(([index]) => !updated.has(index))),
       });
     }
+    this.#publishTopics(changed.keys());
     const nodes = [...this.#nodes.map((node) => node.toClusterNode()), ...leaders];
     const changes = this.#replaceNodes([...new Map(nodes.map((it) => [it.nodeId, it])).values()]);
     this.#emitTopicsChanged([...changed.keys()]);
     return changes;
+  }
+
+  /** Shows the new state of these topics to later views. On average, each copies √n of n topics. */
+  #publishTopics(names: Iterable<string>): void {
+    for (const name of names) this.#unsharedTopics.set(name, this.#topics.get(name));
+    if (this.#unsharedTopics.size ** 2 <= this.#topics.size) return;
+    this.#sharedTopics = new Map(this.#topics);
+    this.#unsharedTopics.clear();
   }
 
   #listTopicNames(): string[] {
@@ -362,18 +376,23 @@ export class MetadataCache {
     const pods = new Map(
       this.#nodes.map(({ id, pod, podConfidence }) => [id, { pod, confidence: podConfidence }]),
     );
-    const topics = new Map(this.#topics);
+    const [shared, unshared] = [this.#sharedTopics, new Map(this.#unsharedTopics)];
+    const find = (topic: string) => (unshared.has(topic) ? unshared : shared).get(topic);
+    const list = () => [...new Map([...shared, ...unshared]).values()].filter((it) => !!it);
     const errors = new Map(this.#topicErrors);
+    let sorted: readonly string[] | undefined;
     let names: ReadonlyMap<string, string> | undefined;
-    const partitionsOf = (topic: string) => topics.get(topic)?.partitions ?? [];
+    const partitionsOf = (topic: string) => find(topic)?.partitions ?? [];
     return {
       clusterId: this.#clusterId,
       controllerId: this.#controllerId,
       generation: this.#generation,
       nodes,
-      topics: [...topics.keys()].sort(),
-      topicIdOf: (topic) => topics.get(topic)?.topicId,
-      topicNameOf: (topicId) => (names ??= indexTopicNames(topics)).get(topicId),
+      get topics() {
+        return sorted ??= list().map(({ name }) => name).sort();
+      },
+      topicIdOf: (topic) => find(topic)?.topicId,
+      topicNameOf: (topicId) => (names ??= indexTopicNames(list())).get(topicId),
       errorCodeOf: (topic) => errors.get(topic)?.errorCode,
       partitionsOf,
       nodesByPod: () => groupByPod(nodes.map(({ pod, nodeId }) => [pod, nodeId])),
@@ -384,7 +403,7 @@ export class MetadataCache {
             .map(({ leaderId, partition }) => [pods.get(leaderId)?.pod ?? null, partition]),
         ),
       leaderInPod: (topic, partition) =>
-        pods.get(findPartition(topics.get(topic), partition)?.leaderId ?? -1)?.pod,
+        pods.get(findPartition(find(topic), partition)?.leaderId ?? -1)?.pod,
     };
   }
 }
@@ -393,8 +412,8 @@ export function toCoordinatorKey({ coordinator, key }: CoordinatorRoute): string
   return `${coordinator} ${key}`;
 }
 
-function indexTopicNames(topics: ReadonlyMap<string, TopicMetadata>): Map<string, string> {
-  const names = new Map([...topics.values()].map(({ topicId, name }) => [topicId, name]));
+function indexTopicNames(topics: readonly TopicMetadata[]): Map<string, string> {
+  const names = new Map(topics.map(({ topicId, name }) => [topicId, name]));
   names.delete(ZERO_UUID); // Brokers before Kafka 2.8 have no topic IDs.
   return names;
 }

@@ -286,7 +286,7 @@ export class MetadataUpdater {
     const { hasChanged, isStale } = cache.updateTopics(update, isFull);
     if (isStale) this.#health.recordBadMetadata(sourceId);
     else this.#health.forgetBadMetadata();
-    this.#schedule.recordSuccess(hasChanged || generation === 0, (topic) => cache.hasTopic(topic));
+    this.#schedule.recordSuccess(hasChanged || generation === 0, update.topics);
     if (this.#schedule.unchangedResponses >= MAX_UNCHANGED_RESPONSES) {
       // A broker that is cut off from the controller repeats old metadata for ever. This connects to
       // another one without waiting for it, and later refreshes choose between them at random.

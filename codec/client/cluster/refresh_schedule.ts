@@ -19,8 +19,8 @@ export class RefreshSchedule {
   readonly #settings: ClusterSettings;
   readonly #engine: ClusterEngine;
 
-  /** The topics of the last `useTopics` command, or `null` for all topics. */
-  #explicitTopics: ReadonlySet<string> | null = new Set();
+  /** The topics of `useTopics` and `addTopics`, or `null` for all topics. */
+  #explicitTopics: Set<string> | null = new Set();
   /** The topics in routes, and when each was last used. */
   readonly #routedTopics = new Map<string, number>();
   /** The topics for the next partial refresh. */
@@ -129,6 +129,13 @@ export class RefreshSchedule {
     this.#explicitTopics = topics && new Set(topics);
   }
 
+  /** Applies an `addTopics` command to one of its topics. */
+  addTopic(topic: string): void {
+    this.#explicitTopics?.add(topic);
+    this.requestTopic(topic);
+    this.#skipBackoff();
+  }
+
   /** Records that a call is routed to a partition of `topic`. */
   touchTopic(topic: string): void {
     this.#requestIfNew(topic);
@@ -175,8 +182,8 @@ export class RefreshSchedule {
     this.#newTopics.clear();
   }
 
-  /** @param isCached Returns whether the response, or an earlier one, contained a topic. */
-  recordSuccess(hasChanged: boolean, isCached: (topic: string) => boolean): void {
+  /** @param topics Those that the response has described. */
+  recordSuccess(hasChanged: boolean, topics: readonly { readonly name: string }[]): void {
     const { isFull } = this.#inFlight!;
     const needsFollowUp = this.#followUp === "always" ||
       this.#followUp === "ifUnchanged" && !(isFull && hasChanged);
@@ -186,9 +193,7 @@ export class RefreshSchedule {
       this.#lastFullSuccessCount = this.#endedCount;
     }
     this.#needsFull = needsFollowUp || !isFull && this.#needsFull;
-    for (const topic of this.#newTopics) {
-      if (isCached(topic)) this.#newTopics.delete(topic);
-    }
+    for (const { name } of topics) this.#newTopics.delete(name);
     this.#needsPartial = this.#newTopics.size > 0;
     this.#dueSinceMs = undefined;
     this.#failures = 0;

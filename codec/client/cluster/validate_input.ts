@@ -80,6 +80,7 @@ const COMMANDS: { readonly [type: string]: Fields } = /* @__PURE__ */ (() => ({
   awaitRoute: { id: required(aCount), route: required(aRoute), timeoutMs: aTimeout },
   abortCall: { id: required(either(aCount, anArrayOf(aCount))) },
   useTopics: { topics: required(nullable(anArrayOf(aTopicName))) },
+  addTopics: { topics: required(anArrayOf(aTopicName)) },
   refreshMetadata: { id: aCount },
   setRedirector: { redirector: required(aRedirector) },
   postponeTimeouts: { delayMs: required(aTimeout) },

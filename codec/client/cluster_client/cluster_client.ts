@@ -182,6 +182,10 @@ export class ClusterClientImpl extends BaseClient {
     this.handle({ type: "useTopics", topics });
   }
 
+  addTopics(topics: readonly string[]): void {
+    if (topics.length > 0) this.handle({ type: "addTopics", topics });
+  }
+
   setRedirector(option: ClientOptions["redirector"] = null): void {
     const { redirector } = resolveOptions<Pick<ClientSettings, "redirector">, object>({
       redirector: option,

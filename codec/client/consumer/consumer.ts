@@ -183,7 +183,7 @@ class ConsumerImpl {
       committer.start();
       context.tasks.spawn(() => this.#enforceMaxPollInterval(membership, committer));
     }
-    context.cluster.onMetadata();
+    context.cluster.onMetadata([]);
   }
 
   [Symbol.asyncIterator](): Loop<FetchedRecord> {

@@ -16,8 +16,8 @@ const MAX_REMEMBERED_FAILURES = 100;
 
 /** What a producer or a consumer knows about its cluster: the metadata, and recent failures. */
 export class ClusterWatcher {
-  /** Called when `view` has changed. */
-  onMetadata: () => void = () => {};
+  /** Called when `view` has changed, with the topics that have new partitions, leaders or errors. */
+  onMetadata: (topics: readonly string[]) => void = () => {};
   readonly #client: ClusterClientImpl;
   readonly #tasks: Tasks;
   /** The latest connection failures, oldest first. */
@@ -38,7 +38,7 @@ export class ClusterWatcher {
   /** Fetches metadata, and updates `view` before it returns. */
   async refreshMetadata(): Promise<void> {
     await this.#client.refreshMetadata();
-    this.#updateView();
+    this.#updateView([]);
   }
 
   /**
@@ -79,7 +79,7 @@ export class ClusterWatcher {
   }
 
   handleEvent(event: MachineEvent, nowMs: number): void {
-    if (event.type === "topicsChanged") this.#updateView();
+    if (event.type === "topicsChanged") this.#updateView(event.topics);
     else if (event.type === "disconnected" && !ORDERLY_DISCONNECTS.includes(event.reason)) {
       const failure = { ...event.detail, reason: event.reason, atMs: nowMs };
       if (this.#failures.push(failure) > MAX_REMEMBERED_FAILURES) this.#failures.shift();
@@ -91,11 +91,11 @@ export class ClusterWatcher {
     }
   }
 
-  #updateView(): void {
+  #updateView(topics: readonly string[]): void {
     const view = this.#client.view();
     if (view.nodes.length === 0 || this.#tasks.isClosed) return;
     this.#view = view;
-    this.onMetadata();
+    this.onMetadata(topics);
     this.#tasks.notify();
   }
 }

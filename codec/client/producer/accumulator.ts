@@ -1,6 +1,6 @@
 import { findTracingChannel, hasSubscribers } from "../../platform/tracing.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { Metadata } from "../../protocol/messages/metadata.ts";
+import { Metadata, type MetadataResponse } from "../../protocol/messages/metadata.ts";
 import { estimateBatchSize } from "../../protocol/records/batch_builder.ts";
 import { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
@@ -9,6 +9,7 @@ import { ADVICE } from "../errors/advice.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
 import { addContext, addLastFailure, toClientError } from "../errors/causes.ts";
+import { coalesce } from "../context/coalesce.ts";
 import type { Wait, Work } from "../context/status.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import { RECEIPT_BYTES } from "./batch.ts";
@@ -36,6 +37,11 @@ const STRING_BUFFER_BYTES = 64 << 10;
  */
 const MAX_MISSING_MS = 10_000;
 
+/** A broker creates a request's topics together, and refuses more than 10,000 partitions at once. */
+const MAX_TOPICS_PER_LOOKUP = 100;
+
+type FoundTopic = MetadataResponse["topics"][number];
+
 /** A record that waits for the metadata of its topic. */
 interface WaitingRecord {
   readonly record: OutgoingRecord;
@@ -57,6 +63,8 @@ interface Topic {
   lastUsedMs: number;
   /** When its current lookup began. */
   lookupMs: number;
+  /** Since when that lookup has reported it as deleted, or `Infinity`. */
+  missingSinceMs: number;
   /** Why its current lookup has not succeeded. */
   lastError?: ClientError;
 }
@@ -78,6 +86,8 @@ export class Accumulator implements QueueOwner {
   /** The topics whose metadata the cluster client keeps up to date. */
   readonly #topicsInUse = new Set<Topic>();
   readonly #topicsBeingLookedUp = new Set<Topic>();
+  /** Those among them whose lookup has yet to start. */
+  readonly #topicsToLookUp: Topic[] = [];
   #lastId = 0;
   /** Records up to this ID do not linger. */
   #flushedId = 0;
@@ -164,18 +174,21 @@ export class Accumulator implements QueueOwner {
     this.#context.tasks.notify();
   }
 
-  /** Applies new metadata to the topics in use. */
-  updateTopics(): void {
-    for (const topic of this.#topicsInUse) this.#updateTopic(topic);
+  /** Applies the new metadata of these topics. */
+  updateTopics(names: readonly string[]): void {
+    for (const name of names) {
+      const topic = this.#topics.get(name);
+      if (topic && this.#topicsInUse.has(topic)) this.#updateTopic(topic);
+    }
     this.onBatch();
   }
 
   /** Stops refreshing the topics that have no records and are idle or missing. */
-  releaseUnusedTopics(): void {
+  releaseUnusedTopics(candidates: Iterable<Topic> = this.#topicsInUse): void {
     const { cluster: { view }, clock, settings, client } = this.#context;
     const idleSinceMs = clock.nowMs() - settings.metadataMaxIdleMs;
     const countBefore = this.#topicsInUse.size;
-    for (const topic of this.#topicsInUse) {
+    for (const topic of candidates) {
       const isWanted = topic.lastUsedMs > idleSinceMs && view.partitionsOf(topic.name).length > 0;
       if (isWanted || this.#topicsBeingLookedUp.has(topic) || hasBatches(topic.allQueues)) continue;
       this.#topicsInUse.delete(topic);
@@ -274,6 +287,7 @@ export class Accumulator implements QueueOwner {
       waiting: [],
       lastUsedMs: 0,
       lookupMs: 0,
+      missingSinceMs: Infinity,
     };
     this.#topics.set(name, topic);
     return topic;
@@ -313,83 +327,124 @@ export class Accumulator implements QueueOwner {
 
   #startLookUp(topic: Topic): void {
     if (this.#topicsBeingLookedUp.has(topic) || !needsMetadata(topic)) return;
-    this.#context.tasks.spawn(() => this.#lookUp(topic));
+    this.#topicsBeingLookedUp.add(topic);
+    this.#topicsToLookUp.push(topic);
+    topic.lookupMs = this.#context.clock.nowMs();
+    topic.missingSinceMs = Infinity;
+    this.#startLookUps();
   }
 
-  /** Fetches a topic's metadata for as long as records need it. */
-  async #lookUp(topic: Topic): Promise<void> {
-    const context = this.#context;
-    this.#topicsBeingLookedUp.add(topic);
-    if (!this.#topicsInUse.has(topic)) {
-      this.#topicsInUse.add(topic);
-      context.client.useTopics(Array.from(this.#topicsInUse, ({ name }) => name));
+  /** Runs once the current code has finished, so that its topics share requests. */
+  readonly #startLookUps = coalesce(() => {
+    const { client, tasks } = this.#context;
+    const topics = this.#topicsToLookUp;
+    client.addTopics(topics.filter((it) => !this.#topicsInUse.has(it)).map(({ name }) => name));
+    for (const topic of topics) this.#topicsInUse.add(topic);
+    while (topics.length > 0) {
+      tasks.spawn(() => this.#lookUp(topics.splice(0, MAX_TOPICS_PER_LOOKUP)));
     }
+  });
+
+  /** Fetches the metadata of each topic for as long as records need it. */
+  async #lookUp(topics: readonly Topic[]): Promise<void> {
+    const context = this.#context;
     const { clock, settings } = context;
     // A record that arrives during a wait has no earlier deadline than that.
     const maxWaitMs = Math.min(settings.maxBlockMs, settings.deliveryTimeoutMs);
-    const getDeadlineMs = () => topic.waiting[0]?.deadlineMs ?? clock.nowMs() + maxWaitMs;
-    topic.lastError = createMetadataTimeout();
-    let failedAtMs = topic.lookupMs = clock.nowMs();
-    let missingSinceMs = Infinity;
+    const getDeadlineMs = () =>
+      Math.min(...topics.map(({ waiting }) => waiting[0]?.deadlineMs ?? clock.nowMs() + maxWaitMs));
+    const timeout = createMetadataTimeout();
+    for (const topic of topics) topic.lastError = timeout;
+    let failedAtMs = clock.nowMs();
     // A request outlasts the records that expire, or a steady stream of them would end each one.
-    const expireDuring = async (promise: Promise<void>) => {
+    const expireDuring = async (promise: Promise<unknown>) => {
       while (!await context.tasks.waitFor(promise, getDeadlineMs())) {
         // The previous error may be out of date, such as that of a topic that was being created.
-        if (context.cluster.findConnectionFailure(failedAtMs)) {
-          topic.lastError = createMetadataTimeout();
+        const isOutOfDate = context.cluster.findConnectionFailure(failedAtMs) !== undefined;
+        for (const topic of topics) {
+          if (isOutOfDate) topic.lastError = timeout;
+          this.#failWaiting(topic, topic.lastError!, clock.nowMs());
         }
-        this.#failWaiting(topic, topic.lastError!, clock.nowMs());
       }
     };
-    for (let failures = 0; needsMetadata(topic); failures++) {
-      try {
-        await expireDuring(this.#loadMetadata(topic));
-        this.#enqueueWaiting(topic);
-        if (!needsMetadata(topic)) break;
-        const why = "the topic has been recreated with fewer partitions";
-        throw createResponseError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, why);
-      } catch (thrown) {
-        const error = topic.lastError = toClientError(thrown);
-        failedAtMs = clock.nowMs();
-        const isMissing = (topic.allQueues.length > 0 || !settings.allowAutoCreateTopics) &&
-          error.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-        missingSinceMs = isMissing ? Math.min(missingSinceMs, failedAtMs) : Infinity;
-        const isDeleted = failedAtMs >= missingSinceMs + MAX_MISSING_MS;
-        if (isDeleted) { for (const queue of listMissingQueues(topic)) queue.failAll(error); }
-        this.#failWaiting(topic, error, isTransient(error) && !isDeleted ? failedAtMs : Infinity);
-        if (!needsMetadata(topic)) break;
-        context.emit({ type: "retrying", level: "debug", error });
-        await expireDuring(context.tasks.sleep(context.getBackoffMs(failures)));
+    for (let failures = 0; (topics = this.#endLookUps(topics)).length > 0; failures++) {
+      const loading = this.#loadMetadata(topics).catch(toClientError);
+      await expireDuring(loading);
+      const found = await loading;
+      failedAtMs = clock.nowMs();
+      for (const topic of topics) {
+        const error = found instanceof Map
+          ? this.#useMetadata(topic, found.get(topic.name))
+          : found;
+        if (error) this.#handleLookUpFailure(topic, error, failedAtMs);
       }
+      topics = this.#endLookUps(topics);
+      if (topics.length === 0) return;
+      context.emit({ type: "retrying", level: "debug", error: topics[0]!.lastError! });
+      await expireDuring(context.tasks.sleep(context.getBackoffMs(failures)));
     }
-    this.#topicsBeingLookedUp.delete(topic);
-    this.releaseUnusedTopics();
-    context.tasks.notify();
   }
 
-  /** The cluster client never creates a topic, so the producer sends its own Metadata request. */
-  async #loadMetadata(topic: Topic): Promise<void> {
+  /** Ends the lookups that no record needs any more, and returns the other topics. */
+  #endLookUps(topics: readonly Topic[]): Topic[] {
+    const ended = topics.filter((topic) => !needsMetadata(topic));
+    for (const topic of ended) this.#topicsBeingLookedUp.delete(topic);
+    this.releaseUnusedTopics(ended);
+    this.#context.tasks.notify();
+    return topics.filter((topic) => this.#topicsBeingLookedUp.has(topic));
+  }
+
+  /**
+   * The cluster client never creates a topic, so the producer sends its own Metadata request. It then
+   * waits until the cluster client has the same partitions.
+   */
+  async #loadMetadata(topics: readonly Topic[]): Promise<Map<string | null, FoundTopic>> {
     const context = this.#context;
-    const { name } = topic;
     const request = {
-      topics: [{ name }],
+      topics: topics.map(({ name }) => ({ name })),
       allowAutoTopicCreation: context.settings.allowAutoCreateTopics,
     };
-    const { topics: [found] } = await context.call(Metadata, request, "any");
-    if (found?.errorCode !== ErrorCode.NONE || found.partitions.length === 0) {
-      throw createResponseError(found?.errorCode || ErrorCode.LEADER_NOT_AVAILABLE);
-    }
-    const isLoaded = () =>
-      context.cluster.view.partitionsOf(name).length >= found.partitions.length;
-    if (!isLoaded()) context.cluster.refreshMetadata().catch(() => {});
+    const response = await context.call(Metadata, request, "any");
+    const found = new Map(response.topics.map((topic) => [topic.name, topic]));
+    const listUnloaded = () =>
+      topics.map(({ name }) => name).filter((name) => !this.#isLoaded(found.get(name)));
+    context.client.addTopics(listUnloaded());
     // That refresh can reach a broker that lags behind, so the next attempt must follow soon.
     const deadlineMs = context.clock.nowMs() + context.settings.retryBackoffMaxMs;
-    if (!await context.tasks.waitUntil(isLoaded, deadlineMs)) throw createMetadataTimeout();
+    await context.tasks.waitUntil(() => listUnloaded().length === 0, deadlineMs);
+    return found;
+  }
+
+  #isLoaded(found: FoundTopic | undefined): boolean {
+    return found?.errorCode !== ErrorCode.NONE ||
+      this.#context.cluster.view.partitionsOf(found.name!).length >= found.partitions.length;
+  }
+
+  /** Moves a topic's waiting records to their partitions. Returns why it still needs metadata. */
+  #useMetadata(topic: Topic, found: FoundTopic | undefined): ClientError | undefined {
+    if (found?.errorCode !== ErrorCode.NONE || found.partitions.length === 0) {
+      return createResponseError(found?.errorCode || ErrorCode.LEADER_NOT_AVAILABLE);
+    }
+    if (!this.#isLoaded(found)) return createMetadataTimeout();
     this.#updateTopic(topic);
+    if (topic.queues.length === 0) return createResponseError(ErrorCode.LEADER_NOT_AVAILABLE);
+    this.#enqueueWaiting(topic);
+    if (!needsMetadata(topic)) return undefined;
+    const why = "the topic has been recreated with fewer partitions";
+    return createResponseError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, why);
+  }
+
+  #handleLookUpFailure(topic: Topic, error: ClientError, nowMs: number): void {
+    const isMissing = error.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION &&
+      (topic.allQueues.length > 0 || !this.#context.settings.allowAutoCreateTopics);
+    topic.lastError = error;
+    topic.missingSinceMs = isMissing ? Math.min(topic.missingSinceMs, nowMs) : Infinity;
+    const isDeleted = nowMs >= topic.missingSinceMs + MAX_MISSING_MS;
+    if (isDeleted) { for (const queue of listMissingQueues(topic)) queue.failAll(error); }
+    this.#failWaiting(topic, error, isTransient(error) && !isDeleted ? nowMs : Infinity);
   }
 
   #enqueueWaiting(topic: Topic): void {
-    if (topic.queues.length === 0) throw createResponseError(ErrorCode.LEADER_NOT_AVAILABLE);
     const nowMs = this.#context.clock.nowMs();
     // If the partitioner sends a record, that joins the end of the list.
     for (const { record, receipt, memory } of topic.waiting) {

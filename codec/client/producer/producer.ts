@@ -120,7 +120,7 @@ class ProducerImpl {
     this.#accumulator = new Accumulator(context, this.#epochs);
     this.#sender = new Sender(context, this.#accumulator, compression, () => config.values.acks);
     this.#accumulator.onBatch = () => this.#sender.wake();
-    context.cluster.onMetadata = () => this.#accumulator.updateTopics();
+    context.cluster.onMetadata = (topics) => this.#accumulator.updateTopics(topics);
     context.tasks.onFailure = (error) => this.#fail(error);
   }
 

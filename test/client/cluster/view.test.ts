@@ -31,6 +31,19 @@ describe("Cluster.view", () => {
       .toEqual([1, "b1.test", 1]);
   });
 
+  it("keeps the topics of each moment while they are added and dropped one by one", () => {
+    const names = [..."abcdefghij"];
+    const h = new ClusterHarness({}, { topics: names.map((name) => ({ name })) }).start();
+    const views = names.map((_, i) => h.useTopics(names.slice(0, i + 1)).run(20).view);
+    h.fake.deleteTopic("a");
+    const { view } = h.useTopics(names.slice(1)).useTopics(names).run(20);
+    expect([view.topics, view.partitionsOf("a")]).toEqual([names.slice(1), []]);
+    for (const [i, { topics, topicIdOf, topicNameOf }] of views.entries()) {
+      expect(topics).toEqual(names.slice(0, i + 1));
+      expect(names.flatMap((name) => topicNameOf(topicIdOf(name) ?? "") ?? [])).toEqual(topics);
+    }
+  });
+
   it("omits nodes that cannot be connected to, and duplicates", () => {
     const ports = [[2, "x", 0], [3, "x", 1], [4, "x", 65_535], [5, "x", 65_536]] as const;
     const extra = [...ports, [6, "", 1], [-1, "x", 1], [3, "y", 2]] as const;

@@ -119,6 +119,44 @@ describe("a record that waits for metadata", () => {
     }));
 });
 
+describe("the first records to many topics", () => {
+  const names = range(150).map((i) => `topic-${i}`);
+  const cluster = { ...NO_CREATION, topics: names.map((name) => ({ name })) };
+  const countTopics = (t: Setup) =>
+    t.listRequests("Metadata").map(({ body }) => (body as MetadataRequest).topics!.length);
+
+  it("share a few Metadata requests if they are sent together", () =>
+    withProducer({ cluster }, async (t) => {
+      const outcomes = await Promise.all(names.map((topic) => t.send("ab", { topic })));
+      expect(outcomes).toEqual(names.map(() => [0, 1]));
+      expect(countTopics(t).length).toBeLessThan(10);
+    }));
+
+  it("request only the new topic if they are sent one after the other", () =>
+    withProducer({ cluster }, async (t) => {
+      for (const topic of names.slice(0, 20)) await t.send("a", { topic });
+      expect(Math.max(...countTopics(t))).toBe(1);
+    }));
+
+  it("request only a topic that has grown", () =>
+    withProducer({ cluster }, async (t) => {
+      for (const topic of names.slice(0, 2)) await t.send("a", { topic });
+      t.cluster.addPartitions({ name: names[0]!, partitions: 2 }, false);
+      expect(await t.send("b", { topic: names[0]!, partition: 1 })).toEqual([0]);
+      expect(Math.max(...countTopics(t))).toBe(1);
+    }));
+
+  it("share their retries while the topics are missing, and delay no other topic", () =>
+    withProducer({ cluster, maxBlockMs: 3_000 }, async (t) => {
+      const missing = range(50).map((i) => t.send("a", { topic: `missing-${i}` }));
+      expect(await t.measure(t.send("a", { topic: names[0]! }))).toBeLessThan(500);
+      t.cluster.createTopic({ name: "missing-49" });
+      expect((await Promise.all(missing)).flat())
+        .toEqual([...range(49).map(() => "UNKNOWN_TOPIC_OR_PARTITION no"), 0]);
+      expect(countTopics(t).length).toBeLessThan(30);
+    }));
+});
+
 describe("a change of a topic's metadata", () => {
   const options = { cluster: placeOn(1, 2, 3), metadataMaxAgeMs: 500, batchSize: 0 };
 
