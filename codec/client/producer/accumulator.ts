@@ -159,6 +159,11 @@ export class Accumulator implements QueueOwner {
     });
   }
 
+  /** Returns the queue of each partition that the topic has ever had. */
+  listQueues(topic: string): readonly PartitionQueue[] {
+    return this.#topics.get(topic)?.allQueues ?? [];
+  }
+
   /** Returns a destination that has unacknowledged records, and its last error. */
   findPending():
     | { topic: string; partition?: number; lastError?: ClientError | undefined }

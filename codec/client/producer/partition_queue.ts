@@ -148,7 +148,8 @@ export class PartitionQueue {
     if (!batch.producer) {
       batch.seal();
       batch.producer = {
-        ...this.#producerId!,
+        producerId: this.#producerId!.producerId,
+        producerEpoch: this.#producerId!.producerEpoch,
         baseSequence: mode === "plain" ? -1 : this.#nextSequence,
         isTransactional: mode === "transactional",
       };

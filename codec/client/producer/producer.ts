@@ -248,7 +248,6 @@ class ProducerImpl {
     }
     await context.tasks.waitFor(draining, deadlineMs).catch(() => {});
     this.#accumulator.failAll(closed);
-    this.#sender.stop();
     await context.close();
   }
 

@@ -1,15 +1,14 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { Produce, type ProduceResponse } from "../../protocol/messages/produce.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import { formatPartition } from "../cluster/partitions.ts";
 import { ADVICE } from "../errors/advice.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { addLastFailure, describeCause, toClientError } from "../errors/causes.ts";
-import { nestByTopic } from "../context/topics.ts";
 import { coalesce } from "../context/coalesce.ts";
 import type { VersionTable } from "../connection/effects.ts";
 import { DeadlineTimer } from "../driver/clock.ts";
 import { createResponseError } from "../errors/response_errors.ts";
+import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { Acknowledgement, Compression, ProducerBatch } from "./batch.ts";
 import type { ProducerContext } from "./context.ts";
@@ -25,14 +24,21 @@ export interface SendPolicy {
 
 /** A batch in a request. */
 interface Entry {
-  readonly topic: string;
   /** As it was when the queue allowed the batch. A new topic would accept it out of order. */
   readonly topicId: string;
-  readonly partition: number;
   readonly queue: PartitionQueue;
   readonly batch: ProducerBatch;
 }
 
+/** What the sender is doing for one broker. */
+interface Broker {
+  readonly nodeId: number;
+  /** Whether a task is waiting for its connection, or is building a request. */
+  isBusy: boolean;
+  requestsInFlight: number;
+}
+
+type PartitionData = { readonly index: number; readonly records: Uint8Array };
 type PartitionResponse = ProduceResponse["responses"][number]["partitionResponses"][number];
 
 /**
@@ -88,10 +94,7 @@ export class Sender {
   readonly #compression: Compression | undefined;
   readonly #getAcks: () => number;
   readonly #timer: DeadlineTimer;
-  /** The brokers that have a task. */
-  readonly #busyNodes = new Set<number>();
-  /** The number of requests in flight to each broker that has any. */
-  readonly #inFlightCounts = new Map<number, number>();
+  readonly #brokers = new Map<number, Broker>();
 
   constructor(
     context: ProducerContext,
@@ -104,19 +107,16 @@ export class Sender {
     this.#compression = compression;
     this.#getAcks = getAcks;
     this.#timer = new DeadlineTimer(context.clock, () => this.#run());
+    context.tasks.onClose(() => this.#timer.set(Infinity));
   }
 
   /** Whether no request is in flight. */
   get isIdle(): boolean {
-    return this.#inFlightCounts.size === 0;
+    return [...this.#brokers.values()].every(({ requestsInFlight }) => requestsInFlight === 0);
   }
 
   /** Looks for work once the current code has finished, so that its records share batches. */
   readonly wake: () => void = coalesce(() => this.#run());
-
-  stop(): void {
-    this.#timer.set(Infinity);
-  }
 
   #run(): void {
     const context = this.#context;
@@ -124,30 +124,43 @@ export class Sender {
     const nowMs = context.clock.nowMs();
     this.#timer.startGraceIfLate(nowMs);
     const { graceEndMs } = this.#timer;
-    const dueNodes = new Set<number>();
-    let wakeMs = Infinity;
+    const due: Broker[] = [];
+    // With `Infinity`, each record at a low rate would set a timer and cancel it.
+    let wakeMs = nowMs + MAX_TIMEOUT_MS;
     for (const queue of this.#accumulator.activeQueues) {
-      if (nowMs >= graceEndMs) this.#expire(queue, nowMs);
-      const [oldest] = queue.batches;
-      if (!oldest) continue;
-      wakeMs = Math.min(wakeMs, Math.max(oldest.first.deadlineMs, graceEndMs));
-      const readyMs = queue.leaderId < 0 ? nowMs : this.#getReadyMs(queue, nowMs);
+      const { batches } = queue;
+      while (nowMs >= graceEndMs && batches[0] && batches[0].first.deadlineMs <= nowMs) {
+        queue.failOldest(this.#createTimeout(queue), nowMs);
+      }
+      if (!batches[0]) continue;
+      wakeMs = Math.min(wakeMs, Math.max(batches[0].first.deadlineMs, graceEndMs));
+      const broker = this.#getBroker(queue.leaderId);
+      const readyMs = broker.nodeId < 0 ? nowMs : this.#getReadyMs(queue, broker, nowMs);
       if (readyMs > nowMs) wakeMs = Math.min(wakeMs, readyMs);
-      else if (!this.#busyNodes.has(queue.leaderId)) dueNodes.add(queue.leaderId);
+      else if (!broker.isBusy) {
+        broker.isBusy = true;
+        due.push(broker);
+      }
     }
     this.#timer.set(wakeMs);
-    for (const nodeId of dueNodes) context.tasks.spawn(() => this.#send(nodeId));
+    due.forEach((broker) => context.tasks.spawn(() => this.#send(broker)));
     context.tasks.notify();
   }
 
+  #getBroker(nodeId: number): Broker {
+    let broker = this.#brokers.get(nodeId);
+    if (!broker) this.#brokers.set(nodeId, broker = { nodeId, isBusy: false, requestsInFlight: 0 });
+    return broker;
+  }
+
   /** Returns when a queue's next batch is due, or `Infinity` if it waits for something else. */
-  #getReadyMs(queue: PartitionQueue, nowMs: number): number {
+  #getReadyMs(queue: PartitionQueue, broker: Broker, nowMs: number): number {
     const batch = this.#findSendable(queue, nowMs);
     if (!batch) return Infinity;
     const { isFull, flushedId } = this.#accumulator;
     const lingers = !batch.isSealed && !isFull && batch.first.id > flushedId;
     // With `acks: 0` a send waits for no I/O, so a loop that awaits each would block the event loop.
-    const shouldWait = this.#inFlightCounts.has(queue.leaderId) || this.#getAcks() === 0;
+    const shouldWait = broker.requestsInFlight > 0 || this.#getAcks() === 0;
     const lingerMs = this.#context.settings.lingerMs ?? (shouldWait ? MAX_DEFAULT_LINGER_MS : 0);
     return Math.max(batch.createdMs + (lingers ? lingerMs : 0), queue.retryAtMs);
   }
@@ -159,61 +172,55 @@ export class Sender {
     return this.policy.maySend(queue) ? batch : undefined;
   }
 
-  #expire(queue: PartitionQueue, nowMs: number): void {
-    const { cluster: { view }, settings } = this.#context;
-    for (let batch; (batch = queue.batches[0]) && batch.first.deadlineMs <= nowMs;) {
-      const topicError = view.errorCodeOf(queue.topic);
-      const cause = topicError !== undefined ? createResponseError(topicError) : queue.lastError;
-      const failure = this.#context.cluster.findConnectionFailure(batch.createdMs, queue.leaderId);
-      const { errorCode, lastFailure, advice = ADVICE.deliveryTimeout } = cause ?? {};
-      let problem =
-        `it was not acknowledged within the delivery timeout of ${settings.deliveryTimeoutMs} ms`;
-      if (!failure) problem += `: ${cause ? describeCause(cause) : describeLeader(queue)}`;
-      const details = {
-        reason: "DELIVERY_TIMEOUT",
-        advice,
-        errorCode,
-        lastFailure,
-        cause,
-      } as const;
-      queue.failOldest(addLastFailure(new ClientError(problem, details), failure), nowMs);
-    }
+  /** Returns the error for the records of a queue's oldest batch that have reached their deadline. */
+  #createTimeout(queue: PartitionQueue): ClientError {
+    const { cluster, settings } = this.#context;
+    const topicError = cluster.view.errorCodeOf(queue.topic);
+    const cause = topicError !== undefined ? createResponseError(topicError) : queue.lastError;
+    const failure = cluster.findConnectionFailure(queue.batches[0]!.createdMs, queue.leaderId);
+    const { errorCode, lastFailure, advice = ADVICE.deliveryTimeout } = cause ?? {};
+    let problem =
+      `it was not acknowledged within the delivery timeout of ${settings.deliveryTimeoutMs} ms`;
+    if (!failure) problem += `: ${cause ? describeCause(cause) : describeLeader(queue)}`;
+    const details = { reason: "DELIVERY_TIMEOUT", advice, errorCode, lastFailure, cause } as const;
+    return addLastFailure(new ClientError(problem, details), failure);
   }
 
   /** Sends one request to a broker, as soon as its connection can take it, and applies the result. */
-  async #send(nodeId: number): Promise<void> {
-    const context = this.#context;
-    const { client } = context;
-    this.#busyNodes.add(nodeId);
-    const versions = client.findVersionsIfReady(nodeId, context.clock.nowMs()) ??
+  async #send(broker: Broker): Promise<void> {
+    const { client, clock } = this.#context;
+    const { nodeId } = broker;
+    const versions = client.findVersionsIfReady(nodeId, clock.nowMs()) ??
       await this.#waitForNode(nodeId);
     let entries = versions && this.#checkCompression(nodeId, versions) ? this.#drain(nodeId) : [];
-    this.#countInFlight(nodeId, 1);
+    broker.requestsInFlight++;
     if (this.#compression && entries.length > 0) {
       entries = await this.#compress(entries, this.#compression);
     }
-    this.#busyNodes.delete(nodeId);
-    this.wake();
-    if (entries.length === 0) return this.#countInFlight(nodeId, -1);
-
-    let getResult: (entry: Entry) => Acknowledgement | ClientError = () => NO_OFFSET;
-    try {
-      const request = this.#createRequest(entries);
-      // The queues do the retries, because those of the client would let batches overtake each other.
-      const options = { route: { node: nodeId }, retries: 0, timeoutMs: request.timeoutMs };
-      if (request.acks === 0) await client.send(Produce, request, options);
-      else {
-        const { produceApi } = this.policy;
-        getResult = indexResults(
-          await client.call(produceApi, request, { ...options, idempotent: true }),
-        );
+    broker.isBusy = false;
+    if (entries.length > 0) {
+      const queues = [...this.#accumulator.activeQueues];
+      if (queues.some(({ batches }) => batches.some((it) => it.state === "queued"))) this.wake();
+      let response, error;
+      try {
+        const request = this.#createRequest(entries);
+        const { acks, timeoutMs } = request;
+        const route = { node: nodeId };
+        // The queues do the retries, because those of the client would let batches overtake each other.
+        response = await (acks === 0
+          ? client.send(Produce, request, { route, retries: 0, timeoutMs })
+          : client.call(this.policy.produceApi, request, {
+            route,
+            retries: 0,
+            timeoutMs,
+            idempotent: true,
+          }));
+      } catch (thrown) {
+        error = toClientError(thrown);
       }
-    } catch (thrown) {
-      const error = toClientError(thrown);
-      getResult = () => error;
+      this.#applyResults(entries, response ?? undefined, error);
     }
-    this.#applyResults(entries, getResult);
-    this.#countInFlight(nodeId, -1);
+    broker.requestsInFlight--;
     this.wake();
   }
 
@@ -242,8 +249,8 @@ export class Sender {
 
   /** Fails a broker's records and returns `false` if it is too old for their compression. */
   #checkCompression(nodeId: number, versions: VersionTable): boolean {
-    const maxVersion = versions[Produce.key]?.max ?? 0;
-    if (this.#compression?.codec !== "zstd" || maxVersion >= FIRST_ZSTD_VERSION) return true;
+    if (this.#compression?.codec !== "zstd") return true;
+    if ((versions[Produce.key]?.max ?? 0) >= FIRST_ZSTD_VERSION) return true;
     const problem = `node ${nodeId} is older than Kafka 2.1, which zstd needs`;
     const details = { reason: "UNSUPPORTED_VERSION", advice: ADVICE.changeCompression } as const;
     this.#failQueues(nodeId, new ClientError(problem, details));
@@ -269,15 +276,16 @@ export class Sender {
       const batch = this.#findSendable(queue, nowMs);
       if (!batch) continue;
       size += batch.size;
-      if (size > settings.maxRequestSize && entries.length > 0) break;
+      if (size > settings.maxRequestSize && entries.length > 0) {
+        // The partitions that do not fit come first next time.
+        for (const { queue } of entries) {
+          activeQueues.delete(queue);
+          activeQueues.add(queue);
+        }
+        break;
+      }
       queue.start(batch);
-      const { topic, partition } = queue;
-      entries.push({ topic, topicId: view.topicIdOf(topic) ?? ZERO_UUID, partition, queue, batch });
-    }
-    // The partitions that did not fit come first next time.
-    for (const { queue } of entries) {
-      activeQueues.delete(queue);
-      activeQueues.add(queue);
+      entries.push({ topicId: view.topicIdOf(queue.topic) ?? ZERO_UUID, queue, batch });
     }
     return entries;
   }
@@ -309,20 +317,23 @@ export class Sender {
         });
       if (result === "compressed") return true;
       queue.handleFailure(batch, result, context.clock.nowMs());
+      this.wake();
       return false;
     });
   }
 
-  #applyResults(
-    entries: readonly Entry[],
-    getResult: (entry: Entry) => Acknowledgement | ClientError,
-  ): void {
+  /** A request with `acks: 0` can end with neither a response nor an error. */
+  #applyResults(entries: readonly Entry[], response?: ProduceResponse, error?: ClientError): void {
     const context = this.#context;
     const nowMs = context.clock.nowMs();
+    const results = new Map<PartitionQueue | undefined, PartitionResponse>();
+    response?.responses.forEach(({ name, partitionResponses }) => {
+      const queues = this.#accumulator.listQueues(name);
+      partitionResponses.forEach((result) => results.set(queues[result.index], result));
+    });
     let retriedError: ClientError | undefined;
-    for (const entry of entries) {
-      const { queue, batch } = entry;
-      const result = getResult(entry);
+    for (const { queue, batch } of entries) {
+      const result = error ?? (response ? readResult(results.get(queue), batch) : NO_OFFSET);
       if (result instanceof ClientError) {
         queue.handleFailure(batch, result, nowMs);
         if (batch.state !== "queued") continue;
@@ -333,31 +344,23 @@ export class Sender {
     if (retriedError) context.emit({ type: "retrying", level: "debug", error: retriedError });
   }
 
-  #countInFlight(nodeId: number, change: number): void {
-    const count = (this.#inFlightCounts.get(nodeId) ?? 0) + change;
-    if (count > 0) this.#inFlightCounts.set(nodeId, count);
-    else this.#inFlightCounts.delete(nodeId);
-  }
-
   #createRequest(entries: readonly Entry[]) {
     const { settings, counters } = this.#context;
     const { compressionType, transactionalId = null, requestTimeoutMs: timeoutMs } = settings;
     const acks = this.#getAcks();
-    const topicIds = new Map(entries.map(({ topic, topicId }) => [topic, topicId]));
-    const topicData = nestByTopic(
-      entries,
-      ({ partition, batch }) => {
-        const records = batch.encode(compressionType);
-        counters.bytesSent += records.length;
-        return { index: partition, records };
-      },
-      // Without a response, a stale ID would go unnoticed.
-      (name, partitionData) => ({
-        name,
-        topicId: acks === 0 ? ZERO_UUID : topicIds.get(name)!,
-        partitionData,
-      }),
-    );
+    const topicData: { name: string; topicId: string; partitionData: PartitionData[] }[] = [];
+    const byTopic = new Map<string, PartitionData[]>();
+    for (const { topicId, queue: { topic: name, partition: index }, batch } of entries) {
+      let partitionData = byTopic.get(name);
+      if (!partitionData) {
+        byTopic.set(name, partitionData = []);
+        // Without a response, a stale ID would go unnoticed.
+        topicData.push({ name, topicId: acks === 0 ? ZERO_UUID : topicId, partitionData });
+      }
+      const records = batch.encode(compressionType);
+      counters.bytesSent += records.length;
+      partitionData.push({ index, records });
+    }
     return { transactionalId, acks, timeoutMs, topicData };
   }
 }
@@ -367,30 +370,21 @@ function describeLeader({ leaderId }: PartitionQueue): string {
   return `its leader, node ${leaderId}, is unreachable or too slow`;
 }
 
-function indexResults(response: ProduceResponse): (entry: Entry) => Acknowledgement | ClientError {
-  const results = new Map<string, PartitionResponse>();
-  for (const { name: topic, partitionResponses } of response.responses) {
-    for (const result of partitionResponses) {
-      results.set(formatPartition({ topic, partition: result.index }), result);
-    }
+function readResult(
+  result: PartitionResponse | undefined,
+  batch: ProducerBatch,
+): Acknowledgement | ClientError {
+  if (!result) {
+    const problem = "the broker's response does not mention the partition";
+    return new ClientError(problem, { reason: "PROTOCOL_ERROR", sent: "maybe" });
   }
-  return (entry) => {
-    const result = results.get(formatPartition(entry));
-    if (!result) {
-      const problem = "the broker's response does not mention the partition";
-      return new ClientError(problem, { reason: "PROTOCOL_ERROR", sent: "maybe" });
-    }
-    const { errorCode, errorMessage, recordErrors } = result;
-    if (errorCode === ErrorCode.NONE) return result;
-    if (errorCode === ErrorCode.DUPLICATE_SEQUENCE_NUMBER) return NO_OFFSET;
-    entry.batch.invalidCount = recordErrors.length;
-    const explanation = recordErrors.length > 1
-      ? errorMessage
-      : recordErrors[0]?.batchIndexErrorMessage ?? errorMessage;
-    return createResponseError(
-      errorCode,
-      explanation,
-      REJECTIONS.includes(errorCode) ? "no" : "maybe",
-    );
-  };
+  const { errorCode, errorMessage, recordErrors } = result;
+  if (errorCode === ErrorCode.NONE) return result;
+  if (errorCode === ErrorCode.DUPLICATE_SEQUENCE_NUMBER) return NO_OFFSET;
+  batch.invalidCount = recordErrors.length;
+  const explanation = recordErrors.length > 1
+    ? errorMessage
+    : recordErrors[0]?.batchIndexErrorMessage ?? errorMessage;
+  const sent = REJECTIONS.includes(errorCode) ? "no" : "maybe";
+  return createResponseError(errorCode, explanation, sent);
 }
