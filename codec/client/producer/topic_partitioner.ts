@@ -75,6 +75,9 @@ export class TopicPartitioner {
   }
 
   #draw(queues: readonly PartitionQueue[], nowMs: number): PartitionQueue {
+    // Rejection sampling, so that the usual case needs no other queue: none outweighs an empty one.
+    const first = queues[Math.floor(this.#random.draw() * queues.length)]!;
+    if (first.batches.length === 0 && first.leaderId >= 0) return first;
     const candidates = [
       queues.filter((queue) => this.#isAvailable(queue, nowMs)),
       queues.filter(({ leaderId }) => leaderId >= 0),
@@ -82,6 +85,9 @@ export class TopicPartitioner {
     ].find(({ length }) => length > 0)!;
     const longest = candidates.reduce((max, { batches }) => Math.max(max, batches.length), 0);
     const weigh = ({ batches }: PartitionQueue) => longest + 1 - batches.length;
+    if (candidates.includes(first) && this.#random.draw() * (longest + 1) < weigh(first)) {
+      return first;
+    }
     let rest = this.#random.draw() * candidates.reduce((sum, queue) => sum + weigh(queue), 0);
     return candidates.find((queue) => (rest -= weigh(queue)) < 0)!;
   }
