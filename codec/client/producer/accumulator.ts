@@ -1,6 +1,6 @@
 import { findTracingChannel, hasSubscribers } from "../../platform/tracing.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { Metadata, type MetadataResponse } from "../../protocol/messages/metadata.ts";
+import { Metadata } from "../../protocol/messages/metadata.ts";
 import { estimateBatchSize } from "../../protocol/records/batch_builder.ts";
 import { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
@@ -39,8 +39,6 @@ const MAX_MISSING_MS = 10_000;
 
 /** A broker creates a request's topics together, and refuses more than 10,000 partitions at once. */
 const MAX_TOPICS_PER_LOOKUP = 100;
-
-type FoundTopic = MetadataResponse["topics"][number];
 
 /** A record that waits for the metadata of its topic. */
 interface WaitingRecord {
@@ -373,14 +371,12 @@ export class Accumulator implements QueueOwner {
       }
     };
     for (let failures = 0; (topics = this.#endLookUps(topics)).length > 0; failures++) {
-      const loading = this.#loadMetadata(topics).catch(toClientError);
+      const loading = this.#loadMetadata(topics).catch((thrown) => () => toClientError(thrown));
       await expireDuring(loading);
-      const found = await loading;
+      const findError = await loading;
       failedAtMs = clock.nowMs();
       for (const topic of topics) {
-        const error = found instanceof Map
-          ? this.#useMetadata(topic, found.get(topic.name))
-          : found;
+        const error = findError(topic.name) ?? this.#enqueueWaiting(topic);
         if (error) this.#handleLookUpFailure(topic, error, failedAtMs);
       }
       topics = this.#endLookUps(topics);
@@ -401,39 +397,51 @@ export class Accumulator implements QueueOwner {
 
   /**
    * The cluster client never creates a topic, so the producer sends its own Metadata request. It then
-   * waits until the cluster client has the same partitions.
+   * waits until the cluster client has the same partitions. The result finds the error of a topic.
    */
-  async #loadMetadata(topics: readonly Topic[]): Promise<Map<string | null, FoundTopic>> {
+  async #loadMetadata(
+    topics: readonly Topic[],
+  ): Promise<(name: string) => ClientError | undefined> {
     const context = this.#context;
+    const names = topics.map(({ name }) => name);
     const request = {
-      topics: topics.map(({ name }) => ({ name })),
+      topics: names.map((name) => ({ name })),
       allowAutoTopicCreation: context.settings.allowAutoCreateTopics,
     };
     const response = await context.call(Metadata, request, "any");
     const found = new Map(response.topics.map((topic) => [topic.name, topic]));
-    const listUnloaded = () =>
-      topics.map(({ name }) => name).filter((name) => !this.#isLoaded(found.get(name)));
-    context.client.addTopics(listUnloaded());
+    const isBehind = (name: string) =>
+      found.get(name)?.errorCode === ErrorCode.NONE &&
+      context.cluster.view.partitionsOf(name).length < found.get(name)!.partitions.length;
+    context.client.addTopics(names.filter(isBehind));
     // That refresh can reach a broker that lags behind, so the next attempt must follow soon.
     const deadlineMs = context.clock.nowMs() + context.settings.retryBackoffMaxMs;
-    await context.tasks.waitUntil(() => listUnloaded().length === 0, deadlineMs);
-    return found;
-  }
-
-  #isLoaded(found: FoundTopic | undefined): boolean {
-    return found?.errorCode !== ErrorCode.NONE ||
-      this.#context.cluster.view.partitionsOf(found.name!).length >= found.partitions.length;
+    await context.tasks.waitUntil(() => !names.some(isBehind), deadlineMs);
+    return (name) => {
+      const { errorCode, partitions } = found.get(name) ?? {};
+      if (!errorCode && partitions?.length) {
+        return isBehind(name) ? createMetadataTimeout() : undefined;
+      }
+      return createResponseError(errorCode || ErrorCode.LEADER_NOT_AVAILABLE);
+    };
   }
 
   /** Moves a topic's waiting records to their partitions. Returns why it still needs metadata. */
-  #useMetadata(topic: Topic, found: FoundTopic | undefined): ClientError | undefined {
-    if (found?.errorCode !== ErrorCode.NONE || found.partitions.length === 0) {
-      return createResponseError(found?.errorCode || ErrorCode.LEADER_NOT_AVAILABLE);
-    }
-    if (!this.#isLoaded(found)) return createMetadataTimeout();
+  #enqueueWaiting(topic: Topic): ClientError | undefined {
     this.#updateTopic(topic);
     if (topic.queues.length === 0) return createResponseError(ErrorCode.LEADER_NOT_AVAILABLE);
-    this.#enqueueWaiting(topic);
+    const nowMs = this.#context.clock.nowMs();
+    // If the partitioner sends a record, that joins the end of the list.
+    for (const { record, receipt, memory } of topic.waiting) {
+      this.usedMemory -= memory;
+      try {
+        this.#enqueue(topic, record, receipt, nowMs);
+      } catch (error) {
+        this.counters.recordErrors++;
+        receipt.reject(error);
+      }
+    }
+    topic.waiting = [];
     if (!needsMetadata(topic)) return undefined;
     const why = "the topic has been recreated with fewer partitions";
     return createResponseError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, why);
@@ -447,21 +455,6 @@ export class Accumulator implements QueueOwner {
     const isDeleted = nowMs >= topic.missingSinceMs + MAX_MISSING_MS;
     if (isDeleted) { for (const queue of listMissingQueues(topic)) queue.failAll(error); }
     this.#failWaiting(topic, error, isTransient(error) && !isDeleted ? nowMs : Infinity);
-  }
-
-  #enqueueWaiting(topic: Topic): void {
-    const nowMs = this.#context.clock.nowMs();
-    // If the partitioner sends a record, that joins the end of the list.
-    for (const { record, receipt, memory } of topic.waiting) {
-      this.usedMemory -= memory;
-      try {
-        this.#enqueue(topic, record, receipt, nowMs);
-      } catch (error) {
-        this.counters.recordErrors++;
-        receipt.reject(error);
-      }
-    }
-    topic.waiting = [];
   }
 
   /** Rejects the waiting records whose deadline is not after `expiryMs`. */

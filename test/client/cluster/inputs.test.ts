@@ -34,7 +34,7 @@ describe("Cluster.handle with malformed input", () => {
       timeoutMs: "1",
     }],
     "an invalid topic list": [undefined, "t", [1], [""], ["\ud800"], ["x".repeat(10_001)]]
-      .map((topics) => ({ type: "useTopics", topics })),
+      .flatMap((topics) => ["useTopics", "addTopics"].map((type) => ({ type, topics }))),
     "an invalid redirector": [{ type: "setRedirector" }, {
       type: "setRedirector",
       redirector: "rules",

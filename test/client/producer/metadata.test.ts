@@ -274,6 +274,11 @@ describe("records without a key", () => {
       expect((await findPartitions(t, NO_KEYS)).filter((it) => it === 0).length).toBeLessThan(5);
     }));
 
+  it("spread over many partitions", () =>
+    withProducer({ cluster: placeOn(...range(20).map(() => 1)), batchSize: 0 }, async (t) => {
+      expect(new Set(await findPartitions(t, range(200).map(() => ({})))).size).toBe(20);
+    }));
+
   it("move on from a partition even if they have no value", () =>
     withProducer({ cluster, batchSize: 20 }, async (t) => {
       const sends = range(60).map(() => t.producer.send({ topic: "orders", value: null }));
