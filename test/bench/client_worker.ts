@@ -46,7 +46,7 @@ export interface Outcome {
 }
 
 /** With a request for each record, the compiler needs this many times as long to finish. */
-const SLOW_WARM_UP = 2.5;
+const SLOW_WARM_UP = 2;
 
 const job: Job = JSON.parse(process.argv[2]!);
 const { library, brokers, workload, backlogs, valueBytes, warmUpMs, sampleMs, coldCount } = job;

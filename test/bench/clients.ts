@@ -30,13 +30,13 @@ const EACH: Workload = { kind: "produce", recordsPerCall: 1, concurrency: 5_000 
 const BULK: Workload = { kind: "produce", recordsPerCall: 1_000, concurrency: 5 };
 const WIDE = { partitions: 1_000 };
 /**
- * The topics of a `layout` serve all runs, because creating them takes seconds. Those cases come
- * last, so that the broker does not have their partitions during the others.
+ * The topics of a `layout` serve all runs, because creating them takes seconds. Those cases have
+ * one round, and come last, so that the broker does not have their partitions during the others.
  */
 const CASES: readonly [name: string, valueBytes: number, workload: Workload, layout?: Layout][] = [
   ["send each, 100 B", 100, EACH],
-  ["send each, 1 kB", 1_000, EACH],
   ["send 1,000 per call, 100 B", 100, BULK],
+  ["send 1,000 per call, 1 kB", 1_000, BULK],
   ["await each send, 100 B", 100, { kind: "await" }],
   ["consume, 100 B", 100, { kind: "consume", count: 500_000 }],
   ["consume, 1 kB", 1_000, { kind: "consume", count: 150_000 }],
@@ -75,13 +75,11 @@ export async function* measureClients(settings: Settings): AsyncGenerator<Row> {
       layouts.set(layout, brokerStack.use(await createTopics(servers, layout)));
     }
     const shared = layouts.get(layout);
-    const isTrickle = workload.kind === "trickle";
-    if (isTrickle) stack.use(await startTrickle(servers, shared!, valueBytes));
+    if (workload.kind === "trickle") stack.use(await startTrickle(servers, shared!, valueBytes));
     const job = { ...durations, brokers: servers.split(","), valueBytes, workload, backlogs };
     for (const runtime of settings.runtimes) {
-      // A trickle takes long, and most of that time the processor is idle.
       const outcomes = await sample(
-        isTrickle ? 1 : rounds,
+        layout ? 1 : rounds,
         (library) => run(runtime, { ...job, library }, shared),
       );
       const isTwofold = outcomes.get("kafka-wire")![0]!.samples.length > 1;
