@@ -204,21 +204,12 @@ export class Sender {
       let response, error;
       try {
         const request = this.#createRequest(entries);
-        const { acks, timeoutMs } = request;
-        const route = { node: nodeId };
-        // The queues do the retries, because those of the client would let batches overtake each other.
-        response = await (acks === 0
-          ? client.send(Produce, request, { route, retries: 0, timeoutMs })
-          : client.call(this.policy.produceApi, request, {
-            route,
-            retries: 0,
-            timeoutMs,
-            idempotent: true,
-          }));
+        const api = request.acks === 0 ? Produce : this.policy.produceApi;
+        response = await client.callOnce(api, request, { node: nodeId }, request.timeoutMs);
       } catch (thrown) {
         error = toClientError(thrown);
       }
-      this.#applyResults(entries, response ?? undefined, error);
+      this.#applyResults(entries, response, error);
     }
     broker.requestsInFlight--;
     this.wake();
