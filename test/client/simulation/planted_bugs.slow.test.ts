@@ -5,7 +5,7 @@ import { BUGS, plantBugs } from "./planted_bugs.ts";
  * Most bugs show in the first few relevant seeds. Some need about a hundred, so any change of the
  * clients' timing could move them beyond those of the slow suite.
  */
-const LAST_SEED = 2_000;
+const LAST_SEED = 4_000;
 
 describe("The simulation finds a client that", () => {
   let planting: ReturnType<typeof plantBugs> | undefined;
