@@ -9,7 +9,10 @@ const MAX_REPETITIONS = 30;
 
 /** Returns a listener for a network's requests, which reports a client that fetches in a loop. */
 export function watchFetches(world: World, client: string): (request: SeenRequest) => void {
-  const seconds = new Map<string, { startMs: number; offsets: Set<string>; repetitions: number }>();
+  const seconds = new Map<
+    string,
+    { startMs: number; offsets: Map<number, bigint>; repetitions: number }
+  >();
   return ({ apiName, body, atMs, socket: { listener: { address } } }) => {
     if (apiName !== "Fetch") return;
     const { sessionEpoch, topics, forgottenTopicsData } = body as FetchRequest;
@@ -18,13 +21,14 @@ export function watchFetches(world: World, client: string): (request: SeenReques
 
     let second = seconds.get(address);
     if (!second || atMs >= second.startMs + 1_000) {
-      seconds.set(address, second = { startMs: atMs, offsets: new Set(), repetitions: 0 });
+      seconds.set(address, second = { startMs: atMs, offsets: new Map(), repetitions: 0 });
     }
-    const { size } = second.offsets;
+    let hasMoved = false;
     for (const { partition, fetchOffset } of topics.flatMap(({ partitions }) => partitions)) {
-      second.offsets.add(`${partition} ${fetchOffset}`);
+      hasMoved ||= second.offsets.get(partition) !== fetchOffset;
+      second.offsets.set(partition, fetchOffset);
     }
-    if (second.offsets.size > size || ++second.repetitions <= MAX_REPETITIONS) return;
+    if (hasMoved || ++second.repetitions <= MAX_REPETITIONS) return;
     world.reportProblem(`${client} fetches from ${address} in a hot loop`);
     // Otherwise the run would take very long.
     for (const process of world.processes) if (process.name === client) process.crash();

@@ -4,7 +4,6 @@ import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { errorCodes } from "../../../codec/protocol/catalog/error_codes.ts";
 import type { Fault } from "../../../codec/testing/mod.ts";
 import type { Socket } from "../../support/network.ts";
-import { FETCH_INCIDENTS } from "./fetch_incidents.ts";
 import { GROUP, INPUT, OTHER, type Process, toJson, type World } from "./world.ts";
 
 export const RETRIABLE_CODES: readonly number[] = errorCodes.filter(({ retriable }) => retriable)
@@ -101,7 +100,6 @@ async function takeDown(world: World, how: "stop" | "freeze"): Promise<void> {
 }
 
 export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
-  ...FETCH_INCIDENTS,
   error(world) {
     const [api, errorCode] = [pickApi(world), world.random.one(RETRIABLE_CODES)];
     // For a reader, this one means that the log is damaged.

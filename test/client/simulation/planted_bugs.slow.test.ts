@@ -16,8 +16,9 @@ describe("The simulation finds a client that", () => {
       activate(i);
       let isFound = false;
       for (let seed = 1; seed <= LAST_SEED && !isFound; seed++) {
-        if (!bug.isRelevant(createPlan(seed))) continue;
-        const { violations, problems } = await simulate(seed);
+        const plan = { ...createPlan(seed), ...bug.focus };
+        if (!bug.isRelevant(plan)) continue;
+        const { violations, problems } = await simulate(seed, undefined, plan);
         isFound = violations.some(({ kind }) => bug.kinds.includes(kind)) ||
           problems.some((it) =>
             bug.kinds.some((words) => words.includes(" ") && it.includes(words))

@@ -26,6 +26,8 @@ export interface Bug {
   readonly kinds: readonly (Violation["kind"] | Problem)[];
   /** Skips the seeds in which the bug is unlikely to matter. */
   isRelevant(plan: Plan): boolean;
+  /** Replaces parts of each seed's plan, for a bug that would otherwise need very many runs. */
+  readonly focus?: Partial<Plan>;
 }
 
 const isIdempotent = ({ modes }: Plan) => modes.includes("idempotent");
@@ -62,6 +64,7 @@ export const BUGS: readonly Bug[] = [
     wrong: "batch.split(firstCount).reverse()",
     kinds: ["reordered"],
     isRelevant: isIdempotent,
+    focus: { reader: "none", changes: ["changedSizeLimit"] },
   },
   {
     name: "restarts its sequence numbers after a failure without a new epoch",
@@ -224,8 +227,8 @@ export const BUGS: readonly Bug[] = [
     correct: "Math.min(this.#batches.length, MAX_IN_FLIGHT_BATCHES)",
     wrong: "Math.min(this.#batches.length, 6)",
     kinds: ["wrongCause"],
-    isRelevant: (plan) =>
-      isIdempotent(plan) && (has(plan, "lostResponse") || has(plan, "uncertainWrites")),
+    isRelevant: isIdempotent,
+    focus: { reader: "none", incidents: ["lostResponse", "uncertainWrites"], changes: [] },
   },
   {
     name: "commits the lowest offset of a transaction's inputs",

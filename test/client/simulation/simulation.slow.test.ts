@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { CHANGES } from "./changes.ts";
 import { SESSION_ERRORS } from "./fetch_incidents.ts";
-import { INCIDENTS, RETRIABLE_CODES } from "./incidents.ts";
-import { LAST_CI_SEED, simulate, simulateSeeds } from "./simulation.ts";
+import { RETRIABLE_CODES } from "./incidents.ts";
+import { ALL_INCIDENTS, LAST_CI_SEED, simulate, simulateSeeds } from "./simulation.ts";
 import { MODES, PROTOCOLS } from "./workloads.ts";
 
 const EXPECTED = [
-  ...Object.keys(INCIDENTS).map((name) => `incident:${name}`),
+  ...Object.keys(ALL_INCIDENTS).map((name) => `incident:${name}`),
   ...Object.keys(CHANGES).map((name) => `change:${name}`),
   ...RETRIABLE_CODES.map((code) => `errorCode:${code}`),
   ...SESSION_ERRORS.map((code) => `sessionError:${code}`),

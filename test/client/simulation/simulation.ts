@@ -33,15 +33,19 @@ const MAX_RECOVERY_MS = 400_000;
 /** These matter only if they meet a consumer at the right moment. */
 const FREQUENT_CHANGES = ["recreatedTopic", "recreatedTopic", "seeks"];
 
+export const ALL_INCIDENTS = { ...INCIDENTS, ...FETCH_INCIDENTS };
 /** The incidents that state for how long they may delay a record. */
 const TIMED_INCIDENTS = [...Object.keys(FETCH_INCIDENTS), "leaderMove", "stoppedBroker"];
 
 /** Runs one seed. Runs must not overlap, because each replaces the source of random member IDs. */
-export async function simulate(seed: number, trace?: (line: string) => void): Promise<Run> {
+export async function simulate(
+  seed: number,
+  trace?: (line: string) => void,
+  plan = createPlan(seed),
+): Promise<Run> {
   const ids = new Random(seed);
   const getRandomValues = (bytes: Uint8Array) => ids.bytes(bytes.length);
   Object.defineProperty(crypto, "getRandomValues", { value: getRandomValues, configurable: true });
-  const plan = createPlan(seed);
   const world = new World(seed, plan, trace);
   const reportProblem = (error: unknown) =>
     world.reportProblem(`${(error as Error)?.stack ?? error}`);
@@ -89,6 +93,11 @@ export function createPlan(seed: number) {
   if (plan.reader === "tail") {
     return { ...plan, modes: [], incidents: pick([1, 1, 2, 4], TIMED_INCIDENTS), changes: [] };
   }
+  if (plan.reader !== "none" && random.chance(50)) {
+    plan.incidents.push(
+      ...pick([Math.ceil(plan.incidents.length / 3)], Object.keys(FETCH_INCIDENTS)),
+    );
+  }
   if (plan.reader !== "group") return plan;
   // Faults excuse repetitions and delays, so some runs have none.
   if (random.chance(20)) {
@@ -135,7 +144,7 @@ async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<voi
   const incidents: unknown[] = [];
   while (clock.nowMs() < FAULT_PHASE_MS) {
     await world.sleep(random.below(intervalMs));
-    incidents.push(INCIDENTS[world.choose("incident", plan.incidents)]!(world));
+    incidents.push(ALL_INCIDENTS[world.choose("incident", plan.incidents)]!(world));
     if (!mayOverlap) await incidents.at(-1);
     if (plan.changes.length > 0 && random.below(intervalMs + 3_000) < intervalMs) {
       incidents.push(CHANGES[world.choose("change", plan.changes)]!(world));
