@@ -26,8 +26,6 @@ const clientRack = `r${FOLLOWER}`;
 /** The follower comes last, so that it never becomes a leader. Only two partitions get records. */
 const REPLICAS = Array.from({ length: 12 }, (_, i) => i % 2 === 0 ? [1, 2, 3] : [2, 1, 3]);
 const SAMPLE_MS = 5_000;
-/** For this long, a consumer avoids a follower that has not responded. */
-const SUSPENSION_MS = 300_000;
 
 const cluster = await Cluster.start({
   KAFKA_EXTRA: "min.insync.replicas=2\n" +
@@ -94,7 +92,7 @@ const timer = setInterval(() => {
 }, 50);
 
 /** Waits until the records come from these nodes, and only through sessions. */
-async function waitForSources(nodes: number[], timeoutMs = 120_000): Promise<CapturedFetch[]> {
+async function waitForSources(nodes: number[]): Promise<CapturedFetch[]> {
   const startMs = Date.now();
   const fetches = await eventually(async () => {
     const fetches = await reader.sample();
@@ -103,7 +101,7 @@ async function waitForSources(nodes: number[], timeoutMs = 120_000): Promise<Cap
     // Until a failed follower has left the ISR, the leaders have few new records to return.
     expect(countRecords(fetches)).toBeGreaterThan(20);
     return fetches;
-  }, timeoutMs);
+  }, 120_000);
   const bytes = Math.max(...fetches.map(({ requestBytes }) => requestBytes));
   console.log(
     `After ${Date.now() - startMs - SAMPLE_MS} ms, nodes ${nodes} return ` +
@@ -142,7 +140,7 @@ describe("a consumer with a rack", () => {
     await expectEveryRecordOnce();
   });
 
-  it("reads from the leaders while that follower is frozen", async () => {
+  it("reads from the leaders while that follower is frozen, and returns to it", async () => {
     await cluster.freeze(FOLLOWER);
     try {
       await waitForSources([1, 2]);
@@ -150,9 +148,8 @@ describe("a consumer with a rack", () => {
     } finally {
       await cluster.thaw(FOLLOWER);
     }
+    await waitForSources([FOLLOWER]);
   });
-
-  // The next tests have their own consumers. They fill the time until the first one returns.
 
   it("shows its rack in groups of both protocols", async () => {
     await createTopic("grouped", [[1, 2]]);
@@ -206,10 +203,6 @@ describe("a consumer with a rack", () => {
     const peak = findPeakOfEmpty(await own.recorder.readFetches());
     console.log(`At most ${peak} requests in a second have returned no records.`);
     expect(peak).toBeLessThan(30);
-  });
-
-  it("returns to the follower that was frozen", async () => {
-    await waitForSources([FOLLOWER], SUSPENSION_MS);
   });
 
   it("has received every record once, and has never fetched in a hot loop", async () => {
