@@ -325,7 +325,8 @@ export class ClassicMembership extends Membership {
   /**
    * Returns whether this static member has restarted with other topics, or some of their partitions
    * have no owner: new ones, or those that it was releasing. The coordinator would return its old
-   * partitions without a rebalance, and the others would stay unassigned.
+   * partitions without a rebalance, and the others would stay unassigned. Likewise, members would
+   * keep the partitions that a recreated topic no longer has.
    */
   async #isOldAssignmentOutdated(): Promise<boolean> {
     const { context, subscription } = this.parts;
@@ -344,10 +345,13 @@ export class ClassicMembership extends Membership {
     );
     if (!previous) return false;
     const owned = new Set(
-      members.flatMap((it) => listAssigned(it.memberAssignment) ?? []).map(formatPartition),
+      members.flatMap((it) => listAssigned(it.memberAssignment) ?? [])
+        .filter(({ topic }) => this.#countPartitions(topic) > 0 && previous.topics.includes(topic))
+        .map(formatPartition),
     );
+    const existing = subscription.listPartitions();
     return [...previous.topics].sort().join() !== subscription.topics.join() ||
-      subscription.listPartitions().some((it) => !owned.has(formatPartition(it)));
+      owned.size > existing.length || existing.some((it) => !owned.has(formatPartition(it)));
   }
 
   /** Returns the assignments of all members if this one is the leader, and otherwise none. */

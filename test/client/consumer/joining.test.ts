@@ -350,6 +350,17 @@ describe("a static classic member that restarts", () => {
     expect(restarted.events("assigned")).toHaveLength(1);
   }, TWO_TOPICS);
 
+  scenario("as the leader rebalances if a topic has come back with fewer partitions", async (t) => {
+    const a = await join(t, named("a"));
+    const b = await join(t, named("b"));
+    await a.consumer.close();
+    t.cluster.deleteTopic("orders");
+    t.cluster.createTopic({ name: "orders", partitions: 1 });
+    await join(t, named("a"));
+    await t.sleep(4_000);
+    expect(b.consumer.assignment().filter(({ topic }) => topic === "orders")).toEqual([]);
+  }, TWO_TOPICS);
+
   scenario("does not join if it is closed during DescribeGroups", async (t) => {
     t.cluster.injectFault({ kind: "slow", api: "DescribeGroups", delayMs: 1_000 });
     const reader = await t.start(named("a"));
