@@ -97,10 +97,15 @@ export const FETCH_INCIDENTS: Readonly<Record<string, (world: World) => unknown>
     }
     const endMs = clock.nowMs() + random.one([2_000, 15_000, 15_000]);
     for (; clock.nowMs() < endMs; await world.sleep(250)) {
-      // Nothing can take the place of a leader.
-      if (listLed().length > 0) allowOutage();
+      // Nothing can take the place of a leader, and the Metadata request that another incident
+      // causes can go to this broker.
+      const isAlone = world.getAllowedDelayMs(clock.nowMs()) === MAX_SILENCE_DELAY_MS;
+      if (listLed().length > 0 || !isAlone) allowOutage();
     }
-    for (const network of networks) network.listener(`${host}:${port}`).mode = "normal";
+    for (const network of networks) {
+      const listener = Object.assign(network.listener(`${host}:${port}`), { mode: "normal" });
+      for (const socket of network.listOpenSockets(listener)) socket.cut("ECONNRESET");
+    }
     end();
   },
 };

@@ -24,7 +24,7 @@ export interface Run {
 }
 
 /** The slow suite runs the seeds up to this one, and the deep suite those after it. */
-export const LAST_CI_SEED = 400;
+export const LAST_CI_SEED = 360;
 
 const FAULT_PHASE_MS = 30_000;
 /** It covers `metadataMaxAgeMs`, after which even a member without partitions notices a change. */
