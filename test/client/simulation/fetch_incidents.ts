@@ -13,8 +13,8 @@ export const SESSION_ERRORS = [
 
 /** A consumer asks the leader for the end every 5 s, and gives a follower 3 s to get there. */
 const MAX_LAG_DELAY_MS = 10_000;
-/** It gives a follower 3 s to respond, which it counts in whole seconds. */
-const MAX_SILENCE_DELAY_MS = 5_000;
+/** It gives a follower about 4 s to respond. An earlier request can have taken almost as long. */
+const MAX_SILENCE_DELAY_MS = 7_500;
 
 async function inject(world: World, fault: Fault, delayMs: number): Promise<void> {
   const times = world.random.one([1, 1, 3]);
