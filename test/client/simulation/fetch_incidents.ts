@@ -13,8 +13,8 @@ export const SESSION_ERRORS = [
 
 /** A consumer asks the leader for the end every 5 s, and gives a follower 3 s to get there. */
 const MAX_LAG_DELAY_MS = 10_000;
-/** It gives a follower 3 s to respond, which it counts in whole seconds. */
-const MAX_SILENCE_DELAY_MS = 5_000;
+/** It gives a follower about 4 s to respond. An earlier request can have taken almost as long. */
+const MAX_SILENCE_DELAY_MS = 7_500;
 
 async function inject(world: World, fault: Fault, delayMs: number): Promise<void> {
   const times = world.random.one([1, 1, 3]);
@@ -97,10 +97,15 @@ export const FETCH_INCIDENTS: Readonly<Record<string, (world: World) => unknown>
     }
     const endMs = clock.nowMs() + random.one([2_000, 15_000, 15_000]);
     for (; clock.nowMs() < endMs; await world.sleep(250)) {
-      // Nothing can take the place of a leader.
-      if (listLed().length > 0) allowOutage();
+      // Nothing can take the place of a leader, and the Metadata request that another incident
+      // causes can go to this broker.
+      const isAlone = world.getAllowedDelayMs(clock.nowMs()) === MAX_SILENCE_DELAY_MS;
+      if (listLed().length > 0 || !isAlone) allowOutage();
     }
-    for (const network of networks) network.listener(`${host}:${port}`).mode = "normal";
+    for (const network of networks) {
+      const listener = Object.assign(network.listener(`${host}:${port}`), { mode: "normal" });
+      for (const socket of network.listOpenSockets(listener)) socket.cut("ECONNRESET");
+    }
     end();
   },
 };
