@@ -10,7 +10,6 @@ import { type FatalReason, getMessage } from "../machine/failure.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { Call, type Command, createLookup, type RequestCall } from "./call.ts";
 import type { ConnectionPool } from "./connection_pool.ts";
-import type { EffectQueue } from "./effect_queue.ts";
 import type { CallFailedEvent } from "./effects.ts";
 import type { ClusterEngine } from "./engine.ts";
 import {
@@ -36,7 +35,6 @@ import { aTopicName } from "./validate_input.ts";
 export interface ClusterParts {
   readonly settings: ClusterSettings;
   readonly engine: ClusterEngine;
-  readonly effects: EffectQueue;
   readonly cache: MetadataCache;
   readonly schedule: RefreshSchedule;
   readonly pool: ConnectionPool;

@@ -2,7 +2,6 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { describeHost } from "../redirect/host.ts";
-import type { EffectQueue } from "./effect_queue.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { CoordinatorRoute, Route } from "./inputs.ts";
 import type { MetadataUpdate, TopicMetadata } from "./metadata_messages.ts";
@@ -29,7 +28,6 @@ const RESPONSES_TO_LOWER_EPOCH = { withoutTopicId: 4, withTopicId: 30 };
 export class MetadataCache {
   readonly #settings: ClusterSettings;
   readonly #engine: ClusterEngine;
-  readonly #effects: EffectQueue;
   #clusterId: string | null = null;
   #controllerId = -1;
   #generation = 0;
@@ -53,10 +51,9 @@ export class MetadataCache {
   /** Node IDs by coordinator key, oldest first. */
   readonly #coordinators = new Map<string, number>();
 
-  constructor(settings: ClusterSettings, engine: ClusterEngine, effects: EffectQueue) {
+  constructor(settings: ClusterSettings, engine: ClusterEngine) {
     this.#settings = settings;
     this.#engine = engine;
-    this.#effects = effects;
     this.reset();
   }
 
@@ -173,7 +170,7 @@ export class MetadataCache {
     const removed = [...previous.keys()].filter((id) => !this.#nodesById.has(id));
     for (const id of removed) this.invalidateCoordinatorsAt(id);
     if (added.length + moved.length + removed.length > 0) {
-      this.#effects.emit({ type: "nodesChanged", generation, added, moved, removed });
+      this.#engine.emit({ type: "nodesChanged", generation, added, moved, removed });
     }
     return { moved, removed };
   }
@@ -206,7 +203,7 @@ export class MetadataCache {
   }
 
   #emitPodChanged({ id, pod, podConfidence }: Node): void {
-    this.#effects.emit({ type: "podChanged", nodeId: id, pod, confidence: podConfidence });
+    this.#engine.emit({ type: "podChanged", nodeId: id, pod, confidence: podConfidence });
   }
 
   /**
@@ -330,7 +327,7 @@ export class MetadataCache {
 
   #emitTopicsChanged(names: readonly string[]): void {
     if (names.length === 0) return;
-    this.#effects.emit({ type: "topicsChanged", topics: [...new Set(names)].sort() });
+    this.#engine.emit({ type: "topicsChanged", topics: [...new Set(names)].sort() });
   }
 
   /** Drops the leader epochs kept for failed topics that are no longer in use. */

@@ -7,7 +7,6 @@ import { exponentialBackoff } from "../machine/backoff.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import type { ConnectionPool } from "./connection_pool.ts";
 import type { ClusterParts, Dispatcher } from "./dispatcher.ts";
-import type { EffectQueue } from "./effect_queue.ts";
 import type { ClusterEngine } from "./engine.ts";
 import { formatErrorCode, getThrottleMs } from "./error_codes.ts";
 import type { MetadataCache } from "./metadata_cache.ts";
@@ -51,7 +50,6 @@ export interface RefreshFailure {
 export class MetadataUpdater {
   readonly #settings: ClusterSettings;
   readonly #engine: ClusterEngine;
-  readonly #effects: EffectQueue;
   readonly #cache: MetadataCache;
   readonly #schedule: RefreshSchedule;
   readonly #pool: ConnectionPool;
@@ -69,7 +67,6 @@ export class MetadataUpdater {
   constructor(parts: ClusterParts, redirects: RedirectMonitor, dispatcher: Dispatcher) {
     this.#settings = parts.settings;
     this.#engine = parts.engine;
-    this.#effects = parts.effects;
     this.#cache = parts.cache;
     this.#schedule = parts.schedule;
     this.#pool = parts.pool;
@@ -261,7 +258,7 @@ export class MetadataUpdater {
     const isReplaced = getDurationMs(sourceId) >= REPLACED_AFTER_MS.some ||
       knownNodes.every(({ id }) => getDurationMs(id) >= REPLACED_AFTER_MS.all);
     if (!isReplaced) return;
-    this.#effects.emit({ type: "clusterReplaced", clusterId, detail: escapeControls(detail) });
+    this.#engine.emit({ type: "clusterReplaced", clusterId, detail: escapeControls(detail) });
     this.#dispatcher.handleReplacedCluster(detail);
   }
 
@@ -327,7 +324,7 @@ export class MetadataUpdater {
     this.#redirects.checkForCollapses();
     this.#schedule.reset();
     this.#queue.rerouteAfterRebootstrap();
-    this.#effects.emit({ type: "rebootstrapped", cause });
+    this.#engine.emit({ type: "rebootstrapped", cause });
     return true;
   }
 }

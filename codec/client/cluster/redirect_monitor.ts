@@ -2,7 +2,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { Endpoint, RedirectInput } from "../redirect/decision.ts";
 import { describeHost } from "../redirect/host.ts";
 import type { ConnectionPool } from "./connection_pool.ts";
-import type { EffectQueue } from "./effect_queue.ts";
+import type { ClusterEngine } from "./engine.ts";
 import type { Route } from "./inputs.ts";
 import type { MetadataCache } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
@@ -24,7 +24,7 @@ const WRONG_NODE_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
 /** Detects connections that reach the wrong broker, and emits `redirectCollapse` and `misrouteSuspected`. */
 export class RedirectMonitor {
   readonly #settings: ClusterSettings;
-  readonly #effects: EffectQueue;
+  readonly #engine: ClusterEngine;
   readonly #cache: MetadataCache;
   readonly #pool: ConnectionPool;
   /** The collapses that have been reported and still exist, as "address nodeIds". */
@@ -36,12 +36,12 @@ export class RedirectMonitor {
 
   constructor(
     settings: ClusterSettings,
-    effects: EffectQueue,
+    engine: ClusterEngine,
     cache: MetadataCache,
     pool: ConnectionPool,
   ) {
     this.#settings = settings;
-    this.#effects = effects;
+    this.#engine = engine;
     this.#cache = cache;
     this.#pool = pool;
   }
@@ -63,7 +63,7 @@ export class RedirectMonitor {
       const key = `${address} ${nodeIds.sort((a, b) => a - b)}`;
       collapses.add(key);
       if (!this.#reported.has(key)) {
-        this.#effects.emit({ type: "redirectCollapse", target, nodeIds });
+        this.#engine.emit({ type: "redirectCollapse", target, nodeIds });
       }
     }
     this.#reported = collapses;
@@ -159,7 +159,7 @@ export class RedirectMonitor {
       if (isShared && other.nodeId >= 0 && other.nodeId !== nodeId) others.add(other.nodeId);
     }
     const sharedWith = [...others].sort((a, b) => a - b);
-    this.#effects.emit({ type: "misrouteSuspected", nodeId, dialled, sharedWith });
+    this.#engine.emit({ type: "misrouteSuspected", nodeId, dialled, sharedWith });
   }
 }
 
