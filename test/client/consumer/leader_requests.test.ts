@@ -80,6 +80,7 @@ describe("requests to a leader", () => {
     const partitions = [{
       partitionIndex: 0,
       errorCode: 0,
+      records: null,
       highWatermark: 1n,
       lastStableOffset: 1n,
     }];
