@@ -356,7 +356,9 @@ export class Accumulator implements QueueOwner {
     const maxWaitMs = Math.min(settings.maxBlockMs, settings.deliveryTimeoutMs);
     const getDeadlineMs = () =>
       Math.min(...topics.map(({ waiting }) => waiting[0]?.deadlineMs ?? clock.nowMs() + maxWaitMs));
-    const timeout = createMetadataTimeout();
+    const timeout = new ClientError("its metadata has not arrived in time", {
+      reason: "CALL_TIMEOUT",
+    });
     for (const topic of topics) topic.lastError = timeout;
     let failedAtMs = clock.nowMs();
     // A request outlasts the records that expire, or a steady stream of them would end each one.
@@ -373,13 +375,24 @@ export class Accumulator implements QueueOwner {
     for (let failures = 0; (topics = this.#endLookUps(topics)).length > 0; failures++) {
       const loading = this.#loadMetadata(topics).catch((thrown) => () => toClientError(thrown));
       await expireDuring(loading);
-      const findError = await loading;
-      failedAtMs = clock.nowMs();
-      for (const topic of topics) {
-        const error = findError(topic.name) ?? this.#enqueueWaiting(topic);
-        if (error) this.#handleLookUpFailure(topic, error, failedAtMs);
+      const findProblem = await loading;
+      // The refresh can reach a broker that lags behind, so the next attempt must follow soon.
+      const deadlineMs = clock.nowMs() + settings.retryBackoffMaxMs;
+      const isDecided = ({ name }: Topic) =>
+        findProblem(name) !== "behind" || clock.nowMs() >= deadlineMs;
+      // Each topic goes on as soon as it can, so that one that is behind holds up no other.
+      for (let open = topics; open.length > 0;) {
+        await expireDuring(context.tasks.waitUntil(() => open.some(isDecided), deadlineMs));
+        failedAtMs = clock.nowMs();
+        const decided = open.filter(isDecided);
+        for (const topic of decided) {
+          const problem = findProblem(topic.name) ?? this.#enqueueWaiting(topic);
+          const error = problem === "behind" ? timeout : problem;
+          if (error) this.#handleLookUpFailure(topic, error, failedAtMs);
+        }
+        topics = this.#endLookUps(topics);
+        open = open.filter((topic) => topics.includes(topic) && !decided.includes(topic));
       }
-      topics = this.#endLookUps(topics);
       if (topics.length === 0) return;
       context.emit({ type: "retrying", level: "debug", error: topics[0]!.lastError! });
       await expireDuring(context.tasks.sleep(context.getBackoffMs(failures)));
@@ -396,12 +409,12 @@ export class Accumulator implements QueueOwner {
   }
 
   /**
-   * The cluster client never creates a topic, so the producer sends its own Metadata request. It then
-   * waits until the cluster client has the same partitions. The result finds the error of a topic.
+   * The cluster client never creates a topic, so the producer sends its own Metadata request. The
+   * result finds the error of a topic, or `"behind"` until the cluster client has the same partitions.
    */
   async #loadMetadata(
     topics: readonly Topic[],
-  ): Promise<(name: string) => ClientError | undefined> {
+  ): Promise<(name: string) => ClientError | "behind" | undefined> {
     const context = this.#context;
     const names = topics.map(({ name }) => name);
     const request = {
@@ -414,14 +427,9 @@ export class Accumulator implements QueueOwner {
       found.get(name)?.errorCode === ErrorCode.NONE &&
       context.cluster.view.partitionsOf(name).length < found.get(name)!.partitions.length;
     context.client.addTopics(names.filter(isBehind));
-    // That refresh can reach a broker that lags behind, so the next attempt must follow soon.
-    const deadlineMs = context.clock.nowMs() + context.settings.retryBackoffMaxMs;
-    await context.tasks.waitUntil(() => !names.some(isBehind), deadlineMs);
     return (name) => {
       const { errorCode, partitions } = found.get(name) ?? {};
-      if (!errorCode && partitions?.length) {
-        return isBehind(name) ? createMetadataTimeout() : undefined;
-      }
+      if (!errorCode && partitions?.length) return isBehind(name) ? "behind" : undefined;
       return createResponseError(errorCode || ErrorCode.LEADER_NOT_AVAILABLE);
     };
   }
@@ -489,8 +497,4 @@ function listMissingQueues({ allQueues, queues }: Topic): PartitionQueue[] {
 
 function needsMetadata(topic: Topic): boolean {
   return topic.waiting.length > 0 || hasBatches(listMissingQueues(topic));
-}
-
-function createMetadataTimeout(): ClientError {
-  return new ClientError("its metadata has not arrived in time", { reason: "CALL_TIMEOUT" });
 }

@@ -155,6 +155,31 @@ describe("the first records to many topics", () => {
         .toEqual([...range(49).map(() => "UNKNOWN_TOPIC_OR_PARTITION no"), 0]);
       expect(countTopics(t).length).toBeLessThan(30);
     }));
+
+  it("do not wait for a topic that a lagging broker does not report yet", () =>
+    withProducer({ cluster, maxBlockMs: 500 }, async (t) => {
+      const [late, denied, healthy] = names as [string, string, string];
+      for (const broker of t.cluster.brokers) {
+        broker.on(MetadataServer, (request, context) => {
+          const response = context.next(request)!;
+          for (const topic of response.topics) {
+            const fail = (errorCode: number) => Object.assign(topic, { errorCode, partitions: [] });
+            if (topic.name === denied) fail(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+            if (topic.name === late && !request.allowAutoTopicCreation) {
+              fail(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+            }
+          }
+          return response;
+        });
+      }
+      const sends = [late, denied, "in valid", healthy].map((topic) => t.send("a", { topic }));
+      expect((await Promise.all(sends)).flat()).toEqual([
+        "CALL_TIMEOUT no",
+        "TOPIC_AUTHORIZATION_FAILED no",
+        "INVALID_TOPIC_EXCEPTION no",
+        0,
+      ]);
+    }));
 });
 
 describe("a change of a topic's metadata", () => {
