@@ -12,6 +12,13 @@ import {
 } from "../../support/cluster_harness.ts";
 
 describe("Cluster call results", () => {
+  it("calls keep their IDs if the application reuses the command object", () => {
+    const h = startCluster();
+    const command = { type: "call" as const, id: 0, api: ListGroups, message: {} };
+    for (const id of [1, 2]) h.handle(Object.assign(command, { id, route: { node: id } }));
+    expect([h.servedBy(1, 100), h.servedBy(2, 100)]).toEqual([1, 2]);
+  });
+
   it("callCompleted carries the response, which is decoded only once", () => {
     const h = startCluster();
     let decodes = 0;

@@ -20,6 +20,12 @@ describe("Cluster retries after a connection failure", () => {
     expect(h.requests("ListGroups").slice(1)).toHaveLength(1);
   });
 
+  it("an unwritten request on another connection is not affected", () => {
+    const h = startCluster().connect(1, 2);
+    const id = h.submitCall({ node: 2 }, { retries: 0 });
+    expect(h.handle({ type: "peerClosed", ...h.socketId("n:1/main") }).servedBy(id, 10)).toBe(2);
+  });
+
   it('an unwritten request for "any" moves to another node immediately', () => {
     const h = startCluster().connect(1);
     const id = h.submitCall("any", { retries: 0 });

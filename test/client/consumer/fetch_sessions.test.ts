@@ -122,6 +122,26 @@ describe("a fetch session", () => {
     expect(countFull(reader)).toBe(2);
   }, { topics: [{ name: "orders", assignments: [[1, 2], [1, 2], [2, 1]] }] });
 
+  scenario("tells a broker that was elected again about its new leader epoch", async (t) => {
+    const reader = await t.start({ partitions: [P0] });
+    await t.sleep(1_200);
+    for (const nodeId of [2, 1]) t.cluster.setLeader("orders", 0, nodeId);
+    await t.sleep(2_000);
+    t.append(1);
+    await t.until(() => reader.records.length === 1, 100);
+  }, { topics: [{ name: "orders", assignments: [[1, 2]] }] });
+
+  scenario("lowers the limit of an idle partition only while the buffers are full", async (t) => {
+    const options = { fetchMaxBytes: 10_000, maxPartitionFetchBytes: 8_000 };
+    const reader = await t.start(options, () => t.sleep(1_000), 2);
+    await t.sleep(1_000);
+    t.append(3, 0, { bytes: 12_000 });
+    await t.sleep(5_000);
+    const limits = reader.requests("Fetch").flatMap(({ topics }) => topics[0]?.partitions ?? [])
+      .filter(({ partition }) => partition === 1).map((it) => it.partitionMaxBytes);
+    expect([limits[0], limits[1], limits.at(-1)]).toEqual([8_000, 5_000, 8_000]);
+  }, ONE_BROKER);
+
   scenario("follows a seek, also to an offset that the broker has no news for", async (t) => {
     t.append(3);
     const reader = await t.start({ autoOffsetReset: "latest", from: "start" });

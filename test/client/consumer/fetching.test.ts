@@ -675,6 +675,22 @@ describe("compressed batches", () => {
     await t.until(() => reader.records.length === 8);
   }, { topics: [{ name: "orders", partitions: 8 }] });
 
+  scenario("are decompressed one at a time, however many loops wait", async (t) => {
+    const producer = await t.connectProducer({ compressionType: "lz4" });
+    for (const _ of range(0, 4)) await producer.send({ ...P0, value: new Uint8Array(10_000) });
+    const steps: string[] = [];
+    const lz4 = async (block: Uint8Array) => {
+      steps.push("start");
+      await t.sleep(100);
+      steps.push("end");
+      return decompressLz4(block);
+    };
+    const reader = await t.connect({ decompressors: { lz4 }, maxPartitionFetchBytes: 5_000 });
+    for (const _ of range(0, 3)) reader.read();
+    await t.until(() => reader.records.length === 4, 1_000);
+    expect(steps).toEqual(range(0, 4).flatMap(() => ["start", "end"]));
+  });
+
   scenario("above 64 MiB are readable with the option that the error names", async (t) => {
     const bytes = encodeRecords([{ timestamp: 0n, value: new Uint8Array(65 << 20) }]);
     const producer = await t.connectProducer({ compressionType: "lz4" });

@@ -76,6 +76,16 @@ describe("a record that waits for metadata", () => {
       await Promise.all(failures);
     }));
 
+  it("fails at its own deadline if its topic shares a lookup", () =>
+    withProducer({ cluster: NO_CREATION, maxBlockMs: 1_000, retryBackoffMs: 5_000 }, async (t) => {
+      const waits = ["x", "y"].map(async (topic, i) => {
+        t.send("a", { topic });
+        await t.sleep(300 * (i + 1));
+        return t.measure(t.send("b", { topic }));
+      });
+      expect(await Promise.all(waits)).toEqual([1_000, 1_000]);
+    }));
+
   it("has that wait counted against deliveryTimeoutMs", () =>
     withProducer({ cluster: NO_CREATION, deliveryTimeoutMs: 3_000 }, async (t) => {
       t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity });

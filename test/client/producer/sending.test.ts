@@ -87,8 +87,10 @@ describe("a producer's batches", () => {
   it("share a request up to maxRequestSize, and no partition starves", () =>
     withProducer({ cluster: placeOn(1, 1, 1), maxRequestSize: 1_000, batchSize: 0 }, async (t) => {
       const values = range(4).map(() => "x".repeat(400));
+      // A partition's first batch is sent alone, which would give the others a turn anyway.
+      for (const partition of range(3)) await t.send("a", { partition });
       await Promise.all(range(3).map((partition) => t.send(values, { partition })));
-      const requests = t.listRequests("Produce")
+      const requests = t.listRequests("Produce").slice(3)
         .map(({ body }) => (body as ProduceRequest).topicData[0]!.partitionData);
       expect(Math.max(...requests.map(({ length }) => length))).toBe(2);
       expect(requests.slice(0, 2).flat().map(({ index }) => index)).toContain(2);
