@@ -19,9 +19,9 @@ import {
 } from "./leader_requests.ts";
 import type { AssignedPartition, Snapshot } from "./partition.ts";
 
-/** Makes a request a full one, which closes the session with its ID and asks for a new one. */
+/** Makes a request a full one, which closes the session with its ID and requests a new one. */
 const INITIAL_EPOCH = 0;
-/** Makes a request a full one that asks for no session. */
+/** Makes a request a full one that creates no session. */
 const FINAL_EPOCH = -1;
 const MAX_EPOCH = 2 ** 31 - 1;
 
@@ -63,7 +63,7 @@ export class FetchSession {
   /** The keys for which the next request has news. */
   readonly #changed = new Set<string>();
 
-  /** @param isIncremental Whether to ask the broker for a session. It can still refuse. */
+  /** @param isIncremental Whether to request a session. The broker need not create one. */
   constructor(nodeId: number, isIncremental: boolean) {
     this.nodeId = nodeId;
     this.#epoch = this.#firstEpoch = isIncremental ? INITIAL_EPOCH : FINAL_EPOCH;

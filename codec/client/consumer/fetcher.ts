@@ -373,7 +373,7 @@ export class Fetcher {
     });
   }
 
-  /** @param isEmptyPoll Whether the broker was not asked to wait, and has returned no records at all. */
+  /** @param isEmptyPoll Whether `maxWaitMs` was 0, and the response has no records at all. */
   #handleFetchResult(
     partition: AssignedPartition,
     result: FetchResult,

@@ -14,8 +14,8 @@ import type { AssignedPartition } from "./partition.ts";
 /** How long a follower may take to reach an end that its leader has reported, or to respond. */
 const MAX_DELAY_MS = 3_000;
 /**
- * How long a leader is not told the rack after one of its followers has failed. Otherwise it would name
- * the same one again, and no record would ever arrive from a follower that only the brokers can reach.
+ * How long the requests to a leader omit `rackId` after one of its followers has failed. Otherwise the
+ * leader would keep choosing a follower that only the brokers can reach, and no record would arrive.
  */
 const SUSPENSION_MS = 30_000;
 /** The same for a follower that has not responded, because each attempt holds up the records. */
@@ -24,7 +24,7 @@ const LONG_SUSPENSION_MS = 300_000;
 /** Decides when a partition moves between its leader and a follower. */
 export class Followers {
   readonly #context: ConsumerContext;
-  /** Until when each leader is not told the rack. */
+  /** Until when the requests to each leader omit `rackId`. */
   readonly #suspensions = new Map<number, number>();
 
   constructor(context: ConsumerContext) {

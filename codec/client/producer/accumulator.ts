@@ -37,7 +37,7 @@ const STRING_BUFFER_BYTES = 64 << 10;
  */
 const MAX_MISSING_MS = 10_000;
 
-/** A broker creates a request's topics together, and refuses more than 10,000 partitions at once. */
+/** A broker creates a request's topics together, and rejects more than 10,000 partitions at once. */
 const MAX_TOPICS_PER_LOOKUP = 100;
 
 /** A record that waits for the metadata of its topic. */
