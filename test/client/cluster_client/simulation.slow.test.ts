@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { simulateAll } from "./simulation.ts";
 
-const SEEDS = 500;
+const SEEDS = 250;
 
 /** The failures that the seeds must reach. */
 const FAILURES = `

@@ -3,6 +3,7 @@ import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { CHANGES } from "./changes.ts";
 import { SESSION_ERRORS } from "./fetch_incidents.ts";
 import { RETRIABLE_CODES } from "./incidents.ts";
+import { plantBugs } from "./planted_bugs.ts";
 import { ALL_INCIDENTS, LAST_CI_SEED, simulate, simulateSeeds } from "./simulation.ts";
 import { MODES, PROTOCOLS } from "./workloads.ts";
 
@@ -52,5 +53,11 @@ describe(`Producers and consumers in ${LAST_CI_SEED} simulated runs`, () => {
     for (let seed = 1; seed <= 8; seed++) {
       expect(await simulate(seed)).toEqual(await simulate(seed));
     }
+  });
+});
+
+describe("The bugs that planted_bugs.deep.ts plants", () => {
+  it("apply to the current sources", async () => {
+    expect((await plantBugs()).simulate).toBeTypeOf("function");
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { simulateHours, simulateSeeds } from "../../client/cluster/simulation/simulation.ts";
 
 /** The slow suite runs the seeds before this one. */
-const FIRST_SEED = 301;
+const FIRST_SEED = 151;
 const SEEDS = 10_000;
 const SEEDS_PER_TEST = 2_000;
 

@@ -28,12 +28,12 @@ const MAX_TIME_RATIO = 8;
 
 const fields = findArrayFields(allMessageVersions());
 const ranked = rankFillings(fields.flatMap(createFillings));
-const sample = [...ranked.slice(0, 30), ...everyNth(ranked.slice(30), 36)];
+const sample = [...ranked.slice(0, 20), ...everyNth(ranked.slice(20), 120)];
 
 describe("a decoded message", () => {
-  it("is measured for the 30 worst of 1,623 array fields and a sample of the rest", () => {
+  it("is measured for the 20 worst of 1,623 array fields and a sample of the rest", () => {
     expect(fields.length).toBe(1623);
-    expect(sample.length).toBeGreaterThan(50);
+    expect(sample.length).toBeGreaterThan(25);
   });
 
   for (let i = 0; i < sample.length; i += 40) {

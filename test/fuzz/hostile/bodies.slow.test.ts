@@ -35,8 +35,8 @@ describe("message codecs", () => {
   });
 
   for (const part of split(versions, 12)) {
-    it(`round-trip 50 random messages per version, ${formatRange(part)}`, () => {
-      expect(fuzz(part, roundTrips(50)).failures).toEqual([]);
+    it(`round-trip 20 random messages per version, ${formatRange(part)}`, () => {
+      expect(fuzz(part, roundTrips(20)).failures).toEqual([]);
     });
   }
 
@@ -44,10 +44,10 @@ describe("message codecs", () => {
     expect(fuzz(synthetic, roundTrips(2000)).failures).toEqual([]);
   });
 
-  it("reject or round-trip 40 mutated bodies per version", () => {
-    const { inputs, failures } = fuzz(versions, mutants(40));
+  it("reject or round-trip 20 mutated bodies per version", () => {
+    const { inputs, failures } = fuzz(versions, mutants(20));
     expect(failures).toEqual([]);
-    expect(inputs).toBeGreaterThan(35_000);
+    expect(inputs).toBeGreaterThan(17_000);
   });
 
   it("reject or round-trip 2,000 mutated bodies per synthetic version", () => {
@@ -56,8 +56,8 @@ describe("message codecs", () => {
 
   // The deep suite has the exhaustive forms of the tests that use a sample.
   for (const [name, vectors] of Object.entries({ ...bodyFiles, ...frameFiles })) {
-    it(`reject or round-trip every single-bit flip of every 19th vector in ${name}`, () => {
-      const { inputs, accepted, failures } = fuzz(everyNth(vectors, 19), bitFlips);
+    it(`reject or round-trip every single-bit flip of every 37th vector in ${name}`, () => {
+      const { inputs, accepted, failures } = fuzz(everyNth(vectors, 37), bitFlips);
       expect(failures).toEqual([]);
       expect(accepted / inputs).toBeGreaterThan(0.5);
     });

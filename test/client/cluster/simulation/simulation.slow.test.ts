@@ -3,7 +3,7 @@ import { INCIDENTS } from "./incidents.ts";
 import { type Invariant, INVARIANTS, type Report } from "./report.ts";
 import { simulateHours, simulateSeeds } from "./simulation.ts";
 
-const SEEDS = 300;
+const SEEDS = 150;
 
 /** The events, disconnect reasons, call failures and rebootstrap causes that the seeds must reach. */
 const EXPECTED = `
