@@ -127,6 +127,8 @@ export class SharePartition implements LockOwner {
     // Nothing shows that the offsets after the last batch have no records.
     skipTo(2n ** 63n, AcknowledgeType.RELEASE);
     const repeated = locks.flatMap(({ offset }) => this.locks.get(offset) ?? []);
+    // The broker can be the first to notice that a lock has expired.
+    this.expire(repeated, nowMs);
     if (repeated[0]) this.lose(repeated, createLossError("the broker has delivered them again"));
     for (const lock of locks) this.locks.set(lock.offset, lock);
     return locks;
@@ -168,13 +170,16 @@ export class SharePartition implements LockOwner {
   expire(locks: Iterable<Lock>, nowMs: number): void {
     const expired = [...locks].filter(({ expiresMs }) => expiresMs <= nowMs);
     if (expired.length === 0) return;
-    const { maxPollIntervalMs } = this.#context.settings;
+    const { maxPollIntervalMs, acknowledgementMode } = this.#context.settings;
+    const isMissing = acknowledgementMode === "explicit" &&
+      expired.some(({ isDelivered, isOpen }) => isDelivered && isOpen);
     const advice = expired.some(({ sinceMs }) => nowMs >= sinceMs + maxPollIntervalMs)
       ? "Increase maxPollIntervalMs, or do less work at a time."
       : expired.some(({ renewal }) => renewal === "ended")
       ? "The broker has not renewed them. Check share.renew.acknowledge.enable and share.record.lock.duration.ms of the group."
       : "Check whether the broker is slow, or the event loop was blocked.";
-    this.lose(expired, createLossError("they have expired", advice));
+    const problem = `they have expired${isMissing ? " without a call of acknowledge()" : ""}`;
+    this.lose(expired, createLossError(problem, advice));
   }
 
   /** Forgets everything that the broker would no longer accept. */

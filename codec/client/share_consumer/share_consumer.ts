@@ -119,27 +119,30 @@ class ShareConsumerImpl {
     await runHandlers(this.#queue, traceHandler(handler, this.#context.settings.groupId), options);
   }
 
-  acknowledge(record: ConsumerRecord, type: "accept" | "release" | "reject" = "accept"): void {
+  acknowledge(
+    records: ConsumerRecord | readonly ConsumerRecord[],
+    type: "accept" | "release" | "reject" = "accept",
+  ): void {
     if (type !== "accept") {
       validateOptions({ type }, { type: oneOf("accept", "release", "reject") });
     }
-    const lock = record instanceof FetchedRecord && FetchedRecord.findOwner(record);
-    if (!(lock instanceof Lock)) {
-      throw new TypeError(
-        "Cannot acknowledge: pass a record as a share consumer has delivered it.",
-      );
-    }
     const outcome = AcknowledgeType[type.toUpperCase() as Uppercase<typeof type>];
-    if (lock.outcome !== undefined && lock.outcome !== outcome) {
-      throw new TypeError(
-        `Cannot ${type} offset ${lock.offset} of ${
-          formatPartition(lock)
-        }: it has been settled in ` +
-          "another way. In implicit mode, call acknowledge() before the handler returns.",
-      );
+    for (const record of Array.isArray(records) ? records : [records]) {
+      const lock = record instanceof FetchedRecord && FetchedRecord.findOwner(record);
+      if (!(lock instanceof Lock)) {
+        throw new TypeError(
+          "Cannot acknowledge: pass records as a share consumer has delivered them.",
+        );
+      }
+      if (lock.outcome !== undefined && lock.outcome !== outcome) {
+        throw new TypeError(
+          `Cannot ${type} offset ${lock.offset} of ${formatPartition(lock)}: it has been settled ` +
+            "in another way. In implicit mode, call acknowledge() before the handler returns.",
+        );
+      }
+      lock.settle(outcome);
+      this.#queue.handleAcknowledged(lock);
     }
-    lock.settle(outcome);
-    this.#queue.handleAcknowledged(lock);
   }
 
   metrics(): ShareConsumerMetrics {
@@ -191,7 +194,7 @@ class ShareConsumerImpl {
       const problem =
         `offset ${offset} of ${formatPartition(oldest)} was not acknowledged within ` +
         `${maxPollIntervalMs} ms`;
-      const advice = "Call acknowledge() for every record.";
+      const advice = "Call acknowledge() for every record, even if its loop has ended.";
       const details = { action: "continue", advice, topic, partition, offset };
       throw new ClientError(problem, { reason: "NOT_ACKNOWLEDGED", ...details });
     }

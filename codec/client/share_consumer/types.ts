@@ -30,7 +30,8 @@ export interface ShareConsumerMetrics extends RequestMetrics {
  * one member at a time, in no particular order. Create one with `connectShareConsumer`.
  *
  * A record is finished, and accepted, when the loop requests the next one. After `break` or an
- * exception, it is released. The consumer renews its lock meanwhile, for up to `maxPollIntervalMs`.
+ * exception, it is released. In explicit mode, it waits for `acknowledge` in all these cases. The
+ * consumer renews its lock meanwhile, for up to `maxPollIntervalMs`.
  */
 export interface ShareConsumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
@@ -43,14 +44,17 @@ export interface ShareConsumer extends AsyncIterable<ConsumerRecord>, AsyncDispo
     options?: Pick<ForEachOptions, "concurrency">,
   ): Promise<void>;
   /**
-   * Settles a record, in either `acknowledgementMode`. The broker learns of that within about
+   * Settles records, in either `acknowledgementMode`. The broker learns of that within about
    * `fetchMaxWaitMs`. If it fails, or the lock has been lost, there is a `lockLost` event.
    *
-   * @param type `"accept"`, the default, finishes it. `"release"` returns it to the queue at once,
-   *   or drops it if that was its last delivery. `"reject"` drops it.
-   * @throws {TypeError} If the record has been settled in another way, or is not this consumer's.
+   * @param type `"accept"`, the default, finishes a record. `"release"` returns it to the queue at
+   *   once, or drops it if that was its last delivery. `"reject"` drops it.
+   * @throws {TypeError} If a record has been settled in another way, or is not from a share consumer.
    */
-  acknowledge(record: ConsumerRecord, type?: "accept" | "release" | "reject"): void;
+  acknowledge(
+    records: ConsumerRecord | readonly ConsumerRecord[],
+    type?: "accept" | "release" | "reject",
+  ): void;
   /** Returns the current counters and gauges. */
   metrics(): ShareConsumerMetrics;
   /** Returns whether the consumer is making progress, as a health check needs. It sends no request. */
