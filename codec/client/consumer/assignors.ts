@@ -72,16 +72,13 @@ export function assignRange(
   members: readonly GroupMember[],
   countPartitions: (topic: string) => number,
 ): MemberAssignment[] {
-  return assignTopics(
-    members,
-    countPartitions,
-    (topics) =>
-      topics.map(({ partitionCount, subscribers }) => {
-        const share = Math.floor(partitionCount / subscribers.length);
-        const extra = partitionCount % subscribers.length;
-        return subscribers.flatMap((rank, i) => Array(i < extra ? share + 1 : share).fill(rank));
-      }),
-  );
+  return assignTopics(members, countPartitions, (topics) => {
+    return topics.map(({ partitionCount, subscribers }) => {
+      const share = Math.floor(partitionCount / subscribers.length);
+      const extra = partitionCount % subscribers.length;
+      return subscribers.flatMap((rank, i) => Array(i < extra ? share + 1 : share).fill(rank));
+    });
+  });
 }
 
 /**
@@ -98,21 +95,18 @@ export function assignRoundRobin(
   countPartitions: (topic: string) => number,
 ): MemberAssignment[] {
   let previousOwner = -1;
-  return assignTopics(
-    members,
-    countPartitions,
-    (topics) =>
-      topics.map(({ partitionCount, subscribers }) => {
-        // The rotation continues where the previous topic ended.
-        const start = Math.max(subscribers.findIndex((rank) => rank > previousOwner), 0);
-        const owners = Array.from(
-          { length: partitionCount },
-          (_, partition) => subscribers[(start + partition) % subscribers.length]!,
-        );
-        previousOwner = owners.at(-1) ?? previousOwner;
-        return owners;
-      }),
-  );
+  return assignTopics(members, countPartitions, (topics) => {
+    return topics.map(({ partitionCount, subscribers }) => {
+      // The rotation continues where the previous topic ended.
+      const start = Math.max(subscribers.findIndex((rank) => rank > previousOwner), 0);
+      const owners = Array.from(
+        { length: partitionCount },
+        (_, partition) => subscribers[(start + partition) % subscribers.length]!,
+      );
+      previousOwner = owners.at(-1) ?? previousOwner;
+      return owners;
+    });
+  });
 }
 
 /**

@@ -43,8 +43,6 @@ export class ClassicMembership extends Membership {
   readonly #config: ConfigFollower;
   #memberId = "";
   #needsJoin = true;
-  /** From the first attempt to join until one has succeeded. */
-  #isJoining = false;
   #lastJoin: Promise<void> = Promise.resolve();
   /** Whether the first join will return an assignment that was made for other topics or partitions. */
   #hasOldAssignment = false;
@@ -87,17 +85,13 @@ export class ClassicMembership extends Membership {
     return Math.min(heartbeatIntervalMs, this.sessionTimeoutMs / 3);
   }
 
-  protected override get isJoining(): boolean {
-    return this.#isJoining;
-  }
-
   protected override get isRebalancing(): boolean {
     return this.#needsJoin;
   }
 
   /** The coordinator keeps a member that is joining, so only one with partitions needs its lease. */
   protected override get canSendHeartbeat(): boolean {
-    return this.identity !== undefined && (!this.#isJoining || this.parts.assignment.size > 0);
+    return this.identity !== undefined && (!this.isJoining || this.parts.assignment.size > 0);
   }
 
   override start(): void {
@@ -116,14 +110,14 @@ export class ClassicMembership extends Membership {
     const isOutdated = this.#joined?.topics !== subscription.topics ||
       this.#joined.sessionTimeoutMs !== this.#config.values.sessionTimeoutMs ||
       [...this.#assignedCounts].some(([topic, count]) => this.#countPartitions(topic) !== count);
-    if (!isOutdated || this.#isJoining) return;
+    if (!isOutdated || this.isJoining) return;
     this.#needsJoin = true;
     context.tasks.notify();
   }
 
   /** A pending JoinGroup blocks the coordinator's connection, so other requests use the main one. */
   override async findRoute(timeoutMs: number): Promise<Route> {
-    if (!this.#isJoining) return this.coordinator;
+    if (!this.isJoining) return this.coordinator;
     const { nodeId } = await this.parts.context.client.ready(this.coordinator, { timeoutMs });
     return { node: nodeId };
   }
@@ -145,12 +139,12 @@ export class ClassicMembership extends Membership {
       case ErrorCode.NONE:
         return true;
       case ErrorCode.REBALANCE_IN_PROGRESS:
-        this.#needsJoin ||= !this.#isJoining;
+        this.#needsJoin ||= !this.isJoining;
         return true;
       case ErrorCode.ILLEGAL_GENERATION:
       case ErrorCode.UNKNOWN_MEMBER_ID:
         // While the member joins, the group reaches the next generation before it does.
-        if (!this.#isJoining || errorCode === ErrorCode.UNKNOWN_MEMBER_ID) {
+        if (!this.isJoining || errorCode === ErrorCode.UNKNOWN_MEMBER_ID) {
           this.lose("the group has continued without it", createResponseError(errorCode));
         }
         return false;
@@ -188,7 +182,7 @@ export class ClassicMembership extends Membership {
       }
       const { term } = this;
       const hadId = this.#memberId !== "";
-      this.#isJoining = true;
+      this.isJoining = true;
       try {
         const joining = this.#lastJoin = this.#join();
         this.#probeDuring(joining).catch(() => {});
@@ -259,23 +253,18 @@ export class ClassicMembership extends Membership {
     // without harm, and would otherwise wait for minutes if the response is never going to come.
     const timeoutMs = JOIN_MARGIN_MS +
       Math.max(sessionTimeoutMs, requestTimeoutMs, this.#memberId === "" ? maxPollIntervalMs : 0);
-    const joined = await context.call(
-      JoinGroup,
-      {
-        groupId,
-        groupInstanceId,
-        memberId: this.#memberId,
-        sessionTimeoutMs,
-        rebalanceTimeoutMs: maxPollIntervalMs,
-        protocolType: "consumer",
-        protocols: this.#protocols.map((protocol) => ({
-          name: protocol.name,
-          metadata: encodeMetadata(protocol, topics, claimed, oldGeneration, clientRack || null),
-        })),
-      },
-      coordinator,
-      timeoutMs,
-    );
+    const group = { groupId, groupInstanceId, protocolType: "consumer" };
+    const join = {
+      ...group,
+      memberId: this.#memberId,
+      sessionTimeoutMs,
+      rebalanceTimeoutMs: maxPollIntervalMs,
+      protocols: this.#protocols.map((protocol) => ({
+        name: protocol.name,
+        metadata: encodeMetadata(protocol, topics, claimed, oldGeneration, clientRack || null),
+      })),
+    };
+    const joined = await context.call(JoinGroup, join, coordinator, timeoutMs);
     const { errorCode, memberId, generationId, protocolName } = joined;
     if (errorCode === ErrorCode.NONE || errorCode === ErrorCode.MEMBER_ID_REQUIRED) {
       this.#memberId = memberId;
@@ -285,20 +274,8 @@ export class ClassicMembership extends Membership {
 
     const assignments = await this.#lead(joined);
     const sentMs = context.clock.nowMs();
-    const synced = await context.call(
-      SyncGroup,
-      {
-        groupId,
-        groupInstanceId,
-        memberId,
-        generationId,
-        protocolType: "consumer",
-        protocolName,
-        assignments,
-      },
-      coordinator,
-      timeoutMs,
-    );
+    const sync = { ...group, memberId, generationId, protocolName, assignments };
+    const synced = await context.call(SyncGroup, sync, coordinator, timeoutMs);
     if (term !== this.term) return;
     const assigned = listAssigned(throwOnError(synced).assignment);
     if (!assigned) {
@@ -315,7 +292,7 @@ export class ClassicMembership extends Membership {
     // this member has lost it in the meantime.
     const kept = new Set(target.map(formatPartition));
     this.#needsJoin = isOutdated || claimed.some(({ key }) => !kept.has(key));
-    this.#isJoining = false;
+    this.isJoining = false;
     this.#joined = { topics, sessionTimeoutMs };
     this.setIdentity({ memberId, generation: generationId });
     this.renewLease(sentMs, true);

@@ -5,7 +5,7 @@ import { OptionsError } from "../../protocol/options/options_error.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
-import { nestByTopic, toCommitTopics } from "../context/topics.ts";
+import { indexPartitions, nestByTopic, toCommitTopics } from "../context/topics.ts";
 import type {
   MemberIdentity,
   PartitionOffset,
@@ -19,9 +19,9 @@ import {
   findFailures,
 } from "../errors/response_errors.ts";
 import type { Assignment } from "./assignment.ts";
-import type { ConsumerContext } from "./context.ts";
 import { describeReadError, getResult } from "./leader_requests.ts";
 import { isIdentityError, type Membership } from "./membership.ts";
+import type { ConsumerContext } from "./options.ts";
 import type { AssignedPartition } from "./partition.ts";
 import type { Positions } from "./positions.ts";
 import { FetchedRecord, isIntact } from "./record.ts";
@@ -71,15 +71,9 @@ export class Committer {
     this.#membership = membership;
     this.#positions = positions;
     this.#groupId = context.settings.groupId!;
-  }
-
-  /** Starts the background tasks. */
-  start(): void {
-    this.#context.tasks.spawn(() => this.#fetchWhenNeeded());
-    this.#context.tasks.spawn(() => this.#commitWhenNeeded());
-    if (this.#context.settings.enableAutoCommit) {
-      this.#context.tasks.spawn(() => this.#commitPeriodically());
-    }
+    context.tasks.spawn(() => this.#fetchWhenNeeded());
+    context.tasks.spawn(() => this.#commitWhenNeeded());
+    if (context.settings.enableAutoCommit) context.tasks.spawn(() => this.#commitPeriodically());
   }
 
   /** Commits the records that are finished now, and fails if a partition is lost meanwhile. */
@@ -120,7 +114,7 @@ export class Committer {
     const last = records.reduce((a, b) => a.offset > b.offset ? a : b);
     this.#positions.expectCommits(this.#assignment);
     const partition = this.#getOwner(last);
-    for (const record of records) partition.unfinished.finish(record);
+    for (const record of records) partition.unfinished.settle(record, "finished");
     // A later record may have been committed first, and have had to stop at this one.
     if (last.offset >= partition.commitTarget) partition.commitTarget = last.offset + 1n;
     this.#assignment.markChanged([partition]);
@@ -186,36 +180,30 @@ export class Committer {
         if (first.offset < this.#getOwner(last).commitFloor) {
           throw createStaleError(first, "it has been committed already");
         }
+        const inputs = this.#transactions.get(first);
         // If the other transaction aborted, this commit would skip its records.
         for (const [record, transaction] of this.#transactions) {
           const isEarlier = record.offset < first.offset &&
             FetchedRecord.findOwner(record) === partition;
-          if (isEarlier && transaction !== this.#transactions.get(first)) {
-            throw createStaleError(
-              first,
-              "an earlier batch is in a transaction that has not ended",
-            );
-          }
+          if (!isEarlier || transaction === inputs) continue;
+          throw createStaleError(first, "an earlier batch is in a transaction that has not ended");
         }
-        const inputs = this.#transactions.get(first);
         for (const { offset, state, batch } of partition.unfinished) {
           if (offset >= nextOffset) break;
           if (state === "finished" || batch && this.#transactions.get(batch[0]!) === inputs) {
             continue;
           }
-          throw createStaleError(
-            first,
-            `offset ${offset} is unfinished, and not part of the input`,
-          );
+          const problem = `offset ${offset} is unfinished, and not part of the input`;
+          throw createStaleError(first, problem);
         }
       },
       end: (outcome) => {
         const inputs = this.#transactions.get(first) ?? [];
         this.#transactions.delete(first);
         for (const record of records) {
-          if (outcome === "committed") partition.unfinished.finish(record);
+          if (outcome === "committed") partition.unfinished.settle(record, "finished");
           // The rewind below does not happen while a seek to a time is being looked up.
-          else if (outcome === "aborted") partition.unfinished.putBack(record);
+          else if (outcome === "aborted") partition.unfinished.settle(record, "returned");
         }
         this.#assignment.markChanged([partition]);
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
@@ -425,28 +413,18 @@ export class Committer {
     const lookups = partitions.map(({ lookup }) => lookup);
     const route = await this.#membership.findRoute(timeoutMs);
     const { versions } = await context.client.ready(route, { timeoutMs });
-    const response = await context.call(
-      OffsetFetch,
-      {
-        groupId: this.#groupId,
-        topics: nestByTopic(
-          partitions,
-          ({ partition }) => partition,
-          (name, partitionIndexes) => ({ name, partitionIndexes }),
-        ),
-        requireStable: (versions[ApiKey.OffsetFetch]?.max ?? 0) >= FIRST_STABLE_VERSION,
-      },
-      route,
-      timeoutMs,
-    );
-    if (response.errorCode !== ErrorCode.NONE) throw createResponseError(response.errorCode);
-    const results = new Map(
-      response.topics.flatMap(({ name: topic, partitions }) =>
-        partitions.map((it) =>
-          [formatPartition({ topic, partition: it.partitionIndex }), it] as const
-        )
+    const request = {
+      groupId: this.#groupId,
+      topics: nestByTopic(
+        partitions,
+        ({ partition }) => partition,
+        (name, partitionIndexes) => ({ name, partitionIndexes }),
       ),
-    );
+      requireStable: (versions[ApiKey.OffsetFetch]?.max ?? 0) >= FIRST_STABLE_VERSION,
+    };
+    const response = await context.call(OffsetFetch, request, route, timeoutMs);
+    if (response.errorCode !== ErrorCode.NONE) throw createResponseError(response.errorCode);
+    const results = indexPartitions(response.topics);
     let retriedError: ClientError | undefined;
     for (const [i, partition] of partitions.entries()) {
       const { lookup } = partition;

@@ -38,7 +38,6 @@ import { Assignment, listPartitions } from "./assignment.ts";
 import { ClassicMembership } from "./classic_membership.ts";
 import { Committer } from "./committer.ts";
 import { ConsumerMembership } from "./consumer_membership.ts";
-import type { ConsumerContext } from "./context.ts";
 import { getMaxDecodedBytes } from "./decoder.ts";
 import { Delivery, type Turn } from "./delivery.ts";
 import { limitDisconnects } from "./disconnects.ts";
@@ -48,6 +47,7 @@ import type { Membership } from "./membership.ts";
 import {
   aPosition,
   CONSUMER_OPTIONS,
+  type ConsumerContext,
   type ConsumerOptions,
   findConsumerConflicts,
 } from "./options.ts";
@@ -145,13 +145,10 @@ class ConsumerImpl {
       commit: async () => await this.#group?.committer.flush(),
     });
     this.#context = context;
-    assignment.onChange = () => fetcher.wake();
     assignment.onRemove = (partition, reason) => {
       positions.handleRemoval(partition);
       if (this.#shutdown.hasBegun) this.#checkCommitted(partition, reason);
     };
-    delivery.onBufferSpace = () => fetcher.handleBufferSpace();
-    delivery.onWait = () => fetcher.handleWaitingLoop();
     this.#shutdown = new Shutdown(context, delivery, {
       finish: (graceEndMs, deadlineMs) => this.#shutDown(graceEndMs, deadlineMs),
       abandon() {
@@ -175,10 +172,9 @@ class ConsumerImpl {
     } else {
       const parts = { context, subscription, assignment, delivery, rebalancer };
       const membership = new MEMBERSHIPS[groupProtocol](parts);
+      membership.start();
       const committer = new Committer(context, assignment, membership, positions);
       this.#group = { membership, committer };
-      membership.start();
-      committer.start();
       context.tasks.spawn(() => this.#enforceMaxPollInterval(membership, committer));
     }
     context.cluster.onMetadata([]);
@@ -213,7 +209,7 @@ class ConsumerImpl {
       throw new OptionsError([settingError("UNSUPPORTED", "acknowledgementMode", message)]);
     }
     for (const record of toRecords("acknowledge", finished)) {
-      this.#findPartition("acknowledge", record)?.unfinished.finish(record);
+      this.#findPartition("acknowledge", record)?.unfinished.settle(record, "finished");
     }
     this.#delivery.notify();
   }
@@ -305,13 +301,7 @@ class ConsumerImpl {
   }
 
   status(): ClientStatus {
-    const isJoining = this.#group && !this.#group.membership.isSettled;
-    const state = this.#shutdown.hasBegun ? "closed" : isJoining ? "joining" : "running";
-    return this.#context.getStatus(
-      state,
-      this.#delivery.oldestDeliveryMs,
-      this.#shutdown.failure?.error,
-    );
+    return this.#shutdown.getStatus(this.#group?.membership.isSettled === false);
   }
 
   close(options?: CloseOptions): Promise<void> {
@@ -375,20 +365,12 @@ class ConsumerImpl {
     for (;;) await this.#context.tasks.sleep(this.#checkAcknowledgements());
   }
 
-  /** Throws if an acknowledgement is overdue. Otherwise, returns for how many ms none can be. */
   #checkAcknowledgements(): number {
-    const { clock, settings: { maxPollIntervalMs } } = this.#context;
-    const oldest = this.#delivery.hasLoop ? this.#delivery.findUnacknowledged() : undefined;
-    if (!oldest) return maxPollIntervalMs;
-    const { partition: { topic, partition, key }, offset, deliveredMs } = oldest;
-    const remainingMs = deliveredMs + maxPollIntervalMs - clock.nowMs();
-    if (remainingMs > 0) return remainingMs;
-    const problem =
-      `offset ${offset} of ${key} was not acknowledged within ${maxPollIntervalMs} ms`;
+    // The next loop receives the unacknowledged records again.
+    if (!this.#delivery.hasLoop) return this.#context.settings.maxPollIntervalMs;
     const advice = "Call acknowledge() or retry() for every record. A partition delivers at most " +
       `${MAX_RECORDS_AHEAD} records from its oldest unacknowledged one on.`;
-    const details = { action: "continue", advice, topic, partition, offset };
-    throw new ClientError(problem, { reason: "NOT_ACKNOWLEDGED", ...details });
+    return this.#delivery.checkAcknowledgements(advice);
   }
 
   /** Leaves the group while the application is stuck, so that other members take its partitions. */
@@ -407,7 +389,7 @@ class ConsumerImpl {
       this.#checkAcknowledgements();
       const isInListener = this.#rebalancer.listenerSinceMs !== Infinity;
       const busy = isInListener ? undefined : this.#delivery.findBusiest();
-      const record = busy?.partition.buffer && `offset ${busy.offset} of ${busy.partition.key}`;
+      const record = busy?.owner.buffer && `offset ${busy.offset} of ${busy.owner.key}`;
       const what = isInListener
         ? "a rebalance listener has not returned"
         : record

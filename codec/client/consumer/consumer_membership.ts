@@ -54,10 +54,6 @@ export class ConsumerMembership extends Membership {
     return this.#heartbeatIntervalMs;
   }
 
-  protected override get isJoining(): boolean {
-    return false;
-  }
-
   protected override get isRebalancing(): boolean {
     return this.parts.rebalancer.hasPartitionsToRelease;
   }
@@ -96,21 +92,17 @@ export class ConsumerMembership extends Membership {
   protected override async sendHeartbeat(timeoutMs: number): Promise<boolean> {
     const { context, subscription } = this.parts;
     const { maxPollIntervalMs, groupRemoteAssignor = null, clientRack } = context.settings;
-    const { term } = this;
+    const { term, coordinator } = this;
     const isMember = this.#memberEpoch !== MemberEpoch.JOIN_GROUP;
-    const response = await context.call(
-      ConsumerGroupHeartbeat,
-      {
-        ...this.#describeMember(this.#memberEpoch),
-        rackId: clientRack || null,
-        rebalanceTimeoutMs: maxPollIntervalMs,
-        subscribedTopicNames: this.#sentTopics = subscription.topics,
-        serverAssignor: groupRemoteAssignor,
-        topicPartitions: isMember ? this.#listClaims() : [],
-      },
-      this.coordinator,
-      timeoutMs,
-    );
+    const request = {
+      ...this.#describeMember(this.#memberEpoch),
+      rackId: clientRack || null,
+      rebalanceTimeoutMs: maxPollIntervalMs,
+      subscribedTopicNames: this.#sentTopics = subscription.topics,
+      serverAssignor: groupRemoteAssignor,
+      topicPartitions: isMember ? this.#listClaims() : [],
+    };
+    const response = await context.call(ConsumerGroupHeartbeat, request, coordinator, timeoutMs);
     if (term !== this.term) return false;
     const { errorCode, errorMessage, memberId, memberEpoch, assignment } = response;
     const isFenced = errorCode === ErrorCode.FENCED_MEMBER_EPOCH ||
@@ -160,10 +152,7 @@ export class ConsumerMembership extends Membership {
       const topicId = topicIds.get(topic)!;
       claims.set(topicId, (claims.get(topicId) ?? new Set<number>()).add(partition));
     }
-    return Array.from(
-      claims,
-      ([topicId, partitions]) => ({ topicId, partitions: [...partitions] }),
-    );
+    return Array.from(claims, ([topicId, indexes]) => ({ topicId, partitions: [...indexes] }));
   }
 
   /** Passes the topics with known names to the rebalancer, and returns whether that is all of them. */

@@ -1,11 +1,11 @@
 import type { ClientError } from "../errors/client_error.ts";
 import type { Assignment } from "./assignment.ts";
-import type { ConsumerContext } from "./context.ts";
 import { Decoder, toBatchError } from "./decoder.ts";
 import { describeReadError } from "./leader_requests.ts";
+import type { ConsumerContext } from "./options.ts";
 import type { AssignedPartition } from "./partition.ts";
 import type { Entry, FetchedRecord } from "./record.ts";
-import { type Demand, RecordSource } from "./record_source.ts";
+import { type Demand, type Progress, RecordSource } from "./record_source.ts";
 import type { ForEachOptions } from "./types.ts";
 
 /** How long a rebalance or `close` waits for acknowledgements, which may never come. */
@@ -35,44 +35,29 @@ export class Delivery extends RecordSource<Turn> {
   readonly #decoder: Decoder;
   /** By key, so that a partition that is lost and assigned again waits for its old handlers. */
   readonly #turns = new Map<string, Set<Turn>>();
-  #lastActiveMs: number;
 
   constructor(context: ConsumerContext, assignment: Assignment) {
     super(context);
     this.#context = context;
     this.#assignment = assignment;
     this.#decoder = new Decoder(context.settings);
-    this.#lastActiveMs = context.clock.nowMs();
   }
 
   /** When the application received the oldest record that a loop has, or last waited for one. */
   get busySinceMs(): number {
-    if (this.hasLoop) return this.findBusiest()?.deliveredMs ?? this.#context.clock.nowMs();
-    return this.#lastActiveMs;
-  }
-
-  /** When the oldest record in progress was delivered, or `Infinity`. */
-  get oldestDeliveryMs(): number {
-    const oldest = [this.findBusiest(), this.findUnacknowledged()];
-    return Math.min(...oldest.map((it) => it?.deliveredMs ?? Infinity));
+    if (this.hasLoop) return this.findBusiest()?.sinceMs ?? this.#context.clock.nowMs();
+    return this.lastActiveMs;
   }
 
   get isIdle(): boolean {
     return this.#turns.size === 0;
   }
 
-  /** When a loop last received or finished a record. */
-  get lastActiveMs(): number {
-    return this.#lastActiveMs;
-  }
-
-  /** Returns the oldest record that a loop or a handler has. */
-  findBusiest(): Progress | undefined {
+  findBusiest(): OwnedProgress | undefined {
     const turns = [...this.#turns.values()].flatMap((it) => [...it]);
     return findOldest(turns.map(({ partition, entries }) => [partition, entries]));
   }
 
-  /** Returns the record that has waited longest for its acknowledgement. */
   findUnacknowledged(): Progress | undefined {
     if (!this.isExplicit) return undefined;
     return findOldest([...this.#assignment].map((it) => [it, listStarted(it)]));
@@ -158,7 +143,7 @@ export class Delivery extends RecordSource<Turn> {
       }
     } finally {
       this.waiting.delete(demand);
-      this.#lastActiveMs = clock.nowMs();
+      this.lastActiveMs = clock.nowMs();
     }
     if (!demand.isCancelled()) await this.reportEnd();
     return undefined;
@@ -192,8 +177,8 @@ export class Delivery extends RecordSource<Turn> {
     const outcome = hasFailed ? "returned" : this.isExplicit ? "started" : "finished";
     for (const entry of turn.entries) partition.unfinished.stop(entry, outcome);
     this.#releaseDecoded(partition);
-    this.#lastActiveMs = this.#context.clock.nowMs();
-    this.countBusyTime(this.#lastActiveMs);
+    this.lastActiveMs = this.#context.clock.nowMs();
+    this.countBusyTime(this.lastActiveMs);
     const turns = this.#turns.get(partition.key)!;
     if (turns.delete(turn) && turns.size === 0) this.#turns.delete(partition.key);
     this.#wake(this.#assignment.find(partition));
@@ -295,24 +280,20 @@ export class Delivery extends RecordSource<Turn> {
   }
 }
 
-/** A record in progress. */
-interface Progress {
-  readonly partition: AssignedPartition;
-  readonly offset: bigint;
-  readonly deliveredMs: number;
-}
+type OwnedProgress = Progress & { readonly owner: AssignedPartition };
 
 /** Returns the records that the application has received, and has not settled. */
 export function listStarted({ unfinished }: AssignedPartition): Entry[] {
   return [...unfinished].filter(({ state }) => state === "started");
 }
 
-function findOldest(lists: [AssignedPartition, readonly Entry[]][]): Progress | undefined {
-  let oldest: Progress | undefined;
-  for (const [partition, entries] of lists) {
-    for (const { offset, deliveredMs } of entries) {
-      if (deliveredMs < (oldest?.deliveredMs ?? Infinity)) {
-        oldest = { partition, offset, deliveredMs };
+function findOldest(lists: [AssignedPartition, readonly Entry[]][]): OwnedProgress | undefined {
+  let oldest: OwnedProgress | undefined;
+  for (const [owner, entries] of lists) {
+    const { topic, partition } = owner;
+    for (const { offset, deliveredMs: sinceMs } of entries) {
+      if (sinceMs < (oldest?.sinceMs ?? Infinity)) {
+        oldest = { owner, topic, partition, offset, sinceMs };
       }
     }
   }

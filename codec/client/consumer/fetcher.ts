@@ -10,7 +10,6 @@ import { describePartition } from "../cluster/partitions.ts";
 import { DeadlineTimer } from "../driver/clock.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import type { Assignment } from "./assignment.ts";
-import type { ConsumerContext } from "./context.ts";
 import type { Delivery } from "./delivery.ts";
 import { FetchSession } from "./fetch_session.ts";
 import { Followers } from "./followers.ts";
@@ -24,6 +23,7 @@ import {
   type Outcome,
   type Results,
 } from "./leader_requests.ts";
+import type { ConsumerContext } from "./options.ts";
 import type { AssignedPartition } from "./partition.ts";
 import type { Positions } from "./positions.ts";
 
@@ -97,17 +97,10 @@ export class Fetcher {
     this.#followers = new Followers(context);
     this.#timer = new DeadlineTimer(context.clock, () => this.#run());
     context.watch(() => this.#listWaiting());
-  }
-
-  /** Looks for work once the current code has finished. */
-  readonly wake: () => void = coalesce(() => this.#run());
-
-  handleBufferSpace(): void {
-    if (this.#isHeldBack) this.wake();
-  }
-
-  handleWaitingLoop(): void {
-    if (this.#isSuspended) this.wake();
+    // It looks for work once the current code has finished.
+    const wake = assignment.onChange = coalesce(() => this.#run());
+    delivery.onBufferSpace = () => this.#isHeldBack && wake();
+    delivery.onWait = () => this.#isSuspended && wake();
   }
 
   stop(): void {

@@ -8,7 +8,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { describePartition } from "../cluster/partitions.ts";
 import { addContext } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
-import type { ConsumerContext } from "./context.ts";
+import type { ConsumerContext } from "./options.ts";
 import type { AssignedPartition } from "./partition.ts";
 
 /** How long a follower may take to reach an end that its leader has reported, or to respond. */

@@ -9,7 +9,7 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
-import { nestByTopic } from "../context/topics.ts";
+import { indexPartitions, nestByTopic } from "../context/topics.ts";
 import {
   describePartition,
   formatPartition,
@@ -17,7 +17,7 @@ import {
   type TopicPartition,
 } from "../cluster/partitions.ts";
 import { createResponseError } from "../errors/response_errors.ts";
-import type { ConsumerContext } from "./context.ts";
+import type { ConsumerContext } from "./options.ts";
 import type { AssignedPartition, EpochOffset, Snapshot } from "./partition.ts";
 
 export type Results<Result> = ReadonlyMap<string, Result & { readonly errorCode: number }>;
@@ -77,17 +77,14 @@ export async function listOffsets(
     ), (name, partitions) => ({ name, partitions })),
   };
   const { topics } = await context.call(ListOffsets, request, route, timeoutMs);
+  const results = indexPartitions(topics);
   // Only the search for a time can find nothing. Every log has a start and an end.
   const searches = new Set(queries.filter(({ timestamp }) => timestamp >= 0n).map(formatPartition));
-  return new Map(
-    topics.flatMap(({ name: topic, partitions }) =>
-      partitions.map((it) => {
-        const key = formatPartition({ topic, partition: it.partitionIndex });
-        const isMissing = it.errorCode === ErrorCode.NONE && it.offset < 0n && !searches.has(key);
-        return [key, isMissing ? { ...it, errorCode: ErrorCode.OFFSET_NOT_AVAILABLE } : it];
-      })
-    ),
-  );
+  for (const [key, it] of results) {
+    const isMissing = it.errorCode === ErrorCode.NONE && it.offset < 0n && !searches.has(key);
+    if (isMissing) results.set(key, { ...it, errorCode: ErrorCode.OFFSET_NOT_AVAILABLE });
+  }
+  return results;
 }
 
 /** Requests where the leader's log leaves the epoch of each partition's last record. */
@@ -127,11 +124,8 @@ export async function findEnds(
   ends: Map<string, EpochOffset>,
   deadlineMs: number,
 ): Promise<void> {
-  const queries = partitions.map((it) => ({
-    ...it,
-    leaderEpoch: -1,
-    timestamp: OffsetSpec.LATEST,
-  }));
+  const timestamp = OffsetSpec.LATEST;
+  const queries = partitions.map((it) => ({ ...it, leaderEpoch: -1, timestamp }));
   const work = { action: "find the ends of the partitions", route: "any" } as const;
   await context.retry(work, async (timeoutMs) => {
     const remaining = queries.filter((query) => !ends.has(formatPartition(query)));

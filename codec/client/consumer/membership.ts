@@ -5,8 +5,8 @@ import { addContext, describeCause, toClientError } from "../errors/causes.ts";
 import type { Wait, Work } from "../context/status.ts";
 import type { CommitAuthority, MemberIdentity } from "../context/transaction_input.ts";
 import type { Assignment } from "./assignment.ts";
-import type { ConsumerContext } from "./context.ts";
 import type { Delivery } from "./delivery.ts";
+import type { ConsumerContext } from "./options.ts";
 import type { Rebalancer } from "./rebalancer.ts";
 import type { Subscription } from "./subscription.ts";
 
@@ -40,6 +40,8 @@ export abstract class Membership implements CommitAuthority {
   protected readonly groupInstanceId: string | null;
   /** Changes when the member leaves, which makes the responses to earlier requests irrelevant. */
   protected term = 0;
+  /** Whether a rebalance is about to change the identity: from the first attempt to join until one has succeeded. */
+  protected isJoining = false;
   #isActive = false;
   #identity: MemberIdentity | undefined;
   #heartbeatDueMs = -Infinity;
@@ -61,8 +63,6 @@ export abstract class Membership implements CommitAuthority {
 
   protected abstract get sessionTimeoutMs(): number;
   protected abstract get heartbeatIntervalMs(): number;
-  /** Whether a rebalance is about to change the identity. */
-  protected abstract get isJoining(): boolean;
   /** Whether the coordinator may be waiting for the member to join or to release partitions. */
   protected abstract get isRebalancing(): boolean;
   protected abstract get canSendHeartbeat(): boolean;
@@ -218,11 +218,7 @@ export abstract class Membership implements CommitAuthority {
       this.#heartbeatDueMs = Infinity;
       // A frozen coordinator must leave time to find its successor within the session.
       const remainingMs = assignment.size > 0 ? delivery.leaseEndMs - sentMs : Infinity;
-      const limitMs = Math.min(
-        this.sessionTimeoutMs / 3,
-        remainingMs,
-        settings.requestTimeoutMs,
-      );
+      const limitMs = Math.min(this.sessionTimeoutMs / 3, remainingMs, settings.requestTimeoutMs);
       this.startWait(sentMs);
       try {
         if (await this.sendHeartbeat(Math.max(limitMs, MIN_HEARTBEAT_TIMEOUT_MS))) {

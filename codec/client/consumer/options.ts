@@ -14,6 +14,7 @@ import {
 import type { Codec, Decompress } from "../../protocol/records/batch.ts";
 import { codecFunctions } from "../../protocol/records/options.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
+import type { Context } from "../context/context.ts";
 import { COMMON_OPTIONS, type CommonOptions, type CommonSettings } from "../context/options.ts";
 import {
   anId,
@@ -129,6 +130,8 @@ export type ConsumerSettings =
     | "decompressors"
     | `onPartitions${"Assigned" | "Revoked" | "Lost"}`
   >;
+
+export type ConsumerContext = Context<ConsumerSettings>;
 
 export const aPosition: Check = {
   expected: '"start", "end", an offset as a bigint, or a Date from 1970 on',

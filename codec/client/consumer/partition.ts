@@ -188,12 +188,8 @@ export class AssignedPartition implements TopicPartition {
   }
 
   takeSnapshot(): Snapshot {
-    return {
-      partition: this,
-      lookup: this.lookup,
-      buffer: this.buffer,
-      leaderEpoch: this.leaderEpoch,
-    };
+    const { lookup, buffer, leaderEpoch } = this;
+    return { partition: this, lookup, buffer, leaderEpoch };
   }
 
   /** Returns whether it has neither moved nor changed leaders since a snapshot. */
@@ -206,13 +202,8 @@ export class AssignedPartition implements TopicPartition {
     const earlier = this.#epochs.filter(({ startOffset }) => startOffset < offset).at(-1);
     const start = offset === this.#start?.offset ? this.#start : undefined;
     const { topic, topicId, partition } = this;
-    return {
-      topic,
-      topicId,
-      partition,
-      offset,
-      leaderEpoch: (earlier ?? start)?.leaderEpoch ?? -1,
-    };
+    const leaderEpoch = (earlier ?? start)?.leaderEpoch ?? -1;
+    return { topic, topicId, partition, offset, leaderEpoch };
   }
 
   /** Records the epoch of a fetched batch. If it differs from before, the log has been rewritten. */
@@ -289,12 +280,8 @@ export class AssignedPartition implements TopicPartition {
 
   /** Continues at an offset, or with a lookup that finds one. */
   continueWith(target: EpochOffset | Lookup): void {
-    this.error =
-      this.lookup =
-      this.buffer =
-      this.follower =
-        undefined;
-    this.#start = undefined;
+    this.lookup = this.buffer = this.error = undefined;
+    this.follower = this.#start = undefined;
     this.#epochs = [];
     this.isSought = false;
     this.validatedEpoch = -1;

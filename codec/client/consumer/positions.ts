@@ -5,8 +5,8 @@ import { ADVICE } from "../errors/advice.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { Assignment } from "./assignment.ts";
-import type { ConsumerContext } from "./context.ts";
 import { describeReadError, findEnds } from "./leader_requests.ts";
+import type { ConsumerContext } from "./options.ts";
 import type { AssignedPartition, EpochOffset, Lookup } from "./partition.ts";
 
 type LeaderLookup = Exclude<Lookup, { readonly type: "committed" }>;

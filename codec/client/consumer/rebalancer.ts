@@ -1,8 +1,8 @@
 import { ClientError } from "../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { type Assignment, listPartitions } from "./assignment.ts";
-import type { ConsumerContext } from "./context.ts";
 import { type Delivery, listStarted } from "./delivery.ts";
+import type { ConsumerContext } from "./options.ts";
 import type { AssignedPartition } from "./partition.ts";
 import type { Consumer } from "./types.ts";
 

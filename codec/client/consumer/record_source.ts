@@ -1,5 +1,8 @@
+import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { Context } from "../context/context.ts";
 import type { ContextSettings } from "../context/options.ts";
+import { ClientError } from "../errors/client_error.ts";
+import type { ConsumerSettings } from "./options.ts";
 import type { FetchedRecord } from "./record.ts";
 import type { ForEachOptions } from "./types.ts";
 
@@ -8,6 +11,16 @@ import type { ForEachOptions } from "./types.ts";
  * loop over buffered records never waits for I/O, and would hold up the heartbeats.
  */
 const SLICE_MS = 100;
+
+type SourceContext = Context<
+  ContextSettings & Pick<ConsumerSettings, "acknowledgementMode" | "maxPollIntervalMs">
+>;
+
+/** A record in progress, and when it was delivered. */
+export interface Progress extends TopicPartition {
+  readonly offset: bigint;
+  readonly sinceMs: number;
+}
 
 /** What a loop requests from a `RecordSource`. */
 export interface Demand<Turn, Result> {
@@ -30,9 +43,11 @@ export abstract class RecordSource<Turn> {
   hasReportedEnd = false;
   /** The calls of `forEach` that can still start records. */
   schedulerCount = 0;
+  /** When a loop last received or finished a record. */
+  lastActiveMs: number;
   readonly isExplicit: boolean;
   protected readonly waiting: Set<Demand<Turn, unknown>> = new Set();
-  readonly #context: Context<ContextSettings>;
+  readonly #context: SourceContext;
   /** For how long there have been turns since the event loop has last run for certain. */
   #busyMs = 0;
   #countedMs = 0;
@@ -41,13 +56,18 @@ export abstract class RecordSource<Turn> {
   /** Set when the consumer stops. The loops end with it. */
   #end: Promise<void> | undefined;
 
-  constructor(context: Context<ContextSettings & { readonly acknowledgementMode: string }>) {
+  constructor(context: SourceContext) {
+    this.lastActiveMs = context.clock.nowMs();
     this.#context = context;
     this.isExplicit = context.settings.acknowledgementMode === "explicit";
   }
 
   /** Whether there is no turn. */
   abstract get isIdle(): boolean;
+  /** Returns the oldest record that a loop or a handler has. */
+  abstract findBusiest(): Progress | undefined;
+  /** In explicit mode, returns the record that has waited longest for its acknowledgement. */
+  abstract findUnacknowledged(): Progress | undefined;
   /** Is called before a loop's first turn. It throws if the loop cannot start. */
   abstract openLoop(ordering?: ForEachOptions["ordering"]): void;
   /**
@@ -79,6 +99,26 @@ export abstract class RecordSource<Turn> {
 
   get isStopped(): boolean {
     return this.#end !== undefined;
+  }
+
+  /** When the oldest record in progress was delivered, or `Infinity`. */
+  get oldestDeliveryMs(): number {
+    const oldest = [this.findBusiest(), this.findUnacknowledged()];
+    return Math.min(...oldest.map((it) => it?.sinceMs ?? Infinity));
+  }
+
+  /** Throws if an acknowledgement is overdue. Otherwise, returns for how many ms none can be. */
+  checkAcknowledgements(advice: string): number {
+    const { clock, settings: { maxPollIntervalMs } } = this.#context;
+    const oldest = this.findUnacknowledged();
+    if (!oldest) return maxPollIntervalMs;
+    const { topic, partition, offset, sinceMs } = oldest;
+    const remainingMs = sinceMs + maxPollIntervalMs - clock.nowMs();
+    if (remainingMs > 0) return remainingMs;
+    const problem = `offset ${offset} of ${formatPartition(oldest)} was not acknowledged within ` +
+      `${maxPollIntervalMs} ms`;
+    const details = { action: "continue", advice, topic, partition, offset };
+    throw new ClientError(problem, { reason: "NOT_ACKNOWLEDGED", ...details });
   }
 
   /** Makes the waiting loops check whether they are cancelled, or have something to do. */

@@ -4,6 +4,7 @@ import {
   type ContextSettings,
   validateCloseOptions,
 } from "../context/options.ts";
+import type { ClientStatus } from "../context/status.ts";
 import type { RecordSource } from "./record_source.ts";
 
 const DEFAULT_TIMEOUT_MS = 10_000;
@@ -24,6 +25,7 @@ export class Shutdown {
   readonly #source: RecordSource<unknown>;
   readonly #steps: Steps;
   #finishing: Promise<void> | undefined;
+  /** What the loops throw when the consumer has closed. */
   #failure: { readonly error: unknown } | undefined;
 
   constructor(context: Context<ContextSettings>, source: RecordSource<unknown>, steps: Steps) {
@@ -40,9 +42,9 @@ export class Shutdown {
     return this.#finishing !== undefined;
   }
 
-  /** What the loops throw when the consumer has closed. */
-  get failure(): { readonly error: unknown } | undefined {
-    return this.#failure;
+  getStatus(isJoining: boolean): ClientStatus {
+    const state = this.hasBegun ? "closed" : isJoining ? "joining" : "running";
+    return this.#context.getStatus(state, this.#source.oldestDeliveryMs, this.#failure?.error);
   }
 
   /** Only the first failure is kept. */

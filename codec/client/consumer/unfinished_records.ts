@@ -59,11 +59,7 @@ export class UnfinishedRecords {
   /** The delayed entries, and how to cancel their timers. */
   readonly #timers = new Map<Entry, () => void>();
 
-  constructor(
-    partition: Source,
-    schedule: Schedule,
-    onChange: () => void,
-  ) {
+  constructor(partition: Source, schedule: Schedule, onChange: () => void) {
     this.#partition = partition;
     this.#schedule = schedule;
     this.#onChange = onChange;
@@ -143,19 +139,11 @@ export class UnfinishedRecords {
     this.#update(entry, entry.state === "started" ? outcome : entry.state);
   }
 
-  /** Finishes a record, unless that delivery of it has ended. */
-  finish(record: FetchedRecord): void {
+  /** Finishes a record or makes it the next to be delivered, unless that delivery of it has ended. */
+  settle(record: FetchedRecord, outcome: "finished" | "returned"): void {
     const entry = findOpenEntry(record);
     if (!entry) return;
-    this.#update(entry, "finished");
-    this.#onChange();
-  }
-
-  /** Makes a record the next to be delivered, unless that delivery of it has ended. */
-  putBack(record: FetchedRecord): void {
-    const entry = findOpenEntry(record);
-    if (!entry) return;
-    this.#update(entry, "returned");
+    this.#update(entry, outcome);
     this.#onChange();
   }
 

@@ -1,5 +1,5 @@
 import { groupBy } from "../../protocol/group_by.ts";
-import type { TopicPartition } from "../cluster/partitions.ts";
+import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import type { PartitionOffset } from "./transaction_input.ts";
 
 /** Nests a list of partitions under their topics, as every request does. */
@@ -11,6 +11,17 @@ export function nestByTopic<Item extends TopicPartition, Partition, Topic>(
   return Array.from(
     groupBy(items, ({ topic }) => topic),
     ([name, ofTopic]) => toTopic(name, ofTopic.map(toPartition), ofTopic[0]!),
+  );
+}
+
+/** Returns the partitions of a response by `formatPartition`. */
+export function indexPartitions<Entry extends { readonly partitionIndex: number }>(
+  topics: readonly { readonly name: string; readonly partitions: readonly Entry[] }[],
+): Map<string, Entry> {
+  return new Map(
+    topics.flatMap(({ name: topic, partitions }) =>
+      partitions.map((it) => [formatPartition({ topic, partition: it.partitionIndex }), it])
+    ),
   );
 }
 

@@ -1,5 +1,6 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
+import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { ClientError } from "../errors/client_error.ts";
 import type { ShareMembership } from "./membership.ts";
 import type { ShareContext } from "./options.ts";
@@ -21,7 +22,7 @@ export class ShareFetcher implements SessionParts {
   readonly #membership: ShareMembership;
   readonly #sessions = new Map<number, ShareSession>();
   /** An assigned partition whose topic or leader is not in the metadata. */
-  #unplaced: string | undefined;
+  #unplaced: TopicPartition | undefined;
 
   constructor(
     context: ShareContext,
@@ -75,8 +76,7 @@ export class ShareFetcher implements SessionParts {
       ));
     });
     const byLeader = groupBy(targets, ({ leaderId }) => leaderId);
-    const [unplaced] = byLeader.get(-1) ?? [];
-    this.#unplaced = unplaced && `${unplaced.topic}-${unplaced.partition}`;
+    [this.#unplaced] = byLeader.get(-1) ?? [];
     for (const nodeId of byLeader.keys()) {
       if (nodeId < 0 || this.#sessions.has(nodeId) || this.queue.isStopped) continue;
       this.#sessions.set(nodeId, new ShareSession(this, nodeId));
@@ -86,8 +86,7 @@ export class ShareFetcher implements SessionParts {
   }
 
   async close(): Promise<void> {
-    for (const session of this.#sessions.values()) session.close();
-    await Promise.all(Array.from(this.#sessions.values(), ({ closed }) => closed));
+    await Promise.all(Array.from(this.#sessions.values(), (session) => session.close()));
   }
 
   /** Reports whatever the sessions could not send before the deadline. */
@@ -112,11 +111,9 @@ export class ShareFetcher implements SessionParts {
       await context.retry({ action: "fetch records", route: "any" }, async () => {
         await context.cluster.refreshMetadata();
         if (this.#unplaced === undefined) return;
-        const details = {
-          reason: "ERROR_RESPONSE",
-          errorCode: ErrorCode.LEADER_NOT_AVAILABLE,
-        } as const;
-        throw new ClientError(`no leader of ${this.#unplaced} is known`, details);
+        const problem = `no leader of ${formatPartition(this.#unplaced)} is known`;
+        const errorCode = ErrorCode.LEADER_NOT_AVAILABLE;
+        throw new ClientError(problem, { reason: "ERROR_RESPONSE", errorCode });
       });
     }
   }

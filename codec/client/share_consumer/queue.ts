@@ -25,8 +25,6 @@ export interface Turn {
 export class Queue extends RecordSource<Turn> {
   /** The size of the records that wait for a handler. */
   bufferedBytes = 0;
-  /** When a loop last received or finished a record. */
-  lastActiveMs: number;
   readonly #context: ShareContext;
   /** Oldest first, from `#nextIndex` on. */
   #buffer: Lock[] = [];
@@ -42,15 +40,13 @@ export class Queue extends RecordSource<Turn> {
   constructor(context: ShareContext) {
     super(context);
     this.#context = context;
-    this.lastActiveMs = context.clock.nowMs();
   }
 
   get isIdle(): boolean {
     return this.#turns.size === 0;
   }
 
-  /** In explicit mode, the record that has waited longest for its acknowledgement. */
-  get oldestUnacknowledged(): Lock | undefined {
+  findUnacknowledged(): Lock | undefined {
     for (const lock of this.#delivered) {
       if (lock.isOpen) return lock;
       this.#delivered.delete(lock);
@@ -58,15 +54,15 @@ export class Queue extends RecordSource<Turn> {
     return undefined;
   }
 
-  /** When the oldest record in progress was delivered, or `Infinity`. */
-  get oldestDeliveryMs(): number {
-    const locks = [this.oldestUnacknowledged, ...Array.from(this.#turns, ({ lock }) => lock)];
-    return Math.min(...locks.map((lock) => lock?.sinceMs ?? Infinity));
+  findBusiest(): Lock | undefined {
+    return [...this.#turns].flatMap(({ lock }) => lock ?? []).sort((a, b) =>
+      a.sinceMs - b.sinceMs
+    )[0];
   }
 
   /** Returns how many records to acquire now. It is 0 until that is worth a request. */
   countWanted(): number {
-    const unacknowledged = this.oldestUnacknowledged ? this.#delivered.size : 0;
+    const unacknowledged = this.findUnacknowledged() ? this.#delivered.size : 0;
     if (this.isStopped || unacknowledged >= MAX_RECORDS_AHEAD + this.#turns.size) return 0;
     const { maxPollRecords, fetchMaxBytes } = this.#context.settings;
     let freeSlots = 0;

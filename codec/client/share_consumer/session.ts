@@ -59,8 +59,7 @@ export class ShareSession {
   isBusy = false;
   /** The records that its fetch in flight has requested, and when. */
   fetching: { readonly count: number; readonly sentMs: number } | undefined;
-  /** Resolves when the session has been closed. */
-  readonly closed: Promise<void>;
+  readonly #running: Promise<void>;
   readonly #parts: SessionParts;
   /** By `getKey`. */
   readonly #partitions = new Map<string, SharePartition>();
@@ -77,7 +76,7 @@ export class ShareSession {
   constructor(parts: SessionParts, nodeId: number) {
     this.nodeId = nodeId;
     this.#parts = parts;
-    this.closed = this.#run().catch((error) => {
+    this.#running = this.#run().catch((error) => {
       if (!parts.context.tasks.isClosed) parts.context.tasks.onFailure(error);
     });
   }
@@ -130,9 +129,10 @@ export class ShareSession {
   }
 
   /** Sends the last acknowledgements. The broker then releases the other records. */
-  close(): void {
+  close(): Promise<void> {
     this.#isClosing = true;
     this.#parts.context.tasks.notify();
+    return this.#running;
   }
 
   async #run(): Promise<void> {
@@ -243,10 +243,8 @@ export class ShareSession {
     const nowMs = this.#parts.context.clock.nowMs();
     this.checkLocks(nowMs);
     this.#hasRenewals = false;
-    return this.#acknowledge(
-      this.#take((it) => it.takeRenewals(nowMs + this.#lockTimeoutMs)),
-      true,
-    );
+    const renewals = this.#take((it) => it.takeRenewals(nowMs + this.#lockTimeoutMs));
+    return this.#acknowledge(renewals, true);
   }
 
   async #acknowledge(sent: Sent, isRenewAck = false): Promise<void> {

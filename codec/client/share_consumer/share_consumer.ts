@@ -25,7 +25,6 @@ import type { ConsumerRecord } from "../consumer/types.ts";
 import { Context } from "../context/context.ts";
 import type { CloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
-import { ClientError } from "../errors/client_error.ts";
 import { ShareFetcher } from "./fetcher.ts";
 import { Lock } from "./lock.ts";
 import { ShareMembership } from "./membership.ts";
@@ -84,18 +83,12 @@ class ShareConsumerImpl {
     this.#context = context;
     const queue = this.#queue = new Queue(context);
     const membership = this.#membership = new ShareMembership(context, subscription);
-    const shutdown = this.#shutdown = new Shutdown(context, queue, {
+    const shutdown: Shutdown = this.#shutdown = new Shutdown(context, queue, {
       finish: (graceEndMs, deadlineMs) => this.#finish(graceEndMs, deadlineMs),
       abandon: () => fetcher.abandon(),
     });
-    const fetcher: ShareFetcher = this.#fetcher = new ShareFetcher(
-      context,
-      queue,
-      membership,
-      (error) => {
-        if (shutdown.hasBegun) shutdown.addFailure(error);
-      },
-    );
+    const onFailure = (error: unknown) => shutdown.hasBegun && shutdown.addFailure(error);
+    const fetcher = this.#fetcher = new ShareFetcher(context, queue, membership, onFailure);
     membership.onAssignment = () => fetcher.update();
     context.cluster.onMetadata = () => {
       const error = subscription.update();
@@ -146,24 +139,16 @@ class ShareConsumerImpl {
   }
 
   metrics(): ShareConsumerMetrics {
-    const { counters, client } = this.#context;
+    const { counters, client: { requestMetrics } } = this.#context;
     const { recordsConsumed, recordsAccepted, recordsReleased, recordsRejected } = counters;
     const { locksLost, bytesReceived, rebalances } = counters;
-    const records = {
-      recordsConsumed,
-      recordsAccepted,
-      recordsReleased,
-      recordsRejected,
-      locksLost,
-    };
     const { bufferedBytes } = this.#queue;
-    return { ...records, bytesReceived, bufferedBytes, rebalances, ...client.requestMetrics };
+    const records = { recordsConsumed, recordsAccepted, recordsReleased, recordsRejected };
+    return { ...records, locksLost, bytesReceived, bufferedBytes, rebalances, ...requestMetrics };
   }
 
   status(): ClientStatus {
-    const { hasBegun, failure } = this.#shutdown;
-    const state = hasBegun ? "closed" : this.#membership.isAssigned ? "running" : "joining";
-    return this.#context.getStatus(state, this.#queue.oldestDeliveryMs, failure?.error);
+    return this.#shutdown.getStatus(!this.#membership.isAssigned);
   }
 
   close(options?: CloseOptions): Promise<void> {
@@ -172,31 +157,15 @@ class ShareConsumerImpl {
 
   async #finish(graceEndMs: number, deadlineMs: number): Promise<void> {
     const queue = this.#queue;
-    await this.#context.tasks.waitUntil(
-      () => queue.isIdle && !queue.oldestUnacknowledged,
-      graceEndMs,
-    );
+    const isDone = () => queue.isIdle && !queue.findUnacknowledged();
+    await this.#context.tasks.waitUntil(isDone, graceEndMs);
     // A broker that does not respond must not keep the partitions from the other members.
     await Promise.all([this.#fetcher.close(), this.#membership.close(deadlineMs)]);
   }
 
   /** Without this, the broker would drop every record after its last delivery. */
   async #enforceAcknowledgements(): Promise<never> {
-    const { clock, tasks, settings: { maxPollIntervalMs } } = this.#context;
-    for (;;) {
-      const oldest = this.#queue.oldestUnacknowledged;
-      const remainingMs = (oldest?.sinceMs ?? clock.nowMs()) + maxPollIntervalMs - clock.nowMs();
-      if (!oldest || remainingMs > 0) {
-        await tasks.sleep(remainingMs);
-        continue;
-      }
-      const { topic, partition, offset } = oldest;
-      const problem =
-        `offset ${offset} of ${formatPartition(oldest)} was not acknowledged within ` +
-        `${maxPollIntervalMs} ms`;
-      const advice = "Call acknowledge() for every record, even if its loop has ended.";
-      const details = { action: "continue", advice, topic, partition, offset };
-      throw new ClientError(problem, { reason: "NOT_ACKNOWLEDGED", ...details });
-    }
+    const advice = "Call acknowledge() for every record, even if its loop has ended.";
+    for (;;) await this.#context.tasks.sleep(this.#queue.checkAcknowledgements(advice));
   }
 }
