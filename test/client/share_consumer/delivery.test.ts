@@ -115,6 +115,16 @@ describe("a share consumer", () => {
     expect(error).toMatchObject({ reason: "NOT_ACKNOWLEDGED", offset: 0n });
   });
 
+  scenario("acknowledges an array in any order, after its loop has ended", async (site) => {
+    await configure(site);
+    site.append(3);
+    const { consumer, records } = await connect(site, { acknowledgementMode: "explicit" });
+    for await (const record of consumer) if (records.unshift(record) === 3) break;
+    consumer.acknowledge(records, "reject");
+    await consumer.close();
+    expect(consumer.metrics()).toMatchObject({ recordsRejected: 3, locksLost: 0 });
+  }, ONE_PARTITION);
+
   scenario("stops fetching at a bound of unacknowledged records", async (site) => {
     await configure(site);
     for (const partition of [0, 1, 2]) {
@@ -145,6 +155,61 @@ describe("a share consumer", () => {
     expect(error).toMatchObject({ reason: "CORRUPT_BATCH", topic: "orders", offset: 0n });
     isDamaged = false;
     expect(await readRest(site)).toEqual(["0#2"]);
+  }, ONE_PARTITION);
+
+  scenario("releases acquired offsets that the response has no batch for", async (site) => {
+    await configure(site);
+    site.append(1);
+    site.on(ShareFetchServer, (request, next) => {
+      const response = structuredClone(next(request)!);
+      const fetched = response.responses[0]?.partitions[0];
+      if (fetched?.acquiredRecords[0]?.deliveryCount === 1) {
+        Object.assign(fetched, { records: new Uint8Array() });
+      }
+      return response;
+    });
+    expect(await readRest(site)).toEqual(["0#2"]);
+  }, ONE_PARTITION);
+
+  scenario("fails instead of delivering a record whose buffer was transferred", async (site) => {
+    await configure(site);
+    site.append(100);
+    const { read, records } = await connect(site);
+    const error = await getError(read(({ offset, value }) => {
+      if (offset === 50n) structuredClone(value, { transfer: [value!.buffer as ArrayBuffer] });
+    }));
+    expect([error.message, records.length]).toEqual([
+      expect.stringContaining("Transfer a copy"),
+      51,
+    ]);
+  }, ONE_PARTITION);
+
+  scenario("lets the event loop run while handlers compute", async (site) => {
+    await configure(site);
+    site.cluster.appendRecords("orders", range(0, 500).map(String));
+    let blockedMs = 0;
+    const { read, records } = await connect(site, {
+      clock: {
+        nowMs: () => site.clock.nowMs() + blockedMs,
+        schedule: (delayMs, callback) => site.clock.schedule(delayMs, callback),
+      },
+    });
+    const count = await new Promise((resolve) => {
+      read(({ offset }) => {
+        if (offset === 200n) site.clock.schedule(1, () => resolve(records.length));
+        if (offset >= 200n) blockedMs += 20;
+      });
+    });
+    expect(count).toBeLessThan(210);
+  }, ONE_PARTITION);
+
+  scenario("counts the age of a record from its delivery", async (site) => {
+    await configure(site);
+    site.append(100);
+    const { consumer, read, records } = await connect(site);
+    read(({ offset }) => offset >= 50n && site.sleep(5_000));
+    await site.until(() => records.length === 52);
+    expect(consumer.status().oldestRecordAgeMs).toBeLessThan(1_000);
   }, ONE_PARTITION);
 
   scenario("names the version that it needs", async (site) => {
@@ -197,6 +262,51 @@ describe("a share consumer's fetching", () => {
     expect(requests("ShareFetch").length + requests("ShareAcknowledge").length).toBeLessThan(50);
     await consumer.close();
     expect(consumer.metrics().recordsReleased).toBeLessThan(1_001);
+  }, ONE_PARTITION);
+
+  scenario("fetches no further ahead than fetchMaxBytes", async (site) => {
+    await configure(site);
+    site.append(100, 0, { bytes: 5_000 });
+    const { consumer, read } = await connect(site, { fetchMaxBytes: 10_000 });
+    read(({ offset }) => offset === 50n && hang());
+    await site.sleep(5_000);
+    expect(consumer.metrics()).toMatchObject({ recordsConsumed: 51 });
+    expect(consumer.metrics().bufferedBytes).toBeLessThan(25_000);
+  }, ONE_PARTITION);
+
+  scenario(
+    "asks brokers with a backlog for one record between them for each handler",
+    async (site) => {
+      await configure(site);
+      for (const partition of [0, 1, 2]) site.append(20, partition);
+      const { consumer, read } = await connect(site);
+      let bufferedBytes = 0;
+      read(async () => {
+        await site.sleep(500);
+        bufferedBytes = consumer.metrics().bufferedBytes;
+      });
+      await site.sleep(10_000);
+      expect([consumer.metrics().recordsAccepted > 10, bufferedBytes]).toEqual([true, 0]);
+    },
+    THREE_LEADERS,
+  );
+
+  scenario("acknowledges a gap although it fetches nothing more", async (site) => {
+    await configure(site);
+    const producer = await site.connectProducer({ transactionalId: "t" });
+    const { consumer } = await connect(site);
+    await producer.transaction(async (transaction) => {
+      await transaction.send({ topic: "orders", value: "a" });
+      const loop = consumer[Symbol.asyncIterator]();
+      await loop.next();
+      // This leaves a long poll behind, which acquires the marker.
+      loop.next();
+      await site.sleep(100);
+      await loop.return!();
+    });
+    await site.sleep(1_000);
+    expect(site.cluster.listDeliveries("g", "orders").map(({ state }) => state))
+      .toEqual(["accepted", "skipped"]);
   }, ONE_PARTITION);
 
   scenario("serves every broker, and is not held up by an idle or a silent one", async (site) => {

@@ -1,6 +1,7 @@
 import { describe, expect } from "vitest";
 import { ErrorCode } from "kafka-wire";
-import { ShareGroupHeartbeatServer } from "kafka-wire/messages";
+import { ShareFetchServer, ShareGroupHeartbeatServer } from "kafka-wire/messages";
+import { decompressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
 import { allowOnly, getError, OPEN_BY_DEFAULT } from "../admin/kit.ts";
 import { hang, ONE_PARTITION, type Scenario, scenario } from "../consumer/harness.ts";
 import { configure, connect, LOCK_MS, readRest } from "./kit.ts";
@@ -39,6 +40,16 @@ describe("a share consumer's lock", () => {
     expect(deliveries()).toEqual(["0#1", "0#2"]);
   }, ONE_PARTITION);
 
+  scenario("that expires names a missing acknowledgement each time", async (site) => {
+    await configure(site, { "share.renew.acknowledge.enable": "false" });
+    site.append(1);
+    const { read, events } = await connect(site, { acknowledgementMode: "explicit" });
+    read();
+    await site.sleep(5 * LOCK_MS + 5_000);
+    expect(events("lockLost").map(({ message }) => message))
+      .toEqual(Array(5).fill(expect.stringContaining("without a call of acknowledge()")));
+  }, ONE_PARTITION);
+
   scenario("ends for a stuck handler, whose member leaves until it returns", async (site) => {
     const admin = await configure(site);
     const worker = await startSlow(site, 100_000, { maxPollIntervalMs: 20_000 });
@@ -59,6 +70,68 @@ describe("a share consumer's lock", () => {
     await site.sleep(7_000);
     expect(deliveries()).toEqual(["0#1", "0#2"]);
     expect(consumer.metrics()).toMatchObject({ locksLost: 1, recordsAccepted: 1 });
+  }, ONE_PARTITION);
+
+  scenario("is lost if its connection ends during decompression", async (site) => {
+    await configure(site);
+    const producer = await site.connectProducer({
+      transactionalId: "t",
+      compressionType: "snappy",
+    });
+    for (const value of "ab") {
+      await producer.transaction((it) => it.send({ topic: "orders", value }));
+    }
+    let count = 0;
+    const snappy = async (bytes: Uint8Array) => {
+      // The second response starts with a marker, whose gap must not outlast the session either.
+      if (++count === 2) site.cluster.broker(site.cluster.findLeader("orders", 0)).disconnect();
+      await site.sleep(100);
+      return decompressSnappy(bytes);
+    };
+    const { consumer, read, deliveries } = await connect(site, { decompressors: { snappy } });
+    read(() => {}, 5);
+    await site.sleep(5_000);
+    expect([deliveries().at(-1), deliveries().includes("2#1")]).toEqual(["2#2", false]);
+    expect(consumer.status().state).toBe("running");
+  }, ONE_PARTITION);
+
+  scenario("is lost if the broker delivers its record again", async (site) => {
+    await configure(site);
+    site.append(1);
+    const { read, records } = await connect(site);
+    read(hang, 2);
+    await site.until(() => records.length === 1);
+    const leaderId = site.cluster.findLeader("orders", 0);
+    site.moveLeader();
+    site.cluster.setLeader("orders", 0, leaderId);
+    await site.until(() => records.length === 2, 5_000);
+    expect(records.map(({ signal }) => signal.aborted)).toEqual([true, false]);
+  }, ONE_PARTITION);
+
+  scenario("is lost if the acknowledgement in a ShareFetch request fails", async (site) => {
+    await configure(site);
+    const { events } = await startSlow(site, 1_000);
+    const errorCode = ErrorCode.INVALID_RECORD_STATE;
+    site.on(ShareFetchServer, (request, next) => {
+      const response = structuredClone(next(request)!);
+      Object.assign(response.responses[0]?.partitions[0] ?? {}, {
+        acknowledgeErrorCode: errorCode,
+      });
+      return response;
+    });
+    await site.sleep(2_000);
+    expect(events("lockLost")).toMatchObject([{ offsets: [0n], error: { errorCode } }]);
+  }, ONE_PARTITION);
+
+  scenario("does not expire while its acknowledgement awaits the response", async (site) => {
+    await configure(site, { "share.renew.acknowledge.enable": "false" });
+    const { consumer, network } = await startSlow(site, LOCK_MS - 2_000);
+    network.held.add("ShareFetch");
+    await site.sleep(LOCK_MS + 1_000);
+    network.held.clear();
+    for (const socket of network.listOpenSockets()) socket.release();
+    await site.sleep(100);
+    expect(consumer.metrics()).toMatchObject({ recordsAccepted: 1, locksLost: 0 });
   }, ONE_PARTITION);
 
   for (const durationMs of [2_000, 25_000]) {
@@ -121,6 +194,36 @@ describe("a share consumer's lock", () => {
     expect(consumer.metrics()).toMatchObject({ locksLost: 1, recordsAccepted: 2 });
   }, ONE_PARTITION);
 
+  scenario("that expires just after its acknowledgement does not fail the others", async (site) => {
+    await configure(site, { "share.renew.acknowledge.enable": "false" });
+    site.append(1);
+    const { consumer, records } = await connect(site, { acknowledgementMode: "explicit" });
+    let expiresMs = 0;
+    for await (const record of consumer) {
+      if (records.push(record) === 2) break;
+      expiresMs = site.clock.nowMs() + LOCK_MS;
+      await site.sleep(5_000);
+      site.append(1);
+    }
+    await site.sleep(expiresMs - 20 - site.clock.nowMs());
+    consumer.acknowledge(records);
+    await site.sleep(1_000);
+    expect(consumer.metrics()).toMatchObject({ locksLost: 1, recordsAccepted: 1 });
+  }, ONE_PARTITION);
+
+  scenario("does not get more records from a revoked partition by acknowledging", async (site) => {
+    await configure(site);
+    for (const partition of [0, 1]) site.append(1, partition);
+    const first = await connect(site);
+    first.read(() => site.sleep(5_000), 2);
+    await site.until(() => first.records.length === 2);
+    await connect(site);
+    await site.sleep(2_000);
+    for (const partition of [0, 1]) site.append(1, partition);
+    await site.sleep(10_000);
+    expect([first.records.length, first.consumer.metrics().recordsAccepted]).toEqual([3, 3]);
+  }, { brokers: 1 });
+
   scenario("can be acknowledged after its partition has gone to another member", async (site) => {
     await configure(site);
     for (const partition of [0, 1]) site.append(1, partition);
@@ -171,6 +274,37 @@ describe("closing a share consumer", () => {
     expect(await readRest(site)).toEqual(["0#2"]);
   }, ONE_PARTITION);
 
+  scenario("releases the waiting records before the last handler has finished", async (site) => {
+    await configure(site);
+    site.append(100);
+    const { consumer, read, records } = await connect(site);
+    read(({ offset }) => offset === 50n && hang());
+    await site.until(() => records.length > 50);
+    consumer.close();
+    await site.sleep(1_000);
+    expect(consumer.metrics().recordsReleased).toBeGreaterThan(10);
+  }, ONE_PARTITION);
+
+  scenario("releases a record that its last long poll acquires", async (site) => {
+    await configure(site);
+    site.append(1);
+    const { consumer, read, records } = await connect(site);
+    read(hang, 2);
+    await site.until(() => records.length > 0);
+    consumer.close();
+    site.append(1);
+    await site.sleep(1_000);
+    expect([records.length, consumer.metrics().recordsReleased]).toEqual([1, 1]);
+  }, ONE_PARTITION);
+
+  scenario("rejects if the last rejection fails", async (site) => {
+    await configure(site);
+    const { consumer, records } = await startSlow(site, 1_000);
+    site.fail("ShareAcknowledge", ErrorCode.SHARE_SESSION_NOT_FOUND);
+    consumer.acknowledge(records[0]!, "reject");
+    expect((await getError(consumer.close())).message).toContain("offset 0 in orders-0");
+  }, ONE_PARTITION);
+
   scenario("succeeds if it only cuts a long poll short", async (site) => {
     const { consumer, read } = await connect(site, { fetchMaxWaitMs: 5_000 });
     const reading = read();
@@ -213,6 +347,29 @@ describe("a share consumer's membership", () => {
     site.append(1);
     await site.until(() => consumer.metrics().recordsAccepted === 2);
     expect([signal.aborted, consumer.status().state]).toEqual([false, "running"]);
+  }, ONE_PARTITION);
+
+  scenario("is regained if the coordinator no longer has the group", async (site) => {
+    await configure(site);
+    const { consumer, requests } = await connect(site, { clientRack: "a" });
+    await site.sleep(2_000);
+    site.fail("ShareGroupHeartbeat", ErrorCode.GROUP_ID_NOT_FOUND);
+    await site.sleep(2_000);
+    expect(consumer.status().state).toBe("running");
+    expect(requests("ShareGroupHeartbeat").filter(({ memberEpoch }) => memberEpoch === 0))
+      .toMatchObject([{ rackId: "a" }, { rackId: "a" }]);
+  }, ONE_PARTITION);
+
+  scenario("lasts for maxPollIntervalMs from the end of a loop", async (site) => {
+    await configure(site);
+    site.append(1);
+    const { consumer } = await connect(site, { maxPollIntervalMs: 5_000 });
+    for await (const _ of consumer) {
+      await site.sleep(4_000);
+      break;
+    }
+    await site.sleep(4_000);
+    expect(consumer.status().state).toBe("running");
   }, ONE_PARTITION);
 
   scenario("names the usual cause if it gets no partitions", async (site) => {
