@@ -55,9 +55,8 @@ export class Queue extends RecordSource<Turn> {
   }
 
   findBusiest(): Lock | undefined {
-    return [...this.#turns].flatMap(({ lock }) => lock ?? []).sort((a, b) =>
-      a.sinceMs - b.sinceMs
-    )[0];
+    const locks = [...this.#turns].flatMap(({ lock }) => lock ?? []);
+    return locks.sort((a, b) => a.sinceMs - b.sinceMs)[0];
   }
 
   /** Returns how many records to acquire now. It is 0 until that is worth a request. */

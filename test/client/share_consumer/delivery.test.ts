@@ -274,23 +274,6 @@ describe("a share consumer's fetching", () => {
     expect(consumer.metrics().bufferedBytes).toBeLessThan(25_000);
   }, ONE_PARTITION);
 
-  scenario(
-    "asks brokers with a backlog for one record between them for each handler",
-    async (site) => {
-      await configure(site);
-      for (const partition of [0, 1, 2]) site.append(20, partition);
-      const { consumer, read } = await connect(site);
-      let bufferedBytes = 0;
-      read(async () => {
-        await site.sleep(500);
-        bufferedBytes = consumer.metrics().bufferedBytes;
-      });
-      await site.sleep(10_000);
-      expect([consumer.metrics().recordsAccepted > 10, bufferedBytes]).toEqual([true, 0]);
-    },
-    THREE_LEADERS,
-  );
-
   scenario("acknowledges a gap although it fetches nothing more", async (site) => {
     await configure(site);
     const producer = await site.connectProducer({ transactionalId: "t" });

@@ -211,7 +211,7 @@ describe("a share consumer's lock", () => {
     expect(consumer.metrics()).toMatchObject({ locksLost: 1, recordsAccepted: 1 });
   }, ONE_PARTITION);
 
-  scenario("does not get more records from a revoked partition by acknowledging", async (site) => {
+  scenario("is not acquired in a partition that has gone to another member", async (site) => {
     await configure(site);
     for (const partition of [0, 1]) site.append(1, partition);
     const first = await connect(site);
@@ -222,6 +222,7 @@ describe("a share consumer's lock", () => {
     for (const partition of [0, 1]) site.append(1, partition);
     await site.sleep(10_000);
     expect([first.records.length, first.consumer.metrics().recordsAccepted]).toEqual([3, 3]);
+    expect(site.cluster.listDeliveries("g", "orders")).toHaveLength(3);
   }, { brokers: 1 });
 
   scenario("can be acknowledged after its partition has gone to another member", async (site) => {
