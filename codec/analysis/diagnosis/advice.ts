@@ -1,6 +1,7 @@
 // Makes advice fit its reader: settings have the names of the client's library, and commands can be
 // pasted into a shell.
 
+import { isTopicId } from "../text/strings.ts";
 import type { Connection, Evidence } from "../traffic/evidence.ts";
 
 /** Neutral words for the client settings that Java and librdkafka name alike. */
@@ -65,8 +66,6 @@ export function formatCommand(
   return /[\p{C}\p{Zl}\p{Zp}]/u.test(line) ? undefined : line;
 }
 
-const TOPIC_ID = /^(?=.*[A-Z])[\w-]{21}[AQgw]$/;
-
 /** Returns a command that connects to the broker of a connection, as its client did. */
 export function formatClientCommand(
   name: string,
@@ -78,8 +77,7 @@ export function formatClientCommand(
     "bootstrap-server": server?.endpoint ? server.name : "HOST:PORT",
     "command-config": (mechanism ?? tls) !== undefined && "client.properties",
     ...options,
-    // A capture that starts late may have only a topic's ID, but a command needs its name.
-    ...TOPIC_ID.test(`${options?.["topic"]}`) && { topic: "TOPIC" },
+    ...isTopicId(`${options?.["topic"]}`) && { topic: "TOPIC" },
   });
 }
 

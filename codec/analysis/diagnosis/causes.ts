@@ -8,7 +8,6 @@ import { groupBy } from "../../protocol/group_by.ts";
 import { nameSettings } from "./advice.ts";
 import type { Link, Report } from "./rule.ts";
 import type { Finding } from "./types.ts";
-import { joinSentences, listExamples } from "./wording.ts";
 
 const SEVERITIES: readonly Finding["severity"][] = ["error", "warning", "info"];
 /** A symptom can begin or end this many seconds away from the evidence of its cause. */
@@ -68,12 +67,11 @@ function addSymptoms(cause: Report, all: readonly Report[]): Omit<Finding, "when
   const symptoms = [...all].sort((a, b) => rank(a) - rank(b));
   const [worst] = symptoms;
   if (worst === undefined) return finding;
-  const titles = listExamples(symptoms.map(({ title }) => `${title}.`), "symptom");
   return {
     ...finding,
     severity: rank(worst) < rank(cause) ? worst.severity : cause.severity,
     end: Math.max(finding.end, worst.evidence.read().end),
-    detail: joinSentences(cause.detail, `Related: ${titles}`),
+    related: symptoms.map(({ title }) => title),
   };
 }
 

@@ -1,12 +1,20 @@
 import type { CaptureReading } from "../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../capture/event.ts";
+import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { anArrayOf, aString, oneOf, validateOptions } from "../../protocol/options/validate.ts";
 import { formatWallClock } from "../text/time.ts";
-import { type Connection, Evidence, Table } from "../traffic/evidence.ts";
+import { type Connection, Evidence, type Request, Table } from "../traffic/evidence.ts";
 import { Traffic, type TrafficObserver } from "../traffic/traffic.ts";
 import { mergeCauses } from "./causes.ts";
-import type { Context, Report, Result, Rule, Verdict } from "./rule.ts";
+import {
+  type Context,
+  NOT_SHOWN,
+  type Report,
+  type Result,
+  type Rule,
+  type Verdict,
+} from "./rule.ts";
 import { AuthenticationFailure } from "./rules/authentication_failure.ts";
 import { BrokerDown } from "./rules/broker_down.ts";
 import { ConsumerProgress } from "./rules/consumer_progress.ts";
@@ -86,6 +94,8 @@ export class Diagnosis {
   readonly #counts = { requests: 0, responses: 0, connections: 0 };
   /** The events in which data is missing from the capture. */
   readonly #losses = new Evidence();
+  /** The clients with which brokers reach each other. They can have findings, but no verdicts. */
+  readonly #brokerClients: Table<string, true>;
 
   /**
    * Creates a diagnosis of `source`, which must not have been iterated yet. Without a source, pass
@@ -111,12 +121,14 @@ export class Diagnosis {
       input: options.input ?? ["FILE"],
       formatTime: (seconds) => this.#formatTime(seconds, 1),
     };
+    this.#brokerClients = new Table(traffic.budget, 10_000);
     this.#zone = options.time === "relative" ? undefined : options.time;
     this.#rules = RULES.map((Rule) => new Rule(traffic, context));
     traffic.observe({
       onEvent: (event, time, connection) => this.#count(event, time, connection),
       onRequest: ({ client }, request) => {
         context.clients.getOrAdd(client, () => new Evidence()).add(request);
+        if (isFromBroker(request)) this.#brokerClients.getOrAdd(`client ${client}`, () => true);
       },
     });
     for (const rule of this.#rules) traffic.observe(rule);
@@ -128,7 +140,7 @@ export class Diagnosis {
     const names = new Set(results.map(({ name }) => name));
     const reason = this.#counts.responses === 0 ? "no response was captured" : undefined;
     const verdicts = results.flatMap((r) =>
-      "kind" in r ? [] : { ...r, reason: r.reason ?? reason }
+      "kind" in r || this.#brokerClients.has(r.subject) ? [] : { ...r, reason: r.reason ?? reason }
     );
     const absent = new Set(
       this.#rules.flatMap(({ check }) => names.has(check!) ? [] : check ?? []),
@@ -142,7 +154,7 @@ export class Diagnosis {
       checked: listChecks(verdicts.filter(({ name, subject }) => !open.has(`${name} ${subject}`))),
       unchecked: [
         ...listChecks(verdicts.filter(({ reason }) => reason)),
-        ...[...absent].map((name) => ({ name, subjects: [], reason: "no message shows them" })),
+        ...[...absent].map((name) => ({ name, subjects: [], reason: NOT_SHOWN })),
       ],
     };
   }
@@ -201,12 +213,18 @@ export class Diagnosis {
   }
 }
 
+/** From version 4 on, only brokers send AddPartitionsToTxn (KIP-890). */
+function isFromBroker({ connection, apiKey, version }: Request): boolean {
+  return connection.isFollower || apiKey === ApiKey.WriteTxnMarkers ||
+    apiKey === ApiKey.AddPartitionsToTxn && version >= 4;
+}
+
 /** Combines the verdicts that differ only in their subject. */
 function listChecks(verdicts: readonly (Verdict & { name: string })[]): Check[] {
   const groups = groupBy(verdicts, (v) => `${v.name} ${v.reason} ${v.reason && v.command}`);
   return [...groups.values()].map((similar) => {
     const { name, reason, command } = similar[0]!;
-    const subjects = [...new Set(similar.flatMap(({ subject }) => subject || []))].sort();
+    const subjects = [...new Set(similar.map(({ subject }) => subject))].sort();
     return { name, subjects, ...reason && { reason, ...command && { command } } };
   });
 }

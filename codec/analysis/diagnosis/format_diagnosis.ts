@@ -1,14 +1,26 @@
 import { formatCount, formatNumber } from "../../capture/format.ts";
 import { groupBy } from "../../protocol/group_by.ts";
+import { isTopicId } from "../text/strings.ts";
 import { Names } from "../traffic/evidence.ts";
 import type { Check, ExaminedTraffic, Finding } from "./types.ts";
-import { formatDuration, joinSentences } from "./wording.ts";
+import { formatDuration, joinSentences, listExamples } from "./wording.ts";
 
 const INDENT = " ".repeat(10);
 const MAX_FINDINGS_PER_KIND = 5;
 const MAX_EVENTS = 8;
 const MAX_COMMANDS = 3;
 const MAX_REASONS = 20;
+
+/** The text that follows the findings. */
+export interface Conclusion {
+  readonly headline: string;
+  /** The commands that measure what the headline says could not be checked. */
+  readonly commands?: readonly string[];
+  /** A sentence on the amount of traffic. */
+  readonly scope?: string;
+  readonly checked?: readonly (readonly [subjects: string, checks: string])[];
+  readonly unchecked?: readonly (readonly [checks: string, reason: string])[];
+}
 
 /**
  * Formats a diagnosis as lines of text, as `kafka-wire diagnose` prints it. It shows at most five
@@ -35,20 +47,24 @@ export function formatDiagnosis(
     if (omitted <= 0) continue;
     lines.push(`Not shown: ${formatCount(omitted, `more ${kind} finding`)}. --json lists all.`, "");
   }
+  const { headline, commands = [], scope, checked, unchecked } = summarize(findings, examined);
+  const list = (heading: string, items: Conclusion["checked"] = []) =>
+    items.length === 0
+      ? []
+      : [heading, ...items.flatMap((item) => wrap(item.join(": "), "  ", "    ", width))];
   return [
     ...lines,
-    ...formatVerdict(findings, examined).flatMap((line) => {
-      const indent = line.startsWith(" ") ? "  " : "";
-      return line.startsWith("  kafka-wire ")
-        ? line
-        : wrap(line.trim(), indent, `${indent}  `, width);
-    }),
+    ...wrap(headline, "", "  ", width),
+    ...commands.map((command) => `  ${command}`),
+    ...scope ? wrap(scope, "", "  ", width) : [],
+    ...list("Checked:", checked),
+    ...list("Not checked:", unchecked),
   ];
 }
 
 /** Returns the lines of one finding. Its command is not wrapped, so that it can be pasted. */
 export function formatFinding(finding: Finding, width: number): string[] {
-  const { kind, severity, title, detail, advice, command, when, events } = finding;
+  const { kind, severity, title, detail, related, advice, command, when, events } = finding;
   const ids = events.slice(0, MAX_EVENTS).join(" ") + (events.length > MAX_EVENTS ? " …" : "");
   const field = (label: string, text: string) =>
     wrap(text, `  ${label}`.padEnd(INDENT.length), INDENT, width);
@@ -58,13 +74,14 @@ export function formatFinding(finding: Finding, width: number): string[] {
       ? []
       : field("When", `${when} (${kind}, event${events.length > 1 ? "s" : ""} ${ids})`),
     ...field("Detail", detail),
+    ...related ? field("Related", listExamples(related.map((one) => `${one}.`), "symptom")) : [],
     ...field("Advice", advice),
     ...command ? ["  Run".padEnd(INDENT.length) + command] : [],
   ];
 }
 
-/** Returns the headline, and what was examined and checked. Commands and lists are indented. */
-export function formatVerdict(findings: readonly Finding[], examined: ExaminedTraffic): string[] {
+/** Returns the headline, and what was examined and checked. */
+export function summarize(findings: readonly Finding[], examined: ExaminedTraffic): Conclusion {
   const { seconds, requests, responses, connections, brokers, checked, unchecked } = examined;
   const problems = (["error", "warning"] as const).flatMap((severity) => {
     const { length } = findings.filter((finding) => finding.severity === severity);
@@ -74,14 +91,14 @@ export function formatVerdict(findings: readonly Finding[], examined: ExaminedTr
   if (responses === 0 && open.length === 0) {
     const flaw = `no Kafka ${requests === 0 ? "messages" : "responses"} that could be read.`;
     const advice = findings.length > 0 ? "" : " Check the interface and the filter of the capture.";
-    return [
-      problems
+    return {
+      headline: problems
         ? `Found ${problems}, but ${flaw}`
         : `No diagnosis is possible: the input has ${flaw}${advice}`,
-    ];
+    };
   }
   const doubts = [...groupBy(open, ({ name }) => name)].map(([name, checks]) =>
-    `the ${formatCheck({ name, subjects: checks.flatMap(({ subjects }) => subjects) })}`
+    `the ${name} of ${formatSubjects(checks)}`
   );
   const doubt = `${new Names(doubts)} could not be checked`;
   const isPartial = findings.some(({ kind }) => kind === "incomplete-capture");
@@ -91,37 +108,46 @@ export function formatVerdict(findings: readonly Finding[], examined: ExaminedTr
     : open.length > 0
     ? "Inconclusive."
     : `No problems found in ${scope}.`;
-  const headline = joinSentences(result, open.length > 0 && `${doubt}. On the client's host, run:`);
   const duration = seconds > 0 ? ` over ${formatDuration(seconds)}` : "";
-  const passes = [...groupBy(checked, formatSubjects)]
-    .map(([subjects, checks]) => `  ${subjects}: ${checks.map(({ name }) => name).join(", ")}`);
-  const obstacles = [...groupBy(unchecked, ({ reason }) => reason)].map(([reason, checks]) => {
-    const lists = [...groupBy(checks, formatSubjects).values()]
-      .map((all) => formatCheck({ ...all[0]!, name: all.map(({ name }) => name).join(", ") }));
-    return `  ${lists.join("; ")}: ${reason}`;
+  return {
+    headline: joinSentences(result, open.length > 0 && `${doubt}. On the client's host, run:`),
+    commands: [...new Set(open.map(({ command }) => command!))].slice(0, MAX_COMMANDS),
+    scope: `Examined ${formatCount(requests, "request")} and ` +
+      `${formatCount(responses, "response")} on ${formatCount(connections, "connection")} to ` +
+      `${formatCount(brokers, "broker address", "es")}${duration}.`,
+    checked: [...groupBy(checked, (check) => formatSubjects([check]))]
+      .map(([subjects, checks]) => [subjects, checks.map(({ name }) => name).join(", ")]),
+    unchecked: listObstacles(examined),
+  };
+}
+
+/** Returns one entry for each reason, starting with those that make the diagnosis inconclusive. */
+function listObstacles({ checked, unchecked }: ExaminedTraffic): [string, string][] {
+  const results = groupBy([...checked, ...unchecked], ({ name }) => name);
+  const sorted = [...unchecked].sort((a, b) => Number(!a.command) - Number(!b.command));
+  const obstacles = [...groupBy(sorted, ({ reason }) => reason!)].map(([reason, all]) => {
+    // A check that has no other result was not made for any subject, so it needs no list of them.
+    const names = [...groupBy(all, ({ name }) => name)].map(([name, checks]) =>
+      checks.length === results.get(name)!.length && !checks[0]!.command
+        ? name
+        : `${name} of ${formatSubjects(checks)}`
+    );
+    const separator = names.some((name) => name.includes(",")) ? "; " : ", ";
+    return [names.join(separator), reason] as [string, string];
   });
   const omitted = obstacles.splice(MAX_REASONS).length;
-  return [
-    headline,
-    ...[...new Set(open.map(({ command }) => `  ${command}`))].slice(0, MAX_COMMANDS),
-    `Examined ${formatCount(requests, "request")} and ` +
-    `${formatCount(responses, "response")} on ${formatCount(connections, "connection")} to ` +
-    `${formatCount(brokers, "broker address", "es")}${duration}.`,
-    ...passes.length > 0 ? ["Checked:", ...passes] : [],
-    ...obstacles.length > 0 ? ["Not checked:", ...obstacles] : [],
-    ...omitted > 0 ? [`  ${formatNumber(omitted)} more, which --json lists`] : [],
-  ];
+  if (omitted > 0) obstacles.push([`${formatNumber(omitted)} more`, "--json lists them"]);
+  return obstacles;
 }
 
-/** Returns text such as `logins of clients a and b`. */
-function formatCheck(check: Check): string {
-  return check.subjects.length > 0 ? `${check.name} of ${formatSubjects(check)}` : check.name;
-}
-
-function formatSubjects({ subjects }: Check): string {
-  return [...groupBy(subjects, (subject) => subject.split(" ", 1)[0]!)]
-    .map(([noun, all]) => new Names(all.map((one) => one.slice(noun.length + 1))).after(noun))
-    .join(" and ");
+/** Returns text such as `clients a and b`. */
+function formatSubjects(checks: readonly Check[]): string {
+  const subjects = checks.flatMap(({ subjects }) => subjects);
+  return [...groupBy(subjects, (subject) => subject.split(" ", 1)[0]!)].map(([noun, all]) => {
+    const names = all.map((subject) => subject.slice(noun.length + 1))
+      .map((name) => noun === "topic" && isTopicId(name) ? "(unnamed)" : name);
+    return new Names(names).after(noun);
+  }).join(" and ");
 }
 
 /** Wraps text at spaces. A number stays with its unit, and a redirect rule stays on one line. */

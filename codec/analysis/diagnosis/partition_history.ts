@@ -4,6 +4,7 @@
 // capture supports no verdict, what it does show is stated in a note.
 
 import { formatNumber } from "../../capture/format.ts";
+import { getFinishedOffset, getGroup } from "../offsets/offset_tracker.ts";
 import type { OffsetChange, Progress } from "../offsets/types.ts";
 import { Evidence, type Moment } from "../traffic/evidence.ts";
 import { findGrowth, MIN_GROWTH, Series } from "./growth.ts";
@@ -55,14 +56,18 @@ export class PartitionHistory {
     return Math.max(0, (this.#end ?? 0) - (this.#offset ?? Infinity));
   }
 
+  /** When it last committed a new offset, if it still had a backlog then. */
+  get busyUntil(): number {
+    return this.#lags.commit.samples.at(-1)?.lag! >= MIN_GROWTH ? this.advances.end : -Infinity;
+  }
+
   get #end(): number | undefined {
     const { log, readsCommitted } = this.progress;
     return (readsCommitted === false ? undefined : log.lastStableOffset) ?? log.endOffset;
   }
 
   get #offset(): number | undefined {
-    const { group, committed, firstOffset, position } = this.progress;
-    return group === undefined ? position : committed ?? firstOffset;
+    return getFinishedOffset(this.progress);
   }
 
   add(change: OffsetChange, moment: Required<Moment>): void {
@@ -154,9 +159,11 @@ export class PartitionHistory {
       return note("stopped", `It has sent nothing for ${formatDuration(now - until)}.`);
     }
     const waited = until - since.time;
-    if (this.lag < MIN_GROWTH && waited < MIN_TREND_SECONDS / 2) return undefined;
     const { group, recordsEnd } = this.progress;
-    return group && recordsEnd && this.advances.count + commits! === 0
+    // A member whose offsets were never seen may be about to commit all of them.
+    const isLarge = this.lag >= MIN_GROWTH && group === getGroup(this.progress);
+    if (!isLarge && waited < MIN_TREND_SECONDS / 2) return undefined;
+    return getGroup(this.progress) && recordsEnd && this.advances.count + commits! === 0
       ? note("uncommitted", `It has not committed for ${formatDuration(waited)}.`)
       : note("behind", "Whether that lag grows could not be checked.");
   }
@@ -165,7 +172,7 @@ export class PartitionHistory {
   findObstacle(until: number, now: number): string | false {
     const { group, log, isShared } = this.progress;
     const endSeen = Math.max(log.session?.time ?? 0, log.extendedAt ?? 0);
-    return group === undefined && "no commit links it to a group" ||
+    return group === undefined && "no commit of it was seen" ||
       log.endOffset === undefined && "no response shows where its partitions end" ||
       isShared && "several consumers on one host have its client ID" ||
       now - endSeen >= MIN_TREND_SECONDS && "no recent response shows where its partitions end" ||
@@ -189,12 +196,15 @@ export class PartitionHistory {
     remark: string,
     moments: readonly Moment[],
   ): Problem {
-    const { log, committed } = this.progress;
+    const { log, committed, position } = this.progress;
     const offset = this.#offset ?? 0;
-    const state = committed === undefined ? "is at" : "has committed";
-    const detail =
-      `On ${formatPartition(log)} it ${state} offset ${formatNumber(offset)}, and the ` +
-      `log ends at ${formatNumber(this.#end ?? offset)}. ${remark}`;
+    const state = committed !== undefined
+      ? `has committed offset ${formatNumber(offset)}`
+      : position! > offset
+      ? `has fetched from offset ${formatNumber(offset)} to ${formatNumber(position!)}`
+      : `is at offset ${formatNumber(offset)}`;
+    const detail = `On ${formatPartition(log)} it ${state}, and the log ends at ` +
+      `${formatNumber(this.#end ?? offset)}. ${remark}`;
     return { symptom, severity, detail, evidence: new Evidence(moments), offset, history: this };
   }
 }

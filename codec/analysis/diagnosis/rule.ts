@@ -5,6 +5,9 @@ import type { Finding } from "./types.ts";
 /** What builds up over time cannot be ruled out sooner. This is three automatic commits. */
 export const MIN_TREND_SECONDS = 15;
 
+/** The usual obstacle in a capture that starts after the clients have connected. */
+export const NOT_SHOWN = "no message shows them";
+
 /** What the rules share apart from the traffic. */
 export interface Context {
   /** The requests that each client sent, by escaped client ID. */
@@ -47,7 +50,7 @@ export interface Report extends Pick<Finding, "kind" | "severity" | "title" | "d
 
 /** A subject has passed a check or, if there is a `reason`, the evidence was not sufficient. */
 export interface Verdict {
-  /** Such as `group billing`. It is empty for subjects that the capture may not show at all. */
+  /** Such as `group billing`. */
   readonly subject: string;
   readonly reason: string | undefined;
   readonly command?: string | undefined;

@@ -40,6 +40,8 @@ export interface Finding {
   readonly title: string;
   /** What the capture shows. It notes if the evidence is indirect. */
   readonly detail: string;
+  /** The titles of the other findings that it has caused, the most severe first. */
+  readonly related?: readonly string[];
   /** What to check or change. */
   readonly advice: string;
   /** A `kafka-wire` command line that the advice refers to, quoted for a POSIX shell. */

@@ -2,6 +2,7 @@
 
 import { formatCount, formatNumber } from "../../capture/format.ts";
 import type { MemberIdentity } from "../groups/types.ts";
+import { getGroup } from "../offsets/offset_tracker.ts";
 import type { PartitionLog, Progress } from "../offsets/types.ts";
 import { formatName } from "../text/strings.ts";
 
@@ -32,7 +33,8 @@ export function formatPartition({ topic, partition }: PartitionLog): string {
 }
 
 /** Returns `group billing`, or `client reader` for a consumer without a group. */
-export function formatConsumer({ group, clientId = "" }: Progress): string {
+export function formatConsumer(progress: Progress): string {
+  const [group, clientId = ""] = [getGroup(progress), progress.clientId];
   return group === undefined ? `client ${formatName(clientId)}` : `group ${formatName(group)}`;
 }
 

@@ -2,7 +2,8 @@
 //
 // A Fetch request names no group. It is attributed to the group for which the same client ID on the
 // same host requested or committed that partition's offset. If the traffic shows that several
-// consumers have that client ID, their positions are dropped, and only their commits count.
+// consumers have that client ID, their positions are dropped, and only their commits count. A
+// member of a group that never commits is presumed to fetch for that group, if it has no other.
 //
 // A fetch session (KIP-227) omits what has not changed: the offset to read from in a request, and
 // the end of the log in a response.
@@ -16,11 +17,18 @@ import type { OffsetFetchResponse } from "../../protocol/messages/offset-fetch.t
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import { type FrameEvent, getTopic, isReliable, type Struct } from "../event_fields.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
-import { formatName } from "../text/strings.ts";
+import { formatName, isTopicId } from "../text/strings.ts";
 import type { ObservedCluster } from "../traffic/cluster.ts";
 import { OFFSET_APIS, type Response } from "../traffic/connections.ts";
 import { type Connection, Evidence, type Request, Table } from "../traffic/evidence.ts";
-import type { ConsumerLag, OffsetChange, PartitionLog, Progress, SeekCause } from "./types.ts";
+import type {
+  ConsumerLag,
+  Membership,
+  OffsetChange,
+  PartitionLog,
+  Progress,
+  SeekCause,
+} from "./types.ts";
 
 const MAX_CONSUMERS_PER_PARTITION = 100;
 const MAX_PRODUCERS_PER_PARTITION = 16;
@@ -61,8 +69,14 @@ interface Sent {
   readonly minOffset?: number;
 }
 
-/** The first topics that a client fetched only by ID, and committed without fetching them. */
-type UnmatchedTopics = Record<"ids" | "names", Set<string>>;
+/** What is known about one client ID on one host. */
+interface Client {
+  /** The first topics that it fetched only by ID, and that it committed without fetching them. */
+  readonly ids: Set<string>;
+  readonly names: Set<string>;
+  /** Its group, or `null` if it has several. */
+  membership?: Membership | null;
+}
 
 /** A partition in a message, with the fields of whichever API it is. */
 type Entry = Record<"partitionIndex" | "partition" | "index" | "errorCode", number> & Struct;
@@ -76,7 +90,8 @@ export class OffsetTracker {
   readonly #topics = new Map<string, Map<number, Log>>();
   readonly #streams = new WeakMap<Connection, Stream>();
   readonly #sent = new WeakMap<Request, Map<Log, Sent>>();
-  readonly #unmatched: Table<string, UnmatchedTopics>;
+  readonly #clients: Table<string, Client>;
+  readonly #memberships: Table<string, Membership>;
   /** The names that were inferred for topic IDs. */
   readonly #names = new Map<string, string>();
   #changes: OffsetChange[] = [];
@@ -85,16 +100,24 @@ export class OffsetTracker {
     this.#budget = budget;
     this.#cluster = cluster;
     this.deletions = new Table(budget);
-    this.#unmatched = new Table(budget, 10_000);
+    this.#clients = new Table(budget, 10_000);
+    this.#memberships = new Table(budget, 10_000);
   }
 
   /** Adds a request, and returns what it shows. */
   addRequest(request: Request, event: FrameEvent): readonly OffsetChange[] {
     if (!this.#start(request.connection, event)) return [];
+    const { topics, groupId, memberId } = event.message as Struct;
+    if (typeof groupId === "string" && memberId !== undefined) {
+      const [client, group] = [this.#getClient(request.connection), limitName(groupId)];
+      const membership = this.#memberships.getOrAdd(group, () => ({ group, hasCommits: false }));
+      membership.hasCommits ||= OFFSET_APIS.has(event.apiKey);
+      const { membership: known = membership } = client;
+      client.membership = known === membership ? membership : null;
+    }
     if (event.apiKey === ApiKey.Fetch) this.#addFetch(request, event);
     else if (event.apiKey === ApiKey.Produce) this.#addProduce(request, event);
     else if (OFFSET_APIS.has(event.apiKey)) {
-      const { topics, memberId } = event.message as Struct;
       const entries = this.#list(event, topics).map(([log, { committedOffset, timestamp }]) =>
         [log, { value: Number(committedOffset ?? timestamp), isMember: !!memberId }] as const
       );
@@ -136,8 +159,9 @@ export class OffsetTracker {
   /** Returns the current lag of each consumer on each partition, as far as it is known. */
   read(): ConsumerLag[] {
     return this.listLogs().flatMap(({ consumers, topic, partition, lastStableOffset, endOffset }) =>
-      [...consumers.values()].flatMap(({ group, clientId, firstOffset, position, committed }) => {
-        const offset = group === undefined ? position : committed ?? firstOffset;
+      [...consumers.values()].flatMap((progress) => {
+        const { clientId, position, committed } = progress;
+        const [group, offset] = [getGroup(progress), getFinishedOffset(progress)];
         return offset === undefined || endOffset === undefined ? [] : {
           ...group !== undefined && { group },
           ...clientId !== undefined && { clientId },
@@ -255,6 +279,7 @@ export class OffsetTracker {
     if (!isSameStream) consumer.previousStream = cursor?.stream;
     consumer.cursor = { offset: to, stream };
     consumer.clientId = connection.clientId;
+    consumer.member = this.#getClient(connection);
     consumer.readsCommitted = stream.readsCommitted;
     if (consumer.isShared) return undefined;
     consumer.position = to;
@@ -339,7 +364,11 @@ export class OffsetTracker {
     const commits = this.#listSuccesses(response);
     const key = getClientKey(connection);
     const unread = commits.filter(([log]) => !isTransactional && !log.readers.get(key)?.cursor);
-    this.#matchTopics(connection, "names", unread.map(([log]) => log.topic));
+    this.#matchTopics(
+      connection,
+      "names",
+      unread.flatMap(([{ topic }]) => isTopicId(topic) ? [] : topic),
+    );
     for (const [log, , sent] of commits) {
       if (sent === undefined) continue;
       const reader = log.readers.get(key);
@@ -391,10 +420,9 @@ export class OffsetTracker {
    * show which belong together. They do if the client has only one of each. A second one of either
    * makes that doubtful, so what was concluded from it is dropped.
    */
-  #matchTopics(connection: Connection, type: keyof UnmatchedTopics, added: string[]): void {
+  #matchTopics(connection: Connection, type: "ids" | "names", added: string[]): void {
     if (added.length === 0) return;
-    const create = () => ({ ids: new Set<string>(), names: new Set<string>() });
-    const topics = this.#unmatched.getOrAdd(getClientKey(connection), create);
+    const topics = this.#getClient(connection);
     for (const topic of added) if (topics[type].size < 2) topics[type].add(topic);
     const [[id = "", secondId], [name, secondName]] = [topics.ids, topics.names];
     if (name === undefined) return;
@@ -405,6 +433,11 @@ export class OffsetTracker {
       this.#names.set(id, name);
       for (const log of this.#topics.get(name)?.values() ?? []) log.isNameInferred = true;
     }
+  }
+
+  #getClient(connection: Connection): Client {
+    const create = () => ({ ids: new Set<string>(), names: new Set<string>() });
+    return this.#clients.getOrAdd(getClientKey(connection), create);
   }
 
   /** Returns the entries of a message for each partition, with that partition's log. */
@@ -496,6 +529,17 @@ export class OffsetTracker {
     log.readers.set(key, consumer);
     return consumer;
   }
+}
+
+/** Returns the group that a consumer is known or presumed to belong to. */
+export function getGroup({ group, member }: Progress): string | undefined {
+  return group ?? (member?.membership?.hasCommits ? undefined : member?.membership?.group);
+}
+
+/** Returns the offset from which the lag of a consumer counts. */
+export function getFinishedOffset(progress: Progress): number | undefined {
+  const { committed, firstOffset, position } = progress;
+  return getGroup(progress) === undefined ? position : committed ?? firstOffset;
 }
 
 /** Continues the fetches of `reader` as those of `consumer`. */

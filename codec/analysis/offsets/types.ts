@@ -20,10 +20,19 @@ export interface PartitionLog {
   readonly consumers: Map<string, Progress>;
 }
 
+/** A group that has members. Until one commits, nothing shows which partitions it reads. */
+export interface Membership {
+  readonly group: string;
+  hasCommits: boolean;
+}
+
 /** How far one group, or one client without a group, has read one partition. */
 export interface Progress {
   readonly log: PartitionLog;
+  /** The group for which its client has requested or committed the partition's offset. */
   readonly group: string | undefined;
+  /** What is known of the client that last fetched: the only group of which it is a member. */
+  member?: { readonly membership?: Membership | null };
   /** The client that last fetched or committed as a consumer. Absent if only tools were seen. */
   clientId?: string;
   /** The offset of its first fetch. A group's lag counts from here until it has committed. */

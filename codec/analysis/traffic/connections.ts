@@ -225,10 +225,11 @@ export class Connections {
     const { id, apiKey, apiName = "unknown", header } = event;
     const body = getFrameBody(event) ?? {};
     const { maxWaitMs, timeoutMs, rebalanceTimeoutMs, acks, mechanism, transactionalId } = body;
-    const { groupId, assignments } = body;
+    const { groupId, assignments, minBytes } = body;
     const batches = apiKey === ApiKey.Produce ? listBatches(event) : [];
     const keptBytes = groupId || OFFSET_APIS.has(apiKey) ? event.range.length : 0;
-    const waitMs = apiKey === ApiKey.JoinGroup ? rebalanceTimeoutMs : maxWaitMs ?? timeoutMs;
+    const limitMs = apiKey === ApiKey.JoinGroup ? rebalanceTimeoutMs : maxWaitMs ?? timeoutMs;
+    const waitMs = minBytes === 0 ? 0 : limitMs;
     const request = {
       id,
       time,

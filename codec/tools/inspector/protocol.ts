@@ -1,5 +1,6 @@
 // The messages between the page and its worker. Every value must survive `postMessage`.
 
+import type { Conclusion } from "../../analysis/diagnosis/format_diagnosis.ts";
 import type { Finding } from "../../analysis/diagnosis/types.ts";
 
 /** The options of `decodeCapture` that the user can change. */
@@ -278,9 +279,7 @@ export interface ExportedFile {
 }
 
 /** The result of the diagnosis. */
-export interface FindingsReport {
-  /** The lines of `formatVerdict`: the headline, and then what was examined and checked. */
-  readonly verdict: readonly string[];
+export interface FindingsReport extends Conclusion {
   readonly findings: readonly ShownFinding[];
 }
 

@@ -51,8 +51,9 @@ async function diagnoseEdited(file: Uint8Array, edit: Edit): Promise<Diagnosis> 
   return diagnosis;
 }
 
-function formatFinding({ severity, kind, title, detail, advice, when }: Finding): string {
-  return `${severity} ${kind}: ${title} | ${detail} | ${advice} | ${when}`;
+function formatFinding({ severity, kind, title, detail, related, advice, when }: Finding): string {
+  const symptoms = related ? ` Related: ${related.join(". ")}.` : "";
+  return `${severity} ${kind}: ${title} | ${detail}${symptoms} | ${advice} | ${when}`;
 }
 
 function isMatch(text: string, pattern: string | undefined): boolean {

@@ -10,7 +10,7 @@ import {
   Names,
   type Server,
 } from "../../traffic/evidence.ts";
-import { conclude, type Report, type Result, Rule } from "../rule.ts";
+import { conclude, NOT_SHOWN, type Report, type Result, Rule } from "../rule.ts";
 import { type Closure, HANDSHAKE_APIS, type Response } from "../../traffic/connections.ts";
 import { formatTimes, joinSentences } from "../wording.ts";
 
@@ -96,10 +96,7 @@ export class AuthenticationFailure extends Rule {
     const failures = [...this.#failures.values()].filter((f) => connections.mayBeBroker(f.server));
     const failed = new Set(failures.map(({ client }) => client));
     const verdicts = [...clients.keys()].filter((client) => !failed.has(client)).map((client) =>
-      conclude(
-        `client ${client}`,
-        !this.#admitted.has(client) && "no complete handshake was captured",
-      )
+      conclude(`client ${client}`, !this.#admitted.has(client) && NOT_SHOWN)
     );
     const reports = failures
       .map(({ client, mechanism, evidence, explanation, advice, isIndirect }): Report => ({

@@ -14,7 +14,7 @@ import {
   type Server,
   type Silence,
 } from "../../traffic/evidence.ts";
-import { conclude, type Report, type Result, Rule } from "../rule.ts";
+import { conclude, NOT_SHOWN, type Report, type Result, Rule } from "../rule.ts";
 import { formatTimes, joinSentences } from "../wording.ts";
 
 /** Fewer failures than this are not reported unless they fall into an outage. */
@@ -44,9 +44,7 @@ export class BrokerDown extends Rule {
       ),
       ...[...nodeIds].filter((nodeId) => !seen.has(nodeId))
         .map((nodeId) => conclude(`broker ${nodeId}`, "no request is known to have gone there")),
-      ...nodeIds.size > 0
-        ? []
-        : [conclude("", "no Metadata response shows which brokers there are")],
+      ...nodeIds.size > 0 ? [] : [conclude("other brokers", NOT_SHOWN)],
     ];
   }
 

@@ -5,11 +5,11 @@
 
 import { formatCount } from "../../../capture/format.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
+import { getGroup } from "../../offsets/offset_tracker.ts";
 import type { OffsetChange, Progress } from "../../offsets/types.ts";
-import { formatName } from "../../text/strings.ts";
+import { formatName, isTopicId } from "../../text/strings.ts";
 import { mergeEvidence, type Moment, Names } from "../../traffic/evidence.ts";
 import { formatClientCommand, formatRecordsCommand } from "../advice.ts";
-import { MIN_GROWTH } from "../growth.ts";
 import { PartitionHistory, type Problem } from "../partition_history.ts";
 import { conclude, type Link, MIN_TREND_SECONDS, type Report, type Result, Rule } from "../rule.ts";
 import { formatConsumer, formatPartition, joinSentences, listExamples } from "../wording.ts";
@@ -23,9 +23,9 @@ const SYMPTOMS: Readonly<Record<Problem["symptom"], readonly [title: string, adv
   ],
   stalled: [
     "is stuck on",
-    "Look in the application's log for an error on the record at that offset, and take a thread " +
-    "dump. Its handler may be blocked, or the partition paused. If only one record is left, check " +
-    "that it commits the offset after the one that it has processed.",
+    "Check whether the application has paused the partition, or its handler is blocked. Look in " +
+    "its log for an error on the record at that offset. If only one record is left, check that it " +
+    "commits the offset after the one that it has processed.",
   ],
   growing: [
     "is falling behind on",
@@ -84,16 +84,21 @@ export class ConsumerProgress extends Rule {
       const reports = [...problems.values()].map((similar) => this.#describe(subject, similar));
       if (reports.some(({ severity }) => severity !== "info")) return reports;
 
-      const partial = [...groupBy(own, ({ progress }) => formatName(progress.log.topic))]
-        .flatMap(([topic, seen]) =>
-          cluster.getPartitions(topic)?.size! <= seen.length ? [] : topic
-        );
+      const isPartial = [...groupBy(own, ({ progress }) => formatName(progress.log.topic))]
+        .some(([topic, seen]) => !(cluster.getPartitions(topic)?.size! <= seen.length));
+      const readers = new Set(own.map(({ progress }) => progress.clientId));
+      const idle = new Names(
+        requests.flatMap(({ connection }) =>
+          readers.has(connection.clientId) ? [] : connection.client
+        ),
+      );
       const verdict = conclude(
         subject,
         cluster.isAmbiguous && "the capture has several clusters",
         own.length === 0 && "no fetch or commit of it was seen",
+        isPartial && !idle.isEmpty && `no fetch or commit of ${idle.after("member")} was seen`,
         assessments.find(([, obstacle]) => obstacle)?.[1],
-        partial.length > 0 && `${new Names(partial)} may have partitions that were not seen`,
+        isPartial && "good on the partitions that were seen, but there may be others",
       );
       const { connection } = own[0]?.latest ?? requests[0] ?? {};
       const command = formatClientCommand("check", connection, { group: groupId ?? "GROUP" }) ??
@@ -107,12 +112,15 @@ export class ConsumerProgress extends Rule {
     const [first] = problems.sort((a, b) => a.evidence.start - b.evidence.start) as [Problem];
     const { symptom, history } = first;
     const { severity } = problems.find(({ severity }) => severity !== "info") ?? first;
-    const [title, advice] = SYMPTOMS[symptom];
+    const [title] = SYMPTOMS[symptom];
+    // A faster handler does not help a partition whose offset does not move at all.
+    const isStill = symptom === "growing" && problems.every((p) => p.history.advances.count < 2);
+    const [, advice] = SYMPTOMS[isStill ? "stalled" : symptom];
     const lag = formatCount(problems.reduce((sum, { history }) => sum + history.lag, 0), "offset");
     const partitions = new Names(
       problems.map(({ history }) => formatPartition(history.progress.log)),
     );
-    const group = formatName(history.progress.group ?? "");
+    const group = formatName(getGroup(history.progress) ?? "");
     const isSlow = symptom === "growing" || symptom === "behind";
     const shown = isSlow || symptom === "uncommitted" ? {} : this.#findRecord(first);
     const links: Link[] = [`restarts ${group}`, "connections"];
@@ -126,8 +134,10 @@ export class ConsumerProgress extends Rule {
       ),
       detail: joinSentences(
         listExamples(problems.map(({ detail }) => detail), "partition"),
+        isTopicId(history.progress.log.topic) &&
+          "The capture has the topic's ID, but not its name.",
         history.progress.log.isNameInferred &&
-          "Its fetches have only a topic ID, which is taken to be the one topic that it commits.",
+          "Its fetches have only a topic ID, so the name is inferred from the captured commits.",
       ),
       advice: joinSentences(advice, shown.command && "This command prints the record."),
       ...shown,
@@ -167,7 +177,7 @@ function assess(
       requests.flatMap((r) => r.connection.clientId === clientId ? r.time : []),
     );
     // A slow consumer works through what it has fetched one partition at a time.
-    const busyUntil = findLatest(own.flatMap((h) => h.lag >= MIN_GROWTH ? h.advances.end : []));
+    const busyUntil = findLatest(own.map(({ busyUntil }) => busyUntil));
     return own.map((history): Assessment => {
       if (rebalance > history.latest.id) {
         const obstacle = "a rebalance may have moved partitions to another host";

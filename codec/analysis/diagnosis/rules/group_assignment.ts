@@ -13,7 +13,7 @@ import {
   Names,
   type Request,
 } from "../../traffic/evidence.ts";
-import { conclude, type Report, type Result, Rule } from "../rule.ts";
+import { conclude, NOT_SHOWN, type Report, type Result, Rule } from "../rule.ts";
 import { formatDuration, formatMember, joinSentences, listExamples } from "../wording.ts";
 
 /** A rebalance should be over sooner than this, even a cooperative one with its two generations. */
@@ -77,7 +77,10 @@ export class GroupAssignment extends Rule {
       .lastIndexOf(true);
     const { members = [], event = 0, leader = "" } = generations[index] ?? {};
     if (members.length === 0 || members.some(({ assignment }) => !assignment)) {
-      return conclude(`group ${group}`, "the capture shows none that lasted");
+      return conclude(
+        `group ${group}`,
+        generations.length > 1 ? "none was seen to last" : NOT_SHOWN,
+      );
     }
     const idle = members.filter(({ assignment }) => assignment!.length === 0).map(formatMember);
     const getTopics = ({ memberId }: { memberId: string }) => activities.find(memberId)?.topics;

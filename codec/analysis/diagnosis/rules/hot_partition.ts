@@ -54,8 +54,7 @@ export class HotPartition extends Rule {
 
   read(): Result[] {
     const topics = [...groupBy(this.#loads.values(), ({ topic }) => topic)];
-    const results = topics.flatMap(([topic, loads]) => this.#check(topic, loads));
-    return results;
+    return topics.flatMap(([topic, loads]) => this.#check(topic, loads));
   }
 
   #check(topic: string, loads: Load[]): Result[] {

@@ -77,9 +77,11 @@ export class InefficientClient extends Rule {
     const { request, errors, event } = response;
     const { usage } = this.#byConnection.get(connection) ?? {};
     if (!usage || !request || errors.length > 0 || connection.isFollower) return;
-    const { apiName, batches } = request;
+    const { apiName, batches, timeout = 0 } = request;
+    // A broker can also respond at once although it may wait, as it does below the minimum ISR.
+    const mayWait = apiName === "Fetch" && timeout > 1 / EXCESSES["Fetch"]![0];
     if (event.kind === "message" && event.records?.length) usage.fetchesWithRecords++;
-    else if (apiName in EXCESSES) {
+    else if (apiName in EXCESSES && !mayWait) {
       usage.requests.set(apiName, (usage.requests.get(apiName) ?? new Evidence()).add(response));
       for (const { records } of batches) usage.records += records;
     }
@@ -91,13 +93,15 @@ export class InefficientClient extends Rule {
   }
 
   read(): Result[] {
-    return [...this.#usages.values()].map((usage) => {
-      const { activity: { clients, duration, hosts }, openings, reused } = usage;
+    return [...this.#usages.values()].flatMap<Result>((usage) => {
+      const { activity: { clients, connections, duration, hosts }, openings, reused } = usage;
       const waste = findChurn(usage) ?? findExcess(usage);
       if (waste === undefined) {
         const doubt = openings.count - reused >= MIN_CONNECTIONS / 2 &&
           "it opened many connections";
-        return conclude(`client ${clients}`, findBrevity(duration), doubt);
+        return [...connections].map(({ client }) =>
+          conclude(`client ${client}`, findBrevity(duration), doubt)
+        );
       }
       const [evidence, problem, count, advice] = waste;
       const work = usage.records > 0 ? `, for ${formatCount(usage.records, "record")}` : "";

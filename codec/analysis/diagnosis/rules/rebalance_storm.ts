@@ -4,10 +4,12 @@
 // is that each instance returns only once. So the rule compares the returns of a client ID on one
 // host with the number of its instances that ran at the same time.
 
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { GroupSummary, MembershipChange } from "../../groups/types.ts";
 import { formatName } from "../../text/strings.ts";
-import { Evidence, type Moment, Names } from "../../traffic/evidence.ts";
+import type { Response } from "../../traffic/connections.ts";
+import { type Connection, Evidence, type Moment, Names } from "../../traffic/evidence.ts";
 import type { Activity } from "../../traffic/members.ts";
 import { conclude, findBrevity, type Report, type Result, Rule } from "../rule.ts";
 import { formatDuration, formatMember, formatTimes, joinSentences } from "../wording.ts";
@@ -41,6 +43,13 @@ type Change = MembershipChange & { readonly at: Moment; readonly activity: Activ
 
 export class RebalanceStorm extends Rule {
   readonly check = "rebalances";
+  /** The groups whose coordinator has told a member to rejoin. */
+  readonly #rebalancing = this.createTable<string, true>(10_000);
+
+  onResponse(_connection: Connection, { request, errors: [error] }: Response): void {
+    if (!request?.group || error?.code !== ErrorCode.REBALANCE_IN_PROGRESS) return;
+    this.#rebalancing.getOrAdd(request.group, () => true);
+  }
 
   read(now: number): Result[] {
     const members = groupBy(this.traffic.members.list(), ({ group }) => group);
@@ -74,7 +83,8 @@ export class RebalanceStorm extends Rule {
       const doubt = generations.length > 1
         ? `it rebalanced ${formatTimes(generations.length - 1)}, but no member kept returning`
         : changes.some(({ type }) => type !== "joined") && "a member left, and may return";
-      return conclude(`group ${name}`, doubt, findBrevity(stableFor));
+      const unfinished = this.#rebalancing.has(name) && "one began, and was not seen to end";
+      return conclude(`group ${name}`, doubt, unfinished, findBrevity(stableFor));
     });
   }
 

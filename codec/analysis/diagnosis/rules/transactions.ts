@@ -7,7 +7,7 @@ import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import { type FrameEvent, getFrameBody } from "../../event_fields.ts";
 import type { OffsetChange, PartitionLog } from "../../offsets/types.ts";
-import { formatName } from "../../text/strings.ts";
+import { formatName, isTopicId } from "../../text/strings.ts";
 import type { Response } from "../../traffic/connections.ts";
 import {
   type Connection,
@@ -114,7 +114,10 @@ export class Transactions extends Rule {
 
   read(now: number): Result[] {
     const { offsets, cluster } = this.traffic;
-    const fetched = offsets.listLogs().filter(({ session }) => session && !cluster.isAmbiguous);
+    // What only followers fetch by ID may be a topic that the clients know by name.
+    const fetched = offsets.listLogs().filter(({ session, topic, consumers }) =>
+      session && !cluster.isAmbiguous && (consumers.size > 0 || !isTopicId(topic))
+    );
     const results = [...groupBy(fetched, ({ topic }) => topic)].flatMap(
       ([topic, logs]): Result[] => {
         const holds = logs.flatMap((log) => this.#holds.get(log) ?? [])

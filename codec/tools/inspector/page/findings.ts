@@ -37,14 +37,17 @@ export class FindingList {
     }
   }
 
-  #show({ verdict, findings }: FindingsReport): void {
-    // An indented line is a command or list item that belongs to the line before it.
-    const [[headline = "", ...commands] = [], ...sections] = verdict.join("\n").split(/\n(?! )/)
-      .map((section) => section.split("\n  "));
+  #show(
+    { headline, commands = [], scope = "", checked, unchecked, findings }: FindingsReport,
+  ): void {
     setText(byId("verdict"), headline);
     byId("commands").replaceChildren(...commands.map(createCommand));
     // What was not checked matters most, and the CLI prints it last.
-    byId("examined").replaceChildren(...sections.reverse().map(createCoverage));
+    byId("examined").replaceChildren(
+      createCoverage("unchecked", "Not checked", unchecked),
+      createCoverage("checked", "Checked", checked),
+      createElement("p", {}, scope),
+    );
     this.#elements = new Map(findings.map((finding) => [finding, this.#createFinding(finding)]));
     byId("findings").replaceChildren(...this.#elements.values());
 
@@ -59,8 +62,7 @@ export class FindingList {
   }
 
   #createFinding(finding: ShownFinding): HTMLElement {
-    const { kind, severity, title, detail, advice, command } = finding;
-    const [facts = "", related] = detail.split(" Related: ");
+    const { kind, severity, title, detail, related, advice, command } = finding;
     const heading = createButton("", () => this.#actions.showFinding(finding));
     heading.append(
       createElement("span", { class: "severity" }, SEVERITY_LABELS[severity]),
@@ -69,8 +71,8 @@ export class FindingList {
     const text = createElement(
       "div",
       { class: "finding-text" },
-      ...createSection("What happened", createSentenceList(facts)),
-      ...related ? createSection("Related", createSentenceList(related)) : [],
+      ...createSection("What happened", createList(detail.split(/(?<=\.) (?=[A-Z\d])/))),
+      ...related ? createSection("Related", createList(related)) : [],
       ...createSection("Why it matters", createElement("p", {}, CONSEQUENCES[kind])),
       ...createSection("What to do", createElement("p", {}, advice)),
       ...command ? [createCommand(command)] : [],
@@ -121,10 +123,10 @@ function createSection(heading: string, ...contents: HTMLElement[]): HTMLElement
   return contents.length === 0 ? [] : [createElement("h3", {}, heading), ...contents];
 }
 
-function createSentenceList(text: string): HTMLElement {
+function createList(sentences: readonly string[]): HTMLElement {
   // A number stays on the line of its unit.
-  const sentences = text.replace(/(?<=\d) (?=m?s\b)/g, "\u00a0").split(/(?<=\.) (?=[A-Z\d])/);
-  return createElement("ul", {}, ...sentences.map((sentence) => createElement("li", {}, sentence)));
+  const texts = sentences.map((sentence) => sentence.replace(/(?<=\d) (?=m?s\b)/g, "\u00a0"));
+  return createElement("ul", {}, ...texts.map((text) => createElement("li", {}, text)));
 }
 
 function createCommand(command: string): HTMLElement {
@@ -133,17 +135,14 @@ function createCommand(command: string): HTMLElement {
   return createElement("code", {}, ...words.slice(1));
 }
 
-/** Creates a section of the verdict, which is a sentence or a heading with its items. */
-function createCoverage([heading = "", ...texts]: readonly string[]): HTMLElement {
-  if (texts.length === 0) return createElement("p", {}, heading);
-  const items = texts.map((text) => {
-    const [subject = "", ...rest] = text.split(/(?<=:)(?= )/);
-    return createElement("li", {}, createElement("strong", {}, subject), ...rest);
-  });
-  const section = createSection(heading.replace(/:$/, ""), createElement("ul", {}, ...items));
-  return createElement(
-    "div",
-    { class: heading === "Checked:" ? "checked" : "unchecked" },
-    ...section,
+function createCoverage(
+  className: string,
+  heading: string,
+  entries: FindingsReport["checked"] = [],
+): HTMLElement {
+  const items = entries.map(([label, text]) =>
+    createElement("li", {}, createElement("strong", {}, `${label}:`), ` ${text}`)
   );
+  const section = items.length > 0 ? createSection(heading, createElement("ul", {}, ...items)) : [];
+  return createElement("div", { class: className }, ...section);
 }

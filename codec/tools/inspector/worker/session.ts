@@ -1,6 +1,7 @@
 import { Diagnosis } from "../../../analysis/diagnosis/diagnosis.ts";
-import { formatVerdict } from "../../../analysis/diagnosis/format_diagnosis.ts";
+import { summarize } from "../../../analysis/diagnosis/format_diagnosis.ts";
 import type { Finding } from "../../../analysis/diagnosis/types.ts";
+import { joinSentences } from "../../../analysis/diagnosis/wording.ts";
 import { parseFilter } from "../../../analysis/filter/filter.ts";
 import { formatSummary } from "../../../analysis/summary/format_summary.ts";
 import { explainEmptyCapture } from "../../../analysis/summary/skipped.ts";
@@ -253,20 +254,21 @@ export class Session implements SessionApi {
 
   getFindings(): FindingsReport {
     if (this.#phase === "reading") {
-      return { verdict: ["The findings appear when the file has been read."], findings: [] };
+      return { headline: "The findings appear when the file has been read.", findings: [] };
     }
     const findings = this.#findings.slice(0, MAX_FINDINGS).map((finding) => {
       const rows = finding.events.map((id) => this.#index.findRow(id)).filter((row) => row >= 0);
       return { ...finding, evidence: rows.map((row) => formatRow(this.#index, row)) };
     });
-    if (this.#hasSkippedBodies) return { verdict: [HEADERS_ONLY_NOTICE], findings };
-    const verdict = formatVerdict(this.#findings, this.#diagnosis.examined);
-    const omitted = this.#findings.length - findings.length;
-    if (omitted > 0) verdict.push(`Not shown: ${formatCount(omitted, "more finding")}.`);
-    if (this.#state === "stopped" || this.#error !== undefined) {
-      verdict[0] = `Only a part of the file was read. ${verdict[0]}`;
-    }
-    return { verdict, findings };
+    if (this.#hasSkippedBodies) return { headline: HEADERS_ONLY_NOTICE, findings };
+    const conclusion = summarize(this.#findings, this.#diagnosis.examined);
+    const isPartial = this.#state === "stopped" || this.#error !== undefined;
+    const headline = joinSentences(
+      isPartial && "Only a part of the file was read.",
+      findings.length < this.#findings.length && `Only ${MAX_FINDINGS} findings are shown.`,
+      conclusion.headline,
+    );
+    return { ...conclusion, headline, findings };
   }
 
   getSummary(): string[] {
