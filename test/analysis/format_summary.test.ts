@@ -64,7 +64,7 @@ describe("formatSummary", () => {
       throttledMs: 0,
       undecodable: 1,
     };
-    expect(format({ apis: [unansweredApi, api], unanswered: { requests: 4, longest: [] } }))
+    expect(format({ apis: [unansweredApi, api], unanswered: { requests: 4 } }))
       .toEqual([
         "1,001 requests, 998 responses, 4 unanswered, 1 undecodable",
         "",
@@ -83,35 +83,11 @@ describe("formatSummary", () => {
       "unknown API (3)       12     1,000        998",
     ]);
   });
-  it("lists clients and the removed or unsupported versions that they use", () => {
-    const used = { removed: [], offered: [], outside: [] };
+  it("lists clients, with their IDs escaped", () => {
+    const client = { ...traffic, addresses: [], software: [], apis: [] };
     const clients = [
-      {
-        ...traffic,
-        clientId: null,
-        requests: 1_000,
-        addresses: ["10.0.0.1", "10.0.0.2", "10.0.0.3"],
-        software: [{ name: "librdkafka", version: "2.0.2" }],
-        apis: [
-          { ...used, apiKey: 0, apiName: "Produce", versions: [2, 3], removed: [2] },
-          {
-            ...used,
-            apiKey: 3,
-            apiName: "Metadata",
-            versions: [13],
-            offered: [[0, 9], [0, 12]] as const,
-            outside: [13],
-          },
-        ],
-      },
-      {
-        ...traffic,
-        clientId: "a\u202eb",
-        requests: 1,
-        addresses: [],
-        software: [],
-        apis: [{ ...used, apiKey: 200, versions: [1], outside: [1] }],
-      },
+      { ...client, clientId: null, requests: 1_000 },
+      { ...client, clientId: "a\u202eb", requests: 1 },
     ];
     const { clientId: _, ...others } = clients[1]!;
     expect(format({ clients, otherClients: others })).toEqual([
@@ -119,39 +95,15 @@ describe("formatSummary", () => {
       "(null)              1,000              0               0",
       '"a\\u202eb"              1              0               0',
       "(other clients)         1              0               0",
-      "",
-      "Client ID        addresses                   software          APIs",
-      "(null)           10.0.0.1, 10.0.0.2, 1 more  librdkafka 2.0.2  Produce v2/3, Metadata v13",
-      '"a\\u202eb"                                                     API 200 v1',
-      "(other clients)                                                API 200 v1",
-      "",
-      "Client (null) uses versions removed in Kafka 4: Produce v2",
-      "Client (null) uses Metadata v13, but the broker supports 0-9 or 0-12",
-      'Client "a\\u202eb" uses API 200 v1, but the broker does not support that API',
     ]);
   });
-  it("shortens long lists of errors, versions and APIs", () => {
+  it("shortens long lists of errors", () => {
     const errors = [1, 2, 3, 5, 6, 7].map((code) => ({ code, count: 1 }));
     const { latencyMs: _, ...noLatency } = api;
     expect(format({ apis: [{ ...noLatency, unanswered: 0, throttledMs: 0, errors }] })[3]).toBe(
       "Metadata (3)       12     1,000        998  1 × OFFSET_OUT_OF_RANGE; 1 × CORRUPT_MESSAGE; " +
         "1 × UNKNOWN_TOPIC_OR_PARTITION; 1 × LEADER_NOT_AVAILABLE; 2 more error codes",
     );
-    const versions = [0, 1, 2, 3, 4, 5, 6, 7, 8];
-    const used = {
-      apiKey: 3,
-      apiName: "Metadata",
-      removed: [],
-      offered: [],
-      outside: [],
-      versions,
-    };
-    const client = { ...traffic, clientId: "a", requests: 1, addresses: [], software: [] };
-    const apis = Array.from({ length: 9 }, () => used);
-    expect(format({ clients: [{ ...client, apis: [used] }] })[4]).toBe(
-      "a          Metadata v0/1/2/3/4/5/6/7/…",
-    );
-    expect(format({ clients: [{ ...client, apis }] })[4]).toMatch(/^(?:.* Metadata){8}.*, 1 more$/);
   });
   it("lists only the 50 busiest clients", () => {
     const client = {
@@ -165,36 +117,14 @@ describe("formatSummary", () => {
     const text = format({ clients: Array.from({ length: 52 }, () => client) });
     expect([text.length, text.at(-1)]).toEqual([52, "… 2 more clients with fewer requests"]);
   });
-  it("lists unanswered requests", () => {
-    const request = { id: 1, connection: 4, apiKey: 18, version: 3 };
-    const longest = [
-      {
-        ...request,
-        apiName: "ApiVersions",
-        correlationId: 7,
-        clientId: null,
-        waitedMs: 10_000,
-        ended: "fin by client",
-      },
-      request,
-    ];
-    expect(format({ unanswered: { requests: 2, longest } })).toEqual([
-      "Unanswered   version  correlation ID  client ID  connection  waited  ended by",
-      "ApiVersions        3               7  (null)              4  10.0 s  fin by client",
-      "API 18             3                                      4",
-    ]);
-  });
   it("formats durations from milliseconds to days", () => {
     const waits = [0, 0.25, 999, 59_900, 60_000, 3_599_999, 7_500_000, 21_288_064_000];
-    const longest = waits.map((waitedMs) => ({
-      id: 1,
-      connection: 4,
-      apiKey: 18,
-      version: 3,
-      waitedMs,
-    }));
-    const rows = format({ unanswered: { requests: 8, longest } }).slice(1);
-    expect(rows.map((row) => row.slice(-13).trim())).toEqual([
+    const start = { seconds: 0, nanoseconds: 0 };
+    const durations = waits.map((ms) => {
+      const end = { seconds: Math.floor(ms / 1_000), nanoseconds: ms % 1_000 * 1e6 };
+      return format({ start, end })[0]!.split(" from ")[0];
+    });
+    expect(durations).toEqual([
       "0 ms",
       "0.250 ms",
       "999 ms",
@@ -206,27 +136,14 @@ describe("formatSummary", () => {
     ]);
   });
   it("lists gaps and warnings, and notes an incomplete summary", () => {
-    const gap = {
-      id: 1,
-      connection: 2,
-      direction: "response",
-      bytes: 1_448,
-      cause: "lost-segment",
-    } as const;
-    const longest = [
-      gap,
-      { ...gap, direction: "request", bytes: 12, cause: "bad-length" } as const,
-    ];
     const warnings = [{ code: "capture-truncated", count: 1 }, {
       code: "b\u001b[2J",
       count: 1_000,
     }];
     expect(
-      format({ gaps: { count: 2, bytes: 1_460, missing: 1_448, longest }, warnings, cut: true }),
+      format({ gaps: { count: 2, bytes: 1_460, missing: 1_448 }, warnings, cut: true }),
     ).toEqual([
       "2 gaps, 1,460 bytes in total (1,448 not captured)",
-      "  1,448 B  responses  connection 2  lost-segment",
-      "     12 B  requests   connection 2  bad-length",
       "",
       "Warnings",
       "      1  capture-truncated",

@@ -169,23 +169,14 @@ describe("Summary", () => {
       { code: "a", count: 3 },
     ]);
   });
-  it("totals the gaps and lists the ten largest", () => {
+  it("totals the gaps", () => {
     const recorder = new Recorder();
     for (let bytes = 1; bytes <= 30; bytes++) {
       const range = { stream: 0, length: bytes, missing: bytes - 1, file: [] };
       recorder.add(gap({ bytes: bytes === 30 ? 5 : bytes, range, connection: bytes }));
     }
-    const { count, bytes, missing, longest } = recorder.summary.read().gaps;
+    const { count, bytes, missing } = recorder.summary.read().gaps;
     expect([count, bytes, missing]).toEqual([30, 29 * 30 / 2 + 5, 29 * 30 / 2]);
-    expect(longest.map((gap) => gap.bytes)).toEqual([29, 28, 27, 26, 25, 24, 23, 22, 21, 20]);
-    expect(longest[0]).toEqual({
-      id: 29,
-      connection: 29,
-      direction: "response",
-      bytes: 29,
-      cause: "lost-segment",
-      time: timeAt(1_700_000_002),
-    });
   });
 });
 
@@ -329,47 +320,6 @@ describe("Summary unanswered requests", () => {
     return [unanswered.requests, ...apis.map((api) => api.unanswered)];
   };
 
-  it("reports how long a request waited and how its connection ended", () => {
-    const recorder = new Recorder();
-    recorder.add(connectionEvent());
-    const fields = { apiKey: 18, apiName: "ApiVersions", version: 3, header: createHeader(18, 3) };
-    const id = recorder.add(request({}, { ...fields, time: timeAt(1_700_000_000) }));
-    recorder.add(
-      connectionEvent({ state: "closed", detail: "fin by client", time: timeAt(1_700_000_010) }),
-    );
-    expect(recorder.summary.read().unanswered).toEqual({
-      requests: 1,
-      longest: [{
-        id,
-        connection: 0,
-        apiKey: 18,
-        apiName: "ApiVersions",
-        version: 3,
-        correlationId: 1,
-        clientId: "etl",
-        time: timeAt(1_700_000_000),
-        waitedMs: 10_000,
-        ended: "fin by client",
-      }],
-    });
-  });
-  it("includes open connections and lists the longest wait first", () => {
-    const recorder = new Recorder();
-    for (let i = 0; i < 20; i++) {
-      recorder.add(request({}, { connection: i, time: timeAt(1_700_000_000 + i) }));
-    }
-    recorder.add(gap({ direction: "request", time: timeAt(1_700_000_020) }));
-    const { requests, longest } = recorder.summary.read().unanswered;
-    expect(requests).toBe(20);
-    expect(longest.map(({ connection, waitedMs }) => [connection, waitedMs]).slice(0, 3)).toEqual([
-      [0, 20_000],
-      [1, 19_000],
-      [2, 18_000],
-    ]);
-    expect(longest.length).toBe(10);
-    expect(longest[0]).not.toHaveProperty("ended");
-    expect(recorder.summary.read().unanswered.longest).toEqual(longest);
-  });
   it("does not expect a response to Produce with acks=0", () => {
     const recorder = new Recorder();
     recorder.add(request({ acks: 0 }, produce(9)));
@@ -385,18 +335,17 @@ describe("Summary unanswered requests", () => {
     recorder.add(request({}, { pairedWith: id }));
     const { apis: [row], unanswered } = recorder.summary.read();
     expect([row!.unanswered, row!.latencyMs?.count]).toEqual([0, 1]);
-    expect(unanswered.longest).toEqual([]);
+    expect(unanswered.requests).toBe(0);
   });
   it("ignores a negative latency caused by packet reordering", () => {
     const recorder = new Recorder();
     recorder.exchange(metadata(12), {}, {}, -0.1);
     expect(recorder.summary.read().apis[0]).not.toHaveProperty("latencyMs");
   });
-  it("counts all unanswered requests on a connection and lists the oldest", () => {
+  it("counts all unanswered requests on a connection", () => {
     const recorder = new Recorder();
     for (let i = 0; i < 1_000; i++) recorder.add(request({}, { time: timeAt(i) }));
-    const { requests, longest } = recorder.summary.read().unanswered;
-    expect([requests, longest[0]!.waitedMs]).toEqual([1_000, 999_000]);
+    expect(recorder.summary.read().unanswered.requests).toBe(1_000);
   });
 });
 

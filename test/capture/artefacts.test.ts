@@ -40,8 +40,8 @@ function findBlame({ events, summary }: Awaited<ReturnType<typeof decode>>): str
     event.kind === "warning" && event.code === "unanswered" ||
     event.kind === "connection" && ["not-kafka", "unanswered"].includes(event.state)
   ).map(describeEvent);
-  const { requests, longest } = summary.unanswered;
-  return requests + longest.length > 0 ? [...blamed, `${requests} unanswered`] : blamed;
+  const { requests } = summary.unanswered;
+  return requests > 0 ? [...blamed, `${requests} unanswered`] : blamed;
 }
 
 describe("artefacts of capturing", () => {
@@ -103,7 +103,9 @@ describe("artefacts of capturing", () => {
     new DataView(firstSegment.buffer).setUint16(16, 1_500); // The IP packet's length.
     const result = await decode([...recording.slice(0, end), { t: t!, data: firstSegment }]);
     expect(findBlame(result)).toEqual([]);
-    expect(result.summary.gaps.longest).toMatchObject([{ cause: "capture-end" }]);
+    expect(result.events.filter(({ kind }) => kind === "gap")).toMatchObject([{
+      cause: "capture-end",
+    }]);
   });
 });
 

@@ -1,22 +1,17 @@
 import type { TcpConnectionEvent } from "../../capture/event.ts";
-import type { CaptureTime } from "../../capture/packet.ts";
-import { elapsedMs } from "../../capture/time.ts";
-import type { Connection, Request } from "../traffic/evidence.ts";
+import type { Connection } from "../traffic/evidence.ts";
 import { increment, type MemoryBudget, sortByCount } from "./counting.ts";
-import type { CaptureSummary, UnansweredRequest } from "./types.ts";
+import type { CaptureSummary } from "./types.ts";
 
 const MAX_PROTOCOLS = 100;
-const MAX_REPORTED_REQUESTS = 10;
 
-/** Counts connections by protocol, and keeps the requests that waited longest for a response. */
+/** Counts connections by protocol. */
 export class ConnectionStatistics {
   readonly #budget: MemoryBudget;
   readonly #otherProtocols = new Map<string, number>();
   readonly #counts = { total: 0, kafka: 0, refused: 0, unanswered: 0 };
   readonly #seen = new WeakSet<Connection>();
   readonly #withKafka = new WeakSet<Connection>();
-  /** The longest waits on connections that have ended. */
-  #longestWaits: UnansweredRequest[] = [];
 
   constructor(budget: MemoryBudget) {
     this.#budget = budget;
@@ -44,37 +39,11 @@ export class ConnectionStatistics {
     this.#count(connection, this.#withKafka, "kafka");
   }
 
-  /** Notes the requests that had no response when their connection ended. */
-  addUnanswered(requests: readonly Request[], { time, state, detail }: TcpConnectionEvent): void {
-    // The responses on a connection that the decoder stopped following may still have come.
-    if (requests.length === 0 || detail?.includes("limits.connections")) return;
-    this.#longestWaits = this.rankWaits(requests, time, detail ?? state);
-  }
-
   /** `captured` is the decoder's total, which includes connections without events. */
   read(captured: number): CaptureSummary["connections"] {
     const notKafka = sortByCount(this.#otherProtocols).filter(([, count]) => count > 0)
       .map(([protocol, connections]) => ({ protocol, connections }));
     return { ...this.#counts, total: Math.max(captured, this.#counts.total), notKafka };
-  }
-
-  /** Returns the longest waits, of `requests` and of those on connections that have ended. */
-  rankWaits(
-    requests: readonly Request[],
-    until: CaptureTime | undefined,
-    ended?: string,
-  ): UnansweredRequest[] {
-    const waits = requests.filter(({ apiKey }) => apiKey !== undefined).map((request) => {
-      const { id, connection, apiKey, version, header, timestamp: time } = request;
-      const { correlationId, clientId } = header;
-      const apiName = request.apiName === "unknown" ? undefined : request.apiName;
-      const waitedMs = until && time && Math.max(0, elapsedMs(time, until));
-      const subject = { id, connection: connection.id, apiKey, apiName, version };
-      const fields = Object.entries({ ...subject, correlationId, clientId, time, waitedMs, ended });
-      return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
-    }) as unknown as UnansweredRequest[];
-    return [...this.#longestWaits, ...waits].sort((a, b) => (b.waitedMs ?? 0) - (a.waitedMs ?? 0))
-      .slice(0, MAX_REPORTED_REQUESTS);
   }
 
   #count(connection: Connection, counted: WeakSet<Connection>, count: "total" | "kafka"): void {

@@ -6,7 +6,6 @@ import { describeGroupHistory } from "../groups/format_groups.ts";
 import { formatErrorCode } from "../text/frames.ts";
 import {
   escapeControls,
-  formatFirst,
   formatRange,
   formatRecordCount,
   formatString,
@@ -32,8 +31,6 @@ const MAX_GROUPS = 10;
 const MAX_ENTRIES_PER_GROUP = 30;
 const MAX_MEMBERS_PER_GENERATION = 8;
 const MAX_ERROR_CODES = 4;
-const MAX_VERSIONS = 8;
-const MAX_APIS_PER_CLIENT = 8;
 const PERCENTILES = ["p50", "p95", "p99", "max"] as const;
 const LATENCY_HEADINGS = ["p50 ms", "p95 ms", "p99 ms", "max ms"];
 const TRAFFIC_HEADINGS = ["requests", "request bytes", "response bytes", ...LATENCY_HEADINGS];
@@ -48,12 +45,9 @@ export function formatSummary(summary: CaptureSummary): string[] {
     formatApis(summary),
     formatBrokers(summary),
     formatClientTraffic(summary),
-    formatClients(summary),
-    summary.clients.slice(0, MAX_CLIENTS).flatMap(formatVersionProblems),
     formatTopics(summary),
     formatLags(summary),
     ...formatGroups(summary),
-    formatUnanswered(summary),
     formatGaps(summary),
     formatWarnings(summary),
     summary.cut
@@ -64,7 +58,7 @@ export function formatSummary(summary: CaptureSummary): string[] {
 }
 
 /** Returns the first lines of the report: packets, duration, connections, frames and records. */
-export function formatTotals(summary: CaptureSummary): string[] {
+function formatTotals(summary: CaptureSummary): string[] {
   const { packets, bytes, start, end, lostPackets, connections, apis, otherFrames, batches } =
     summary;
   const sum = (field: "requests" | "responses" | "undecodable") =>
@@ -226,7 +220,7 @@ function formatTopics({ topics }: CaptureSummary): string[] {
 }
 
 /** Returns a number of records for a table: `3`, `at least 3` or `unknown`. */
-export function formatRecordColumn({ records, isLowerBound }: RecordCount): string {
+function formatRecordColumn({ records, isLowerBound }: RecordCount): string {
   if (!isLowerBound) return formatNumber(records);
   return records === 0 ? "unknown" : `at least ${formatNumber(records)}`;
 }
@@ -281,22 +275,6 @@ function formatOmitted(count: number, noun: string, suffix = ""): string[] {
   return count > 0 ? [`… ${formatCount(count, `more ${noun}`)}${suffix}`] : [];
 }
 
-function formatClients({ clients, otherClients }: CaptureSummary): string[] {
-  const shown = [...clients.slice(0, MAX_CLIENTS), ...otherClients ? [otherClients] : []]
-    .filter(({ apis }) => apis.length > 0);
-  if (shown.length === 0) return [];
-  const rows = shown.map((client) => [
-    formatClientName(client),
-    formatFirst(client.addresses, 2),
-    formatFirst(client.software.map(formatSoftware), 2),
-    formatFirst(
-      client.apis.map((api) => formatApiVersions(api, api.versions)),
-      MAX_APIS_PER_CLIENT,
-    ),
-  ]);
-  return formatTable(rows, "llll", ["Client ID", "addresses", "software", "APIs"]);
-}
-
 /** Returns a client's ID, or a label for a null ID and for the combined entry of other clients. */
 export function formatClientName(client: Partial<ClientSummary>): string {
   if (client.clientId === undefined) return "(other clients)";
@@ -313,56 +291,10 @@ export function formatBrokerRanges({ offered }: ClientApiUsage): string {
   return offered.map(([min, max]) => formatRange(min, max)).join(" or ");
 }
 
-function formatVersionProblems(client: ClientSummary): string[] {
-  const subject = `Client ${formatClientName(client)} uses`;
-  const removed = client.apis.filter((api) => api.removed.length > 0)
-    .map((api) => formatApiVersions(api, api.removed));
-  const unsupported = client.apis.filter((api) => api.outside.length > 0).map((api) => {
-    const ranges = formatBrokerRanges(api);
-    const support = ranges === "" ? "does not support that API" : `supports ${ranges}`;
-    return `${subject} ${formatApiVersions(api, api.outside)}, but the broker ${support}`;
-  });
-  if (removed.length === 0) return unsupported;
-  return [`${subject} versions removed in Kafka 4: ${removed.join(", ")}`, ...unsupported];
-}
-
-/** Returns an API with some of its versions, such as `Produce v2/3`. */
-function formatApiVersions(
-  { apiKey, apiName }: ClientApiUsage,
-  versions: readonly number[],
-): string {
-  const shown = versions.slice(0, MAX_VERSIONS).join("/");
-  return `${apiName ?? `API ${apiKey}`} v${shown}${versions.length > MAX_VERSIONS ? "/…" : ""}`;
-}
-
-function formatUnanswered({ unanswered: { longest } }: CaptureSummary): string[] {
-  if (longest.length === 0) return [];
-  const rows = longest.map((request) => [
-    request.apiName ?? `API ${request.apiKey}`,
-    `${request.version}`,
-    `${request.correlationId ?? ""}`,
-    request.clientId === undefined ? "" : formatClientName(request),
-    `${request.connection}`,
-    request.waitedMs === undefined ? "" : formatDuration(request.waitedMs),
-    escapeControls(request.ended ?? ""),
-  ]);
-  const headings = ["version", "correlation ID", "client ID", "connection", "waited", "ended by"];
-  return formatTable(rows, "lrrlrrl", ["Unanswered", ...headings]);
-}
-
-function formatGaps({ gaps: { count, bytes, missing, longest } }: CaptureSummary): string[] {
+function formatGaps({ gaps: { count, bytes, missing } }: CaptureSummary): string[] {
   if (count === 0) return [];
   const notCaptured = missing > 0 ? ` (${formatNumber(missing)} not captured)` : "";
-  const rows = longest.map(({ bytes, cause, direction, connection }) => [
-    `  ${formatNumber(bytes)} B`,
-    `${direction}s`,
-    `connection ${connection}`,
-    cause,
-  ]);
-  const heading = `${formatCount(count, "gap")}, ${
-    formatCount(bytes, "byte")
-  } in total${notCaptured}`;
-  return [heading, ...formatTable(rows, "rlll")];
+  return [`${formatCount(count, "gap")}, ${formatCount(bytes, "byte")} in total${notCaptured}`];
 }
 
 function formatWarnings({ warnings }: CaptureSummary): string[] {

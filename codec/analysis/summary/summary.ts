@@ -36,7 +36,6 @@ import type { CaptureSummary } from "./types.ts";
 /** Kafka 4.4 has 368 combinations of API and version. */
 const MAX_API_VERSIONS = 500;
 const MAX_CLIENTS = 10_000;
-const MAX_REPORTED_GAPS = 10;
 const MAX_TRAFFIC_ENTRIES = 1_000_000;
 const MAX_MATCHED_REQUESTS = 100_000;
 
@@ -78,7 +77,7 @@ export class Summary {
   readonly #clients = new Map<string | null, ClientStatistics>();
   readonly #skippedLinkTypes = new Map<number, number>();
   readonly #warnings = new Map<string, number>();
-  #gaps: CaptureSummary["gaps"] = { count: 0, bytes: 0, missing: 0, longest: [] };
+  #gaps: CaptureSummary["gaps"] = { count: 0, bytes: 0, missing: 0 };
   #otherClients: ClientStatistics | undefined;
   /** Whether the current event matches the filter. */
   #matches = true;
@@ -163,13 +162,7 @@ export class Summary {
       connections: this.#connections.read(connections),
       apis,
       otherFrames: this.#otherFrames,
-      unanswered: {
-        requests: apis.reduce((sum, { unanswered }) => sum + unanswered, 0),
-        longest: this.#connections.rankWaits(
-          this.#listPending(this.#traffic.connections.listOpen()),
-          end,
-        ),
-      },
+      unanswered: { requests: apis.reduce((sum, { unanswered }) => sum + unanswered, 0) },
       brokers: this.#brokers.read((name) => cluster.findNodeId(servers.get(name) ?? { name })),
       topics: this.#topics.read(),
       groups: groups.read().filter(({ groupId }) =>
@@ -198,16 +191,9 @@ export class Summary {
   #addConnection(event: TcpConnectionEvent, connection: Connection | undefined): void {
     const { state, server } = event;
     this.#connections.update(event, connection);
-    if (connection && (state === "closed" || state === "reset")) {
-      this.#connections.addUnanswered(this.#listPending([connection]), event);
-    } else if ((state === "refused" || state === "unanswered") && this.#matches && server) {
+    if ((state === "refused" || state === "unanswered") && this.#matches && server) {
       this.#brokers.addFailedConnection(formatEndpoint(server));
     }
-  }
-
-  #listPending(connections: readonly Connection[]): Request[] {
-    return connections.flatMap(({ pending }) => pending)
-      .filter(({ id }) => !this.#filter || this.#matchedRequests.has(id));
   }
 
   #addResponse({ connection, event, request, body, errors }: Response): void {
@@ -280,14 +266,12 @@ export class Summary {
     else this.#legacyBatch = id;
   }
 
-  #addGap({ id, connection, direction, bytes, cause, time, range }: GapEvent): void {
+  #addGap({ bytes, cause, range }: GapEvent): void {
     const gaps = this.#gaps;
-    const gap = { id, connection, direction, bytes, cause, ...(time && { time }) };
     this.#gaps = {
       count: gaps.count + 1,
       bytes: gaps.bytes + bytes,
       missing: gaps.missing + (cause === "encrypted" ? 0 : range.missing),
-      longest: [...gaps.longest, gap].sort((a, b) => b.bytes - a.bytes).slice(0, MAX_REPORTED_GAPS),
     };
   }
 

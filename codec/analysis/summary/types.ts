@@ -1,4 +1,4 @@
-import type { GapEvent, SkippedCounts } from "../../capture/event.ts";
+import type { SkippedCounts } from "../../capture/event.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import type { GroupSummary } from "../groups/types.ts";
 import type { ConsumerLag } from "../offsets/types.ts";
@@ -60,29 +60,6 @@ export interface CaptureSummary {
   readonly unanswered: {
     /** The number of unanswered requests. */
     readonly requests: number;
-    /** The ten requests that waited longest. At most 256 are tracked for each connection. */
-    readonly longest: readonly {
-      /** The `id` of the request's event. */
-      readonly id: number;
-      /** The connection number. */
-      readonly connection: number;
-      /** The API key. */
-      readonly apiKey: number;
-      /** The name of the API, if the key is known. */
-      readonly apiName?: string;
-      /** The version of the request. */
-      readonly version: number;
-      /** The correlation ID. Absent if the header is incomplete. */
-      readonly correlationId?: number;
-      /** The client ID. Absent if the header is incomplete. */
-      readonly clientId?: string | null;
-      /** When the request was sent. Absent if the source has no timestamps. */
-      readonly time?: CaptureTime;
-      /** Milliseconds from the request to the end of its connection or of the capture. */
-      readonly waitedMs?: number;
-      /** How the connection ended, such as `fin by client`. Absent if it is still open. */
-      readonly ended?: string;
-    }[];
   };
   /** One entry for each broker address, busiest first. There are at most 1,000. */
   readonly brokers: readonly (TrafficSummary & {
@@ -119,11 +96,6 @@ export interface CaptureSummary {
     readonly bytes: number;
     /** The number of bytes in the gaps that were not captured. */
     readonly missing: number;
-    /** The ten largest gaps. */
-    readonly longest: readonly Pick<
-      GapEvent,
-      "id" | "connection" | "direction" | "bytes" | "cause" | "time"
-    >[];
   };
   /** The number of record batches in messages and logs. */
   readonly batches: number;
@@ -194,9 +166,6 @@ export interface RecordTraffic {
 
 /** Statistics for one topic, in total and by partition. */
 export type TopicSummary = CaptureSummary["topics"][number];
-
-/** A request that did not get a response. */
-export type UnansweredRequest = CaptureSummary["unanswered"]["longest"][number];
 
 /** Statistics for all connections that use one client ID. */
 export interface ClientSummary extends TrafficSummary {

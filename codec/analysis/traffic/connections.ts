@@ -234,8 +234,6 @@ export class Connections {
       id,
       time,
       connection,
-      header,
-      timestamp: event.time,
       group: typeof groupId === "string" ? formatName(groupId) : undefined,
       apiKey,
       apiName,

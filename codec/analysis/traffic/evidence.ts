@@ -4,7 +4,6 @@
 import type { TcpConnectionEvent, TlsInfo } from "../../capture/event.ts";
 import { formatCount } from "../../capture/format.ts";
 import type { TcpEndpoint } from "../../capture/packet.ts";
-import type { FrameEvent } from "../event_fields.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
 
 const MAX_EVENTS = 20;
@@ -93,8 +92,6 @@ export interface Connection {
 
 /** What is kept of a request until its response arrives. */
 export interface Request extends Required<Moment> {
-  readonly header: FrameEvent["header"];
-  readonly timestamp: FrameEvent["time"];
   /** The escaped group ID, if it has one. */
   readonly group: string | undefined;
   readonly apiKey: number | undefined;

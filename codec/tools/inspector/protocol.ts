@@ -12,8 +12,6 @@ export interface ReadOptions {
   /** Broker ports, as a hint for protocol detection. */
   readonly ports: readonly number[];
   readonly decode: "all" | "headers";
-  /** Whether to infer the API of a response whose request is not in the capture. */
-  readonly orphans: "infer" | "header";
   /** The topic of log segments. By default, it is detected. */
   readonly topic?: string;
   readonly limits?: Readonly<Record<string, number>>;
@@ -52,8 +50,8 @@ export type Tab = (typeof TABS)[number];
 /**
  * The methods that the page can call on an open source.
  *
- * An `id` is an event number. A `position` is an index into the event list, after filtering,
- * collapsing and sorting. Tree nodes, byte offsets and records refer to the event of the last
+ * An `id` is an event number. A `position` is an index into the event list, after filtering
+ * and sorting. Tree nodes, byte offsets and records refer to the event of the last
  * `selectEvent` call.
  */
 export interface SessionApi {
@@ -64,8 +62,6 @@ export interface SessionApi {
   getRows(position: number, count: number): readonly EventRow[];
   /** Returns the position of an event or of the nearest one before it, or -1. */
   findPosition(id: number): number;
-  /** Expands a collapsed run of NoOp records. */
-  expandRun(position: number): void;
   /** Decodes an event again. */
   selectEvent(id: number): Promise<EventDetails>;
   getChildren(nodeId: number): readonly FieldNode[];
@@ -120,7 +116,7 @@ export interface Progress {
   readonly timing?: Timing | undefined;
   /** The tabs that have something to show. */
   readonly tabs: readonly Tab[];
-  /** The length of the event list, after filtering and collapsing. */
+  /** The length of the event list, after filtering. */
   readonly rowCount: number;
   /** Changes whenever rows that the page has cached may be out of date. */
   readonly generation: number;
@@ -151,7 +147,7 @@ export interface OffsetRange {
 
 /** A row of the event list, formatted for display. */
 export interface EventRow {
-  /** The event number. A collapsed run has the number of its first event. */
+  /** The event number. */
   readonly id: number;
   readonly kind: string;
   /** Seconds since the first packet or, in a log segment, the offset. */
@@ -166,8 +162,6 @@ export interface EventRow {
   readonly latency: string;
   readonly notes: string;
   readonly severity: Severity;
-  /** Whether the row represents a run of NoOp records. */
-  readonly isCollapsed?: boolean;
   /** Whether this is a record in a batch or a frame in an Envelope. */
   readonly isNested?: boolean;
 }
@@ -201,8 +195,6 @@ export interface EventDetails {
   readonly initialField?: FieldMatch | undefined;
   /** The number of decoded records in the frame or batch. */
   readonly recordCount: number;
-  /** For an undecodable frame, the report that the CLI prints. */
-  readonly failureReport?: string | undefined;
   /** Whether the event is a frame, which can be exported. */
   readonly isFrame: boolean;
 }

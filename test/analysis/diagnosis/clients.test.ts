@@ -543,3 +543,19 @@ describeCases("a client behind a proxy that logs in with its own client ID", {
     }
   }, "warning inefficient-client: Client app kept opening and closing connections"],
 });
+
+/** Sends 40 Fetch requests a second, each of which gets an empty response at once. */
+function poll(maxWaitMs: number, minBytes: number): Stage {
+  const request = { maxWaitMs, minBytes, topics: [] };
+  return (s) =>
+    every(0.025, 220, 1).reduce(
+      (link, time) => link.call(time, "Fetch", 11, request, { responses: [] }),
+      s.bootstrap(),
+    );
+}
+
+describeCases("a consumer whose fetches return at once", {
+  "is blamed if it allows no wait": [poll(0, 1), "warning inefficient-client…busy loop"],
+  "is blamed if it needs no bytes": [poll(500, 0), "warning inefficient-client…busy loop"],
+  "is not blamed if the broker could have waited": [poll(500, 1)],
+});

@@ -14,6 +14,8 @@ import { all, describeCases, type Stage } from "./cases.ts";
 import { Consumer } from "./consumer.ts";
 import { BROKER, diagnose, every, ONE, Scenario, SECOND_BROKER, TWO } from "./scenario.ts";
 
+const { REBALANCE_IN_PROGRESS } = ErrorCode;
+
 function examine(stage: Stage): Promise<Diagnosis> {
   const scenario = new Scenario();
   stage(scenario);
@@ -65,7 +67,7 @@ describe("Diagnosis.examined", () => {
     ],
     "has a partition without traffic": [
       keepUp(20, { state: { ...ONE, leaders: [1, 2] } }),
-      "group g: orders may have partitions that were not seen",
+      "group g: good on the partitions that were seen, but there may be others",
     ],
     "has stopped fetching": [
       all(keepUp(20), (s) => s.lastUntil(60)),
@@ -81,7 +83,7 @@ describe("Diagnosis.examined", () => {
     ],
     "has no group": [
       (s) => new Consumer(s).fetch(1, 0, 5).fetch(20, 5, 6),
-      "client app: no commit links it to a group",
+      "client app: no commit of it was seen",
     ],
     "is in one of two clusters": [
       all(
@@ -90,6 +92,30 @@ describe("Diagnosis.examined", () => {
       ),
       "group g: the capture has several clusters",
     ],
+    "never commits": [
+      (s) => new Consumer(s).stay(1, 20).fetch(2, 0, 5).fetch(19, 5, 5),
+      "group g: no commit of it was seen",
+    ],
+    "shares its group with a member that only sends heartbeats": [
+      all(
+        keepUp(20, { state: { ...ONE, leaders: [1, 1] } }),
+        (s) => new Consumer(s, { client: "hung" }).stay(1, 20),
+      ),
+      "group g: no fetch or commit of member hung was seen",
+    ],
+    "once took a minute to commit": [
+      (s) =>
+        new Consumer(s.bootstrap()).fetchOffset(1, 0).fetch(2, 0, 5).commit(62, 5).fetch(63, 5, 5),
+      "group g: it once took very long to commit",
+    ],
+    "fetches nothing after a rebalance": [
+      (s) =>
+        new Consumer(s.bootstrap()).join(1).fetchOffset(2, 0).fetch(3, 0, 0).fetch(20, 0, 0).join(
+          21,
+          2,
+        ),
+      "group g: a rebalance may have moved partitions to another host",
+    ],
     "is only a tool": [(s) => new Consumer(s).fetchOffset(20, 5), ": no message shows them"],
   };
   for (const [name, [stage, result]] of Object.entries(progress)) {
@@ -97,6 +123,83 @@ describe("Diagnosis.examined", () => {
       expect(await check(stage, "progress")).toEqual([result]);
     });
   }
+
+  const doubts: Record<string, [check: string, Stage, result: string]> = {
+    "a client that produces with acks=0 on one of its connections": [
+      "quotas",
+      (s) => [s.bootstrap().ping(20), s.bootstrap().produce(1, { acks: 0 })],
+      "client app: it produces with acks=0",
+    ],
+    "a transaction that has only just begun": [
+      "transactions",
+      (s) => new Consumer(s).fetch(1, 0, 5).fetch(20, 5, 5, { end: 9, stable: 5 }),
+      "topic orders: one was open at the end",
+    ],
+    "replicas that were in sync long ago": [
+      "replicas",
+      (s) => s.lastUntil(20).bootstrap(),
+      "topic orders: no recent Metadata response was captured",
+    ],
+    "a group that has lost a member": [
+      "rebalances",
+      (s) => new Consumer(s.lastUntil(30)).join(1).leave(5),
+      "group g: a member left, and may return",
+    ],
+    "a group whose member does not rejoin": [
+      "rebalances",
+      (s) =>
+        new Consumer(s).heartbeat(1, REBALANCE_IN_PROGRESS).heartbeat(20, REBALANCE_IN_PROGRESS),
+      "group g: one began, and was not seen to end",
+    ],
+    "a broker that has just stopped responding": [
+      "responsiveness",
+      (s) => s.lastUntil(23).bootstrap().ping(20).ping(21, Infinity),
+      "broker 1: a response was overdue at the end",
+    ],
+    "an assignment whose leader was not captured": [
+      "assignment",
+      (s) =>
+        new Consumer(s.lastUntil(20).bootstrap()).join(1, 1, { members: { other: [1], app: [0] } }),
+      "group g: the capture may not show all members and partitions",
+    ],
+    "an even load on the partitions of only one of two leaders": [
+      "partition balance",
+      (s) =>
+        s.bootstrap({ ...TWO, leaders: [1, 1, 2] }).produce(1, { records: 60 })
+          .produce(2, { partition: 1, records: 60 }),
+      "topic orders: the capture may not include all partitions",
+    ],
+    "a client ID that is fine on one host, and was seen briefly on another": [
+      "efficiency",
+      (s) => [s.bootstrap().ping(20), s.connect(1, BROKER, { host: "10.0.0.98" }).ping(2)],
+      "client app: seen for less than 15 s",
+    ],
+  };
+  for (const [subject, [name, stage, result]] of Object.entries(doubts)) {
+    it(`does not pass ${subject}`, async () => {
+      expect(await check(stage, name)).toEqual([result]);
+    });
+  }
+
+  it("does not pass groups whose members have one client ID on one host", async () => {
+    const stage = all(keepUp(20), (s) => new Consumer(s, { group: "h" }).commit(4, 1_050));
+    expect(await check(stage, "progress"))
+      .toContain("group g: several consumers on one host have its client ID");
+  });
+
+  it("passes each of the clients whose IDs differ only in a number", async () => {
+    const stage: Stage = (s) => ["a-1", "a-2"].map((client) => s.bootstrap(ONE, client).ping(20));
+    expect(await check(stage, "efficiency")).toEqual(["client a-1,client a-2: passed"]);
+  });
+
+  it("has no verdicts for the clients of brokers", async () => {
+    const request = { replicaId: 2 };
+    const stage = all(
+      consume(20),
+      (s) => new Consumer(s, { client: "fetcher" }).fetch(1, 0, 0, { request }),
+    );
+    expect(JSON.stringify((await examine(stage)).examined)).not.toContain("fetcher");
+  });
 
   it("lists a broker without traffic as not checked", async () => {
     expect(await check(consume(20, TWO), "availability"))
@@ -110,7 +213,7 @@ describe("Diagnosis.examined", () => {
 
   it("does not pass the login of a connection that began before the capture", async () => {
     expect(await check((s) => s.resume().ping(1), "logins"))
-      .toEqual(["client app: no complete handshake was captured"]);
+      .toEqual(["client app: no message shows them"]);
   });
 
   it("does not pass a client whose last request failed", async () => {
@@ -138,6 +241,10 @@ describe("formatDiagnosis", () => {
       ],
       [keepUp(10), `  kafka-wire check --bootstrap-server ${BROKER} --group g`],
       [(s) => s.addLoss(1).bootstrap(), "No problems found in the traffic that could be read."],
+      [
+        (s) => [s.bootstrap().ping(20), s.bootstrap(ONE, "brief")],
+        "  quotas of client brief, efficiency of client brief: seen for less than 15 s",
+      ],
       [throttle(2, 900), "Found 2 warnings."],
       [
         (s) => every(1, 3).map((time) => s.addRefusedAttempt(time, BROKER)),

@@ -89,7 +89,7 @@ describe("rebalance-storm", () => {
       {
         title: expect.stringContaining("pod-0"),
         advice: expect.stringContaining("session.timeout"),
-        detail: expect.stringContaining("Related: Client app received UNKNOWN_MEMBER_ID 3 times"),
+        related: [expect.stringContaining("Client app received UNKNOWN_MEMBER_ID 3 times")],
       },
     ]);
   });

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { Summary } from "kafka-wire/analysis";
 import { type CaptureOptions, decodeCapture, KafkaTracker } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import {
@@ -183,14 +182,6 @@ describe("The warning about requests without a response", () => {
     expect(events.filter(({ kind }) => kind === "warning")).toMatchObject([
       { code: "responses-missing", text: expect.stringContaining("limits.connections") },
     ]);
-  });
-
-  it("has the same waiting time as the summary", async () => {
-    const reading = decodeCapture(appendLatePacket(silent), registry);
-    const summary = new Summary(reading);
-    for await (const _ of reading);
-    const [longest] = summary.read().unanswered.longest;
-    expect(longest).toMatchObject({ ended: "idle", waitedMs: 2_000_000 - 0.3 });
   });
 
   it("is emitted when KafkaTracker.close reports an idle connection", () => {

@@ -67,7 +67,7 @@ const STATES:
       await inspector.page.click("#tab-events");
       await inspector.applyFilter("malformed");
       await inspector.selectRow("malformed");
-      await inspector.page.locator("#notices pre").waitFor();
+      await inspector.page.locator("#notices button").waitFor();
     }],
     [
       "no matching events",

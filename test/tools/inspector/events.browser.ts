@@ -159,7 +159,6 @@ browserTest(
       /Cannot decode clusterId at byte \d+: expected .+, found/,
     );
     expect(await inspector.field("brokerId").innerText()).toContain("50");
-    expect(await inspector.getText("#notices pre")).toMatch(/✗.*clusterId/);
     await inspector.page.locator("#notices button").first().click();
     await inspector.page.waitForFunction(() => document.querySelector("#hex .cursor") !== null);
     await inspector.page.locator("#events").focus();
@@ -168,7 +167,7 @@ browserTest(
   },
 );
 
-browserTest("A metadata log shows its records and collapses runs of NoOp records", async () => {
+browserTest("A metadata log shows its records", async () => {
   const inspector = await openInspector();
   await inspector.open(METADATA_LOG);
   await inspector.selectRow("RegisterBrokerRecord");
@@ -179,15 +178,8 @@ browserTest("A metadata log shows its records and collapses runs of NoOp records
   expect(await inspector.getText("#status")).toMatch(
     /^brokerId · \d+ · versions 0\+ · The node ID of the broker/,
   );
-  const run = inspector.page.locator("#events .collapsed").first();
-  expect(await run.innerText()).toMatch(/48 NoOp records\s+offsets 20 to 67/);
-  const before = Number(await inspector.page.getAttribute("#events", "aria-rowcount"));
-  await run.click();
-  await inspector.page.locator("#events").press("Enter");
-  await inspector.page.waitForFunction(
-    (before) => Number(document.querySelector("#events")!.getAttribute("aria-rowcount")) > before,
-    before,
-  );
+  await inspector.applyFilter("record!=NoOpRecord");
+  expect(await inspector.getText("#events")).toMatch(/^(?!.*NoOp).*RegisterBrokerRecord/);
 });
 
 browserTest(

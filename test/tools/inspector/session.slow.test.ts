@@ -32,7 +32,6 @@ const OPTIONS: ReadOptions = {
   showRecords: false,
   ports: [],
   decode: "all",
-  orphans: "infer",
 };
 
 async function openSession(bytes: Uint8Array, options?: Partial<ReadOptions>): Promise<Session> {
@@ -429,8 +428,8 @@ describe("Descriptions", () => {
     const bytes = readCapture("incidents/leader-killed.pcap.gz");
     const session = await openSession(bytes, { decode: "headers" });
     const notice = expect.stringMatching(/^Only headers were decoded/);
-    const { verdict, findings } = session.getFindings();
-    expect(verdict).toEqual([notice]);
+    const { headline, findings } = session.getFindings();
+    expect(headline).toEqual(notice);
     expect(findings.map(({ kind }) => kind)).toEqual(["broker-down"]);
     expect(session.getSummary()).toContainEqual(notice);
   });

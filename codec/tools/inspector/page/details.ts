@@ -80,15 +80,12 @@ function createExportSelect(onSelect: (format: ExportFormat) => unknown): HTMLEl
   return select;
 }
 
-function createNotices(actions: Actions, { notices, failureReport }: EventDetails): HTMLElement[] {
-  const items = notices.map(({ severity, text, offset }) => {
+function createNotices(actions: Actions, { notices }: EventDetails): HTMLElement[] {
+  return notices.map(({ severity, text, offset }) => {
     const item = createElement("li", { class: severity }, text);
     if (offset !== undefined) {
       item.append(createButton(`Go to byte ${offset}`, () => actions.selectByte(offset)));
     }
     return item;
   });
-  if (!failureReport) return items;
-  const attributes = { tabindex: 0, role: "region", "aria-label": "Decode error report" };
-  return [...items, createElement("li", {}, createElement("pre", attributes, failureReport))];
 }

@@ -151,7 +151,6 @@ export class EventList {
     element.dataset["kind"] = row.kind;
     element.classList.add(row.severity);
     if (row.isNested) element.classList.add("nested");
-    if (row.isCollapsed) element.classList.add("collapsed");
     if (state.finding?.events.includes(row.id)) element.classList.add("evidence");
     setAttributes(element.querySelector(".direction")!, { "aria-label": row.direction });
     setAttributes(element.querySelector(".broker")!, { title: row.broker });
@@ -164,8 +163,7 @@ export class EventList {
     const position = this.#list.findIndex(event);
     if (event.button !== 0 || position === undefined) return;
     this.#actions.store.update({ isDetailsOpen: true });
-    const isDoubleClick = event.detail === 2;
-    if (!isDoubleClick || !this.#expandRun(position)) void this.#actions.selectPosition(position);
+    void this.#actions.selectPosition(position);
   }
 
   async #handleContextMenu(event: MouseEvent): Promise<void> {
@@ -182,14 +180,7 @@ export class EventList {
     if (hasModifier(event) || (target === undefined && event.key !== "Enter")) return;
     event.preventDefault();
     if (target !== undefined) void this.#actions.selectPosition(target);
-    else if (!this.#expandRun(position)) this.#actions.openDetails("tree");
-  }
-
-  /** Expands a collapsed run. Returns `false` if the row is not one. */
-  #expandRun(position: number): boolean {
-    if (!this.#rows.get(position)?.isCollapsed) return false;
-    void this.#actions.call("expandRun", position);
-    return true;
+    else this.#actions.openDetails("tree");
   }
 }
 

@@ -75,13 +75,11 @@ function setUpOptions(actions: Actions): void {
   const showRecords = byId<HTMLInputElement>("show-records");
   const ports = byId<HTMLInputElement>("ports");
   const decode = byId<HTMLSelectElement>("decode");
-  const orphans = byId<HTMLSelectElement>("orphans");
   const topic = byId<HTMLSelectElement>("topic");
   // Browsers restore form values after a reload, but the page must always start with redaction on.
   showSecrets.checked = showRecords.checked = false;
   ports.value = "";
   decode.value = actions.state.options.decode;
-  orphans.value = actions.state.options.orphans;
 
   actions.store.subscribe(({ options }, previous) => {
     if (options !== previous.options) showRecords.checked = options.showRecords;
@@ -96,7 +94,6 @@ function setUpOptions(actions: Actions): void {
       showRecords: showRecords.checked,
       ports: invalid ? [] : words.map(Number),
       decode: decode.value as ReadOptions["decode"],
-      orphans: orphans.value as ReadOptions["orphans"],
       ...(topic.value && { topic: topic.value }),
       limits: readLimits(),
     };

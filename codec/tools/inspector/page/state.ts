@@ -80,7 +80,7 @@ export const NO_SELECTION: SelectionState = {
 
 const INITIAL_STATE: PageState = {
   ...NO_SELECTION,
-  options: { redact: true, showRecords: false, ports: [], decode: "all", orphans: "infer" },
+  options: { redact: true, showRecords: false, ports: [], decode: "all" },
   sources: [],
   keyLogs: [],
   sourceId: 0,

@@ -1,11 +1,11 @@
 // Growable arrays of numbers for the event index. A 200 MB capture has up to 800,000 events, which
-// take about 80 MB in typed arrays and several times as much as objects.
+// take about 90 MB in typed arrays and several times as much as objects.
 //
 // A column is a list of fixed-size chunks, so growing never copies. A chunk is allocated only when
 // one of its rows gets a value other than the default.
 //
-// The three classes are identical on purpose. With a single class, V8 sees three array types at
-// each access, which is about three times slower.
+// The two classes are identical on purpose. With a single class, V8 sees several array types at
+// each access, which is much slower.
 
 const CHUNK_BITS = 15;
 const CHUNK_SIZE = 1 << CHUNK_BITS;
@@ -13,26 +13,6 @@ const CHUNK_MASK = CHUNK_SIZE - 1;
 
 /** The default of columns in which zero is a valid value. */
 export const ABSENT = -1;
-
-/** A column of 8-bit integers. */
-export class Int8Column {
-  readonly #chunks: Int8Array[] = [];
-  readonly #default: number;
-
-  constructor(defaultValue = 0) {
-    this.#default = defaultValue;
-  }
-
-  get(row: number): number {
-    return this.#chunks[row >>> CHUNK_BITS]?.[row & CHUNK_MASK] ?? this.#default;
-  }
-
-  set(row: number, value = this.#default): void {
-    const i = row >>> CHUNK_BITS;
-    if (value === this.#default && !this.#chunks[i]) return;
-    (this.#chunks[i] ??= new Int8Array(CHUNK_SIZE).fill(this.#default))[row & CHUNK_MASK] = value;
-  }
-}
 
 /** A column of 32-bit integers. */
 export class Int32Column {

@@ -2,7 +2,6 @@
 
 import type { Finding } from "../../../analysis/diagnosis/types.ts";
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
-import { EventFormatter } from "../../../analysis/text/event_formatter.ts";
 import { describeMasking } from "../../../analysis/text/masking.ts";
 import { formatWallClock } from "../../../analysis/text/time.ts";
 import type { FrameFlag, UndecodableEvent } from "../../../capture/event.ts";
@@ -92,7 +91,6 @@ function describeFrame(
   const isDecrypted = index.decryptedConnections.has(columns.connection.get(row));
   const extents = isDecrypted ? [] : index.getExtents(row);
   const pairedLabel = event.direction === "request" ? "response" : "request";
-  const { masked: _, ...withoutHint } = event; // The CLI's hint names its own option.
   const partitions = openPartitions(event, tree);
   const wanted = named && findNamedRecord(records, named);
   const details: EventDetails = {
@@ -119,10 +117,6 @@ function describeFrame(
       : (wanted && tree.findRecord(wanted.record)) ?? findErrorCode(event, spanTree, tree) ??
         partitions.first,
     recordCount: records.length,
-    // The first line of the CLI's output repeats the row, so it is dropped.
-    failureReport: event.kind === "undecodable"
-      ? new EventFormatter({ details: "all", width: 100 }).format(withoutHint).slice(1).join("\n")
-      : undefined,
     isFrame: true,
   };
   return { details, tree, bytes, annotations: spanTree, records };

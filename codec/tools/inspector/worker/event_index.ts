@@ -29,7 +29,7 @@ import { limitName } from "../../../capture/kafka/resources.ts";
 import type { CaptureTime } from "../../../capture/packet.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import type { JoinGroupRequest } from "../../../protocol/messages/join-group.ts";
-import { ABSENT, Float64Column, Int32Column, Int8Column } from "./columns.ts";
+import { ABSENT, Float64Column, Int32Column } from "./columns.ts";
 import { findWorstError, getRecordTypeName } from "./format.ts";
 import { TextColumn } from "./text_column.ts";
 
@@ -89,8 +89,6 @@ export const RowFlag = {
   HAS_TOPIC_NAMES: 1 << 17,
   THROTTLED: 1 << 18,
   CONTROL_BATCH: 1 << 19,
-  /** A valid NoOpRecord, or a valid batch that contains nothing else. */
-  NO_OP: 1 << 20,
 } as const;
 
 /** The events that are rare and small enough to be stored as objects. */
@@ -102,11 +100,11 @@ export type StoredEvent = Extract<
 /** The columns of the index. */
 class Columns {
   readonly id = new Int32Column();
-  readonly kind = new Int8Column();
-  readonly direction = new Int8Column(ABSENT);
+  readonly kind = new Int32Column();
+  readonly direction = new Int32Column(ABSENT);
   readonly flags = new Int32Column();
   /** Why a frame is undecodable. */
-  readonly reason = new Int8Column(ABSENT);
+  readonly reason = new Int32Column(ABSENT);
   readonly connection = new Int32Column(ABSENT);
   readonly seconds = new Float64Column();
   readonly nanoseconds = new Int32Column(ABSENT);
@@ -179,15 +177,9 @@ export class EventIndex {
   readonly #waiting = new Map<number, number[]>();
   #topicListCharacters = 0;
   #extentCount = 0;
-  #lastBatchRow = ABSENT;
 
   constructor(storesFrames: boolean) {
     this.#storesFrames = storesFrames;
-  }
-
-  /** The number of rows that are final. The flags of the last batch depend on later records. */
-  get stableLength(): number {
-    return this.#lastBatchRow === ABSENT ? this.length : this.#lastBatchRow;
   }
 
   /** Appends a row for an event. */
@@ -392,15 +384,13 @@ export class EventIndex {
 
   #addBatch(row: number, event: LogBatchEvent): void {
     const { columns } = this;
-    this.#lastBatchRow = row;
     columns.position.set(row, event.fileOffset);
     columns.logOffset.set(row, Number(event.baseOffset));
     columns.recordCount.set(row, event.count ?? 0);
     this.#setName(row, event.codec);
     const flags = (event.issues.length > 0 ? RowFlag.HAS_ISSUES : 0) |
       (event.isControl ? RowFlag.CONTROL_BATCH : 0);
-    // The first record of another type clears NO_OP again.
-    columns.flags.set(row, flags === 0 && event.count ? RowFlag.NO_OP : flags);
+    columns.flags.set(row, flags);
   }
 
   #addRecord(row: number, event: LogRecordEvent): void {
@@ -415,8 +405,6 @@ export class EventIndex {
     // A redacted value is a placeholder such as "«12 bytes»".
     columns.size.set(row, typeof value === "string" ? Number(/\d+/.exec(value)) : value?.length);
     if (event.issues.length > 0) columns.flags.set(row, RowFlag.HAS_ISSUES);
-    else if (name === "NoOpRecord") return columns.flags.set(row, RowFlag.NO_OP);
-    columns.flags.set(this.#lastBatchRow, columns.flags.get(this.#lastBatchRow) & ~RowFlag.NO_OP);
   }
 
   #setTopics(row: number, topics: readonly string[]): void {

@@ -43,7 +43,8 @@ export function filterIndex(index: EventIndex, expression: string): number[] | u
   for (let row = 0; row < index.length; row++) {
     const event = index.isFrame(row)
       ? new IndexedFrame(index, row, onMiss)
-      : index.storedEvents.get(row) ?? new IndexedLogEvent(index, row, onMiss);
+      : index.storedEvents.get(row);
+    if (event === undefined) return undefined; // The records of a log segment are not indexed.
     if (filter(event as CaptureEvent)) matches.push(row);
     if (needsFile) return undefined;
   }
@@ -113,34 +114,6 @@ class IndexedFrame {
   }
   get packets(): readonly number[] {
     return this.#onMiss() ?? [];
-  }
-}
-
-/** Like {@linkcode IndexedFrame}, for a batch or record. */
-class IndexedLogEvent {
-  readonly kind: string;
-  readonly id: number;
-  readonly offset: bigint;
-  readonly #onMiss: () => undefined;
-
-  constructor(index: EventIndex, row: number, onMiss: () => undefined) {
-    this.#onMiss = onMiss;
-    this.kind = index.getKind(row);
-    this.id = index.columns.id.get(row);
-    this.offset = BigInt(index.columns.logOffset.get(row));
-  }
-
-  get time() {
-    return this.#onMiss();
-  }
-  get metadata() {
-    return this.#onMiss();
-  }
-  get control() {
-    return this.#onMiss();
-  }
-  get coordinator() {
-    return this.#onMiss();
   }
 }
 

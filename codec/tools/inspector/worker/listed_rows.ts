@@ -1,8 +1,7 @@
 import { explainEmptyFilter } from "../../../analysis/summary/skipped.ts";
-import { ALL_EVENTS, type Query } from "../protocol.ts";
+import { ALL_EVENTS, type EventRow, type Query } from "../protocol.ts";
 import type { EventIndex } from "./event_index.ts";
-import { RowList } from "./row_list.ts";
-import { isError } from "./rows.ts";
+import { formatRow, isError } from "./rows.ts";
 import { isInPeriod } from "./timeline.ts";
 
 /** Shared by all lists, so that reopening a source also invalidates the page's cached rows. */
@@ -11,17 +10,18 @@ let lastGeneration = 0;
 /** The rows of an index that meet the user's query, in the user's order. */
 export class ListedRows {
   #index: EventIndex;
-  #allRows: RowList;
   #query = ALL_EVENTS;
   /** The rows that match the whole query, unless it matches all. */
-  #filteredRows: RowList | undefined;
+  #filteredRows: number[] | undefined;
   /** Created on demand, and discarded when the rows change. */
-  #sortedRows: RowList | undefined;
+  #sortedRows: number[] | undefined;
   #generation = ++lastGeneration;
+  readonly #isGrowing: () => boolean;
 
-  constructor(index: EventIndex) {
+  /** @param isGrowing Returns whether rows are still being found. A sorted list waits for all. */
+  constructor(index: EventIndex, isGrowing: () => boolean) {
     this.#index = index;
-    this.#allRows = new RowList(index);
+    this.#isGrowing = isGrowing;
   }
 
   get query(): Query {
@@ -33,36 +33,43 @@ export class ListedRows {
     return this.#generation;
   }
 
-  /** Whether `update` would add the first rows. */
-  get hasFirstRows(): boolean {
-    return this.#allRows.length === 0 && this.#index.stableLength > 0;
+  get length(): number {
+    return (this.#rows ?? this.#index).length;
   }
 
-  /** Returns the rows. A sorted list stays empty while they are still being found. */
-  get(isGrowing: boolean): RowList {
-    const rows = this.#filteredRows ?? this.#allRows;
-    if (!this.#query.isSlowestFirst) return rows;
-    if (isGrowing) return new RowList(this.#index);
-    return this.#sortedRows ??= rows.sortByLatency();
+  /** The row at each position, unless every position equals its row. */
+  get #rows(): readonly number[] | undefined {
+    if (!this.#query.isSlowestFirst) return this.#filteredRows;
+    if (this.#isGrowing()) return [];
+    const { length, columns: { latencyMs } } = this.#index;
+    return this.#sortedRows ??= [...this.#filteredRows ?? Array(length).keys()]
+      .sort((a, b) => latencyMs.get(b) - latencyMs.get(a));
+  }
+
+  /** Returns up to `count` formatted rows, starting at `position`. */
+  slice(position: number, count: number): EventRow[] {
+    const [rows, start] = [this.#rows, Math.max(0, position)];
+    const length = Math.min(position + count, this.length) - start;
+    return Array.from({ length }, (_, i) => formatRow(this.#index, rows?.[start + i] ?? start + i));
+  }
+
+  /** Returns the position of a row, or -1. In row order, the nearest one before it will do. */
+  findPosition(row: number): number {
+    if (this.#query.isSlowestFirst) return this.#rows!.indexOf(row);
+    return this.#filteredRows?.findLastIndex((listed) => listed <= row) ?? row;
   }
 
   /** Starts over with a new index, and keeps the query. */
   setIndex(index: EventIndex): void {
     this.#index = index;
-    this.#allRows = new RowList(index);
     this.#invalidate();
-  }
-
-  /** Appends the rows that the index has gained. `isComplete` means that no more will follow. */
-  update(isComplete: boolean): void {
-    this.#allRows.update(isComplete);
   }
 
   /** @param matches The rows that match the query's filter so far, if it has one. */
   setQuery(query: Query, matches: readonly number[] | undefined): void {
     this.#query = query;
     const isFiltered = matches || query.period || query.isErrorsOnly;
-    this.#filteredRows = isFiltered ? new RowList(this.#index) : undefined;
+    this.#filteredRows = isFiltered ? [] : undefined;
     const count = isFiltered ? (matches ?? this.#index).length : 0;
     for (let i = 0; i < count; i++) this.addMatch(matches?.[i] ?? i);
     this.#invalidate();
@@ -72,14 +79,7 @@ export class ListedRows {
   addMatch(row: number): void {
     const { period, isErrorsOnly } = this.#query;
     if (period && !isInPeriod(this.#index, row, period)) return;
-    if (!isErrorsOnly || isError(this.#index, row)) this.#filteredRows!.add(row);
-  }
-
-  /** Expands the run of NoOp records that starts at `row`. */
-  expandRun(row: number): void {
-    if (this.#filteredRows) return; // A filtered list has no collapsed runs.
-    this.#allRows = this.#allRows.withExpandedRun(row);
-    this.#invalidate();
+    if (!isErrorsOnly || isError(this.#index, row)) this.#filteredRows!.push(row);
   }
 
   /** Returns a sentence if the query hides every event. `matches` is as for `setQuery`. */

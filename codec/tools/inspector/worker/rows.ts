@@ -14,13 +14,6 @@ import { ABSENT } from "./columns.ts";
 import { type EventIndex, RowFlag, type StoredEvent } from "./event_index.ts";
 import { findApiName, getErrorSeverity, previewBytes } from "./format.ts";
 
-/** Consecutive rows that are NoOp records or their batches. */
-export interface NoOpRun {
-  readonly firstRow: number;
-  readonly lastRow: number;
-  readonly recordCount: number;
-}
-
 /** The reasons for an undecodable frame that lie in the capture, and not in the traffic. */
 const CAPTURE_REASONS = ["orphan", "snaplen", "lost-segment", "discarded"];
 const NO_RESPONSE = "no response";
@@ -111,21 +104,6 @@ function isAbandoned(index: EventIndex, row: number): boolean {
   const { waitEndRow, apiKey } = index.columns;
   return isUnanswered(index, row) && index.getKind(waitEndRow.get(row)) === "connection" &&
     !isLongPoll({ apiKey: apiKey.get(row) });
-}
-
-/** Formats the single row that represents a run of NoOp records. */
-export function formatCollapsedRun(index: EventIndex, run: NoOpRun): EventRow {
-  const firstOffset = index.columns.logOffset.get(run.firstRow);
-  const lastOffset = index.columns.logOffset.get(run.lastRow);
-  return {
-    ...formatRow(index, run.firstRow),
-    kind: "record",
-    title: formatCount(run.recordCount, "NoOp record"),
-    size: "",
-    notes: `offsets ${firstOffset} to ${lastOffset}; press Enter to expand`,
-    isCollapsed: true,
-    isNested: false,
-  };
 }
 
 /** Returns the API and version of a frame, such as `Metadata v12`. */

@@ -42,7 +42,6 @@ import { buildMemberLines } from "./members.ts";
 import { ListedRows } from "./listed_rows.ts";
 import { formatClusters, hasPod, readClusters } from "./pods.ts";
 import { describeRecord } from "./records.ts";
-import type { RowList } from "./row_list.ts";
 import { formatRow } from "./rows.ts";
 import {
   decodeSource,
@@ -94,7 +93,10 @@ export class Session implements SessionApi {
   #findings: readonly Finding[] = [];
   #diagnosis = new Diagnosis();
   #lags = new LagHistory(this.#traffic);
-  readonly #list = new ListedRows(this.#index);
+  readonly #list = new ListedRows(
+    this.#index,
+    () => this.#phase === "reading" || this.#phase === "filtering",
+  );
   /** Absent without a filter. It is kept while only the rest of the query changes. */
   #filter: FilterRun | undefined;
   #selected: DecodedEvent | undefined;
@@ -102,6 +104,7 @@ export class Session implements SessionApi {
   #bytesRead = 0;
   #totalBytes = 0;
   #lastReportTime = 0;
+  #reportedEvents = 0;
   #error: string | undefined;
   /** Why the source has no Kafka messages, if it has none. */
   #emptyReasons: readonly string[] = [];
@@ -171,17 +174,12 @@ export class Session implements SessionApi {
   }
 
   getRows(position: number, count: number): EventRow[] {
-    return this.#rows.slice(position, count);
+    return this.#list.slice(position, count);
   }
 
   findPosition(id: number): number {
     const row = this.#index.findRow(id);
-    return row < 0 ? -1 : this.#rows.findPosition(row);
-  }
-
-  expandRun(position: number): void {
-    this.#list.expandRun(this.#rows.getRow(position));
-    this.#report();
+    return row < 0 ? -1 : this.#list.findPosition(row);
   }
 
   async selectEvent(id: number): Promise<EventDetails> {
@@ -302,10 +300,6 @@ export class Session implements SessionApi {
     return this.#state === "closed" ? "stopped" : this.#state;
   }
 
-  get #rows(): RowList {
-    return this.#list.get(this.#phase === "reading" || this.#phase === "filtering");
-  }
-
   get #timing(): Timing | undefined {
     const start = this.#index.startTime;
     const end = this.#traffic.statistics?.end;
@@ -421,13 +415,13 @@ export class Session implements SessionApi {
   /** Limits the rate of progress messages, but reports the first rows without delay. */
   #reportIfDue(): void {
     const isDue = performance.now() - this.#lastReportTime >= PROGRESS_INTERVAL_MS;
-    if (this.#list.hasFirstRows || isDue) this.#report();
+    if (isDue || this.#reportedEvents === 0 && this.#index.length > 0) this.#report();
   }
 
   #report(): void {
     const phase = this.#phase;
     this.#lastReportTime = performance.now();
-    this.#list.update(phase !== "reading");
+    this.#reportedEvents = this.#index.length;
     this.#onProgress({
       phase,
       bytesRead: phase === "filtering" ? this.#filter!.bytesRead : this.#bytesRead,
@@ -435,7 +429,7 @@ export class Session implements SessionApi {
       eventCount: this.#index.length,
       timing: this.#timing,
       tabs: this.#tabs,
-      rowCount: this.#rows.length,
+      rowCount: this.#list.length,
       generation: this.#list.generation,
       error: this.#error,
       emptyNotice: [

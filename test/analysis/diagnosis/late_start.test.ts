@@ -1,0 +1,139 @@
+// A capture that starts after its clients lacks the offsets of groups and the names of topic IDs.
+
+import { describe, expect, it } from "vitest";
+import { formatDiagnosis } from "kafka-wire/analysis";
+import { all, describeCases, type Stage } from "./cases.ts";
+import { Consumer } from "./consumer.ts";
+import { BROKER, diagnose, every, type Link, Scenario } from "./scenario.ts";
+
+/** The ID of `orders`, and that of another topic. */
+const ORDERS = "AAECAwQFBgcICQoLDA0ODw";
+const OTHER = "BBECAwQFBgcICQoLDA0ODw";
+
+/** Fetches from offset 100 of a log that ends at 900, and receives nothing. */
+function fetchById(link: Link, time: number, topicId: string, request = {}, stable = 900n): void {
+  const partitions = [{ partition: 0, fetchOffset: 100n, partitionMaxBytes: 1_000 }];
+  const result = { partitionIndex: 0, errorCode: 0, highWatermark: 900n, lastStableOffset: stable };
+  const topics = [{ topicId, partitions }];
+  link.call(time, "Fetch", 13, { maxWaitMs: 500, minBytes: 1, topics, ...request }, {
+    responses: [{ topicId, partitions: [{ ...result, records: null }] }],
+  });
+}
+
+function commitById(link: Link, time: number, topicId: string): void {
+  const partitions = [{ partitionIndex: 0, committedOffset: 100n, errorCode: 0 }];
+  const topics = [{ topicId, partitions }];
+  link.call(time, "OffsetCommit", 10, { groupId: "g", memberId: "m", topics }, { topics });
+}
+
+const TIMES = every(5, 5, 1);
+
+/** A member fetches the topics by ID, and keeps committing offset 100 of `orders` by name. */
+function stall(...topicIds: string[]): Stage {
+  return (s) => {
+    const link = s.resume();
+    for (const time of TIMES) {
+      for (const topicId of time < 10 ? topicIds.slice(0, 1) : topicIds) {
+        fetchById(link, time, topicId);
+      }
+      new Consumer(link).commit(time + 1, 100);
+    }
+  };
+}
+
+describeCases("a topic that is fetched by its ID", {
+  "is the one topic that its client commits": [
+    stall(ORDERS),
+    "error stuck-consumer: Group g is stuck on orders-0…the name is inferred",
+  ],
+  "is not, once the client has fetched a second one": [
+    stall(ORDERS, OTHER),
+    "info consumer-lag: Client app is at least 1,600 offsets behind",
+  ],
+  "gets its name from later metadata": [(s) => {
+    const link = s.resume();
+    fetchById(link, 1, ORDERS);
+    fetchById(link.metadata(2, { brokers: { 1: BROKER } }), 3, ORDERS);
+  }, "info consumer-lag: Client app is at least 800 offsets behind on orders-0 |"],
+  "keeps its offsets if its client commits several topics by ID": [
+    (s) => {
+      const link = s.resume();
+      for (const time of TIMES) {
+        commitById(link, time, ORDERS);
+        fetchById(link, time + 1, ORDERS);
+      }
+      commitById(link, 23, OTHER);
+    },
+    `error stuck-consumer: Group g is stuck on ${ORDERS}-0…has the topic's ID, but not its name. |`,
+  ],
+  "is not reported again for a follower": [(s) => {
+    const [consumer, follower] = [new Consumer(s.resume()), s.resume(BROKER, "follower")];
+    for (const time of [1, 7]) {
+      consumer.fetch(time, 900, 900, { stable: 100 });
+      fetchById(follower, time, ORDERS, { replicaId: 2 }, 100n);
+    }
+  }, "info open-transaction: An open transaction blocks orders-0"],
+});
+
+/** A member receives 30 records a second. */
+function receive(seconds: number): Stage {
+  return (s) =>
+    every(1, seconds, 1).reduce(
+      (consumer, time) => consumer.heartbeat(time).fetch(time + 0.5, 30 * time, 30 * time + 30),
+      new Consumer(s.resume()),
+    );
+}
+
+describeCases("a member whose offsets were not captured", {
+  "is noted if it receives records and never commits": [
+    receive(10),
+    "info stuck-consumer: Group g has not committed the records that it received from orders-0 | " +
+    "On orders-0 it has fetched from offset 30 to 330, and the log ends at 330. It has not " +
+    "committed for 9.0 s.",
+  ],
+  "is not noted before an automatic commit is overdue": [receive(5)],
+  "is not noted if a producer commits for it": [
+    all(receive(10), (s) => new Consumer(s, { client: "sink" }).commit(10, 330, { txn: "t" })),
+  ],
+  "is not noted if its client ID is also in another group": [
+    all(receive(10), (s) => new Consumer(s, { group: "h" }).heartbeat(2).heartbeat(3)),
+  ],
+  "is not taken for a client with that ID on another host": [(s) => {
+    new Consumer(s, { host: "10.0.0.98" }).stay(1, 12);
+    new Consumer(s).fetch(2, 0, 50).fetch(11, 50, 90);
+  }],
+});
+
+/** Keeps committing offset 100 of partition 1, and reads partition 0 with a `backlog`. */
+function pause(backlog: number): Stage {
+  return (s) => {
+    const [consumer, producer] = [new Consumer(s.bootstrap()), s.bootstrap(undefined, "writer")];
+    for (const [i, time] of every(5, 6, 1).entries()) {
+      producer.produce(time, { partition: 1, offset: 100 + 30 * i, records: 30 });
+      consumer.commit(time + 1, 100, { partition: 1 }).commit(time + 1, 100 + 50 * i - backlog)
+        .fetch(time + 2, 100 + 50 * i, 150 + 50 * i);
+    }
+  };
+}
+
+describeCases("a partition that is paused", {
+  "is stuck, although records of another one are about to be committed": [
+    pause(0),
+    "error stuck-consumer: Group g is stuck on orders-1…| Check whether the application has paused",
+  ],
+  "is not blamed on a slow handler if the consumer is busy": [
+    pause(25),
+    "warning consumer-lag: Group g is falling behind on orders-1…| Check whether the application has paused",
+  ],
+});
+
+describe("A diagnosis without topic names", () => {
+  it("has no topic IDs in its commands or its list of checks", async () => {
+    const scenario = new Scenario();
+    const link = scenario.resume();
+    for (const time of TIMES) [commitById, fetchById].forEach((send) => send(link, time, ORDERS));
+    const diagnosis = await diagnose(scenario.toFile());
+    expect(diagnosis.read()[0]!.command).toContain("--topic TOPIC --partition 0 --offset 100");
+    expect(formatDiagnosis([], diagnosis.examined)).toContain("  topic (unnamed): transactions");
+  });
+});
