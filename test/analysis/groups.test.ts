@@ -166,6 +166,13 @@ describe("GroupHistory of a KIP-848 group", () => {
       "Epoch 2; a (…a1) a[0,2]; a (…a2) a-1",
     ]);
   });
+  it("does not report a removal if a member is refused when it joins", () => {
+    const player = new Player();
+    const refused = { errorCode: ErrorCode.UNKNOWN_MEMBER_ID };
+    player.exchange(ApiKey.ConsumerGroupHeartbeat, "a", { memberEpoch: 0 }, refused);
+    player.heartbeat("a", 0, 1);
+    expect(player.changes).toEqual(["a joined"]);
+  });
   it("reports a fenced member and its return", () => {
     const player = new Player();
     player.heartbeat("a", 3, 3);

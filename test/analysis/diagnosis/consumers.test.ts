@@ -1,7 +1,10 @@
+import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
+import { decodeCapture } from "kafka-wire/capture";
+import { registry } from "kafka-wire/messages";
 import { all, describeCases, type Stage } from "./cases.ts";
 import { Consumer, type ConsumerOptions, type FetchOptions } from "./consumer.ts";
-import { BROKER, every, ONE, type Scenario, SECOND_BROKER } from "./scenario.ts";
+import { BROKER, every, ONE, Scenario, SECOND_BROKER } from "./scenario.ts";
 
 const LOSS = "info incomplete-capture";
 const NOT_LEADER = { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER };
@@ -786,4 +789,18 @@ describeCases("lost-records", {
     append([100, -1, 40]),
     "error lost-records: Topic orders lost 70",
   ],
+});
+
+describe("the record that a consumer is stuck on", () => {
+  it("is not looked for in a response that ends before it", async () => {
+    const scenario = new Scenario();
+    const consumer = start(scenario, 100).commit(0.5, 100).fetch(1, 90, 100).fetch(2, 100, 105);
+    consumer.commit(5, 100).commit(18, 100);
+    const ids = [];
+    for await (const event of decodeCapture(scenario.toFile(), registry)) {
+      if (event.kind === "message" && event.records?.length) ids.push(event.id);
+    }
+    const { record } = (await scenario.findProblems()).find(({ record }) => record)!;
+    expect(record).toMatchObject({ event: ids[1], offset: 100 });
+  });
 });

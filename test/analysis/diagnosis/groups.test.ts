@@ -312,3 +312,9 @@ describeCases("uneven-assignment", {
     new Consumer(link).heartbeat(3).link.close(3.1, "client");
   }],
 });
+
+describeCases("a member that waits for a rebalance", {
+  "is not silent during that time": [(s) => {
+    new Consumer(s).join(1, 1, { wait: 50 }).leave(53, "consumer poll timeout has expired.");
+  }, "warning rebalance-storm…It may take at most 300.0 s between polls."],
+});

@@ -1,7 +1,9 @@
 // A capture that starts after its clients lacks the offsets of groups and the names of topic IDs.
 
 import { describe, expect, it } from "vitest";
-import { formatDiagnosis } from "kafka-wire/analysis";
+import { formatDiagnosis, Summary } from "kafka-wire/analysis";
+import { decodeCapture } from "kafka-wire/capture";
+import { ErrorCode, registry } from "kafka-wire/messages";
 import { all, describeCases, type Stage } from "./cases.ts";
 import { Consumer } from "./consumer.ts";
 import { BROKER, diagnose, every, type Link, Scenario } from "./scenario.ts";
@@ -135,5 +137,18 @@ describe("A diagnosis without topic names", () => {
     const diagnosis = await diagnose(scenario.toFile());
     expect(diagnosis.read()[0]!.command).toContain("--topic TOPIC --partition 0 --offset 100");
     expect(formatDiagnosis([], diagnosis.examined)).toContain("  topic (unnamed): transactions");
+  });
+});
+
+describe("A summary", () => {
+  it("counts a rejected batch as failed if its topic is named before the response", async () => {
+    const scenario = new Scenario();
+    scenario.resume().produce(1, { errorCode: ErrorCode.INVALID_RECORD, latency: 2 });
+    scenario.resume().metadata(2, { brokers: { 1: BROKER } });
+    const events = decodeCapture(scenario.toFile(), registry);
+    const summary = new Summary(events);
+    for await (const _event of events);
+    expect(summary.read().topics)
+      .toMatchObject([{ topic: "orders", produced: { records: 0 }, failed: { records: 1 } }]);
   });
 });

@@ -528,3 +528,10 @@ describeCases("the node ID of an address", {
     IS_UNKNOWN,
   ],
 });
+
+describeCases("a replica that leaves the ISR", {
+  "is reported although the leader epoch stays the same": [(s) => {
+    const state = { ...TWO, replicas: [1, 2], leaderEpoch: 3 };
+    s.bootstrap(state).metadata(1, { ...state, isr: [1] });
+  }, "warning under-replicated: Broker 2 was online, but out of sync"],
+});
