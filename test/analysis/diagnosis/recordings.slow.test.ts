@@ -24,9 +24,11 @@ describe("Diagnosis of recorded incidents", () => {
       expect(others.flatMap((other) => other.severity === "info" ? [] : other.kind)).toEqual(
         followedBy,
       );
-      const { title, detail, advice } = first ?? {};
-      for (const text of omits) expect(`${title} ${detail} ${advice}`).not.toContain(text);
-      for (const text of mentions) expect(`${title} ${detail}`).toContain(text);
+      const { title, detail, related = [], advice } = first ?? {};
+      for (const text of omits) {
+        expect(`${title} ${detail} ${related} ${advice}`).not.toContain(text);
+      }
+      for (const text of mentions) expect(`${title} ${detail} ${related}`).toContain(text);
       for (const text of advises) expect(advice).toContain(text);
     });
   }
