@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type CaptureOptions, decodeCapture, KafkaTracker } from "kafka-wire/capture";
+import { type CaptureOptions, KafkaTracker } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import {
   ascii,
