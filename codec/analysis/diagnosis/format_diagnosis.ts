@@ -126,12 +126,13 @@ function listObstacles({ checked, unchecked }: ExaminedTraffic): [string, string
   const results = groupBy([...checked, ...unchecked], ({ name }) => name);
   const sorted = [...unchecked].sort((a, b) => Number(!a.command) - Number(!b.command));
   const obstacles = [...groupBy(sorted, ({ reason }) => reason!)].map(([reason, all]) => {
-    // A check that has no other result was not made for any subject, so it needs no list of them.
-    const names = [...groupBy(all, ({ name }) => name)].map(([name, checks]) =>
-      checks.length === results.get(name)!.length && !checks[0]!.command
-        ? name
-        : `${name} of ${formatSubjects(checks)}`
-    );
+    const byName = groupBy(all, ({ name }) => name);
+    const names = [...byName].map(([name, checks]) => {
+      // A reason that stops several checks is about the capture, and not about their subjects.
+      const isGeneral = byName.size > 1 && checks.length === results.get(name)!.length;
+      const subjects = isGeneral && !checks[0]!.command ? "" : formatSubjects(checks);
+      return subjects ? `${name} of ${subjects}` : name;
+    });
     const separator = names.some((name) => name.includes(",")) ? "; " : ", ";
     return [names.join(separator), reason] as [string, string];
   });

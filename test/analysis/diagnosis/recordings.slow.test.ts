@@ -145,3 +145,11 @@ describe("Diagnosis limits", () => {
       .toContain("Not shown: 995 more throttled findings. --json lists all.");
   });
 });
+
+describe("The list of what was not checked", () => {
+  it("names the subject that a reason is about, even if no other passed the check", async () => {
+    const diagnosis = await diagnose(await readCapture("incidents/leader-killed.pcap.gz"));
+    expect(formatDiagnosis(diagnosis.read(), diagnosis.examined))
+      .toContain("  responsiveness of broker 2: it refused connections");
+  });
+});
