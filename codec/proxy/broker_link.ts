@@ -9,7 +9,7 @@
 import { ClientError } from "../client/errors/client_error.ts";
 import { Connection } from "../client/connection/connection.ts";
 import type { ConnectionEvent } from "../client/connection/effects.ts";
-import { FAILURE_POLICIES } from "../client/connection/failure.ts";
+import { FAILURE_KINDS } from "../client/connection/failure.ts";
 import type { ConnectionInput } from "../client/connection/inputs.ts";
 import { CONNECTION_OPTIONS, NODE_OPTIONS } from "../client/connection/options.ts";
 import type { Dialer, DialTarget, Duplex } from "../client/dialers/dialer.ts";
@@ -176,7 +176,7 @@ export class BrokerLink {
     const failure = this.#lastFailure = { reason, phase, problem, ...details };
     const isRepeated = reason === "DNS_FAILED" && !this.#markTried(problem);
     // A renewal belongs to its socket, so no other address can help it.
-    const isFinal = phase === "ready" || FAILURE_POLICIES[reason].nextAddress === "never";
+    const isFinal = phase === "ready" || !["address", "socket"].includes(FAILURE_KINDS[reason]);
     if (isRepeated || isFinal) this.#endSetup(failure);
   }
 

@@ -26,12 +26,11 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { throwOnErrors } from "../../protocol/options/validate.ts";
 import { LENIENT_DECODING } from "../connection/calls.ts";
 import type { ConnectionEffect, ResponseEvent, VersionTable } from "../connection/effects.ts";
-import { isRetriable } from "../connection/failure.ts";
+import { isRetriable, isRoutine } from "../connection/failure.ts";
 import type { Disconnected } from "../connection/rejected_logins.ts";
 import { findConnectionConflicts, type NodeOptions } from "../connection/options.ts";
 import { addTopicNames } from "../connection/topic_ids.ts";
 import { OK } from "../machine/engine.ts";
-import type { FailureReason } from "../machine/failure.ts";
 import type { CommandResult, Machine } from "../machine/machine.ts";
 import type { Redirector } from "../redirect/decision.ts";
 import type { Command, RequestCall } from "./call.ts";
@@ -57,15 +56,6 @@ import type { ClusterView } from "./view.ts";
 
 /** The timers that `postponeTimeouts` affects, besides those of the connections. */
 const TIMEOUTS: readonly Timer[] = ["callDeadline", "drainTimeout"];
-
-/** The reasons for a disconnect that do not indicate a problem with the node. */
-export const ORDERLY_DISCONNECTS: readonly FailureReason[] = [
-  "PEER_IDLE_CLOSE",
-  "IDLE_EXPIRED",
-  "DRAIN_TIMEOUT",
-  "LOCAL_CLOSE",
-  "INVALIDATED",
-];
 
 /**
  * A client for a whole Kafka cluster, as a state machine that performs no I/O. It keeps metadata up
@@ -380,9 +370,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case "stateChanged": {
         // Requests fail before `disconnected` is emitted, and their errors need its details.
         const disconnect = connection.peekDisconnect();
-        if (
-          disconnect && !connection.isRetired && !ORDERLY_DISCONNECTS.includes(disconnect.reason)
-        ) {
+        if (disconnect && !connection.isRetired && !isRoutine(disconnect.reason)) {
           this.#health.recordFailure(connection.nodeId, disconnect, this.#engine.nowMs);
         }
         const node = this.#cache.findNode(connection.nodeId);
@@ -453,7 +441,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       // The other idle connections were probably dropped too. Find out now, not one after another.
       for (const other of this.#pool.all()) other.prepareToSend();
     }
-    if (ORDERLY_DISCONNECTS.includes(reason)) return;
+    if (isRoutine(reason)) return;
     this.#updater.handleDisconnect(event);
     if (detail.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED && !this.#settings.onlyNode) {
       // The broker is not the expected node (KIP-1242). If a redirect rule led there, a rebootstrap

@@ -1,9 +1,9 @@
 // What a client tells the application. The state machines have many more events, for their drivers.
 
 import { escapeControls } from "../../protocol/wire/escape.ts";
-import { ORDERLY_DISCONNECTS } from "../cluster/cluster.ts";
 import type { ClusterConnectionEvent, ClusterEvent } from "../cluster/effects.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
+import { isRoutine } from "../connection/failure.ts";
 import type { Clock } from "../driver/clock.ts";
 import type { ClientError } from "../errors/client_error.ts";
 import { formatAddress } from "../machine/address.ts";
@@ -117,7 +117,7 @@ export function toClientEvent(event: MachineEvent, nowMs: number): NewEvent | un
     }
     case "disconnected": {
       const { type, reason, detail } = event;
-      const level = ORDERLY_DISCONNECTS.includes(reason) ? "debug" : "info";
+      const level = isRoutine(reason) ? "debug" : "info";
       return { type, level, message: `No connection to ${detail.message}.`, reason };
     }
     case "throttled": {

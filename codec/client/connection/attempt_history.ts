@@ -1,7 +1,7 @@
 import { exponentialBackoff } from "../machine/backoff.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import type { Random } from "../machine/random.ts";
-import { FAILURE_POLICIES } from "./failure.ts";
+import { isRoutine } from "./failure.ts";
 import type { ConnectionSettings } from "./options.ts";
 
 /** Counts attempts and failures, and derives the timeouts and the backoff that grow with them. */
@@ -21,7 +21,7 @@ export class AttemptHistory {
 
   recordFailure(reason: FailureReason, duringSetup: boolean): void {
     this.lastFailure = reason;
-    if (!FAILURE_POLICIES[reason].counted) return;
+    if (isRoutine(reason)) return;
     this.failedAttempts++;
     this.setupFailures = duringSetup ? this.setupFailures + 1 : 0;
   }
@@ -48,7 +48,7 @@ export class AttemptHistory {
   /** Returns the reconnect backoff after the failure that was just recorded (KIP-144). */
   nextBackoffMs(reason: FailureReason): number {
     const { reconnectBackoffMs: baseMs, reconnectBackoffMaxMs: maxMs } = this.options;
-    const attempts = FAILURE_POLICIES[reason].counted ? this.failedAttempts - 1 : 0;
+    const attempts = isRoutine(reason) ? 0 : this.failedAttempts - 1;
     return exponentialBackoff(attempts, baseMs, maxMs, this.random);
   }
 }

@@ -51,7 +51,7 @@ import {
   dnsFailure,
   driverFailure,
   type Failure,
-  FAILURE_POLICIES,
+  FAILURE_KINDS,
   openFailure,
   protocolFailure,
   responseFailure,
@@ -727,12 +727,12 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     const { engine, history, state } = this;
     failure = this.session.explain(failure);
     const { reason } = failure;
-    const policy = FAILURE_POLICIES[reason];
+    const kind = FAILURE_KINDS[reason];
     const duringSetup = SETUP_STATES.includes(state);
 
-    if (policy.nextAddress === "always" || policy.nextAddress === "during-setup" && duringSetup) {
+    if (kind === "address" || kind === "socket" && duringSetup) {
       if (state !== "redirecting") this.addresses.advance(); // Otherwise no address was tried.
-    } else if (!duringSetup || !policy.retriable) {
+    } else if (!duringSetup || kind === "fatal") {
       this.addresses.forgetAddresses(); // The address may belong to another server by now.
     }
     history.recordFailure(reason, duringSetup);
@@ -754,8 +754,9 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       setupFailures: history.setupFailures,
       backoffUntilMs,
     });
+    const mayHaveMoved = kind === "broker" || kind === "address" || kind === "socket";
     // A broker that is no longer the leader can reject Produce with acks=0 only by disconnecting.
-    if (policy.staleMetadata || reason === "PEER_IDLE_CLOSE" && this.requests.hasSentOneWay) {
+    if (mayHaveMoved || reason === "PEER_IDLE_CLOSE" && this.requests.hasSentOneWay) {
       engine.emit({ type: "hint" });
     }
     if (next === "closed") engine.emit({ type: "closed" });

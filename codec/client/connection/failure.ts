@@ -16,80 +16,47 @@ export interface Failure {
   readonly undecodableId?: number;
 }
 
-interface FailurePolicy {
-  /** Another attempt may succeed without a change of configuration. */
-  readonly retriable: boolean;
-  /** The failure makes the reconnect backoff and the timeouts grow. */
-  readonly counted: boolean;
-  /** When the next attempt moves on to the next address. */
-  readonly nextAddress: "always" | "during-setup" | "never";
-  /** The failure suggests that the cluster's metadata is out of date. */
-  readonly staleMetadata: boolean;
-}
+/** What is at fault, which determines what follows a failure. */
+type FailureKind =
+  /** The metadata may be out of date. */
+  | "broker"
+  /** Like `broker`, and the next attempt moves on to the next address. */
+  | "address"
+  /** Like `address` during setup, and like `broker` afterwards. */
+  | "socket"
+  /** A service of the client has failed, which says nothing about the broker. */
+  | "client"
+  /** Another attempt cannot succeed without a change of configuration. */
+  | "fatal"
+  /** Nothing has gone wrong, so the reconnect backoff and the timeouts do not grow. */
+  | "routine";
 
-const BROKER: FailurePolicy = {
-  retriable: true,
-  counted: true,
-  nextAddress: "never",
-  staleMetadata: true,
-};
-const ADDRESS: FailurePolicy = {
-  retriable: true,
-  counted: true,
-  nextAddress: "always",
-  staleMetadata: true,
-};
-const SOCKET: FailurePolicy = {
-  retriable: true,
-  counted: true,
-  nextAddress: "during-setup",
-  staleMetadata: true,
-};
-const CLIENT: FailurePolicy = {
-  retriable: true,
-  counted: true,
-  nextAddress: "never",
-  staleMetadata: false,
-};
-const FATAL: FailurePolicy = {
-  retriable: false,
-  counted: true,
-  nextAddress: "never",
-  staleMetadata: false,
-};
-const ROUTINE: FailurePolicy = {
-  retriable: true,
-  counted: false,
-  nextAddress: "never",
-  staleMetadata: false,
-};
-
-export const FAILURE_POLICIES: Readonly<Record<FailureReason, FailurePolicy>> = {
-  REDIRECT_REJECTED: BROKER,
-  REDIRECT_INVALID: FATAL,
-  REDIRECT_FAILED: CLIENT,
-  DIALER_UNSUPPORTED: FATAL,
-  DNS_FAILED: ADDRESS,
-  CONNECT_REFUSED: ADDRESS,
-  UNREACHABLE: ADDRESS,
-  CONNECT_TIMEOUT: ADDRESS,
-  SETUP_TIMEOUT: ADDRESS,
-  TLS_HANDSHAKE: ADDRESS,
-  TLS_IDENTITY: FATAL,
-  SASL_UNSUPPORTED: FATAL,
-  TOKEN_UNAVAILABLE: CLIENT,
-  AUTH_FAILED: FATAL,
-  NEGOTIATION_FAILED: BROKER,
-  CLUSTER_MISMATCH: ADDRESS,
-  REQUEST_TIMEOUT: BROKER,
-  PEER_CLOSED: SOCKET,
-  PEER_RESET: SOCKET,
-  PEER_IDLE_CLOSE: ROUTINE,
-  PROTOCOL_ERROR: BROKER,
-  IDLE_EXPIRED: ROUTINE,
-  DRAIN_TIMEOUT: ROUTINE,
-  LOCAL_CLOSE: ROUTINE,
-  INVALIDATED: ROUTINE,
+export const FAILURE_KINDS: Readonly<Record<FailureReason, FailureKind>> = {
+  REDIRECT_REJECTED: "broker",
+  REDIRECT_INVALID: "fatal",
+  REDIRECT_FAILED: "client",
+  DIALER_UNSUPPORTED: "fatal",
+  DNS_FAILED: "address",
+  CONNECT_REFUSED: "address",
+  UNREACHABLE: "address",
+  CONNECT_TIMEOUT: "address",
+  SETUP_TIMEOUT: "address",
+  TLS_HANDSHAKE: "address",
+  TLS_IDENTITY: "fatal",
+  SASL_UNSUPPORTED: "fatal",
+  TOKEN_UNAVAILABLE: "client",
+  AUTH_FAILED: "fatal",
+  NEGOTIATION_FAILED: "broker",
+  CLUSTER_MISMATCH: "address",
+  REQUEST_TIMEOUT: "broker",
+  PEER_CLOSED: "socket",
+  PEER_RESET: "socket",
+  PEER_IDLE_CLOSE: "routine",
+  PROTOCOL_ERROR: "broker",
+  IDLE_EXPIRED: "routine",
+  DRAIN_TIMEOUT: "routine",
+  LOCAL_CLOSE: "routine",
+  INVALIDATED: "routine",
 };
 
 /**
@@ -98,7 +65,12 @@ export const FAILURE_POLICIES: Readonly<Record<FailureReason, FailurePolicy>> = 
  * `SASL_UNSUPPORTED` and `AUTH_FAILED`.
  */
 export function isRetriable(reason: FailureReason): reason is Exclude<FailureReason, FatalReason> {
-  return FAILURE_POLICIES[reason].retriable;
+  return FAILURE_KINDS[reason] !== "fatal";
+}
+
+/** Returns whether a disconnect for this reason is orderly, and indicates no problem with the node. */
+export function isRoutine(reason: FailureReason): boolean {
+  return FAILURE_KINDS[reason] === "routine";
 }
 
 // Each list has Node's code first and Deno's second.

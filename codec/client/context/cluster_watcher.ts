@@ -1,9 +1,9 @@
-import { ORDERLY_DISCONNECTS } from "../cluster/cluster.ts";
 import type { ClusterView } from "../cluster/view.ts";
 import type { ClusterClientImpl } from "../cluster_client/cluster_client.ts";
 import type { MachineEvent } from "../cluster_client/events.ts";
 import { describeStall } from "../cluster_client/stall_monitor.ts";
 import type { FailureDetail } from "../connection/effects.ts";
+import { isRoutine } from "../connection/failure.ts";
 import { findAdvice } from "../errors/advice.ts";
 import { addLastFailure, createFailureError } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
@@ -85,7 +85,7 @@ export class ClusterWatcher {
 
   handleEvent(event: MachineEvent, nowMs: number): void {
     if (event.type === "topicsChanged") this.#updateView(event.topics);
-    else if (event.type === "disconnected" && !ORDERLY_DISCONNECTS.includes(event.reason)) {
+    else if (event.type === "disconnected" && !isRoutine(event.reason)) {
       const failure = { ...event.detail, reason: event.reason, atMs: nowMs };
       if (this.#failures.push(failure) > MAX_REMEMBERED_FAILURES) this.#failures.shift();
     } else if (event.type === "clusterReplaced" && !this.#tasks.isClosed) {
