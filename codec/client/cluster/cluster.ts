@@ -114,12 +114,12 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const queue = this.#queue;
     const health = this.#health;
     const settings = this.#settings = resolveClusterOptions(options, onlyNode);
-    const engine = this.#engine = new ClusterEngine(settings.seed);
-    const cache = this.#cache = new MetadataCache(settings, engine);
-    const schedule = this.#schedule = new RefreshSchedule(settings, engine);
-    const pool = this.#pool = new ConnectionPool(settings, engine, cache, health);
-    const redirects = this.#redirects = new RedirectMonitor(settings, engine, cache, pool);
-    const selector = new NodeSelector(settings, engine, pool, health);
+    const engine = this.#engine = new ClusterEngine(settings);
+    const cache = this.#cache = new MetadataCache(engine);
+    const schedule = this.#schedule = new RefreshSchedule(engine);
+    const pool = this.#pool = new ConnectionPool(engine, cache, health);
+    const redirects = this.#redirects = new RedirectMonitor(engine, cache, pool);
+    const selector = new NodeSelector(engine, pool, health);
     const parts = { settings, engine, queue, cache, schedule, pool, health, selector };
     this.#dispatcher = new Dispatcher(parts);
     this.#updater = new MetadataUpdater(parts, redirects, this.#dispatcher);

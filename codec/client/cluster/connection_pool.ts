@@ -10,7 +10,6 @@ import type { MetadataCache, NodeChanges } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
 import { NodeConnection } from "./node_connection.ts";
 import type { NodeHealth } from "./node_health.ts";
-import type { ClusterSettings } from "./options.ts";
 
 /**
  * A broker has up to two connections. As in the Java client, coordinator requests have their own,
@@ -26,7 +25,6 @@ const SEED_STEP = 0x9e3779b1;
 
 /** Creates the connections of a cluster on demand, and retires them when their node moves. */
 export class ConnectionPool {
-  readonly #settings: ClusterSettings;
   readonly #engine: ClusterEngine;
   readonly #cache: MetadataCache;
   readonly #health: NodeHealth;
@@ -42,17 +40,11 @@ export class ConnectionPool {
   #createdCount = 0;
   #nextRequestId = 0;
 
-  constructor(
-    settings: ClusterSettings,
-    engine: ClusterEngine,
-    cache: MetadataCache,
-    health: NodeHealth,
-  ) {
-    this.#settings = settings;
+  constructor(engine: ClusterEngine, cache: MetadataCache, health: NodeHealth) {
     this.#engine = engine;
     this.#cache = cache;
     this.#health = health;
-    this.#redirector = settings.redirector;
+    this.#redirector = engine.settings.redirector;
   }
 
   get redirector(): Redirector | null {
@@ -132,12 +124,12 @@ export class ConnectionPool {
 
   /** The prefix is `b` for a bootstrap address, `c` for a controller and `n` for a broker. */
   #toSlotName(nodeId: number, kind: ConnectionKind): string {
-    const prefix = nodeId < 0 ? "b" : this.#settings.usesControllers ? "c" : "n";
+    const prefix = nodeId < 0 ? "b" : this.#engine.settings.usesControllers ? "c" : "n";
     return `${prefix}:${nodeId}/${kind}`;
   }
 
   #createMachine(id: string, node: Node, kind: ConnectionKind): Connection {
-    const settings = this.#settings;
+    const { settings } = this.#engine;
     const cache = this.#cache;
     const isBootstrap = node.id < 0;
     let purpose: RedirectInput["purpose"] = kind === "main" ? "broker" : "coordinator";
@@ -189,7 +181,7 @@ export class ConnectionPool {
     { versions }: NodeConnection,
     api: Api<Request, unknown>,
     message: Request,
-    timeoutMs: number = this.#settings.requestTimeoutMs,
+    timeoutMs: number = this.#engine.settings.requestTimeoutMs,
   ): SendCommand {
     return createSendCommand(api, { id: this.#nextRequestId++, message, versions, timeoutMs });
   }

@@ -5,7 +5,6 @@ import { escapeControls } from "../../protocol/wire/escape.ts";
 import { describeUnsupportedApi, findCommonVersion, hasResponse } from "../connection/calls.ts";
 import type { FailureDetail, RequestFailureReason } from "../connection/effects.ts";
 import { addTopicIds, lacksTopicId, listRequiredLookups } from "../connection/topic_ids.ts";
-import { exponentialBackoff } from "../machine/backoff.ts";
 import { type FatalReason, getMessage } from "../machine/failure.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { Call, type Command, createLookup, type RequestCall } from "./call.ts";
@@ -488,10 +487,7 @@ export class Dispatcher {
   /** Delays a call that was just rerouted, or fails it if it has no retries left. */
   #retry(call: RequestCall): void {
     if (call.retryCount === call.command.retries) return this.fail(call, "RETRIES_EXHAUSTED");
-    const { retryBackoffMs, retryBackoffMaxMs } = this.#settings;
-    const { nowMs, random } = this.#engine;
-    call.backoffUntilMs = nowMs +
-      exponentialBackoff(call.retryCount++, retryBackoffMs, retryBackoffMaxMs, random);
+    call.backoffUntilMs = this.#engine.nowMs + this.#engine.getRetryBackoffMs(call.retryCount++);
     call.topicLookupGeneration = undefined;
     const mayHaveMoved = isRoleRoute(call.route) &&
       call.errorCode !== ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;

@@ -1,5 +1,7 @@
+import { exponentialBackoff } from "../machine/backoff.ts";
 import { Engine } from "../machine/engine.ts";
 import type { ClusterEffect } from "./effects.ts";
+import type { ClusterSettings } from "./options.ts";
 
 /** The timers of a cluster. Of two timers with the same deadline, the earlier one here fires first. */
 export const TIMERS = [
@@ -15,10 +17,19 @@ export const TIMERS = [
 
 export type Timer = typeof TIMERS[number];
 
-/** The clock, timers, random numbers and effects of a cluster. */
+/** The settings, clock, timers, random numbers and effects that the parts of a cluster share. */
 export class ClusterEngine extends Engine<ClusterEffect, Timer> {
-  constructor(seed: number) {
-    super(TIMERS, seed);
+  readonly settings: ClusterSettings;
+
+  constructor(settings: ClusterSettings) {
+    super(TIMERS, settings.seed);
+    this.settings = settings;
+  }
+
+  /** Returns the delay before a call or a metadata refresh is tried again. */
+  getRetryBackoffMs(attempts: number): number {
+    const { retryBackoffMs, retryBackoffMaxMs } = this.settings;
+    return exponentialBackoff(attempts, retryBackoffMs, retryBackoffMaxMs, this.random);
   }
 
   /** Makes `timer` fire at `deadlineMs`, unless it is already set to fire earlier. */

@@ -7,7 +7,6 @@ import type { CoordinatorRoute, Route } from "./inputs.ts";
 import type { MetadataUpdate, TopicMetadata } from "./metadata_messages.ts";
 import { Node } from "./node.ts";
 import type { PartitionResult } from "./partition_results.ts";
-import type { ClusterSettings } from "./options.ts";
 import type { ClusterNode, ClusterPartition, ClusterView } from "./view.ts";
 
 /** The IDs of the nodes whose connections a metadata update affects. */
@@ -26,7 +25,6 @@ const RESPONSES_TO_LOWER_EPOCH = { withoutTopicId: 4, withTopicId: 30 };
 
 /** What the client knows about the cluster: its nodes, topics and coordinators. */
 export class MetadataCache {
-  readonly #settings: ClusterSettings;
   readonly #engine: ClusterEngine;
   #clusterId: string | null = null;
   #controllerId = -1;
@@ -51,8 +49,7 @@ export class MetadataCache {
   /** Node IDs by coordinator key, oldest first. */
   readonly #coordinators = new Map<string, number>();
 
-  constructor(settings: ClusterSettings, engine: ClusterEngine) {
-    this.#settings = settings;
+  constructor(engine: ClusterEngine) {
     this.#engine = engine;
     this.reset();
   }
@@ -60,7 +57,7 @@ export class MetadataCache {
   /** Discards everything except the bootstrap addresses, the cluster ID and the generation. */
   reset(): void {
     this.#controllerId = -1;
-    this.#bootstrapNodes = this.#settings.bootstrapAddresses
+    this.#bootstrapNodes = this.#engine.settings.bootstrapAddresses
       .map(({ host, port }, index) => new Node(-1 - index, host, port));
     this.#nodes = [];
     this.#nodesById = new Map();
@@ -199,7 +196,7 @@ export class MetadataCache {
   }
 
   #podExpiryMs(node: Node): number {
-    return node.podSeenMs + Math.max(2 * this.#settings.metadataMaxAgeMs, 1);
+    return node.podSeenMs + Math.max(2 * this.#engine.settings.metadataMaxAgeMs, 1);
   }
 
   #emitPodChanged({ id, pod, podConfidence }: Node): void {

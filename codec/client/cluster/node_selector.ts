@@ -3,7 +3,6 @@ import type { ClusterEngine } from "./engine.ts";
 import type { Node } from "./node.ts";
 import type { NodeConnection } from "./node_connection.ts";
 import type { NodeHealth } from "./node_health.ts";
-import type { ClusterSettings } from "./options.ts";
 
 /** A connection that accepts a request now, `"wait"` if there will be one, or else `"none"`. */
 export type Selection = NodeConnection | "wait" | "none";
@@ -15,20 +14,13 @@ export type Selection = NodeConnection | "wait" | "none";
  * Ties are broken by starting at a random node. Unlike Java's, it avoids nodes that seem frozen.
  */
 export class NodeSelector {
-  readonly #settings: ClusterSettings;
   readonly #engine: ClusterEngine;
   readonly #pool: ConnectionPool;
   readonly #health: NodeHealth;
   /** The random starting point, from 0 to 1. It is kept until a choice is made. */
   #offset: number | undefined;
 
-  constructor(
-    settings: ClusterSettings,
-    engine: ClusterEngine,
-    pool: ConnectionPool,
-    health: NodeHealth,
-  ) {
-    this.#settings = settings;
+  constructor(engine: ClusterEngine, pool: ConnectionPool, health: NodeHealth) {
     this.#engine = engine;
     this.#pool = pool;
     this.#health = health;
@@ -91,6 +83,6 @@ export class NodeSelector {
    * nodes.
    */
   #waitLimitMs(nodeId: number): number {
-    return this.#health.getLastAttemptMs(nodeId) + this.#settings.requestTimeoutMs;
+    return this.#health.getLastAttemptMs(nodeId) + this.#engine.settings.requestTimeoutMs;
   }
 }

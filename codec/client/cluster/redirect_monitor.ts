@@ -9,7 +9,6 @@ import type { Node } from "./node.ts";
 import type { NodeConnection } from "./node_connection.ts";
 import type { PartitionResult } from "./partition_results.ts";
 import { isRoleRoute } from "./routes.ts";
-import type { ClusterSettings } from "./options.ts";
 
 /** The number of NOT_LEADER_OR_FOLLOWER errors, each after a refresh, that suggests a misroute. */
 const MISROUTE_THRESHOLD = 3;
@@ -23,7 +22,6 @@ const WRONG_NODE_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
 
 /** Detects connections that reach the wrong broker, and emits `redirectCollapse` and `misrouteSuspected`. */
 export class RedirectMonitor {
-  readonly #settings: ClusterSettings;
   readonly #engine: ClusterEngine;
   readonly #cache: MetadataCache;
   readonly #pool: ConnectionPool;
@@ -34,13 +32,7 @@ export class RedirectMonitor {
   /** The nodes that were reported as misrouted and have not worked since, with what they denied. */
   readonly #misrouted = new Map<number, "identity" | "leadership">();
 
-  constructor(
-    settings: ClusterSettings,
-    engine: ClusterEngine,
-    cache: MetadataCache,
-    pool: ConnectionPool,
-  ) {
-    this.#settings = settings;
+  constructor(engine: ClusterEngine, cache: MetadataCache, pool: ConnectionPool) {
     this.#engine = engine;
     this.#cache = cache;
     this.#pool = pool;
@@ -77,7 +69,7 @@ export class RedirectMonitor {
     const input: RedirectInput = {
       ...node.toClusterNode(),
       ...describeHost(node.host),
-      purpose: this.#settings.usesControllers ? "controller" : "broker",
+      purpose: this.#engine.settings.usesControllers ? "controller" : "broker",
       clusterId: this.#cache.clusterId,
       attempt: 0,
       setupFailures: 0,

@@ -1,6 +1,4 @@
-import { exponentialBackoff } from "../machine/backoff.ts";
 import type { ClusterEngine } from "./engine.ts";
-import type { ClusterSettings } from "./options.ts";
 
 /** A metadata request that is in flight. */
 export interface Refresh {
@@ -16,7 +14,6 @@ export interface Refresh {
  * grows while refreshes fail or return nothing new (KIP-580). A new topic skips the delay.
  */
 export class RefreshSchedule {
-  readonly #settings: ClusterSettings;
   readonly #engine: ClusterEngine;
 
   /** The topics of `useTopics` and `addTopics`, or `null` for all topics. */
@@ -42,8 +39,7 @@ export class RefreshSchedule {
   #unchangedResponses = 0;
   #unchangedDelayMs = 0;
 
-  constructor(settings: ClusterSettings, engine: ClusterEngine) {
-    this.#settings = settings;
+  constructor(engine: ClusterEngine) {
     this.#engine = engine;
   }
 
@@ -78,8 +74,8 @@ export class RefreshSchedule {
 
   /** When the next refresh is due. */
   get dueMs(): number {
-    if (this.#settings.onlyNode) return Infinity;
-    const expiryMs = this.#lastFullSuccessMs + this.#settings.metadataMaxAgeMs;
+    if (this.#engine.settings.onlyNode) return Infinity;
+    const expiryMs = this.#lastFullSuccessMs + this.#engine.settings.metadataMaxAgeMs;
     const isRequested = this.#needsFull || this.#needsPartial;
     const requestedMs = isRequested ? this.#lastEndMs + this.#unchangedDelayMs : Infinity;
     return Math.max(this.#lastEndMs + this.#failureDelayMs, Math.min(expiryMs, requestedMs));
@@ -96,7 +92,7 @@ export class RefreshSchedule {
   }
 
   get #isExpired(): boolean {
-    return this.#engine.nowMs >= this.#lastFullSuccessMs + this.#settings.metadataMaxAgeMs;
+    return this.#engine.nowMs >= this.#lastFullSuccessMs + this.#engine.settings.metadataMaxAgeMs;
   }
 
   /** Requests a full refresh. One that is in flight is enough if it returns something new. */
@@ -157,7 +153,9 @@ export class RefreshSchedule {
     const { nowMs } = this.#engine;
     const countBefore = this.#routedTopics.size;
     for (const [topic, usedMs] of this.#routedTopics) {
-      if (usedMs <= nowMs - this.#settings.metadataMaxIdleMs) this.#routedTopics.delete(topic);
+      if (usedMs <= nowMs - this.#engine.settings.metadataMaxIdleMs) {
+        this.#routedTopics.delete(topic);
+      }
     }
     if (this.#routedTopics.size === countBefore) return;
     for (const topic of listPendingTopics()) this.#routedTopics.set(topic, nowMs);
@@ -237,8 +235,6 @@ export class RefreshSchedule {
 
   /** The result is at least 1 ms, so that time advances between two refreshes. */
   #computeBackoff(attempts: number): number {
-    const { retryBackoffMs, retryBackoffMaxMs } = this.#settings;
-    const { random } = this.#engine;
-    return Math.max(exponentialBackoff(attempts, retryBackoffMs, retryBackoffMaxMs, random), 1);
+    return Math.max(this.#engine.getRetryBackoffMs(attempts), 1);
   }
 }
