@@ -8,9 +8,7 @@ import { addTopicIds, lacksTopicId, listRequiredLookups } from "../connection/to
 import { type FatalReason, getMessage } from "../machine/failure.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { Call, type Command, createLookup, type RequestCall } from "./call.ts";
-import type { ConnectionPool } from "./connection_pool.ts";
 import type { CallFailedEvent } from "./effects.ts";
-import type { ClusterEngine } from "./engine.ts";
 import {
   describeTopicError,
   formatErrorCode,
@@ -19,28 +17,12 @@ import {
   isTopicIdError,
 } from "./error_codes.ts";
 import type { CallCommand, CoordinatorRoute } from "./inputs.ts";
-import type { MetadataCache } from "./metadata_cache.ts";
 import type { NodeConnection } from "./node_connection.ts";
-import type { NodeHealth } from "./node_health.ts";
-import type { NodeSelector } from "./node_selector.ts";
 import type { PartitionResult } from "./partition_results.ts";
-import type { RefreshSchedule } from "./refresh_schedule.ts";
-import type { Backlog, RequestQueue } from "./request_queue.ts";
+import { ClusterParts } from "./parts.ts";
+import type { Backlog } from "./request_queue.ts";
 import { describeRoute, isRoleRoute, listGroupNodes, resolveRoute } from "./routes.ts";
-import type { ClusterSettings } from "./options.ts";
 import { aTopicName } from "./validate_input.ts";
-
-/** The parts of a cluster that the dispatcher and the metadata updater operate on. */
-export interface ClusterParts {
-  readonly settings: ClusterSettings;
-  readonly engine: ClusterEngine;
-  readonly cache: MetadataCache;
-  readonly schedule: RefreshSchedule;
-  readonly pool: ConnectionPool;
-  readonly health: NodeHealth;
-  readonly selector: NodeSelector;
-  readonly queue: RequestQueue;
-}
 
 /** How often metadata is refreshed while calls wait for a connection. */
 const BACKLOG_CHECK_INTERVAL_MS = 1_000;
@@ -48,86 +30,67 @@ const BACKLOG_CHECK_INTERVAL_MS = 1_000;
 const BATCHED_LOOKUP_VERSION = 4;
 
 /** Takes each call from start to end: routes it, sends it, retries it and emits its result. */
-export class Dispatcher {
-  readonly #settings: ClusterSettings;
-  readonly #engine: ClusterEngine;
-  readonly #cache: MetadataCache;
-  readonly #schedule: RefreshSchedule;
-  readonly #pool: ConnectionPool;
-  readonly #health: NodeHealth;
-  readonly #selector: NodeSelector;
-  readonly #queue: RequestQueue;
+export class Dispatcher extends ClusterParts {
   #nextLookupId = -1;
-
-  constructor(parts: ClusterParts) {
-    this.#settings = parts.settings;
-    this.#engine = parts.engine;
-    this.#cache = parts.cache;
-    this.#schedule = parts.schedule;
-    this.#pool = parts.pool;
-    this.#health = parts.health;
-    this.#selector = parts.selector;
-    this.#queue = parts.queue;
-  }
 
   // Routing
 
   start(command: Command): void {
-    const { defaultApiTimeoutMs, onlyNode } = this.#settings;
+    const { defaultApiTimeoutMs, onlyNode } = this.settings;
     // The only node of a broker client is its first bootstrap address, whose node ID is -1.
     const call = new Call(
       onlyNode ? { ...command, route: { node: -1 } } : command,
-      this.#engine.nowMs,
+      this.engine.nowMs,
       command.timeoutMs ?? defaultApiTimeoutMs,
-      this.#cache.generation,
+      this.cache.generation,
     );
-    if (command.type === "refreshMetadata") call.minRefreshCount = this.#schedule.nextEndedCount;
-    this.#queue.add(call, !!onlyNode || command.type !== "call" || command.retries === 0);
-    this.#engine.wakeBy("callDeadline", call.deadlineMs);
+    if (command.type === "refreshMetadata") call.minRefreshCount = this.schedule.nextEndedCount;
+    this.queue.add(call, !!onlyNode || command.type !== "call" || command.retries === 0);
+    this.engine.wakeBy("callDeadline", call.deadlineMs);
   }
 
   /** Moves every unrouted call to the queue for its destination. */
   routeCalls(): void {
-    this.#queue.unrouted.forEach((call) => this.#route(call));
+    this.queue.unrouted.forEach((call) => this.#route(call));
   }
 
   #route(call: Call): void {
     const { command, route } = call;
     if (command.type === "refreshMetadata") {
-      if (this.#schedule.lastFullSuccessCount < call.minRefreshCount) {
-        return this.#queue.awaitMetadata(call);
+      if (this.schedule.lastFullSuccessCount < call.minRefreshCount) {
+        return this.queue.awaitMetadata(call);
       }
-      this.#queue.remove(call);
-      return this.#engine.emit({ type: "metadataRefreshed", id: command.id });
+      this.queue.remove(call);
+      return this.engine.emit({ type: "metadataRefreshed", id: command.id });
     }
-    const { usesControllers } = this.#settings;
+    const { usesControllers } = this.settings;
     const topic = typeof route === "object" && "leader" in route ? route.leader : undefined;
-    if (topic !== undefined && !usesControllers) this.#schedule.touchTopic(topic);
-    if (this.#engine.nowMs < call.backoffUntilMs) {
-      this.#queue.backOff(call);
-      return this.#engine.wakeBy("retry", call.backoffUntilMs);
+    if (topic !== undefined && !usesControllers) this.schedule.touchTopic(topic);
+    if (this.engine.nowMs < call.backoffUntilMs) {
+      this.queue.backOff(call);
+      return this.engine.wakeBy("retry", call.backoffUntilMs);
     }
-    if (this.#schedule.endedCount < call.minRefreshCount) return this.#awaitRefresh(call);
-    const destination = resolveRoute(route, this.#cache, usesControllers);
+    if (this.schedule.endedCount < call.minRefreshCount) return this.#awaitRefresh(call);
+    const destination = resolveRoute(route, this.cache, usesControllers);
     switch (destination.type) {
       case "node": {
-        const connection = this.#pool.findOrCreate(destination.node, destination.kind);
+        const connection = this.pool.findOrCreate(destination.node, destination.kind);
         call.nodeId = connection.nodeId;
-        return this.#startWait(connection, this.#queue.awaitConnection(call, connection));
+        return this.#startWait(connection, this.queue.awaitConnection(call, connection));
       }
       case "group":
-        return this.#queue.awaitGroup(call, destination.route);
+        return this.queue.awaitGroup(call, destination.route);
       case "coordinator":
         return this.#awaitCoordinator(call, destination.route);
       case "unknown":
-        if (topic === undefined || this.#cache.hasTopic(topic)) return this.#awaitRefresh(call);
+        if (topic === undefined || this.cache.hasTopic(topic)) return this.#awaitRefresh(call);
         if (this.#failIfUnavailable(call, topic)) return;
-        this.#queue.awaitMetadata(call);
-        return this.#schedule.requestTopic(topic);
+        this.queue.awaitMetadata(call);
+        return this.schedule.requestTopic(topic);
       case "unlisted": {
         // The node may have joined recently, so only metadata newer than the call is conclusive.
-        const isGone = this.#cache.generation > call.startGeneration &&
-          !this.#cache.isBootstrapping;
+        const isGone = this.cache.generation > call.startGeneration &&
+          !this.cache.isBootstrapping;
         return isGone ? this.fail(call, "NODE_GONE") : this.#awaitRefresh(call);
       }
       case "unsupported":
@@ -137,7 +100,7 @@ export class Dispatcher {
 
   /** Fails a call if metadata that is newer than it has a permanent error for its topic. */
   #failIfUnavailable(call: Call, topic: string): boolean {
-    const errorCode = this.#cache.findTopicError(topic, call.startGeneration);
+    const errorCode = this.cache.findTopicError(topic, call.startGeneration);
     if (errorCode === undefined || !isFatalLookupError(errorCode)) return false;
     call.errorCode = errorCode;
     this.fail(call, "ERROR_RESPONSE", describeTopicError(topic, errorCode));
@@ -145,13 +108,13 @@ export class Dispatcher {
   }
 
   #awaitRefresh(call: Call): void {
-    this.#queue.awaitMetadata(call);
-    this.#schedule.requestRefresh();
+    this.queue.awaitMetadata(call);
+    this.schedule.requestRefresh();
   }
 
   #awaitCoordinator(call: Call, coordinator: CoordinatorRoute): void {
-    if (!this.#queue.awaitCoordinator(call, coordinator)) return;
-    const timeoutMs = Math.max(call.deadlineMs - this.#engine.nowMs, 1);
+    if (!this.queue.awaitCoordinator(call, coordinator)) return;
+    const timeoutMs = Math.max(call.deadlineMs - this.engine.nowMs, 1);
     this.start(createLookup(this.#nextLookupId--, coordinator, timeoutMs));
   }
 
@@ -160,38 +123,38 @@ export class Dispatcher {
   /** Returns whether a call to this connection would be written at once. */
   isReady(connection: NodeConnection): boolean {
     const { isOpen, probe } = connection.load;
-    return isOpen && probe === "none" && !this.#queue.hasUnsentCalls(connection.nodeId) &&
-      this.#holdUntilMs <= this.#engine.nowMs;
+    return isOpen && probe === "none" && !this.queue.hasUnsentCalls(connection.nodeId) &&
+      this.#holdUntilMs <= this.engine.nowMs;
   }
 
   /** Until when no call is sent. */
   get #holdUntilMs(): number {
     // Until new metadata arrives, a call could be executed by another cluster.
-    const hasRebootstrapped = this.#cache.isBootstrapping && this.#cache.clusterId !== null;
-    if (hasRebootstrapped || this.#health.hasForeignNode) return Infinity;
+    const hasRebootstrapped = this.cache.isBootstrapping && this.cache.clusterId !== null;
+    if (hasRebootstrapped || this.health.hasForeignNode) return Infinity;
     // A metadata refresh that is due goes first, so that busy connections cannot starve it.
-    const { dueSinceMs } = this.#schedule;
-    const isDue = dueSinceMs !== undefined && this.#schedule.isDue;
-    return isDue ? dueSinceMs + this.#settings.requestTimeoutMs : -Infinity;
+    const { dueSinceMs } = this.schedule;
+    const isDue = dueSinceMs !== undefined && this.schedule.isDue;
+    return isDue ? dueSinceMs + this.settings.requestTimeoutMs : -Infinity;
   }
 
   /** Sends the calls that can be sent, and opens the connections that the others need. */
   sendCalls(): void {
     const holdUntilMs = this.#holdUntilMs;
-    if (this.#engine.nowMs < holdUntilMs) this.#engine.wakeBy("retry", holdUntilMs);
+    if (this.engine.nowMs < holdUntilMs) this.engine.wakeBy("retry", holdUntilMs);
     else this.#sendWaitingCalls();
     let nextCheckMs = Infinity;
-    this.#queue.backlogs.forEach(({ wait }) => {
+    this.queue.backlogs.forEach(({ wait }) => {
       if (wait) nextCheckMs = Math.min(nextCheckMs, wait.nextCheckMs);
     });
-    this.#engine.timers.set("connectionWait", nextCheckMs);
+    this.engine.timers.set("connectionWait", nextCheckMs);
   }
 
   #sendWaitingCalls(): void {
-    this.#queue.forEachBacklog((connection, backlog) => this.#sendBacklog(connection, backlog));
-    this.#queue.forEachGroup((route, calls) => {
+    this.queue.forEachBacklog((connection, backlog) => this.#sendBacklog(connection, backlog));
+    this.queue.forEachGroup((route, calls) => {
       for (const call of calls) {
-        const selected = this.#selector.select(listGroupNodes(route, this.#cache));
+        const selected = this.selector.select(listGroupNodes(route, this.cache));
         if (typeof selected === "string") return;
         this.#send(call, selected);
       }
@@ -204,7 +167,7 @@ export class Dispatcher {
       size = backlog.calls.size;
       for (const call of backlog.calls) {
         if (!connection.prepareToSend()) break;
-        if (!this.#queue.wouldOvertake(call)) this.#send(call, connection);
+        if (!this.queue.wouldOvertake(call)) this.#send(call, connection);
       }
     }
     if (connection.state === "ready" || backlog.calls.size === 0) {
@@ -212,39 +175,39 @@ export class Dispatcher {
       return;
     }
     if (connection.state === "idle") {
-      const nextAttemptMs = this.#health.getNextAttemptMs(connection.nodeId);
-      if (nextAttemptMs > this.#engine.nowMs) this.#engine.wakeBy("retry", nextAttemptMs);
-      else this.#pool.connect(connection);
+      const nextAttemptMs = this.health.getNextAttemptMs(connection.nodeId);
+      if (nextAttemptMs > this.engine.nowMs) this.engine.wakeBy("retry", nextAttemptMs);
+      else this.pool.connect(connection);
     }
     this.#startWait(connection, backlog);
   }
 
   #send(call: Call, connection: NodeConnection): void {
     const { lookup } = call;
-    if (lookup && this.#queue.listAwaitingCoordinator(lookup).length === 0) {
+    if (lookup && this.queue.listAwaitingCoordinator(lookup).length === 0) {
       return this.fail(call, "ABORTED"); // The calls that needed it have ended.
     }
     call.nodeId = connection.nodeId;
     // Its timeout was postponed after a pause. Sending it now would only make the outcome unknown.
-    if (call.deadlineMs < this.#engine.nowMs) return this.fail(call, "CALL_TIMEOUT");
+    if (call.deadlineMs < this.engine.nowMs) return this.fail(call, "CALL_TIMEOUT");
     if (!call.hasRequest()) {
-      this.#queue.remove(call);
+      this.queue.remove(call);
       const { id } = call.command;
       const nodeId = Math.max(connection.nodeId, -1);
-      return this.#engine.emit({ type: "routeReady", id, nodeId, versions: connection.versions });
+      return this.engine.emit({ type: "routeReady", id, nodeId, versions: connection.versions });
     }
     const { command } = call;
     const { api } = command;
     const version = findCommonVersion(api, connection.versions);
     if (version === undefined) {
-      const node = this.#cache.describeNode(connection.nodeId);
+      const node = this.cache.describeNode(connection.nodeId);
       const detail = `${node} ${describeUnsupportedApi(api, connection.versions[api.key])}`;
       return this.fail(call, "UNSUPPORTED_VERSION", detail);
     }
-    let timeoutMs = this.#settings.requestTimeoutMs;
+    let timeoutMs = this.settings.requestTimeoutMs;
     if (command.type === "call" && (command.timeoutMs ?? 0) > timeoutMs) {
       // One extra millisecond lets the call fail as CALL_TIMEOUT before the connection is closed.
-      const remainingMs = Math.ceil(call.deadlineMs - this.#engine.nowMs) + 1;
+      const remainingMs = Math.ceil(call.deadlineMs - this.engine.nowMs) + 1;
       timeoutMs = Math.min(Math.max(timeoutMs, remainingMs), MAX_TIMEOUT_MS);
     }
     let request;
@@ -252,7 +215,7 @@ export class Dispatcher {
       if (command.type === "lookup") call.sentMessage = createLookupRequest(lookup!, version);
       else if (!lacksTopicId(api, command.message)) call.sentMessage = command.message;
       else if (!this.#addTopicIds(call, command, connection)) return;
-      request = this.#pool.encode(connection, api, call.sentMessage, timeoutMs);
+      request = this.pool.encode(connection, api, call.sentMessage, timeoutMs);
       if (!connection.handle(request).ok) {
         return this.fail(
           call,
@@ -264,7 +227,7 @@ export class Dispatcher {
       return this.fail(call, "ENCODE", getMessage(error), { error });
     }
     call.sentVersion = request.apiVersion;
-    this.#queue.markInFlight(call, connection, request.id);
+    this.queue.markInFlight(call, connection, request.id);
   }
 
   /** Sets `sentMessage`. Returns `false` if the call has failed, or must wait for its topic IDs. */
@@ -273,22 +236,22 @@ export class Dispatcher {
     const usesIds = hasResponse(api, message) ||
       listRequiredLookups(api, message, versions).length > 0;
     call.sentMessage = usesIds
-      ? addTopicIds(api, message, (name) => this.#cache.findTopicId(name))
+      ? addTopicIds(api, message, (name) => this.cache.findTopicId(name))
       : message;
     const missing = listRequiredLookups(api, call.sentMessage, versions).filter(aTopicName.test);
-    const { usesControllers, onlyNode } = this.#settings;
+    const { usesControllers, onlyNode } = this.settings;
     if (missing.length === 0 || usesControllers || onlyNode) return true;
     if (missing.some((topic) => this.#failIfUnavailable(call, topic))) return false;
     // If newer metadata still lacks a topic, encoding fails and names it.
-    call.topicLookupGeneration ??= this.#cache.generation;
+    call.topicLookupGeneration ??= this.cache.generation;
     const isBeingCreated = missing.some((topic) =>
-      this.#cache.findTopicError(topic) === ErrorCode.LEADER_NOT_AVAILABLE
+      this.cache.findTopicError(topic) === ErrorCode.LEADER_NOT_AVAILABLE
     );
     if (isBeingCreated) call.errorCode = ErrorCode.LEADER_NOT_AVAILABLE;
-    else if (this.#cache.generation > call.topicLookupGeneration) return true;
-    for (const topic of missing) this.#schedule.touchTopic(topic);
-    call.minRefreshCount = this.#schedule.nextEndedCount;
-    this.#queue.reroute(call);
+    else if (this.cache.generation > call.topicLookupGeneration) return true;
+    for (const topic of missing) this.schedule.touchTopic(topic);
+    call.minRefreshCount = this.schedule.nextEndedCount;
+    this.queue.reroute(call);
     return false;
   }
 
@@ -296,13 +259,13 @@ export class Dispatcher {
 
   #startWait(connection: NodeConnection, backlog: Backlog): void {
     if (backlog.wait || connection.state === "ready") return;
-    const sinceMs = this.#engine.nowMs;
+    const sinceMs = this.engine.nowMs;
     backlog.wait = { sinceMs, nextCheckMs: this.#computeNextCheckMs(sinceMs) };
   }
 
   #computeNextCheckMs(sinceMs: number): number {
-    const limitMs = sinceMs + this.#settings.requestTimeoutMs;
-    return Math.min(limitMs, this.#engine.nowMs + BACKLOG_CHECK_INTERVAL_MS);
+    const limitMs = sinceMs + this.settings.requestTimeoutMs;
+    return Math.min(limitMs, this.engine.nowMs + BACKLOG_CHECK_INTERVAL_MS);
   }
 
   /**
@@ -310,22 +273,22 @@ export class Dispatcher {
    * never responds, and the cluster elects a new leader long before such a connection times out.
    */
   checkBacklogs(): void {
-    const { nowMs } = this.#engine;
-    for (const [connection, backlog] of this.#queue.backlogs) {
+    const { nowMs } = this.engine;
+    for (const [connection, backlog] of this.queue.backlogs) {
       if (!backlog.wait || backlog.wait.nextCheckMs > nowMs) continue;
       if (connection.state === "ready") {
         backlog.wait = undefined;
-      } else if (nowMs < backlog.wait.sinceMs + this.#settings.requestTimeoutMs) {
+      } else if (nowMs < backlog.wait.sinceMs + this.settings.requestTimeoutMs) {
         if (backlog.calls.size > 0) {
-          this.#health.recordUnresponsive(connection.nodeId);
-          this.#schedule.requestRefresh();
+          this.health.recordUnresponsive(connection.nodeId);
+          this.schedule.requestRefresh();
         }
         backlog.wait.nextCheckMs = this.#computeNextCheckMs(backlog.wait.sinceMs);
       } else {
         for (const call of backlog.calls) {
-          this.#cache.invalidateCoordinator(call.route);
-          if (isRoleRoute(call.route)) call.minRefreshCount = this.#schedule.nextEndedCount;
-          this.#queue.reroute(call);
+          this.cache.invalidateCoordinator(call.route);
+          if (isRoleRoute(call.route)) call.minRefreshCount = this.schedule.nextEndedCount;
+          this.queue.reroute(call);
         }
         backlog.wait = undefined;
       }
@@ -334,11 +297,11 @@ export class Dispatcher {
 
   /** After a retriable connection failure, waits for new metadata in case the role has moved. */
   handleRetriableFailure(connection: NodeConnection): void {
-    this.#cache.invalidateCoordinatorsAt(connection.nodeId);
-    for (const call of this.#queue.backlogs.get(connection)?.calls ?? []) {
+    this.cache.invalidateCoordinatorsAt(connection.nodeId);
+    for (const call of this.queue.backlogs.get(connection)?.calls ?? []) {
       if (!isRoleRoute(call.route)) continue;
-      call.minRefreshCount = this.#schedule.nextEndedCount;
-      this.#queue.reroute(call);
+      call.minRefreshCount = this.schedule.nextEndedCount;
+      this.queue.reroute(call);
     }
   }
 
@@ -347,12 +310,12 @@ export class Dispatcher {
    * every node has failed in such a way, it fails all calls that are not in flight.
    */
   handleFatalFailure(connection: NodeConnection, reason: FatalReason, detail: FailureDetail): void {
-    const backlog = this.#queue.backlogs.get(connection);
-    const haveAllFailed = this.#cache.knownNodes.every(({ id }) =>
-      this.#health.findFailure(id)?.isFinal
+    const backlog = this.queue.backlogs.get(connection);
+    const haveAllFailed = this.cache.knownNodes.every(({ id }) =>
+      this.health.findFailure(id)?.isFinal
     );
-    for (const call of this.#queue.all()) {
-      if (haveAllFailed ? this.#queue.isInFlight(call) : !backlog?.calls.has(call)) continue;
+    for (const call of this.queue.all()) {
+      if (haveAllFailed ? this.queue.isInFlight(call) : !backlog?.calls.has(call)) continue;
       call.lastFailure = undefined;
       call.errorCode = detail.errorCode;
       call.nodeId ??= connection.nodeId;
@@ -362,15 +325,15 @@ export class Dispatcher {
 
   /** Fails the calls that are not in flight, because their cluster is gone. */
   handleReplacedCluster(detail: string): void {
-    for (const call of this.#queue.all()) {
-      if (!this.#queue.isInFlight(call)) this.fail(call, "CLUSTER_MISMATCH", detail);
+    for (const call of this.queue.all()) {
+      if (!this.queue.isInFlight(call)) this.fail(call, "CLUSTER_MISMATCH", detail);
     }
   }
 
   // Results and retries
 
   handleDecodeError(call: RequestCall, error: unknown): void {
-    if (!this.#queue.isPending(call)) return;
+    if (!this.queue.isPending(call)) return;
     if (call.lookup) this.#retryAfterError(call, ErrorCode.UNKNOWN_SERVER_ERROR);
     else this.fail(call, "DECODE", getMessage(error), { error });
   }
@@ -382,7 +345,7 @@ export class Dispatcher {
     errorCodes: readonly number[],
     results: readonly PartitionResult[],
   ): void {
-    const { usesControllers, onlyNode } = this.#settings;
+    const { usesControllers, onlyNode } = this.settings;
     if (!onlyNode && isRetriableResponse(call, errorCodes, usesControllers)) {
       return this.#retryAfterError(call, errorCodes[0]!, this.#isRedirected(call, results));
     }
@@ -399,7 +362,7 @@ export class Dispatcher {
   /** Returns whether a response names another leader for the call's route, and the cache agrees. */
   #isRedirected({ route, nodeId }: Call, results: readonly PartitionResult[]): boolean {
     if (typeof route !== "object" || !("leader" in route)) return false;
-    const leaderId = this.#cache.findPartition(route.leader, route.partition)?.leaderId ?? -1;
+    const leaderId = this.cache.findPartition(route.leader, route.partition)?.leaderId ?? -1;
     return leaderId >= 0 && leaderId !== nodeId &&
       results.some((it) =>
         it.topic === route.leader && it.partition === route.partition && it.leaderId === leaderId
@@ -408,19 +371,19 @@ export class Dispatcher {
 
   /** Completes a call whose request has no response. */
   handleFlushed(call: RequestCall): void {
-    if (this.#queue.isPending(call)) this.#complete(call, undefined);
+    if (this.queue.isPending(call)) this.#complete(call, undefined);
   }
 
   #complete(call: RequestCall, response: unknown): void {
-    this.#queue.remove(call);
-    this.#engine.emit({
+    this.queue.remove(call);
+    this.engine.emit({
       type: "callCompleted",
       id: call.command.id,
       nodeId: call.nodeId! < 0 ? null : call.nodeId!,
       apiKey: call.command.api.key,
       apiVersion: call.sentVersion,
       response,
-      latencyMs: this.#engine.nowMs - call.startMs,
+      latencyMs: this.engine.nowMs - call.startMs,
     });
   }
 
@@ -438,15 +401,15 @@ export class Dispatcher {
       return this.fail(call, "ERROR_RESPONSE", `${formatErrorCode(errorCode)} for ${subject}`);
     }
     if (errorCode !== ErrorCode.NONE) return this.#retryAfterError(call, errorCode);
-    if (nodeId < 0 || !this.#cache.findNode(nodeId)) {
-      this.#schedule.requestRefresh();
+    if (nodeId < 0 || !this.cache.findNode(nodeId)) {
+      this.schedule.requestRefresh();
       return this.#retryAfterError(call, ErrorCode.COORDINATOR_NOT_AVAILABLE);
     }
-    this.#queue.remove(call);
-    this.#cache.setCoordinator(lookup, nodeId);
-    for (const waiting of this.#queue.endCoordinatorLookup(lookup)) {
+    this.queue.remove(call);
+    this.cache.setCoordinator(lookup, nodeId);
+    for (const waiting of this.queue.endCoordinatorLookup(lookup)) {
       if (waiting.errorCode === call.errorCode) waiting.errorCode = undefined;
-      this.#queue.reroute(waiting);
+      this.queue.reroute(waiting);
     }
   }
 
@@ -456,9 +419,9 @@ export class Dispatcher {
     { sent, reason }: { readonly sent: "no" | "maybe"; readonly reason: RequestFailureReason },
     isClosed: boolean,
   ): void {
-    if (!this.#queue.isPending(call)) return;
-    this.#queue.reroute(call);
-    this.#cache.invalidateCoordinator(call.route);
+    if (!this.queue.isPending(call)) return;
+    this.queue.reroute(call);
+    this.cache.invalidateCoordinator(call.route);
     call.lastFailure = reason;
     call.errorCode = undefined;
     if (sent === "maybe") call.sent = sent;
@@ -469,17 +432,17 @@ export class Dispatcher {
   }
 
   #retryAfterError(call: RequestCall, errorCode: number, isRedirected = false): void {
-    this.#queue.reroute(call);
+    this.queue.reroute(call);
     call.sent = "maybe";
     call.lastFailure = undefined;
     call.errorCode = errorCode;
-    for (const waiting of call.lookup ? this.#queue.listAwaitingCoordinator(call.lookup) : []) {
+    for (const waiting of call.lookup ? this.queue.listAwaitingCoordinator(call.lookup) : []) {
       waiting.errorCode = errorCode;
     }
     if (errorCode !== ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
-      this.#cache.invalidateCoordinator(call.route);
+      this.cache.invalidateCoordinator(call.route);
     }
-    if (errorCode === ErrorCode.NOT_CONTROLLER) this.#cache.invalidateController();
+    if (errorCode === ErrorCode.NOT_CONTROLLER) this.cache.invalidateController();
     if (isRedirected && call.retryCount !== call.command.retries) call.retryCount++;
     else this.#retry(call);
   }
@@ -487,30 +450,30 @@ export class Dispatcher {
   /** Delays a call that was just rerouted, or fails it if it has no retries left. */
   #retry(call: RequestCall): void {
     if (call.retryCount === call.command.retries) return this.fail(call, "RETRIES_EXHAUSTED");
-    call.backoffUntilMs = this.#engine.nowMs + this.#engine.getRetryBackoffMs(call.retryCount++);
+    call.backoffUntilMs = this.engine.nowMs + this.engine.getRetryBackoffMs(call.retryCount++);
     call.topicLookupGeneration = undefined;
     const mayHaveMoved = isRoleRoute(call.route) &&
       call.errorCode !== ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
     if (mayHaveMoved || isTopicIdError(call.errorCode)) {
-      call.minRefreshCount = this.#schedule.nextEndedCount;
-      this.#schedule.requestRefresh();
+      call.minRefreshCount = this.schedule.nextEndedCount;
+      this.schedule.requestRefresh();
     }
   }
 
   /** Reroutes the calls whose backoff has ended. */
   endBackoffs(): void {
-    for (const call of this.#queue.all()) {
-      if (!this.#queue.isBackingOff(call)) continue;
-      if (call.backoffUntilMs <= this.#engine.nowMs) this.#queue.reroute(call);
-      else this.#engine.wakeBy("retry", call.backoffUntilMs);
+    for (const call of this.queue.all()) {
+      if (!this.queue.isBackingOff(call)) continue;
+      if (call.backoffUntilMs <= this.engine.nowMs) this.queue.reroute(call);
+      else this.engine.wakeBy("retry", call.backoffUntilMs);
     }
   }
 
   /** Fails the calls whose deadline has passed. */
   expireCalls(): void {
-    for (const call of this.#queue.all()) {
-      if (call.deadlineMs <= this.#engine.nowMs) this.#expire(call);
-      else this.#engine.wakeBy("callDeadline", call.deadlineMs);
+    for (const call of this.queue.all()) {
+      if (call.deadlineMs <= this.engine.nowMs) this.#expire(call);
+      else this.engine.wakeBy("callDeadline", call.deadlineMs);
     }
   }
 
@@ -519,10 +482,10 @@ export class Dispatcher {
     this.fail(call, "CALL_TIMEOUT");
     if (!connection) return;
     // The node may be frozen, and its connection would take much longer to time out.
-    this.#health.recordUnresponsive(connection.nodeId);
+    this.health.recordUnresponsive(connection.nodeId);
     const isToCoordinator = typeof route === "object" && "coordinator" in route;
-    if (isToCoordinator && this.#cache.findCoordinator(route) === connection.nodeId) {
-      this.#cache.invalidateCoordinator(route);
+    if (isToCoordinator && this.cache.findCoordinator(route) === connection.nodeId) {
+      this.cache.invalidateCoordinator(route);
     }
   }
 
@@ -538,16 +501,16 @@ export class Dispatcher {
     thrown?: { readonly error: unknown },
   ): void {
     const { command: { id }, lookup, nodeId } = call;
-    const failure = nodeId === undefined ? undefined : this.#health.findFailure(nodeId);
-    const wasWaiting = reason === "CALL_TIMEOUT" && !this.#queue.isInFlight(call);
+    const failure = nodeId === undefined ? undefined : this.health.findFailure(nodeId);
+    const wasWaiting = reason === "CALL_TIMEOUT" && !this.queue.isInFlight(call);
     const lastFailure = call.lastFailure ?? (wasWaiting ? failure?.reason : undefined);
     const errorCode = reason === "CALL_TIMEOUT" ? this.#findErrorCode(call) : call.errorCode;
-    const sent = this.#queue.isInFlight(call) ? "maybe" : call.sent;
-    this.#queue.remove(call);
+    const sent = this.queue.isInFlight(call) ? "maybe" : call.sent;
+    this.queue.remove(call);
     if (lookup) {
-      for (const waiting of this.#queue.endCoordinatorLookup(lookup)) {
+      for (const waiting of this.queue.endCoordinatorLookup(lookup)) {
         // A lookup has the deadline of its first call. Later calls start another one.
-        if (reason === "CALL_TIMEOUT") this.#queue.reroute(waiting);
+        if (reason === "CALL_TIMEOUT") this.queue.reroute(waiting);
         else {
           waiting.errorCode = errorCode;
           waiting.lastFailure = lastFailure ?? waiting.lastFailure;
@@ -557,7 +520,7 @@ export class Dispatcher {
       }
       return;
     }
-    this.#engine.emit({
+    this.engine.emit({
       type: "callFailed",
       id,
       reason,
@@ -574,22 +537,21 @@ export class Dispatcher {
   /** Returns the error code that explains why a call has not completed, if there is one. */
   #findErrorCode(call: Call): number | undefined {
     const { route, errorCode } = call;
-    if (typeof route !== "object" || !("leader" in route) || this.#queue.isInFlight(call)) {
+    if (typeof route !== "object" || !("leader" in route) || this.queue.isInFlight(call)) {
       return errorCode;
     }
-    return this.#cache.findLeaderError(route.leader, route.partition) ?? errorCode;
+    return this.cache.findLeaderError(route.leader, route.partition) ?? errorCode;
   }
 
   #describeFailure(call: Call): string {
     const { route, nodeId, lastFailure } = call;
     if (call.command.type === "refreshMetadata") {
-      return `no response within ${this.#settings.defaultApiTimeoutMs} ms`;
+      return `no response within ${this.settings.defaultApiTimeoutMs} ms`;
     }
-    const { usesControllers } = this.#settings;
-    const status = describeRoute(route, this.#cache, this.#pool, this.#health, usesControllers);
-    const node = nodeId === undefined ? "a broker" : this.#cache.describeNode(nodeId);
-    const failure = nodeId === undefined ? undefined : this.#health.findFailure(nodeId)?.detail;
-    if (this.#queue.isInFlight(call)) {
+    const status = describeRoute(route, this);
+    const node = nodeId === undefined ? "a broker" : this.cache.describeNode(nodeId);
+    const failure = nodeId === undefined ? undefined : this.health.findFailure(nodeId)?.detail;
+    if (this.queue.isInFlight(call)) {
       const explanation = failure ? `. Last connection failure: ${failure.message}` : "";
       return `${node} has not responded${explanation}`;
     }

@@ -5,11 +5,8 @@ import type { ResponseEvent } from "../connection/effects.ts";
 import type { Disconnected } from "../connection/rejected_logins.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import type { FailureReason } from "../machine/failure.ts";
-import type { ConnectionPool } from "./connection_pool.ts";
-import type { ClusterParts, Dispatcher } from "./dispatcher.ts";
-import type { ClusterEngine } from "./engine.ts";
+import type { Dispatcher } from "./dispatcher.ts";
 import { formatErrorCode, getThrottleMs } from "./error_codes.ts";
-import type { MetadataCache } from "./metadata_cache.ts";
 import {
   BROKER_METADATA,
   CONTROLLER_METADATA,
@@ -18,13 +15,10 @@ import {
   type MetadataUpdate,
 } from "./metadata_messages.ts";
 import type { NodeConnection } from "./node_connection.ts";
-import type { NodeHealth } from "./node_health.ts";
-import type { NodeSelector, Selection } from "./node_selector.ts";
+import type { Selection } from "./node_selector.ts";
 import { listStructs, type PartitionResult } from "./partition_results.ts";
+import { ClusterParts } from "./parts.ts";
 import type { RedirectMonitor } from "./redirect_monitor.ts";
-import type { RefreshSchedule } from "./refresh_schedule.ts";
-import type { RequestQueue } from "./request_queue.ts";
-import type { ClusterSettings } from "./options.ts";
 
 /** The delay between two rebootstraps, which doubles while they do not lead to metadata. */
 const REBOOTSTRAP_BACKOFF_MS = 1_000;
@@ -47,15 +41,7 @@ export interface RefreshFailure {
 }
 
 /** Sends metadata requests, applies their responses, and rebootstraps when they keep failing. */
-export class MetadataUpdater {
-  readonly #settings: ClusterSettings;
-  readonly #engine: ClusterEngine;
-  readonly #cache: MetadataCache;
-  readonly #schedule: RefreshSchedule;
-  readonly #pool: ConnectionPool;
-  readonly #health: NodeHealth;
-  readonly #selector: NodeSelector;
-  readonly #queue: RequestQueue;
+export class MetadataUpdater extends ClusterParts {
   readonly #redirects: RedirectMonitor;
   readonly #dispatcher: Dispatcher;
   readonly #api: MetadataApi;
@@ -65,14 +51,7 @@ export class MetadataUpdater {
   #failure: RefreshFailure | undefined;
 
   constructor(parts: ClusterParts, redirects: RedirectMonitor, dispatcher: Dispatcher) {
-    this.#settings = parts.settings;
-    this.#engine = parts.engine;
-    this.#cache = parts.cache;
-    this.#schedule = parts.schedule;
-    this.#pool = parts.pool;
-    this.#health = parts.health;
-    this.#selector = parts.selector;
-    this.#queue = parts.queue;
+    super(parts);
     this.#redirects = redirects;
     this.#dispatcher = dispatcher;
     this.#api = parts.settings.usesControllers ? CONTROLLER_METADATA : BROKER_METADATA;
@@ -85,8 +64,8 @@ export class MetadataUpdater {
 
   /** Sends a refresh if one is due, or starts the connection that it needs. */
   maybeRefresh(): void {
-    const schedule = this.#schedule;
-    const { timers, nowMs } = this.#engine;
+    const { schedule } = this;
+    const { timers, nowMs } = this.engine;
     this.#checkRebootstrapTrigger();
     if (schedule.inFlight) return;
     if (!schedule.isDue) return timers.set("metadata", schedule.dueMs);
@@ -98,7 +77,7 @@ export class MetadataUpdater {
     if (selected === "wait") return;
     if (this.rebootstrap("no-node")) this.maybeRefresh();
     else if (this.#nextRebootstrapMs > nowMs) {
-      this.#engine.wakeBy("rebootstrap", this.#nextRebootstrapMs);
+      this.engine.wakeBy("rebootstrap", this.#nextRebootstrapMs);
     }
   }
 
@@ -109,29 +88,29 @@ export class MetadataUpdater {
 
   /** Rebootstraps if metadata has been unavailable for too long (KIP-1102), or sets a timer. */
   #checkRebootstrapTrigger(): void {
-    const { metadataRecoveryStrategy, metadataRecoveryRebootstrapTriggerMs } = this.#settings;
-    const { dueSinceMs } = this.#schedule;
+    const { metadataRecoveryStrategy, metadataRecoveryRebootstrapTriggerMs } = this.settings;
+    const { dueSinceMs } = this.schedule;
     if (dueSinceMs === undefined || metadataRecoveryStrategy === "none") return;
     const triggerMs = Math.max(
       dueSinceMs + Math.max(metadataRecoveryRebootstrapTriggerMs, 1),
       this.#triggerHeldUntilMs,
     );
-    if (this.#engine.nowMs >= triggerMs && this.rebootstrap("trigger")) {
+    if (this.engine.nowMs >= triggerMs && this.rebootstrap("trigger")) {
       return this.#checkRebootstrapTrigger();
     }
-    this.#engine.wakeBy("rebootstrap", Math.max(triggerMs, this.#nextRebootstrapMs));
+    this.engine.wakeBy("rebootstrap", Math.max(triggerMs, this.#nextRebootstrapMs));
   }
 
   #selectConnection(): Selection {
-    const nodes = this.#cache.knownNodes.filter(({ id }) => {
-      const connection = this.#pool.find(id);
+    const nodes = this.cache.knownNodes.filter(({ id }) => {
+      const connection = this.pool.find(id);
       return connection?.state !== "ready" || this.#supportsApi(connection);
     });
     // An idle broker without metadata would otherwise be the least loaded node every time.
-    const preferred = nodes.filter(({ id }) => !this.#health.hasBadMetadata(id));
-    const selected = this.#selector.select(preferred);
+    const preferred = nodes.filter(({ id }) => !this.health.hasBadMetadata(id));
+    const selected = this.selector.select(preferred);
     const hasOthers = preferred.length < nodes.length;
-    return selected === "none" && hasOthers ? this.#selector.select(nodes) : selected;
+    return selected === "none" && hasOthers ? this.selector.select(nodes) : selected;
   }
 
   #supportsApi(connection: NodeConnection): boolean {
@@ -139,29 +118,29 @@ export class MetadataUpdater {
   }
 
   #send(connection: NodeConnection): void {
-    const schedule = this.#schedule;
+    const { schedule } = this;
     const isFull = schedule.isNextFull;
     if (isFull) {
       schedule.expireIdleTopics(() =>
-        [...this.#queue.all()].flatMap(({ route }) =>
+        [...this.queue.all()].flatMap(({ route }) =>
           typeof route === "object" && "leader" in route ? route.leader : []
         )
       );
-      this.#cache.pruneFailedTopics((topic) => schedule.isInUse(topic));
+      this.cache.pruneFailedTopics((topic) => schedule.isInUse(topic));
     }
-    const request = this.#pool.encode(connection, this.#api, schedule.listTopics(isFull));
+    const request = this.pool.encode(connection, this.#api, schedule.listTopics(isFull));
     if (connection.handle(request).ok) schedule.recordSent(request.id, isFull);
     else this.#failRefresh();
   }
 
   /** Fails a bootstrap connection whose peer turns out not to support the metadata API. */
   handleReady(connection: NodeConnection): void {
-    const isBootstrap = connection.nodeId < 0 && !this.#settings.onlyNode;
+    const isBootstrap = connection.nodeId < 0 && !this.settings.onlyNode;
     if (isBootstrap && !this.#supportsApi(connection)) this.#rejectBootstrap(connection);
   }
 
   #rejectBootstrap(connection: NodeConnection): void {
-    const detail = this.#settings.usesControllers
+    const detail = this.settings.usesControllers
       ? "the node is not a controller; list brokers as bootstrap servers"
       : "the node does not support Metadata; list controllers as bootstrap controllers";
     connection.handle({ type: "fail", id: -1, detail, mismatch: true });
@@ -169,20 +148,20 @@ export class MetadataUpdater {
 
   /** Counts a connection failure as a failed refresh if a refresh is waiting for a connection. */
   handleDisconnect({ reason, detail: { message, code } }: Disconnected): void {
-    if (this.#schedule.dueSinceMs === undefined) return;
+    if (this.schedule.dueSinceMs === undefined) return;
     this.#failure = { message: `failed: ${message}`, lastFailure: reason, code };
-    if (!this.#schedule.isDue) return;
+    if (!this.schedule.isDue) return;
     // Otherwise unreachable nodes could keep the only working one from being asked again.
-    this.#health.forgetBadMetadata();
+    this.health.forgetBadMetadata();
     this.#failRefresh();
   }
 
   handleRequestFailure(requestId: number): void {
-    if (this.#schedule.inFlight?.requestId === requestId) this.#failRefresh();
+    if (this.schedule.inFlight?.requestId === requestId) this.#failRefresh();
   }
 
   handleResponse(connection: NodeConnection, { id, body, apiVersion }: ResponseEvent): void {
-    if (this.#schedule.inFlight?.requestId !== id) return;
+    if (this.schedule.inFlight?.requestId !== id) return;
     let update: MetadataUpdate;
     try {
       update = this.#api.decodeResponse(body, apiVersion);
@@ -212,27 +191,27 @@ export class MetadataUpdater {
   }
 
   #handleUnusableResponse(connection: NodeConnection): void {
-    this.#health.recordBadMetadata(connection.nodeId);
+    this.health.recordBadMetadata(connection.nodeId);
     this.#failRefresh();
   }
 
   #failRefresh(): void {
-    this.#schedule.recordFailure();
-    this.#queue.rerouteAwaitingMetadata();
+    this.schedule.recordFailure();
+    this.queue.rerouteAwaitingMetadata();
   }
 
   #isOtherCluster(clusterId: string | null): boolean {
-    const knownId = this.#cache.clusterId;
-    return this.#settings.metadataClusterCheckEnable && clusterId !== null && knownId !== null &&
+    const knownId = this.cache.clusterId;
+    return this.settings.metadataClusterCheckEnable && clusterId !== null && knownId !== null &&
       clusterId !== knownId;
   }
 
   /** Ignores metadata from another cluster, and closes all connections to the node that sent it. */
   #rejectOtherCluster(source: NodeConnection, requestId: number, clusterId: string): void {
-    const node = this.#cache.describeNode(source.nodeId);
-    const detail = `${node} belongs to cluster ${clusterId}, not to ${this.#cache.clusterId}`;
+    const node = this.cache.describeNode(source.nodeId);
+    const detail = `${node} belongs to cluster ${clusterId}, not to ${this.cache.clusterId}`;
     this.#failRefresh();
-    for (const connection of this.#pool.all()) {
+    for (const connection of this.pool.all()) {
       const isSibling = connection.nodeId === source.nodeId && !connection.isRetired &&
         connection.isActive;
       if (connection !== source && !isSibling) continue;
@@ -246,62 +225,62 @@ export class MetadataUpdater {
   }
 
   #checkForReplacement(sourceId: number, clusterId: string, detail: string): void {
-    const { nowMs } = this.#engine;
-    const { knownNodes, isBootstrapping } = this.#cache;
-    this.#health.recordForeign(sourceId, nowMs);
-    const getDurationMs = (id: number) => nowMs - this.#health.getForeignSinceMs(id);
+    const { nowMs } = this.engine;
+    const { knownNodes, isBootstrapping } = this.cache;
+    this.health.recordForeign(sourceId, nowMs);
+    const getDurationMs = (id: number) => nowMs - this.health.getForeignSinceMs(id);
     // The bootstrap addresses may still lead to the cluster, at other addresses.
     const hasNoNode = knownNodes.every(({ id }) =>
-      getDurationMs(id) >= 0 || this.#health.findFailure(id)
+      getDurationMs(id) >= 0 || this.health.findFailure(id)
     );
     if (!hasNoNode || !isBootstrapping && this.rebootstrap("no-node")) return;
     const isReplaced = getDurationMs(sourceId) >= REPLACED_AFTER_MS.some ||
       knownNodes.every(({ id }) => getDurationMs(id) >= REPLACED_AFTER_MS.all);
     if (!isReplaced) return;
-    this.#engine.emit({ type: "clusterReplaced", clusterId, detail: escapeControls(detail) });
+    this.engine.emit({ type: "clusterReplaced", clusterId, detail: escapeControls(detail) });
     this.#dispatcher.handleReplacedCluster(detail);
   }
 
   #apply(update: MetadataUpdate, sourceId: number): void {
-    const cache = this.#cache;
-    const { isFull } = this.#schedule.inFlight!;
+    const { cache } = this;
+    const { isFull } = this.schedule.inFlight!;
     const { isBootstrapping: wasBootstrapping, generation } = cache;
     this.#failure = undefined;
-    this.#health.forgetForeign();
+    this.health.forgetForeign();
     this.#rebootstrapCount = 0;
     this.#nextRebootstrapMs = Math.min(
       this.#nextRebootstrapMs,
-      this.#engine.nowMs + REBOOTSTRAP_BACKOFF_MS,
+      this.engine.nowMs + REBOOTSTRAP_BACKOFF_MS,
     );
 
     const changes = cache.updateNodes(update);
-    this.#health.forget(changes.removed);
-    this.#pool.applyNodeChanges(changes);
-    if (wasBootstrapping) this.#pool.retireBootstrapConnections();
+    this.health.forget(changes.removed);
+    this.pool.applyNodeChanges(changes);
+    if (wasBootstrapping) this.pool.retireBootstrapConnections();
     this.#redirects.checkForCollapses();
 
     const { hasChanged, isStale } = cache.updateTopics(update, isFull);
-    if (isStale) this.#health.recordBadMetadata(sourceId);
-    else this.#health.forgetBadMetadata();
-    this.#schedule.recordSuccess(hasChanged || generation === 0, update.topics);
-    if (this.#schedule.unchangedResponses >= MAX_UNCHANGED_RESPONSES) {
+    if (isStale) this.health.recordBadMetadata(sourceId);
+    else this.health.forgetBadMetadata();
+    this.schedule.recordSuccess(hasChanged || generation === 0, update.topics);
+    if (this.schedule.unchangedResponses >= MAX_UNCHANGED_RESPONSES) {
       // A broker that is cut off from the controller repeats old metadata for ever. This connects to
       // another one without waiting for it, and later refreshes choose between them at random.
-      this.#selector.select(cache.nodes.filter(({ id }) => id !== sourceId));
+      this.selector.select(cache.nodes.filter(({ id }) => id !== sourceId));
     }
-    if (update.isIncomplete) this.#schedule.requestRefresh();
-    this.#queue.rerouteAwaitingMetadata();
-    this.#queue.rerouteAfterUpdate();
+    if (update.isIncomplete) this.schedule.requestRefresh();
+    this.queue.rerouteAwaitingMetadata();
+    this.queue.rerouteAfterUpdate();
   }
 
   /** Applies the new leaders in a Produce or Fetch response (KIP-951). */
   applyLeaderHints(results: readonly PartitionResult[], response: unknown): void {
     const endpoints = filterUsable(listStructs(response, "nodeEndpoints"));
-    const changes = this.#cache.updateLeaders(results, endpoints);
+    const changes = this.cache.updateLeaders(results, endpoints);
     if (!changes) return;
-    this.#pool.applyNodeChanges(changes);
+    this.pool.applyNodeChanges(changes);
     this.#redirects.checkForCollapses();
-    this.#queue.rerouteAfterUpdate();
+    this.queue.rerouteAfterUpdate();
   }
 
   /**
@@ -309,8 +288,8 @@ export class MetadataUpdater {
    * recovery strategy forbids it, or if the previous rebootstrap was too recent.
    */
   rebootstrap(cause: "no-node" | "trigger" | "error-129"): boolean {
-    const { nowMs, random } = this.#engine;
-    if (this.#settings.metadataRecoveryStrategy === "none" || this.#settings.onlyNode) return false;
+    const { nowMs, random } = this.engine;
+    if (this.settings.metadataRecoveryStrategy === "none" || this.settings.onlyNode) return false;
     if (nowMs < this.#nextRebootstrapMs) return false;
     this.#nextRebootstrapMs = nowMs + exponentialBackoff(
       this.#rebootstrapCount++,
@@ -318,13 +297,13 @@ export class MetadataUpdater {
       REBOOTSTRAP_BACKOFF_MAX_MS,
       random,
     );
-    this.#pool.invalidateAll();
-    this.#health.forget([...this.#cache.bootstrapNodes, ...this.#cache.nodes].map(({ id }) => id));
-    this.#cache.reset();
+    this.pool.invalidateAll();
+    this.health.forget([...this.cache.bootstrapNodes, ...this.cache.nodes].map(({ id }) => id));
+    this.cache.reset();
     this.#redirects.checkForCollapses();
-    this.#schedule.reset();
-    this.#queue.rerouteAfterRebootstrap();
-    this.#engine.emit({ type: "rebootstrapped", cause });
+    this.schedule.reset();
+    this.queue.rerouteAfterRebootstrap();
+    this.engine.emit({ type: "rebootstrapped", cause });
     return true;
   }
 }

@@ -4,7 +4,7 @@ import type { ConnectionKind, ConnectionPool } from "./connection_pool.ts";
 import type { CoordinatorRoute, Route } from "./inputs.ts";
 import type { MetadataCache } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
-import type { NodeHealth } from "./node_health.ts";
+import type { ClusterParts } from "./parts.ts";
 import type { GroupRoute } from "./request_queue.ts";
 
 /** Where a call goes, according to the current metadata. */
@@ -71,13 +71,8 @@ export function isRoleRoute(route: Route): boolean {
 }
 
 /** Describes the state of a route's destination, for the `detail` of a failed call. */
-export function describeRoute(
-  route: Route,
-  cache: MetadataCache,
-  pool: ConnectionPool,
-  health: NodeHealth,
-  usesControllers: boolean,
-): string {
+export function describeRoute(route: Route, parts: ClusterParts): string {
+  const { cache, pool, health, settings: { usesControllers } } = parts;
   const describeFailures = (nodes: readonly Node[]) =>
     nodes.flatMap(({ id }) => health.findFailure(id)?.detail.message ?? []).join("; ") ||
     "no node is ready";

@@ -1,0 +1,24 @@
+import type { ConnectionPool } from "./connection_pool.ts";
+import type { ClusterEngine } from "./engine.ts";
+import type { MetadataCache } from "./metadata_cache.ts";
+import type { NodeHealth } from "./node_health.ts";
+import type { NodeSelector } from "./node_selector.ts";
+import type { ClusterSettings } from "./options.ts";
+import type { RefreshSchedule } from "./refresh_schedule.ts";
+import type { RequestQueue } from "./request_queue.ts";
+
+/** The base of `Dispatcher` and `MetadataUpdater`: the parts of a cluster that both operate on. */
+export abstract class ClusterParts {
+  declare readonly settings: ClusterSettings;
+  declare readonly engine: ClusterEngine;
+  declare readonly cache: MetadataCache;
+  declare readonly schedule: RefreshSchedule;
+  declare readonly pool: ConnectionPool;
+  declare readonly health: NodeHealth;
+  declare readonly selector: NodeSelector;
+  declare readonly queue: RequestQueue;
+
+  constructor(parts: ClusterParts) {
+    Object.assign(this, parts);
+  }
+}
