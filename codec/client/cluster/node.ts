@@ -10,29 +10,16 @@ export class Node {
   host: string;
   port: number;
   rack: string | null = null;
-  #pod: string | null = null;
-  #podSeenMs = 0;
-  #isPodStale = false;
+  pod: string | null = null;
+  podConfidence: "seen" | "stale" | "none" = "none";
+  /** When a response last listed the pod. */
+  podSeenMs = 0;
   #podOmissions = 0;
 
   constructor(id: number, host: string, port: number) {
     this.id = id;
     this.host = host;
     this.port = port;
-  }
-
-  get pod(): string | null {
-    return this.#pod;
-  }
-
-  get podConfidence(): "seen" | "stale" | "none" {
-    if (this.#pod === null) return "none";
-    return this.#isPodStale ? "stale" : "seen";
-  }
-
-  /** When a response last listed the pod. */
-  get podSeenMs(): number {
-    return this.#podSeenMs;
   }
 
   /**
@@ -45,20 +32,22 @@ export class Node {
    */
   updatePod(pod: string | null, responseHasPods: boolean, nowMs: number): boolean {
     const { pod: oldPod, podConfidence: oldConfidence } = this;
-    this.#isPodStale = pod === null;
     this.#podOmissions = pod === null && responseHasPods ? this.#podOmissions + 1 : 0;
     if (pod !== null) {
-      this.#pod = pod;
-      this.#podSeenMs = nowMs;
+      this.pod = pod;
+      this.podConfidence = "seen";
+      this.podSeenMs = nowMs;
     } else if (this.#podOmissions >= MAX_POD_OMISSIONS) this.clearPod();
+    else if (this.pod !== null) this.podConfidence = "stale";
     return this.pod !== oldPod || this.podConfidence !== oldConfidence;
   }
 
   clearPod(): void {
-    this.#pod = null;
+    this.pod = null;
+    this.podConfidence = "none";
   }
 
   toClusterNode(): ClusterNode {
-    return { nodeId: this.id, host: this.host, port: this.port, rack: this.rack, pod: this.#pod };
+    return { nodeId: this.id, host: this.host, port: this.port, rack: this.rack, pod: this.pod };
   }
 }
