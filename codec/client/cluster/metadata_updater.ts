@@ -107,7 +107,7 @@ export class MetadataUpdater extends ClusterParts {
       return connection?.state !== "ready" || this.#supportsApi(connection);
     });
     // An idle broker without metadata would otherwise be the least loaded node every time.
-    const preferred = nodes.filter(({ id }) => !this.health.hasBadMetadata(id));
+    const preferred = nodes.filter(({ id }) => !this.health.withBadMetadata.has(id));
     const selected = this.selector.select(preferred);
     const hasOthers = preferred.length < nodes.length;
     return selected === "none" && hasOthers ? this.selector.select(nodes) : selected;
@@ -152,7 +152,7 @@ export class MetadataUpdater extends ClusterParts {
     this.#failure = { message: `failed: ${message}`, lastFailure: reason, code };
     if (!this.schedule.isDue) return;
     // Otherwise unreachable nodes could keep the only working one from being asked again.
-    this.health.forgetBadMetadata();
+    this.health.withBadMetadata.clear();
     this.#failRefresh();
   }
 
@@ -191,7 +191,7 @@ export class MetadataUpdater extends ClusterParts {
   }
 
   #handleUnusableResponse(connection: NodeConnection): void {
-    this.health.recordBadMetadata(connection.nodeId);
+    this.health.withBadMetadata.add(connection.nodeId);
     this.#failRefresh();
   }
 
@@ -227,8 +227,9 @@ export class MetadataUpdater extends ClusterParts {
   #checkForReplacement(sourceId: number, clusterId: string, detail: string): void {
     const { nowMs } = this.engine;
     const { knownNodes, isBootstrapping } = this.cache;
-    this.health.recordForeign(sourceId, nowMs);
-    const getDurationMs = (id: number) => nowMs - this.health.getForeignSinceMs(id);
+    const { foreignSinceMs } = this.health;
+    if (!foreignSinceMs.has(sourceId)) foreignSinceMs.set(sourceId, nowMs);
+    const getDurationMs = (id: number) => nowMs - (foreignSinceMs.get(id) ?? Infinity);
     // The bootstrap addresses may still lead to the cluster, at other addresses.
     const hasNoNode = knownNodes.every(({ id }) =>
       getDurationMs(id) >= 0 || this.health.findFailure(id)
@@ -246,7 +247,7 @@ export class MetadataUpdater extends ClusterParts {
     const { isFull } = this.schedule.inFlight!;
     const { isBootstrapping: wasBootstrapping, generation } = cache;
     this.#failure = undefined;
-    this.health.forgetForeign();
+    this.health.foreignSinceMs.clear();
     this.#rebootstrapCount = 0;
     this.#nextRebootstrapMs = Math.min(
       this.#nextRebootstrapMs,
@@ -260,8 +261,8 @@ export class MetadataUpdater extends ClusterParts {
     this.#redirects.checkForCollapses();
 
     const { hasChanged, isStale } = cache.updateTopics(update, isFull);
-    if (isStale) this.health.recordBadMetadata(sourceId);
-    else this.health.forgetBadMetadata();
+    if (isStale) this.health.withBadMetadata.add(sourceId);
+    else this.health.withBadMetadata.clear();
     this.schedule.recordSuccess(hasChanged || generation === 0, update.topics);
     if (this.schedule.unchangedResponses >= MAX_UNCHANGED_RESPONSES) {
       // A broker that is cut off from the controller repeats old metadata for ever. This connects to

@@ -32,7 +32,7 @@ export class NodeSelector {
     const { nowMs, random } = this.#engine;
     const health = this.#health;
     const hasHealthyNode = nodes.some(({ id }) =>
-      !health.isUnresponsive(id) && !health.findFailure(id)
+      !health.unresponsive.has(id) && !health.findFailure(id)
     );
     const start = Math.floor((this.#offset ??= random.draw()) * nodes.length);
     let ready: NodeConnection | undefined;
@@ -53,7 +53,7 @@ export class NodeSelector {
         else if (!idle || attemptMs < health.getNextAttemptMs(idle.id)) idle = node;
       } else if (connection.state !== "backoff") {
         hasBusyNode = true;
-        if (hasHealthyNode && health.isUnresponsive(node.id)) continue;
+        if (hasHealthyNode && health.unresponsive.has(node.id)) continue;
         const { state, isOpen, inFlight, probe } = connection.load;
         if (probe !== "none") {
           if (!unconfirmed || probe === "running") unconfirmed = connection;
