@@ -25,6 +25,9 @@ const SEED_STEP = 0x9e3779b1;
 
 /** Creates the connections of a cluster on demand, and retires them when their node moves. */
 export class ConnectionPool {
+  redirector: Redirector | null;
+  /** When the next timer of a connection fires, provided that no connection is unread. */
+  deadlineMs: number = Infinity;
   readonly #engine: ClusterEngine;
   readonly #cache: MetadataCache;
   readonly #health: NodeHealth;
@@ -33,8 +36,6 @@ export class ConnectionPool {
   readonly #slots = { main: new Map<number, Slot>(), coordinator: new Map<number, Slot>() };
   /** The connection of each input whose effects the cluster has yet to read. */
   readonly #unread: NodeConnection[] = [];
-  #deadlineMs = Infinity;
-  #redirector: Redirector | null;
   /** Whether any node so far can confirm its IDs (KIP-1242). */
   #canVerifyIdentity = false;
   #createdCount = 0;
@@ -44,32 +45,23 @@ export class ConnectionPool {
     this.#engine = engine;
     this.#cache = cache;
     this.#health = health;
-    this.#redirector = engine.settings.redirector;
-  }
-
-  get redirector(): Redirector | null {
-    return this.#redirector;
+    this.redirector = engine.settings.redirector;
   }
 
   get hasUnread(): boolean {
     return this.#unread.length > 0;
   }
 
-  /** When the next timer of a connection fires, provided that no connection is unread. */
-  get deadlineMs(): number {
-    return this.#deadlineMs;
-  }
-
   /** If `hasUnread`, returns the next such connection. The caller must read its new effects. */
   takeUnread(): NodeConnection {
     const connection = this.#unread.shift()!;
-    const wasNext = connection.deadlineMs === this.#deadlineMs;
+    const wasNext = connection.deadlineMs === this.deadlineMs;
     connection.updateDeadline();
-    if (connection.deadlineMs <= this.#deadlineMs) this.#deadlineMs = connection.deadlineMs;
+    if (connection.deadlineMs <= this.deadlineMs) this.deadlineMs = connection.deadlineMs;
     else if (wasNext) {
       let nextMs = Infinity;
       for (const { deadlineMs } of this.all()) if (deadlineMs < nextMs) nextMs = deadlineMs;
-      this.#deadlineMs = nextMs;
+      this.deadlineMs = nextMs;
     }
     return connection;
   }
@@ -89,7 +81,7 @@ export class ConnectionPool {
   /** Passes a tick to the connection whose timer fires first. */
   tickNext(): void {
     for (const connection of this.#connections.values()) {
-      if (connection.deadlineMs === this.#deadlineMs) {
+      if (connection.deadlineMs === this.deadlineMs) {
         return void connection.handle({ type: "tick" });
       }
     }
@@ -140,7 +132,7 @@ export class ConnectionPool {
     const verifiesIdentity = !isBootstrap && settings.metadataClusterCheckEnable &&
       settings.metadataRecoveryStrategy !== "none" && this.#canVerifyIdentity &&
       /^[ -~]{1,255}$/.test(cache.clusterId ?? "");
-    const getRedirector = () => this.#redirector;
+    const getRedirector = () => this.redirector;
     return new Connection({
       ...settings,
       ...node.toClusterNode(),
@@ -208,7 +200,7 @@ export class ConnectionPool {
 
   /** Sets the redirector, and retires and returns the connections that it would send elsewhere. */
   applyRedirector(redirector: Redirector | null): NodeConnection[] {
-    this.#redirector = redirector;
+    this.redirector = redirector;
     const obsolete: NodeConnection[] = [];
     for (const connection of this.#connections.values()) {
       const node = this.#cache.findNode(connection.nodeId);

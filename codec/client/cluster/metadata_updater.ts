@@ -42,24 +42,20 @@ export interface RefreshFailure {
 
 /** Sends metadata requests, applies their responses, and rebootstraps when they keep failing. */
 export class MetadataUpdater extends ClusterParts {
+  /** Why the last refresh failed, if it did. */
+  failure: RefreshFailure | undefined;
   readonly #redirects: RedirectMonitor;
   readonly #dispatcher: Dispatcher;
   readonly #api: MetadataApi;
   #rebootstrapCount = 0;
   #nextRebootstrapMs = -Infinity;
   #triggerHeldUntilMs = -Infinity;
-  #failure: RefreshFailure | undefined;
 
   constructor(parts: ClusterParts, redirects: RedirectMonitor, dispatcher: Dispatcher) {
     super(parts);
     this.#redirects = redirects;
     this.#dispatcher = dispatcher;
     this.#api = parts.settings.usesControllers ? CONTROLLER_METADATA : BROKER_METADATA;
-  }
-
-  /** Why the last refresh failed, if it did. */
-  get failure(): RefreshFailure | undefined {
-    return this.#failure;
   }
 
   /** Sends a refresh if one is due, or starts the connection that it needs. */
@@ -149,7 +145,7 @@ export class MetadataUpdater extends ClusterParts {
   /** Counts a connection failure as a failed refresh if a refresh is waiting for a connection. */
   handleDisconnect({ reason, detail: { message, code } }: Disconnected): void {
     if (this.schedule.dueSinceMs === undefined) return;
-    this.#failure = { message: `failed: ${message}`, lastFailure: reason, code };
+    this.failure = { message: `failed: ${message}`, lastFailure: reason, code };
     if (!this.schedule.isDue) return;
     // Otherwise unreachable nodes could keep the only working one from being asked again.
     this.health.withBadMetadata.clear();
@@ -181,7 +177,7 @@ export class MetadataUpdater extends ClusterParts {
       connection.handle({ type: "fail", id, detail, errorCode });
     }
     if (errorCode !== ErrorCode.NONE || nodes.length === 0) {
-      this.#failure = errorCode === ErrorCode.NONE
+      this.failure = errorCode === ErrorCode.NONE
         ? { message: "returned no usable broker" }
         : { message: `returned ${formatErrorCode(errorCode)}`, errorCode };
       this.#handleUnusableResponse(connection);
@@ -246,7 +242,7 @@ export class MetadataUpdater extends ClusterParts {
     const { cache } = this;
     const { isFull } = this.schedule.inFlight!;
     const { isBootstrapping: wasBootstrapping, generation } = cache;
-    this.#failure = undefined;
+    this.failure = undefined;
     this.health.foreignSinceMs.clear();
     this.#rebootstrapCount = 0;
     this.#nextRebootstrapMs = Math.min(

@@ -33,12 +33,14 @@ export class ProducerBatch {
   readonly receipts: Receipt[] = [];
   /** `done` means that it has left its queue, though a request may still be in flight. */
   state: "queued" | "inFlight" | "acknowledged" | "done" = "queued";
-  /** Set when it is first sent. It accepts no more records then. */
+  /** Set when it is first sent. */
   producer: ProducerFields | undefined;
   /** Whether an attempt that has ended may have written it. */
   mayBeWritten = false;
   /** Whether that attempt had a larger batch, so that a broker would not recognize this one. */
   isFragment = false;
+  /** Whether it accepts no more records. */
+  isSealed = false;
   attempts = 0;
   /** How many of its first records have failed at their deadline. */
   expiredCount = 0;
@@ -49,7 +51,6 @@ export class ProducerBatch {
   readonly #pool: BufferPool;
   readonly #builder: BatchBuilder;
   #compressed: Uint8Array | undefined;
-  #isSealed = false;
 
   constructor(createdMs: number, pool: BufferPool) {
     this.#pool = pool;
@@ -72,23 +73,15 @@ export class ProducerBatch {
     return this.receipts[this.expiredCount]!;
   }
 
-  get isSealed(): boolean {
-    return this.#isSealed;
-  }
-
   /** The sequence number of the batch that follows it. */
   get nextSequence(): number {
     return (this.producer!.baseSequence + this.receipts.length) % SEQUENCE_MODULUS;
   }
 
   tryAppend(record: SerializedRecord, receipt: Receipt, maxSize: number): boolean {
-    if (this.#isSealed || !this.#builder.tryAppend(record, maxSize)) return false;
+    if (this.isSealed || !this.#builder.tryAppend(record, maxSize)) return false;
     this.receipts.push(receipt);
     return true;
-  }
-
-  seal(): void {
-    this.#isSealed = true;
   }
 
   /** Lets another batch use its buffer. No request may be pending that has yet to copy it. */
@@ -141,7 +134,7 @@ export class ProducerBatch {
       ? first.producer
       : { ...first.producer, baseSequence: first.nextSequence };
     for (const half of halves) {
-      half.seal();
+      half.isSealed = true;
       half.mayBeWritten = half.isFragment = this.mayBeWritten;
     }
     return [first, second];

@@ -106,11 +106,11 @@ export class PartitionQueue {
       this.#owner.usedMemory += last.memory - memoryBefore;
       return false;
     }
-    last?.seal();
-    if (!last) this.progressMs = nowMs;
+    if (last) last.isSealed = true;
+    else this.progressMs = nowMs;
     const batch = new ProducerBatch(nowMs, this.#owner.buffers);
     batch.tryAppend(record, receipt, maxSize);
-    if (batch.size >= maxSize) batch.seal();
+    if (batch.size >= maxSize) batch.isSealed = true;
     this.#batches.push(batch);
     this.#owner.usedMemory += batch.memory;
     this.#owner.activeQueues.add(this);
@@ -146,7 +146,7 @@ export class PartitionQueue {
       for (const queued of this.#batches) queued.producer = undefined;
     }
     if (!batch.producer) {
-      batch.seal();
+      batch.isSealed = true;
       batch.producer = {
         producerId: this.#producerId!.producerId,
         producerEpoch: this.#producerId!.producerEpoch,
@@ -254,7 +254,7 @@ export class PartitionQueue {
       : cause.advice;
     const details = { topic, partition, sent, outcome, advice } as const;
     const error = addContext(`send to ${describePartition(this)}`, cause, details);
-    batch.seal();
+    batch.isSealed = true;
     for (; batch.expiredCount < receipts.length; batch.expiredCount++) {
       if (batch.first.deadlineMs > expiryMs) return;
       this.#owner.counters.recordErrors++;
