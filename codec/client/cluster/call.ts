@@ -1,4 +1,3 @@
-import { FindCoordinator } from "../../protocol/messages/find-coordinator.ts";
 import type { RequestFailureReason } from "../connection/effects.ts";
 import type { CallCommand, ClusterInput, CoordinatorRoute, Route } from "./inputs.ts";
 import type { NodeConnection } from "./node_connection.ts";
@@ -78,12 +77,3 @@ export class Call<Kind extends Command = Command> {
 
 /** A call that sends a request. */
 export type RequestCall = Call<CallCommand | LookupCommand>;
-
-export function createLookup(
-  id: number,
-  coordinator: CoordinatorRoute,
-  timeoutMs: number,
-): LookupCommand {
-  const api = FindCoordinator;
-  return { type: "lookup", id, api, coordinator, route: "any", idempotent: true, timeoutMs };
-}

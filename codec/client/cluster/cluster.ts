@@ -32,7 +32,6 @@ import { findConnectionConflicts, type NodeOptions } from "../connection/options
 import { addTopicNames } from "../connection/topic_ids.ts";
 import { OK } from "../machine/engine.ts";
 import type { CommandResult, Machine } from "../machine/machine.ts";
-import type { Redirector } from "../redirect/decision.ts";
 import type { Command, RequestCall } from "./call.ts";
 import { ConnectionPool } from "./connection_pool.ts";
 import { Dispatcher } from "./dispatcher.ts";
@@ -235,7 +234,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         if (input.id === undefined) break;
         return this.#start({ type: input.type, id: input.id, route: "any" });
       case "setRedirector":
-        this.#applyRedirector(input.redirector);
+        for (const retired of this.#pool.applyRedirector(input.redirector)) {
+          this.#queue.rerouteBacklog(retired);
+        }
+        this.#redirects.checkForCollapses();
         break;
       case "postponeTimeouts":
         this.#engine.timers.hold(TIMEOUTS, this.#engine.nowMs + input.delayMs);
@@ -264,13 +266,6 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#health.forgetRejections();
     this.#dispatcher.start(command);
     return OK;
-  }
-
-  #applyRedirector(redirector: Redirector | null): void {
-    for (const retired of this.#pool.applyRedirector(redirector)) {
-      this.#queue.rerouteBacklog(retired);
-    }
-    this.#redirects.checkForCollapses();
   }
 
   #close(): void {

@@ -98,26 +98,15 @@ export class ConnectionPool {
   findOrCreate(node: Node, kind: ConnectionKind = "main"): NodeConnection {
     const existing = this.find(node.id, kind);
     if (existing) return existing;
-    const slotName = this.#toSlotName(node.id, kind);
+    // The prefix is `b` for a bootstrap address, `c` for a controller and `n` for a broker.
+    const prefix = node.id < 0 ? "b" : this.#engine.settings.usesControllers ? "c" : "n";
     const count = (this.#slots[kind].get(node.id)?.count ?? 0) + 1;
-    const id = count === 1 ? slotName : `${slotName}.${count}`;
+    const id = `${prefix}:${node.id}/${kind}${count === 1 ? "" : `.${count}`}`;
     const machine = this.#createMachine(id, node, kind);
-    const created = new NodeConnection(
-      id,
-      node.toClusterNode(),
-      machine,
-      this.#engine,
-      this.#unread,
-    );
+    const created = new NodeConnection(id, node, machine, this.#engine, this.#unread);
     this.#slots[kind].set(node.id, { id, count });
     this.#connections.set(id, created);
     return created;
-  }
-
-  /** The prefix is `b` for a bootstrap address, `c` for a controller and `n` for a broker. */
-  #toSlotName(nodeId: number, kind: ConnectionKind): string {
-    const prefix = nodeId < 0 ? "b" : this.#engine.settings.usesControllers ? "c" : "n";
-    return `${prefix}:${nodeId}/${kind}`;
   }
 
   #createMachine(id: string, node: Node, kind: ConnectionKind): Connection {

@@ -1,16 +1,18 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { CoordinatorType } from "../../protocol/enums.ts";
-import type { FindCoordinatorResponse } from "../../protocol/messages/find-coordinator.ts";
+import {
+  FindCoordinator,
+  type FindCoordinatorResponse,
+} from "../../protocol/messages/find-coordinator.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import { describeUnsupportedApi, findCommonVersion, hasResponse } from "../connection/calls.ts";
 import type { FailureDetail, RequestFailureReason } from "../connection/effects.ts";
 import { addTopicIds, lacksTopicId, listRequiredLookups } from "../connection/topic_ids.ts";
 import { type FatalReason, getMessage } from "../machine/failure.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
-import { Call, type Command, createLookup, type RequestCall } from "./call.ts";
+import { Call, type Command, type RequestCall } from "./call.ts";
 import type { CallFailedEvent } from "./effects.ts";
 import {
-  describeTopicError,
   formatErrorCode,
   isFatalLookupError,
   isRetriableResponse,
@@ -100,10 +102,11 @@ export class Dispatcher extends ClusterParts {
 
   /** Fails a call if metadata that is newer than it has a permanent error for its topic. */
   #failIfUnavailable(call: Call, topic: string): boolean {
-    const errorCode = this.cache.findTopicError(topic, call.startGeneration);
-    if (errorCode === undefined || !isFatalLookupError(errorCode)) return false;
-    call.errorCode = errorCode;
-    this.fail(call, "ERROR_RESPONSE", describeTopicError(topic, errorCode));
+    const code = this.cache.findTopicError(topic, call.startGeneration);
+    if (code === undefined || !isFatalLookupError(code)) return false;
+    call.errorCode = code;
+    const detail = `Metadata returned ${formatErrorCode(code)} for topic ${JSON.stringify(topic)}`;
+    this.fail(call, "ERROR_RESPONSE", detail);
     return true;
   }
 
@@ -115,7 +118,8 @@ export class Dispatcher extends ClusterParts {
   #awaitCoordinator(call: Call, coordinator: CoordinatorRoute): void {
     if (!this.queue.awaitCoordinator(call, coordinator)) return;
     const timeoutMs = Math.max(call.deadlineMs - this.engine.nowMs, 1);
-    this.start(createLookup(this.#nextLookupId--, coordinator, timeoutMs));
+    const request = { api: FindCoordinator, route: "any", idempotent: true, timeoutMs } as const;
+    this.start({ type: "lookup", id: this.#nextLookupId--, coordinator, ...request });
   }
 
   // Sending
@@ -349,13 +353,7 @@ export class Dispatcher extends ClusterParts {
     if (!onlyNode && isRetriableResponse(call, errorCodes, usesControllers)) {
       return this.#retryAfterError(call, errorCodes[0]!, this.#isRedirected(call, results));
     }
-    if (call.lookup) {
-      const found = response as FindCoordinatorResponse;
-      const coordinator = call.sentVersion >= BATCHED_LOOKUP_VERSION
-        ? found.coordinators[0]
-        : found;
-      return this.#handleLookupResult(call, call.lookup, coordinator);
-    }
+    if (call.lookup) return this.#handleLookupResult(call, response as FindCoordinatorResponse);
     this.#complete(call, response);
   }
 
@@ -387,14 +385,11 @@ export class Dispatcher extends ClusterParts {
     });
   }
 
-  #handleLookupResult(
-    call: RequestCall,
-    lookup: CoordinatorRoute,
-    { errorCode, nodeId }: { readonly errorCode: number; readonly nodeId: number } = {
-      errorCode: ErrorCode.UNKNOWN_SERVER_ERROR,
-      nodeId: -1,
-    },
-  ): void {
+  #handleLookupResult(call: RequestCall, response: FindCoordinatorResponse): void {
+    const lookup = call.lookup!;
+    const found = call.sentVersion >= BATCHED_LOOKUP_VERSION ? response.coordinators[0] : response;
+    if (!found) return this.#retryAfterError(call, ErrorCode.UNKNOWN_SERVER_ERROR);
+    const { errorCode, nodeId } = found;
     if (isFatalLookupError(errorCode)) {
       call.errorCode = errorCode;
       const subject = `${lookup.coordinator} ${JSON.stringify(lookup.key)}`;

@@ -42,10 +42,6 @@ export function formatErrorCode(code: number): string {
   return findErrorCode(code)?.name ?? `error code ${code}`;
 }
 
-export function describeTopicError(topic: string, code: number): string {
-  return `Metadata returned ${formatErrorCode(code)} for topic ${JSON.stringify(topic)}`;
-}
-
 export function isTopicIdError(code: number | undefined): boolean {
   return code === ErrorCode.UNKNOWN_TOPIC_ID || code === ErrorCode.INCONSISTENT_TOPIC_ID;
 }

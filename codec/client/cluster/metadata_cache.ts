@@ -130,7 +130,13 @@ export class MetadataCache {
     this.controllerId = controllerId;
     this.generation++;
     const changes = this.#replaceNodes(nodes);
-    this.#updatePods(nodes);
+    const hasPods = nodes.some(({ pod }) => pod !== null);
+    for (const { nodeId, pod } of nodes) {
+      const node = this.#nodesById.get(nodeId)!;
+      if (!node.updatePod(pod, hasPods, this.#engine.nowMs)) continue;
+      if (node.podConfidence === "stale") this.#engine.wakeBy("podExpiry", this.#podExpiryMs(node));
+      this.#emitPodChanged(node);
+    }
     return changes;
   }
 
@@ -152,16 +158,6 @@ export class MetadataCache {
       this.#engine.emit({ type: "nodesChanged", generation, added, moved, removed });
     }
     return { moved, removed };
-  }
-
-  #updatePods(nodes: readonly ClusterNode[]): void {
-    const hasPods = nodes.some(({ pod }) => pod !== null);
-    for (const { nodeId, pod } of nodes) {
-      const node = this.#nodesById.get(nodeId)!;
-      if (!node.updatePod(pod, hasPods, this.#engine.nowMs)) continue;
-      if (node.podConfidence === "stale") this.#engine.wakeBy("podExpiry", this.#podExpiryMs(node));
-      this.#emitPodChanged(node);
-    }
   }
 
   /** Drops the pods that no response has listed for twice `metadataMaxAgeMs`. */

@@ -176,13 +176,15 @@ export class MetadataUpdater extends ClusterParts {
       const detail = `${this.#api.name} failed with CLUSTER_AUTHORIZATION_FAILED`;
       connection.handle({ type: "fail", id, detail, errorCode });
     }
+    const knownId = this.cache.clusterId;
+    const isOtherCluster = clusterId !== null && knownId !== null && clusterId !== knownId;
     if (errorCode !== ErrorCode.NONE || nodes.length === 0) {
       this.failure = errorCode === ErrorCode.NONE
         ? { message: "returned no usable broker" }
         : { message: `returned ${formatErrorCode(errorCode)}`, errorCode };
       this.#handleUnusableResponse(connection);
-    } else if (this.#isOtherCluster(clusterId)) {
-      this.#rejectOtherCluster(connection, id, clusterId!);
+    } else if (isOtherCluster && this.settings.metadataClusterCheckEnable) {
+      this.#rejectOtherCluster(connection, id, clusterId);
     } else this.#apply(update, connection.nodeId);
   }
 
@@ -194,12 +196,6 @@ export class MetadataUpdater extends ClusterParts {
   #failRefresh(): void {
     this.schedule.recordFailure();
     this.queue.rerouteAwaitingMetadata();
-  }
-
-  #isOtherCluster(clusterId: string | null): boolean {
-    const knownId = this.cache.clusterId;
-    return this.settings.metadataClusterCheckEnable && clusterId !== null && knownId !== null &&
-      clusterId !== knownId;
   }
 
   /** Ignores metadata from another cluster, and closes all connections to the node that sent it. */

@@ -34,14 +34,14 @@ export class NodeConnection {
 
   constructor(
     id: string,
-    advertised: ClusterNode,
+    node: Node,
     machine: Connection,
     engine: ClusterEngine,
     unread: NodeConnection[],
   ) {
     this.id = id;
-    this.nodeId = advertised.nodeId;
-    this.#advertised = advertised;
+    this.nodeId = node.id;
+    this.#advertised = node.toClusterNode();
     this.#machine = machine;
     this.#engine = engine;
     this.#unread = unread;
