@@ -5,8 +5,7 @@ import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { CoordinatorType, IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
 import type { Path } from "../../protocol/wire/errors.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-
-type Struct = Readonly<Record<string, unknown>>;
+import { type Struct, visitStructs } from "./topic_ids.ts";
 
 /** A field whose value needs a minimum version. */
 interface Rule {
@@ -84,22 +83,12 @@ export function findUnsupportedValue(
   message: unknown,
   version: number,
 ): { path: Path; minVersion: number } | undefined {
-  const visit = (rule: Rule, value: unknown, depth: number, path: Path): Found => {
-    if (typeof value !== "object" || value === null) return undefined;
-    const struct = value as Struct;
-    const key = rule.lists[depth];
-    if (key === undefined) {
-      const minVersion = rule.getMinVersion(struct[rule.field], struct) ?? 0;
-      return minVersion > version ? { path: [...path, rule.field], minVersion } : undefined;
-    }
-    const list = struct[key];
-    for (let i = 0; Array.isArray(list) && i < list.length; i++) {
-      const found = visit(rule, list[i], depth + 1, [...path, key, i]);
-      if (found) return found;
-    }
-    return undefined;
-  };
-  return RULES[apiKey]?.map((rule) => visit(rule, message, 0, [])).find(Boolean);
+  let found: ReturnType<typeof findUnsupportedValue>;
+  for (const { lists, field, getMinVersion } of RULES[apiKey] ?? []) {
+    visitStructs(message, lists, (struct, path) => {
+      const minVersion = getMinVersion(struct[field], struct) ?? 0;
+      if (minVersion > version) found ??= { path: [...path, field], minVersion };
+    });
+  }
+  return found;
 }
-
-type Found = ReturnType<typeof findUnsupportedValue>;

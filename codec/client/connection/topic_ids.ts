@@ -5,11 +5,12 @@
 // that it needs. They run before the encoder, and leave malformed messages for it to reject.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
+import type { Path } from "../../protocol/wire/errors.ts";
 import { type Api, EncodeError, type TopicList, ZERO_UUID } from "../../protocol/wire/mod.ts";
 import type { VersionTable } from "./effects.ts";
 
 type TopicApi = Omit<Api<never, unknown>, "encodeRequest" | "decodeResponse">;
-type Struct = Record<string, unknown>;
+export type Struct = Record<string, unknown>;
 
 /** The last version of DeleteTopics that has `topicNames`. Later ones silently drop that field. */
 const LAST_VERSION_WITH_TOPIC_NAMES = 5;
@@ -17,9 +18,9 @@ const LAST_VERSION_WITH_TOPIC_NAMES = 5;
 /** One entry of a list of topics. */
 interface Topic {
   readonly struct: Struct;
-  readonly list: TopicList;
-  /** Its index in each of the nested arrays of `list.path`. */
-  readonly indexes: readonly number[];
+  readonly nameField: string;
+  /** Its location in the message. */
+  readonly path: Path;
   readonly name: string | undefined;
   readonly id: string | undefined;
 }
@@ -62,14 +63,14 @@ export function selectVersion(
   }
   const invalid = highest < from ? withoutName : withoutId;
   if (!invalid) return highest;
-  const { name, list: { nameField } } = invalid;
+  const { name, nameField, path } = invalid;
   let problem = `set ${nameField} to the name of the topic`;
   if (highest < from) problem = `version ${highest} identifies topics by name, so ${problem}`;
   else if (name !== undefined) {
     problem = `version ${highest} identifies topics by ID, and the ID of ${JSON.stringify(name)} ` +
       `is unknown. Check that the topic exists, set topicId, or use a version below ${from}.`;
   }
-  throw new EncodeError(`${api.name}Request`, getPath(invalid), problem);
+  throw new EncodeError(`${api.name}Request`, path, problem);
 }
 
 /** Moves the `topics` of DeleteTopics to `topicNames` if the version needs that and none has an ID. */
@@ -120,12 +121,11 @@ export function addTopicIds(
     }
     return copies.get(value)!;
   };
-  for (const topic of findTopics(message, api.topicIds.request).topics) {
-    const { name, id } = topic;
+  for (const { name, id, path } of findTopics(message, api.topicIds.request).topics) {
     const topicId = id === undefined && name !== undefined ? findId(name) : undefined;
     if (topicId === undefined || topicId === ZERO_UUID) continue;
     let parent = copy(message as Struct);
-    for (const key of getPath(topic)) parent = parent[key] = copy(parent[key] as Struct);
+    for (const key of path) parent = parent[key] = copy(parent[key] as Struct);
     parent["topicId"] = topicId;
   }
   return copies.get(message) ?? message;
@@ -141,15 +141,10 @@ export function addTopicNames(
   if (!api.topicIds) return;
   const names = new Map<string | undefined, string | undefined>();
   findTopics(request, api.topicIds.request).topics.forEach(({ id, name }) => names.set(id, name));
-  findTopics(response, api.topicIds.response).topics.forEach(({ struct, list, name, id }) => {
+  findTopics(response, api.topicIds.response).topics.forEach(({ struct, nameField, name, id }) => {
     if (name !== undefined || id === undefined) return;
-    struct[list.nameField] = names.get(id) ?? findName(id) ?? "";
+    struct[nameField] = names.get(id) ?? findName(id) ?? "";
   });
-}
-
-/** Returns the location of a topic in its message. */
-function getPath({ list, indexes }: Topic): (string | number)[] {
-  return list.path.flatMap((key, depth) => [key, indexes[depth]!]);
 }
 
 function findTopics(message: unknown, lists: readonly TopicList[]): Topics {
@@ -159,29 +154,35 @@ function findTopics(message: unknown, lists: readonly TopicList[]): Topics {
     withoutName: undefined,
     selectsAll: false,
   };
-  for (let i = 0; i < lists.length; i++) collectTopics(message, lists[i]!, [], found);
+  for (const { path: keys, nameField } of lists) {
+    const hasNull = visitStructs(message, keys, (struct, path) => {
+      const name = struct[nameField] as string || undefined;
+      const topicId = struct["topicId"] as string | undefined;
+      const id = topicId === ZERO_UUID ? undefined : topicId;
+      const topic = { struct, nameField, path, name, id };
+      found.topics.push(topic);
+      if (id === undefined) found.withoutId ??= topic;
+      if (name === undefined) found.withoutName ??= topic;
+    });
+    found.selectsAll ||= hasNull;
+  }
   return found;
 }
 
-/** Adds the topics in `value`, to which `indexes` lead, to `found`. */
-function collectTopics(value: unknown, list: TopicList, indexes: number[], found: Topics): void {
-  if (typeof value !== "object" || value === null) return;
-  const struct = value as Struct;
-  if (indexes.length === list.path.length) {
-    const name = struct[list.nameField] as string || undefined;
-    const id = struct["topicId"] === ZERO_UUID
-      ? undefined
-      : struct["topicId"] as string | undefined;
-    const topic = { struct, list, indexes, name, id };
-    found.topics.push(topic);
-    if (id === undefined) found.withoutId ??= topic;
-    if (name === undefined) found.withoutName ??= topic;
-    return;
+/** Visits the structs in the nested lists that `keys` name. Returns whether a list is `null`. */
+export function visitStructs(
+  value: unknown,
+  keys: readonly string[],
+  visit: (struct: Struct, path: Path) => void,
+  path: Path = [],
+): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  const key = keys[path.length / 2]; // The path has a key and an index for each list.
+  if (key === undefined) visit(value as Struct, path);
+  const list = key && (value as Struct)[key];
+  let hasNull = list === null;
+  for (let i = 0; Array.isArray(list) && i < list.length; i++) {
+    if (visitStructs(list[i], keys, visit, [...path, key!, i])) hasNull = true;
   }
-  const elements = struct[list.path[indexes.length]!];
-  found.selectsAll ||= elements === null;
-  if (!Array.isArray(elements)) return;
-  for (let i = 0; i < elements.length; i++) {
-    collectTopics(elements[i], list, [...indexes, i], found);
-  }
+  return hasNull;
 }
