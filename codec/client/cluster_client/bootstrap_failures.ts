@@ -1,8 +1,7 @@
-import type { ClusterConnectionEvent, ClusterEvent } from "../cluster/effects.ts";
 import { isRetriable } from "../connection/failure.ts";
+import type { Disconnected } from "../connection/rejected_logins.ts";
 import type { Failure } from "../errors/causes.ts";
-
-type Disconnected = Extract<ClusterConnectionEvent, { readonly type: "disconnected" }>;
+import type { MachineEvent } from "./events.ts";
 
 const MAX_SERVERS_IN_MESSAGE = 10;
 
@@ -29,7 +28,7 @@ export class BootstrapFailures {
   }
 
   /** Returns a failure if all servers have failed and, with `retryConnect`, none in a retriable way. */
-  handleEvent(event: ClusterEvent | ClusterConnectionEvent): Failure | undefined {
+  handleEvent(event: MachineEvent): Failure | undefined {
     if (event.type === "allNodesDown") this.#areAllDown = true;
     else if (event.type === "ready") this.#areAllDown = false;
     else if (event.type === "disconnected") {

@@ -5,7 +5,6 @@ import { type ConnectionOptions, NODE_OPTIONS, type NodeOptions } from "../conne
 import type { Failure } from "../errors/causes.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { type OptionTable, pickOptions } from "../machine/options.ts";
-import { BootstrapFailures } from "./bootstrap_failures.ts";
 import { BaseClient, type Client } from "./client.ts";
 import {
   CLIENT_OPTIONS,
@@ -67,11 +66,9 @@ export async function connectBroker(
   const node = pickOptions<NodeOptions>(settings, NODE_OPTIONS);
   const machine = new Cluster(toMachineOptions(settings, CLUSTER_OPTIONS), node);
   const client = new BrokerClientImpl(machine, settings);
-  return await client.connect(
-    { type: "awaitRoute", id: client.createId(), route: "any", timeoutMs: MAX_TIMEOUT_MS },
-    new BootstrapFailures("broker", settings.retryConnect),
-    settings.signal,
-  );
+  const id = client.createId();
+  const command = { type: "awaitRoute", id, route: "any", timeoutMs: MAX_TIMEOUT_MS } as const;
+  return await client.connect(command, "broker");
 }
 
 class BrokerClientImpl extends BaseClient {

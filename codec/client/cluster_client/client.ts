@@ -5,13 +5,12 @@ import type { Cluster } from "../cluster/cluster.ts";
 import type { CallFailedEvent } from "../cluster/effects.ts";
 import type { ClusterInput, Route } from "../cluster/inputs.ts";
 import { hasResponse } from "../connection/calls.ts";
-import type { Clock } from "../driver/clock.ts";
 import { Driver } from "../driver/driver.ts";
 import { createFailureError, type Failure } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { AbortListeners } from "./abort_listeners.ts";
-import type { BootstrapFailures } from "./bootstrap_failures.ts";
+import { BootstrapFailures } from "./bootstrap_failures.ts";
 import { createCallCommand, estimateSize } from "./call_command.ts";
 import { createEmitter, type MachineEvent, type NewEvent, toClientEvent } from "./events.ts";
 import type { CallOptions, ClientSettings } from "./options.ts";
@@ -118,10 +117,10 @@ export class BaseClient {
   /** Passes an event to the application. */
   readonly emit: (event: NewEvent) => void;
   readonly stalls: StallMonitor;
-  readonly #clock: Clock;
-  readonly #machine: Cluster;
-  readonly #driver: Driver<ClusterInput, MachineEvent>;
-  readonly #defaultApiTimeoutMs: number;
+  /** The machine, for questions. Its inputs go through the driver. */
+  readonly machine: Omit<Cluster, "handle" | "step" | "poll">;
+  protected readonly driver: Driver<ClusterInput, MachineEvent>;
+  readonly #settings: ClientSettings;
   readonly #isOtherRequest = trackRequest();
   readonly #observers = new Set<(event: MachineEvent) => void>();
   readonly #operations = new Map<number, Operation>();
@@ -135,26 +134,19 @@ export class BaseClient {
   constructor(machine: Cluster, settings: ClientSettings) {
     this.emit = createEmitter(settings);
     this.stalls = new StallMonitor(settings.clock, this.emit);
-    this.#clock = settings.clock;
-    this.#machine = machine;
-    this.#driver = new Driver<ClusterInput, MachineEvent>(
-      machine,
-      settings,
-      (event) => this.#handleEvent(event),
-    );
-    this.#defaultApiTimeoutMs = settings.defaultApiTimeoutMs;
+    this.#settings = settings;
+    this.machine = machine;
+    this.driver = new Driver(machine, settings, (event: MachineEvent) => this.#handleEvent(event));
   }
 
   /** Resolves when the client's first command has succeeded. Closes the client if it fails. */
-  async connect(
-    command: Command,
-    failures: BootstrapFailures,
-    signal: AbortSignal | undefined,
-  ): Promise<this & AsyncDisposal> {
+  async connect(command: Command, kind: "broker" | "cluster"): Promise<this & AsyncDisposal> {
+    const { clock, retryConnect, signal } = this.#settings;
+    const failures = new BootstrapFailures(kind, retryConnect);
     this.#connecting = { id: command.id, failures };
-    const sinceMs = this.#clock.nowMs();
+    const sinceMs = clock.nowMs();
     const unwatch = this.stalls.watch(() => {
-      const problem = describeStall(this.#clock.nowMs() - sinceMs);
+      const problem = describeStall(clock.nowMs() - sinceMs);
       return this.#createError(command, { reason: "STALLED", problem });
     });
     try {
@@ -192,7 +184,7 @@ export class BaseClient {
   ): Promise<unknown> {
     try {
       const id = this.createId();
-      const timeoutMs = this.#defaultApiTimeoutMs;
+      const timeoutMs = this.#settings.defaultApiTimeoutMs;
       const command = createCallCommand(method, id, api, message, timeoutMs, options);
       return this.start(command, options?.signal, estimateSize(message, MAX_PENDING_BYTES));
     } catch (error) {
@@ -240,25 +232,20 @@ export class BaseClient {
   close(options: { readonly drainTimeoutMs?: number } = {}): Promise<void> {
     try {
       validateOptions(options, { drainTimeoutMs: aNumber(0) });
-      this.#driver.checkNotBusy();
+      this.driver.checkNotBusy();
     } catch (error) {
       return Promise.reject(error);
     }
     this.stalls.close();
     this.#closing ??= new Promise<void>((resolve) => this.#onMachineClosed = resolve)
-      .then(() => this.#driver.waitForTransports());
+      .then(() => this.driver.waitForTransports());
     const timeoutMs = Math.min(options.drainTimeoutMs ?? 0, MAX_TIMEOUT_MS);
-    this.#driver.handle(timeoutMs > 0 ? { type: "drain", timeoutMs } : { type: "close" });
+    this.driver.handle(timeoutMs > 0 ? { type: "drain", timeoutMs } : { type: "close" });
     return this.#closing;
   }
 
   createId(): number {
     return this.#nextId++;
-  }
-
-  /** Passes an input that has no result to the machine. */
-  protected handle(input: ClusterInput): void {
-    this.#driver.handle(input);
   }
 
   /** Returns the failure of a call in the terms of this kind of client. */
@@ -282,7 +269,7 @@ export class BaseClient {
     this.#pendingBytes += size;
     if (signal) this.#abortListeners.add(signal, command.id);
     try {
-      this.#driver.handle(command);
+      this.driver.handle(command);
     } catch (error) {
       this.#take(command.id)?.reject(error);
     }
@@ -317,8 +304,8 @@ export class BaseClient {
       if (operation) operation.abortedBy = failure;
     }
     // If an encoder, decoder or redirector has aborted the signal, the machine cannot be entered.
-    if (this.#driver.isBusy) void Promise.resolve().then(() => this.#abort(ids, failure));
-    else this.#driver.handle({ type: "abortCall", id: ids });
+    if (this.driver.isBusy) void Promise.resolve().then(() => this.#abort(ids, failure));
+    else this.driver.handle({ type: "abortCall", id: ids });
   }
 
   #handleEvent(event: MachineEvent): void {
@@ -340,7 +327,7 @@ export class BaseClient {
         return operation?.reject(this.#toError(operation, event));
       }
     }
-    const clientEvent = toClientEvent(event, this.#clock.nowMs());
+    const clientEvent = toClientEvent(event, this.#settings.clock.nowMs());
     if (clientEvent) this.emit(clientEvent);
     for (const observer of this.#observers) void Promise.resolve(event).then(observer);
     const failure = this.#connecting?.failures.handleEvent(event);
@@ -367,7 +354,7 @@ export class BaseClient {
 
   /** Explains a timeout that has no cause of its own with the failure to fetch metadata, if any. */
   #addRefreshFailure(failure: Failure): Failure {
-    const { refreshFailure } = this.#machine;
+    const { refreshFailure } = this.machine;
     const hasCause = failure.sent === "maybe" || failure.lastFailure || failure.errorCode;
     if (failure.reason !== "CALL_TIMEOUT" || !refreshFailure || hasCause) return failure;
     // While the client connects, its errors list the connection failures anyway.

@@ -11,7 +11,6 @@ import type { ClusterView } from "../cluster/view.ts";
 import { aRoute, aTopicName } from "../cluster/validate_input.ts";
 import type { VersionTable } from "../connection/effects.ts";
 import { type OptionTable, resolveOptions } from "../machine/options.ts";
-import { BootstrapFailures } from "./bootstrap_failures.ts";
 import { type AsyncDisposal, BaseClient, type Client, type Command } from "./client.ts";
 import {
   aSignal,
@@ -124,38 +123,16 @@ export async function connectClusterClient(
 ): Promise<ClusterClientImpl & AsyncDisposal> {
   const machine = new Cluster(toMachineOptions(settings, CLUSTER_OPTIONS));
   const client = new ClusterClientImpl(machine, settings);
-  const { retryConnect, signal } = settings;
   const command = { type: "refreshMetadata", id: client.createId() } as const;
   // The first input starts the first attempt, which a redirector can fail at once.
-  const connecting = client.connect(
-    command,
-    new BootstrapFailures("cluster", retryConnect),
-    signal,
-  );
+  const connecting = client.connect(command, "cluster");
   if (topics !== undefined) client.useTopics(topics);
   return await connecting;
 }
 
 export class ClusterClientImpl extends BaseClient {
-  readonly #machine: Cluster;
-
-  constructor(machine: Cluster, settings: ClientSettings) {
-    super(machine, settings);
-    this.#machine = machine;
-  }
-
   view(): ClusterView {
-    return this.#machine.view();
-  }
-
-  /** Returns the API versions of a node, if `ready` would resolve at once. */
-  findVersionsIfReady(nodeId: number, nowMs: number): VersionTable | undefined {
-    return this.#machine.findVersionsIfReady(nodeId, nowMs);
-  }
-
-  /** Returns the node that the calls with this route wait for, if that is known. */
-  findNodeId(route: Route): number | undefined {
-    return this.#machine.findNodeId(route);
+    return this.machine.view();
   }
 
   async ready(
@@ -179,17 +156,17 @@ export class ClusterClientImpl extends BaseClient {
 
   useTopics(topics: readonly string[] | null): void {
     validateOptions({ topics }, { topics: required(CLUSTER_CLIENT_OPTIONS.topics) });
-    this.handle({ type: "useTopics", topics });
+    this.driver.handle({ type: "useTopics", topics });
   }
 
   addTopics(topics: readonly string[]): void {
-    if (topics.length > 0) this.handle({ type: "addTopics", topics });
+    if (topics.length > 0) this.driver.handle({ type: "addTopics", topics });
   }
 
   setRedirector(option: ClientOptions["redirector"] = null): void {
     const { redirector } = resolveOptions<Pick<ClientSettings, "redirector">, object>({
       redirector: option,
     }, { redirector: REDIRECTOR_OPTION });
-    this.handle({ type: "setRedirector", redirector });
+    this.driver.handle({ type: "setRedirector", redirector });
   }
 }

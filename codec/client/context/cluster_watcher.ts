@@ -63,7 +63,7 @@ export class ClusterWatcher {
   /** Returns the error that says which broker some work is waiting for, and why. */
   explainStall({ action, route, sinceMs, error }: Work & Wait, nowMs: number): ClientError {
     const isToLeader = typeof route === "object" && "node" in route;
-    const wantedId = isToLeader ? route.node : this.#client.findNodeId(route);
+    const wantedId = isToLeader ? route.node : this.#client.machine.findNodeId(route);
     const node = this.#view.nodes.find(({ nodeId }) => nodeId === wantedId);
     const nodeId = node?.nodeId;
     const name = node ? `node ${nodeId} at ${formatAddress(node)}` : "the cluster";

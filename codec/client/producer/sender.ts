@@ -190,7 +190,7 @@ export class Sender {
   async #send(broker: Broker): Promise<void> {
     const { client, clock } = this.#context;
     const { nodeId } = broker;
-    const versions = client.findVersionsIfReady(nodeId, clock.nowMs()) ??
+    const versions = client.machine.findVersionsIfReady(nodeId, clock.nowMs()) ??
       await this.#waitForNode(nodeId);
     let entries = versions && this.#checkCompression(nodeId, versions) ? this.#drain(nodeId) : [];
     broker.requestsInFlight++;
