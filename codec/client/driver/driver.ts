@@ -12,7 +12,6 @@ import { type ActionOf, type Report, Transport } from "./transport.ts";
 /** The fields of a `Connection` or `Cluster` event that the driver reads. */
 export interface MachineEvent {
   readonly type: string;
-  readonly seq: number;
   /** Identifies one of a cluster's connections. */
   readonly connection?: string | undefined;
   readonly to?: ConnectionState;
@@ -34,17 +33,6 @@ type Action = ConnectionAction & { readonly connection?: string };
 
 /** How long `waitForTransports` waits before it destroys sockets that have not closed. */
 const LINGER_MS = 1000;
-
-const ACTION_TYPES: { readonly [Type in ConnectionAction["type"]]: true } = {
-  redirect: true,
-  resolve: true,
-  open: true,
-  secure: true,
-  evaluateChallenge: true,
-  write: true,
-  close: true,
-  abort: true,
-};
 
 const STATES_WITHOUT_TRANSPORT: readonly ConnectionState[] = ["idle", "backoff", "closed"];
 
@@ -108,10 +96,7 @@ export class Driver<Input, Event extends MachineEvent> {
     } finally {
       this.#isBusy = false;
     }
-    for (let effect; (effect = this.#machine.poll()) !== undefined;) {
-      if (ACTION_TYPES[effect.type as Action["type"]]) this.#perform(effect as Action);
-      else this.#handleEvent(effect as Event);
-    }
+    for (let effect; (effect = this.#machine.poll());) this.#perform(effect as Action);
     this.setTimer();
     return result;
   }
@@ -140,6 +125,7 @@ export class Driver<Input, Event extends MachineEvent> {
     this.#onEvent(event);
   }
 
+  /** Performs an action. Any other effect is an event. */
   #perform(action: Action): void {
     switch (action.type) {
       case "redirect":
@@ -158,6 +144,8 @@ export class Driver<Input, Event extends MachineEvent> {
       case "abort":
         if (this.#transports.get(action.connection)?.attempt !== action.attempt) return;
         return this.#endTransport(action.connection, action.type);
+      default:
+        return this.#handleEvent(action satisfies never);
     }
   }
 
