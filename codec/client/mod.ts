@@ -14,10 +14,33 @@ export { workersDialer } from "./dialers/workers_dialer.ts";
 export { readClientProperties } from "./properties/read.ts";
 
 // Drive the `Connection` machine
-export * from "./connection/mod.ts";
+export type { FailureReason } from "./machine/failure.ts";
+export { type CommandResult, type Machine, timerDelayMs } from "./machine/machine.ts";
+export { createSendCommand, readResponse } from "./connection/calls.ts";
+export { Connection } from "./connection/connection.ts";
+export type {
+  ConnectionAction,
+  ConnectionEffect,
+  ConnectionEvent,
+  ConnectionState,
+  RequestFailureReason,
+  VersionTable,
+} from "./connection/effects.ts";
+export { isRetriable } from "./connection/failure.ts";
+export type {
+  ConnectionCommand,
+  ConnectionInput,
+  ConnectionReport,
+  SendCommand,
+} from "./connection/inputs.ts";
+export type { ConnectionOptions } from "./connection/options.ts";
 
 // Drive the `Cluster` machine
-export * from "./cluster/mod.ts";
+export { Cluster } from "./cluster/cluster.ts";
+export type { ClusterEffect, ClusterEvent } from "./cluster/effects.ts";
+export type { CallCommand, ClusterInput, Route } from "./cluster/inputs.ts";
+export type { ClusterOptions } from "./cluster/options.ts";
+export type { ClusterNode, ClusterPartition, ClusterView } from "./cluster/view.ts";
 
 // Work with partitions and groups
 export { groupByLeader } from "./cluster/partitions.ts";

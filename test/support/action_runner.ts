@@ -1,4 +1,4 @@
-import type { ClusterEffect, ClusterInput } from "../../codec/client/cluster/mod.ts";
+import type { ClusterEffect, ClusterInput } from "../../codec/client/mod.ts";
 import type { Network, Socket } from "./network.ts";
 
 export type SocketReport = Extract<ClusterInput, { connection: string }>;

@@ -9,7 +9,7 @@ import {
   type ClusterOptions,
   type ClusterView,
   type Route,
-} from "../../codec/client/cluster/mod.ts";
+} from "../../codec/client/mod.ts";
 import type { CallCompletedEvent, CallFailedEvent } from "../../codec/client/cluster/effects.ts";
 import type { CommandResult } from "../../codec/client/machine/machine.ts";
 

@@ -10,7 +10,7 @@ import {
   type ConnectionState,
   type SendCommand,
   type VersionTable,
-} from "../../codec/client/connection/mod.ts";
+} from "../../codec/client/mod.ts";
 import {
   decodeRequestFrame,
   encodeResponseFrame,

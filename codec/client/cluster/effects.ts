@@ -1,10 +1,10 @@
 import type {
   ConnectionAction,
   ConnectionEvent,
+  FailureDetail,
   RequestFailureReason,
   VersionTable,
-} from "../connection/mod.ts";
-import type { FailureDetail } from "../connection/effects.ts";
+} from "../connection/effects.ts";
 import type { FatalReason } from "../machine/failure.ts";
 import type { Endpoint } from "../redirect/mod.ts";
 

@@ -2,7 +2,7 @@
 // here follow the Java clients.
 
 import { formatFirst } from "../../../analysis/text/strings.ts";
-import type { ClusterView, Route } from "../../../client/cluster/mod.ts";
+import type { ClusterView, Route } from "../../../client/mod.ts";
 import { aTopicName } from "../../../client/cluster/validate_input.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../../../protocol/enums.ts";
