@@ -13,8 +13,7 @@ import { coalesce } from "../context/coalesce.ts";
 import type { Wait, Work } from "../context/status.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import { RECEIPT_BYTES } from "./batch.ts";
-import { BatchSizeLimit } from "./batch_size.ts";
-import type { ProducerContext } from "./context.ts";
+import type { ProducerContext } from "./options.ts";
 import { PartitionQueue, type QueueOwner } from "./partition_queue.ts";
 import { TopicPartitioner } from "./topic_partitioner.ts";
 import type { ProducerEpochs } from "./producer_id.ts";
@@ -69,15 +68,13 @@ interface Topic {
 
 /** Holds the records that have not been acknowledged, by topic and partition. */
 export class Accumulator implements QueueOwner {
+  readonly context: ProducerContext;
   readonly epochs: ProducerEpochs;
   readonly buffers: BufferPool = new BufferPool();
-  readonly maxRetries: number;
-  readonly counters: QueueOwner["counters"];
   readonly activeQueues: Set<PartitionQueue> = new Set();
   usedMemory = 0;
   /** Called when a batch may have become ready to send. */
   onBatch: () => void = () => {};
-  readonly #context: ProducerContext;
   readonly #strings: StringEncoder;
   readonly #channel = findTracingChannel("kafka-wire:send");
   readonly #topics = new Map<string, Topic>();
@@ -91,17 +88,15 @@ export class Accumulator implements QueueOwner {
   #flushedId = 0;
 
   constructor(context: ProducerContext, epochs: ProducerEpochs) {
-    this.#context = context;
+    this.context = context;
     this.epochs = epochs;
-    this.maxRetries = context.settings.retries;
-    this.counters = context.counters;
     // A partitioner may keep the key and the value, or call `send`, so it cannot share a buffer.
     this.#strings = new StringEncoder(context.settings.partitioner ? 0 : STRING_BUFFER_BYTES);
     context.watch(() => this.#listWaiting());
   }
 
   get isFull(): boolean {
-    return this.usedMemory >= this.#context.settings.bufferMemory;
+    return this.usedMemory >= this.context.settings.bufferMemory;
   }
 
   get flushedId(): number {
@@ -115,11 +110,7 @@ export class Accumulator implements QueueOwner {
       ...[...this.#topicsBeingLookedUp].flatMap(({ waiting }) => waiting[0]?.receipt ?? []),
     ];
     return receipts.reduce((min, { deadlineMs }) => Math.min(min, deadlineMs), Infinity) -
-      this.#context.settings.deliveryTimeoutMs;
-  }
-
-  getBackoffMs(failures: number, errorCode: number | undefined): number {
-    return this.#context.getBackoffMs(failures, errorCode);
+      this.context.settings.deliveryTimeoutMs;
   }
 
   /**
@@ -148,7 +139,7 @@ export class Accumulator implements QueueOwner {
   async flush(): Promise<void> {
     const id = this.#flushedId = this.#lastId;
     this.onBatch();
-    await this.#context.tasks.waitUntil(() => {
+    await this.context.tasks.waitUntil(() => {
       for (const { batches } of this.activeQueues) if (batches[0]!.first.id <= id) return false;
       for (const { waiting } of this.#topicsBeingLookedUp) {
         if (waiting[0] && waiting[0].receipt.id <= id) return false;
@@ -174,7 +165,7 @@ export class Accumulator implements QueueOwner {
   failAll(error: ClientError): void {
     for (const topic of this.#topicsBeingLookedUp) this.#failWaiting(topic, error, Infinity);
     for (const queue of this.activeQueues) queue.failAll(error);
-    this.#context.tasks.notify();
+    this.context.tasks.notify();
   }
 
   /** Applies the new metadata of these topics. */
@@ -188,7 +179,7 @@ export class Accumulator implements QueueOwner {
 
   /** Stops refreshing the topics that have no records and are idle or missing. */
   releaseUnusedTopics(candidates: Iterable<Topic> = this.#topicsInUse): void {
-    const { cluster: { view }, clock, settings, client } = this.#context;
+    const { cluster: { view }, clock, settings, client } = this.context;
     const idleSinceMs = clock.nowMs() - settings.metadataMaxIdleMs;
     const countBefore = this.#topicsInUse.size;
     for (const topic of candidates) {
@@ -212,7 +203,7 @@ export class Accumulator implements QueueOwner {
   ): void {
     try {
       checkOpen();
-      const { settings, clock } = this.#context;
+      const { settings, clock } = this.context;
       const record = serializeRecord(input, this.#strings, traceHeaders);
       const size = this.#checkSize(record);
       const nowMs = clock.nowMs();
@@ -240,7 +231,7 @@ export class Accumulator implements QueueOwner {
       });
       this.#startLookUp(topic);
     } catch (error) {
-      this.counters.recordErrors++;
+      this.context.counters.recordErrors++;
       reject(error);
     }
   }
@@ -253,14 +244,14 @@ export class Accumulator implements QueueOwner {
       yield { action, route: "any", sinceMs: topic.lookupMs, error: topic.lastError };
     }
     for (const queue of this.activeQueues) {
-      const sinceMs = queue.progressMs + (this.#context.settings.lingerMs ?? 0);
+      const sinceMs = queue.progressMs + (this.context.settings.lingerMs ?? 0);
       const action = `send to ${describePartition(queue)}`;
       yield { action, route: { node: queue.leaderId }, sinceMs, error: queue.lastError };
     }
   }
 
   #checkSize(record: OutgoingRecord): number {
-    const { maxRequestSize, bufferMemory } = this.#context.settings;
+    const { maxRequestSize, bufferMemory } = this.context.settings;
     const size = estimateBatchSize(record);
     const limit = Math.min(maxRequestSize, bufferMemory);
     if (size > limit) {
@@ -283,7 +274,7 @@ export class Accumulator implements QueueOwner {
   #addTopic(name: string): Topic {
     const topic: Topic = {
       name,
-      partitioner: new TopicPartitioner(this.#context.settings, this.#context.random),
+      partitioner: new TopicPartitioner(this.context.settings, this.context.random),
       allQueues: [],
       queues: [],
       topicId: undefined,
@@ -297,7 +288,7 @@ export class Accumulator implements QueueOwner {
   }
 
   #updateTopic(topic: Topic): void {
-    const { cluster: { view }, settings } = this.#context;
+    const { view } = this.context.cluster;
     const { name, allQueues } = topic;
     const partitions = view.partitionsOf(name);
     if (partitions.length > 0) {
@@ -308,9 +299,7 @@ export class Accumulator implements QueueOwner {
       // A new topic accepts any sequence number, as a new leader may. Its leader is set below.
       if (topicId !== topic.topicId) { for (const queue of allQueues) queue.setLeader(-1); }
       while (allQueues.length < count) {
-        allQueues.push(
-          new PartitionQueue(name, allQueues.length, this, new BatchSizeLimit(settings)),
-        );
+        allQueues.push(new PartitionQueue(name, allQueues.length, this));
       }
       topic.queues = allQueues.slice(0, count);
       topic.topicId = topicId;
@@ -332,14 +321,14 @@ export class Accumulator implements QueueOwner {
     if (this.#topicsBeingLookedUp.has(topic) || !needsMetadata(topic)) return;
     this.#topicsBeingLookedUp.add(topic);
     this.#topicsToLookUp.push(topic);
-    topic.lookupMs = this.#context.clock.nowMs();
+    topic.lookupMs = this.context.clock.nowMs();
     topic.missingSinceMs = Infinity;
     this.#startLookUps();
   }
 
   /** Runs once the current code has finished, so that its topics share requests. */
   readonly #startLookUps = coalesce(() => {
-    const { client, tasks } = this.#context;
+    const { client, tasks } = this.context;
     const topics = this.#topicsToLookUp;
     client.addTopics(topics.filter((it) => !this.#topicsInUse.has(it)).map(({ name }) => name));
     for (const topic of topics) this.#topicsInUse.add(topic);
@@ -350,7 +339,7 @@ export class Accumulator implements QueueOwner {
 
   /** Fetches the metadata of each topic for as long as records need it. */
   async #lookUp(topics: readonly Topic[]): Promise<void> {
-    const context = this.#context;
+    const { context } = this;
     const { clock, settings } = context;
     // A record that arrives during a wait has no earlier deadline than that.
     const maxWaitMs = Math.min(settings.maxBlockMs, settings.deliveryTimeoutMs);
@@ -404,7 +393,7 @@ export class Accumulator implements QueueOwner {
     const ended = topics.filter((topic) => !needsMetadata(topic));
     for (const topic of ended) this.#topicsBeingLookedUp.delete(topic);
     this.releaseUnusedTopics(ended);
-    this.#context.tasks.notify();
+    this.context.tasks.notify();
     return topics.filter((topic) => this.#topicsBeingLookedUp.has(topic));
   }
 
@@ -415,7 +404,7 @@ export class Accumulator implements QueueOwner {
   async #loadMetadata(
     topics: readonly Topic[],
   ): Promise<(name: string) => ClientError | "behind" | undefined> {
-    const context = this.#context;
+    const { context } = this;
     const names = topics.map(({ name }) => name);
     const request = {
       topics: names.map((name) => ({ name })),
@@ -438,14 +427,14 @@ export class Accumulator implements QueueOwner {
   #enqueueWaiting(topic: Topic): ClientError | undefined {
     this.#updateTopic(topic);
     if (topic.queues.length === 0) return createResponseError(ErrorCode.LEADER_NOT_AVAILABLE);
-    const nowMs = this.#context.clock.nowMs();
+    const nowMs = this.context.clock.nowMs();
     // If the partitioner sends a record, that joins the end of the list.
     for (const { record, receipt, memory } of topic.waiting) {
       this.usedMemory -= memory;
       try {
         this.#enqueue(topic, record, receipt, nowMs);
       } catch (error) {
-        this.counters.recordErrors++;
+        this.context.counters.recordErrors++;
         receipt.reject(error);
       }
     }
@@ -457,7 +446,7 @@ export class Accumulator implements QueueOwner {
 
   #handleLookUpFailure(topic: Topic, error: ClientError, nowMs: number): void {
     const isMissing = error.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION &&
-      (topic.allQueues.length > 0 || !this.#context.settings.allowAutoCreateTopics);
+      (topic.allQueues.length > 0 || !this.context.settings.allowAutoCreateTopics);
     topic.lastError = error;
     topic.missingSinceMs = isMissing ? Math.min(topic.missingSinceMs, nowMs) : Infinity;
     const isDeleted = nowMs >= topic.missingSinceMs + MAX_MISSING_MS;
@@ -469,20 +458,20 @@ export class Accumulator implements QueueOwner {
   #failWaiting(topic: Topic, cause: ClientError, expiryMs: number): void {
     const count = topic.waiting.findIndex(({ deadlineMs }) => deadlineMs > expiryMs);
     const sinceMs = (topic.waiting[0]?.receipt.deadlineMs ?? Infinity) -
-      this.#context.settings.deliveryTimeoutMs;
+      this.context.settings.deliveryTimeoutMs;
     const failure = expiryMs === Infinity
       ? undefined
-      : this.#context.cluster.findConnectionFailure(sinceMs);
+      : this.context.cluster.findConnectionFailure(sinceMs);
     const error = addLastFailure(cause, failure);
     for (
       const { record, receipt, memory } of topic.waiting.splice(0, count < 0 ? Infinity : count)
     ) {
       this.usedMemory -= memory;
       const details = { topic: topic.name, partition: record.partition, sent: "no" } as const;
-      this.counters.recordErrors++;
+      this.context.counters.recordErrors++;
       receipt.reject(addContext(`send to ${describePartition(record)}`, error, details));
     }
-    this.#context.tasks.notify();
+    this.context.tasks.notify();
   }
 }
 

@@ -22,7 +22,7 @@ import type { MemberIdentity, PartitionOffset } from "../context/transaction_inp
 import { SOFTWARE } from "../connection/version_negotiator.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
 import { createPartitionError, findFailures, throwOnError } from "../errors/response_errors.ts";
-import type { ProducerContext } from "./context.ts";
+import type { ProducerContext } from "./options.ts";
 import { NO_PRODUCER_ID, type ProducerId, readProducerId } from "./producer_id.ts";
 
 /** The first version of each API that means version 2 of the protocol. */

@@ -8,6 +8,7 @@ import {
 } from "../../protocol/options/validate.ts";
 import type { Codec, Compress } from "../../protocol/records/batch.ts";
 import { codecFunctions } from "../../protocol/records/options.ts";
+import type { Context } from "../context/context.ts";
 import { COMMON_OPTIONS, type CommonOptions, type CommonSettings } from "../context/options.ts";
 import { anId, type OptionTable, property, type Resolved } from "../machine/options.ts";
 import type { Partitioner } from "./partitioner.ts";
@@ -69,6 +70,8 @@ export type ProducerSettings =
     Omit<ProducerOptions, keyof CommonOptions>,
     "batchSize" | "compressors" | "lingerMs" | "partitioner" | "transactionalId"
   >;
+
+export type ProducerContext = Context<ProducerSettings>;
 
 /** A broker remembers this many batches of each producer and partition, to detect duplicates. */
 export const MAX_IN_FLIGHT_BATCHES = 5;

@@ -24,22 +24,20 @@ import { describePartition } from "../cluster/partitions.ts";
 import { type ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 import { addContext } from "../errors/causes.ts";
 import { type Acknowledgement, ProducerBatch } from "./batch.ts";
-import type { BatchSizeLimit } from "./batch_size.ts";
-import { MAX_IN_FLIGHT_BATCHES } from "./options.ts";
+import { BatchSizeLimit } from "./batch_size.ts";
+import { MAX_IN_FLIGHT_BATCHES, type ProducerContext } from "./options.ts";
 import type { ProducerEpochs, ProducerId } from "./producer_id.ts";
 import type { Receipt } from "./record.ts";
 
 /** What the queues of one producer share. */
 export interface QueueOwner {
+  readonly context: ProducerContext;
   readonly epochs: ProducerEpochs;
   readonly buffers: BufferPool;
-  readonly maxRetries: number;
-  readonly counters: { recordsSent: number; recordErrors: number };
   /** The queues that have batches. */
   readonly activeQueues: Set<PartitionQueue>;
   /** The bytes that count against `bufferMemory`. */
   usedMemory: number;
-  getBackoffMs(failures: number, errorCode: number | undefined): number;
 }
 
 /** A broker can forget an idle producer, so rule 2 applies again after this long. */
@@ -70,11 +68,11 @@ export class PartitionQueue {
   #failures = 0;
   #retryAtMs = -Infinity;
 
-  constructor(topic: string, partition: number, owner: QueueOwner, sizeLimit: BatchSizeLimit) {
+  constructor(topic: string, partition: number, owner: QueueOwner) {
     this.topic = topic;
     this.partition = partition;
     this.#owner = owner;
-    this.#sizeLimit = sizeLimit;
+    this.#sizeLimit = new BatchSizeLimit(owner.context.settings);
   }
 
   get batches(): readonly ProducerBatch[] {
@@ -202,11 +200,11 @@ export class PartitionQueue {
       if (!this.#tryNewEpoch(error)) return this.failOldest(error);
     } else if (isContentError(error) && batch.receipts.length > Math.max(batch.invalidCount, 1)) {
       return this.#splitRejected();
-    } else if (!isTransient(error) || batch.attempts > this.#owner.maxRetries) {
+    } else if (!isTransient(error) || batch.attempts > this.#owner.context.settings.retries) {
       return this.failOldest(error);
     }
     this.lastError = error;
-    this.#retryAtMs = nowMs + this.#owner.getBackoffMs(this.#failures++, error.errorCode);
+    this.#retryAtMs = nowMs + this.#owner.context.getBackoffMs(this.#failures++, error.errorCode);
   }
 
   /**
@@ -257,7 +255,7 @@ export class PartitionQueue {
     batch.isSealed = true;
     for (; batch.expiredCount < receipts.length; batch.expiredCount++) {
       if (batch.first.deadlineMs > expiryMs) return;
-      this.#owner.counters.recordErrors++;
+      this.#owner.context.counters.recordErrors++;
       batch.first.reject(error);
     }
     if (producer) this.#owner.epochs.abandon(this.#producerId);
@@ -275,7 +273,7 @@ export class PartitionQueue {
     const { topic, partition } = this;
     while (this.#batches[0]?.state === "acknowledged") {
       const { receipts, acknowledgement, expiredCount } = this.#removeOldest();
-      this.#owner.counters.recordsSent += receipts.length - expiredCount;
+      this.#owner.context.counters.recordsSent += receipts.length - expiredCount;
       this.#isGapFinal = false;
       const appendTime = Number(acknowledgement!.logAppendTimeMs);
       let offset = acknowledgement!.baseOffset;

@@ -29,12 +29,12 @@ import { settingError } from "../machine/options.ts";
 import { throwOnError } from "../errors/response_errors.ts";
 import { Accumulator } from "./accumulator.ts";
 import type { Compression } from "./batch.ts";
-import type { ProducerContext } from "./context.ts";
 import { TransactionCoordinator } from "./coordinator.ts";
 import {
   findProducerConflicts,
   fitRequestTimeout,
   PRODUCER_OPTIONS,
+  type ProducerContext,
   type ProducerOptions,
   type ProducerSettings,
 } from "./options.ts";

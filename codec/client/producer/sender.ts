@@ -11,7 +11,7 @@ import { createResponseError } from "../errors/response_errors.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { Acknowledgement, Compression, ProducerBatch } from "./batch.ts";
-import type { ProducerContext } from "./context.ts";
+import type { ProducerContext } from "./options.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
 
 /** What a transaction adds to sending. */
