@@ -139,15 +139,13 @@ function createAdmin(context: Context<ContextSettings>): Omit<Admin, symbol> {
 /** Accepts an array in which no name occurs twice. Kafka would reject both of its entries. */
 function aListOf(element: Check): Check {
   const check = required(anArrayOf(element));
+  const isUnique = (items: { name?: string }[]) =>
+    new Set(items.map((item) => item.name ?? item)).size === items.length;
   return {
     ...check,
     expected: `an array without duplicates, in which each element is ${element.expected}`,
-    test: (value) => check.test(value) && !hasDuplicates(value as { name?: string }[]),
+    test: (value) => check.test(value) && isUnique(value as { name?: string }[]),
   };
-}
-
-function hasDuplicates(items: readonly { name?: string }[]): boolean {
-  return new Set(items.map((item) => item.name ?? item)).size < items.length;
 }
 
 function describeItems(verb: string, noun: string, names: readonly string[]): string {

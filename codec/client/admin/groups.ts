@@ -158,10 +158,8 @@ export async function findCommitted(
   caller: Caller,
   group: Group,
 ): Promise<(LedPartition & Progress)[]> {
-  const stored = await (group.type === "share" ? fetchShareOffsets : fetchOffsets)(
-    caller,
-    group.groupId,
-  );
+  const fetchStored = group.type === "share" ? fetchShareOffsets : fetchOffsets;
+  const stored = await fetchStored(caller, group.groupId);
   const all = [
     ...group.members.flatMap(({ partitions }) => partitions),
     ...stored.filter(({ committed }) => committed! >= 0n),

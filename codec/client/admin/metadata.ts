@@ -9,6 +9,7 @@ import {
 } from "../../protocol/messages/metadata.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { Route } from "../cluster/inputs.ts";
+import { toPartitions } from "../cluster/metadata_messages.ts";
 import type { ClusterNode, ClusterPartition } from "../cluster/view.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { throwOnError } from "../errors/response_errors.ts";
@@ -57,13 +58,7 @@ export function toDescription(topic: MetadataResponseTopic): TopicDescription {
   return {
     name: topic.name!,
     topicId: topic.topicId === ZERO_UUID ? undefined : topic.topicId,
-    partitions: topic.partitions.map((it) => ({
-      partition: it.partitionIndex,
-      leaderId: it.leaderId,
-      leaderEpoch: it.leaderEpoch,
-      replicas: it.replicaNodes,
-      isr: it.isrNodes,
-    })).sort((a, b) => a.partition - b.partition),
+    partitions: toPartitions(topic.partitions, true),
   };
 }
 

@@ -49,6 +49,7 @@ export const BROKER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
   },
   decodeResponse(body: Uint8Array, version: number) {
     const response = Metadata.decodeResponse(body, version, LENIENT_DECODING);
+    const hasEpochs = version >= FIRST_VERSION_WITH_RELIABLE_EPOCHS;
     const topics: TopicMetadata[] = [];
     const failedTopics = new Map<string, number>();
     for (const { errorCode, name, topicId, partitions } of response.topics) {
@@ -57,7 +58,7 @@ export const BROKER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
       else {
         const failed = partitions.filter(({ errorCode }) => errorCode !== ErrorCode.NONE);
         const errorCodes = new Map(failed.map((it) => [it.partitionIndex, it.errorCode]));
-        topics.push({ name, topicId, partitions: toPartitions(partitions, version), errorCodes });
+        topics.push({ name, topicId, partitions: toPartitions(partitions, hasEpochs), errorCodes });
       }
     }
     const isIncomplete = response.topics.some(({ errorCode, partitions }) =>
@@ -97,15 +98,15 @@ export const CONTROLLER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
   },
 }))();
 
-function toPartitions(
+export function toPartitions(
   partitions: MetadataResponse["topics"][number]["partitions"],
-  version: number,
+  hasEpochs: boolean,
 ): ClusterPartition[] {
   return partitions
     .map(({ partitionIndex, leaderId, leaderEpoch, replicaNodes, isrNodes }) => ({
       partition: partitionIndex,
       leaderId,
-      leaderEpoch: version >= FIRST_VERSION_WITH_RELIABLE_EPOCHS ? leaderEpoch : -1,
+      leaderEpoch: hasEpochs ? leaderEpoch : -1,
       replicas: replicaNodes,
       isr: isrNodes,
     }))
