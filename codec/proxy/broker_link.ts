@@ -165,8 +165,8 @@ export class BrokerLink {
   }
 
   #finishSetupIfDone(): void {
-    const { state, isOpen } = this.#connection.load(this.#config.clock.nowMs());
-    if (this.hasLogin ? isOpen : state === "negotiating") this.#endSetup();
+    const { isOpen } = this.#connection.load(this.#config.clock.nowMs());
+    if (this.hasLogin ? isOpen : this.#connection.state === "negotiating") this.#endSetup();
   }
 
   #handleEvent(event: ConnectionEvent): void {

@@ -121,7 +121,6 @@ export class ConnectionPool {
     const verifiesIdentity = !isBootstrap && settings.metadataClusterCheckEnable &&
       settings.metadataRecoveryStrategy !== "none" && this.#canVerifyIdentity &&
       /^[ -~]{1,255}$/.test(cache.clusterId ?? "");
-    const getRedirector = () => this.redirector;
     return new Connection({
       ...settings,
       ...node.toClusterNode(),
@@ -131,17 +130,13 @@ export class ConnectionPool {
       clusterId: verifiesIdentity ? cache.clusterId : null,
       ...settings.onlyNode,
     }, {
-      get redirector() {
-        return getRedirector();
-      },
-      get clusterId() {
-        return settings.onlyNode?.clusterId ?? cache.clusterId;
-      },
-      get generation() {
-        return cache.generation;
-      },
+      read: () => ({
+        redirector: this.redirector,
+        clusterId: settings.onlyNode?.clusterId ?? cache.clusterId,
+        generation: cache.generation,
+      }),
       withdrawWrites: () =>
-        this.#engine.withdraw((it) => it.type === "write" && it.connection === id).length,
+        this.#engine.withdraw((it) => it.type === "write" && it.connection === id),
     });
   }
 

@@ -54,7 +54,7 @@ export class NodeSelector {
       } else if (connection.state !== "backoff") {
         hasBusyNode = true;
         if (hasHealthyNode && health.unresponsive.has(node.id)) continue;
-        const { state, isOpen, inFlight, probe } = connection.load;
+        const { state, load: { isOpen, inFlight, probe } } = connection;
         if (probe !== "none") {
           if (!unconfirmed || probe === "running") unconfirmed = connection;
         } else if (isOpen && inFlight < minInFlight) {

@@ -15,10 +15,10 @@ import type { Failure } from "./failure.ts";
 import type { InputOf } from "./inputs.ts";
 import type { ConnectionSettings } from "./options.ts";
 
-/** What a cluster shares with its connections. They read its fields at the start of every attempt. */
-export interface ClusterInfo extends Pick<RedirectInput, "clusterId" | "generation"> {
-  /** Replaces the `redirector` option. */
-  readonly redirector: Redirector | null;
+/** What a cluster shares with its connections. */
+export interface ClusterInfo {
+  /** Returns the current values, which replace the connection's own. */
+  read(): Pick<RedirectInput, "clusterId" | "generation"> & Pick<ConnectionSettings, "redirector">;
   /** Removes this connection's writes that the application has not polled, and returns how many. */
   withdrawWrites(): number;
 }
@@ -56,11 +56,12 @@ export const ALL_ADDRESSES_REJECTED = "the rules exclude every address of the ho
  * After a failure the next attempt tries the next address, then the next candidate.
  */
 export class AddressSelector {
+  /** The index of `target`. */
+  candidateIndex = 0;
   private node: AdvertisedNode;
   /** The number of `retarget` commands so far. */
   private generation = 0;
   private candidates: readonly Candidate[] = [];
-  private candidateIndex = 0;
   private addresses: readonly SocketAddress[] = [];
   private addressIndex = 0;
   /** How many resolved addresses the `addressFamily` option excluded. */
@@ -93,12 +94,8 @@ export class AddressSelector {
     return this.candidates[this.candidateIndex]!;
   }
 
-  get targetIndex(): number {
-    return this.candidateIndex;
-  }
-
   private get redirector(): Redirector | null {
-    return (this.cluster ?? this.options).redirector;
+    return (this.cluster?.read() ?? this.options).redirector;
   }
 
   /** Starts an attempt. Returns the promise of an asynchronous redirector as it is. */
@@ -137,7 +134,8 @@ export class AddressSelector {
   }
 
   private redirectInput({ host, port, rack, pod }: AdvertisedNode = this.node): RedirectInput {
-    const { options, cluster } = this;
+    const { options } = this;
+    const cluster = this.cluster?.read();
     const { attempt, setupFailures, lastFailure } = this.history;
     return {
       purpose: options.purpose,

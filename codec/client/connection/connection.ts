@@ -78,7 +78,7 @@ import { SaslSession } from "./sasl_session.ts";
 import { type StepResult, VersionNegotiator } from "./version_negotiator.ts";
 
 /** The phase of each state in which an attempt is in progress. */
-export const PHASES: Partial<Record<ConnectionState, ConnectionPhase>> = {
+const PHASES: Partial<Record<ConnectionState, ConnectionPhase>> = {
   redirecting: "redirect",
   resolving: "resolve",
   tcp: "tcp",
@@ -146,7 +146,6 @@ const PROBE_AFTER_MS = 10_000;
 
 /** How busy a connection is. */
 export interface ConnectionLoad {
-  readonly state: ConnectionState;
   /** The number of the application's requests in flight. */
   readonly inFlight: number;
   /** The connection would accept a request of a supported version. */
@@ -276,7 +275,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     // Responses do not count: one that is read after a pause may have arrived long ago.
     const isDue = requests.isEmpty && nowMs - requests.lastWriteMs >= PROBE_AFTER_MS;
     const probe = this.isProbing ? "running" : isOpen && isDue ? "due" : "none";
-    return { state, inFlight, isOpen, probe };
+    return { inFlight, isOpen, probe };
   }
 
   /** @internal Returns the pending effects without removing them. */
@@ -432,7 +431,10 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
         return this.fail({ reason: "IDLE_EXPIRED", message, action: "close" });
       }
       case "backoffEnd":
-        return this.endBackoff();
+        this.enter("idle", "backoffEnd");
+        this.engine.emit({ type: "available" });
+        if (this.isConnectQueued) this.startAttempt();
+        return;
       case "throttleEnd":
         return; // This only wakes the driver.
     }
@@ -447,13 +449,6 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     else if (asap) this.isConnectQueued = true;
     else return { ok: false, reason: "BACKOFF", untilMs: this.engine.timers.at("backoffEnd") };
     return OK;
-  }
-
-  /** Returns to `idle`, and starts an attempt if one is queued. */
-  private endBackoff(): void {
-    this.enter("idle", "backoffEnd");
-    this.engine.emit({ type: "available" });
-    if (this.isConnectQueued) this.startAttempt();
   }
 
   /** Starts the setup timeout and applies the redirector. */
@@ -513,7 +508,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       target: target ? { host: target.host, port: target.port } : null,
       serverName: target?.serverName ?? null,
       verifyName: target?.verifyName ?? null,
-      candidate: this.addresses.targetIndex,
+      candidate: this.addresses.candidateIndex,
       attempt: this.history.attempt,
     });
   }

@@ -25,23 +25,19 @@ const MAX_THROTTLE_MS = 300_000;
 /** A body of this size is not copied behind its header, which saves 6 % of sending 1 kB records. */
 const MIN_SEPARATE_BODY_BYTES = 65_536;
 
-/** A request that is waiting for its response, or for its write to be flushed if it has none. */
-export interface InFlightRequest {
+interface OutgoingRequest extends Omit<SendCommand, "type" | "id"> {
   /** The application's ID, or `null` for the connection's own ApiVersions and SASL requests. */
   readonly id: number | null;
-  readonly apiKey: number;
-  readonly apiVersion: number;
-  readonly flexible: boolean;
-  readonly expectResponse: boolean;
+}
+
+/** A request that is waiting for its response, or for its write to be flushed if it has none. */
+export interface InFlightRequest extends Required<Omit<OutgoingRequest, "body">> {
   readonly correlationId: number;
   /** The write that completes its frame. Without that one, a broker cannot process the request. */
   readonly writeSeq: number;
   readonly sentMs: number;
-  readonly timeoutMs: number;
   deadlineMs: number;
 }
-
-type OutgoingRequest = Omit<SendCommand, "type" | "id"> & { readonly id: number | null };
 
 /** A response to one of the connection's own requests. */
 export interface InternalResponse {
@@ -305,7 +301,7 @@ export class InFlightRequests {
 
   /** Fails the application's requests in order, and withdraws writes that were never polled. */
   failAll({ reason: cause, undecodableId }: Pick<Failure, "reason" | "undecodableId">): void {
-    this.nextWriteSeq -= this.engine.withdraw(({ type }) => type === "write").length;
+    this.nextWriteSeq -= this.engine.withdraw(({ type }) => type === "write");
     this.nextWriteSeq -= this.cluster?.withdrawWrites() ?? 0;
     for (const { id, writeSeq, correlationId, deadlineMs } of this.queue) {
       if (id === null) continue;

@@ -68,11 +68,11 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
     return this.effects.slice(this.head);
   }
 
-  /** Removes and returns the pending effects that match `predicate`. */
-  withdraw(predicate: (effect: Effect) => boolean): readonly Effect[] {
+  /** Removes the pending effects that match `predicate`, and returns how many. */
+  withdraw(predicate: (effect: Effect) => boolean): number {
     const pending = this.peek();
     this.effects = pending.filter((effect) => !predicate(effect));
     this.head = 0;
-    return pending.filter(predicate);
+    return pending.length - this.effects.length;
   }
 }
