@@ -44,7 +44,6 @@ export class VersionNegotiator {
     return clusterId !== null && nodeId !== null && nodeId >= 0 ? { clusterId, nodeId } : undefined;
   }
 
-  /** Sends ApiVersions. */
   start(timeoutMs: number): void {
     this.hasRetried = false;
     this.send(this.ids ? FIRST_VERSION_WITH_IDS : DEFAULT_VERSION, timeoutMs);

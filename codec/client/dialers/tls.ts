@@ -40,7 +40,6 @@ export interface TlsOptions {
   readonly maxVersion?: "TLSv1.2" | "TLSv1.3";
 }
 
-/** The valid values of {@linkcode TlsOptions}. */
 export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {
   // The runtimes skip text that is not PEM, such as a file name, without an error.
   const aPem = (label: string): Check => ({
@@ -70,7 +69,6 @@ export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {
   };
 })();
 
-/** Returns PEM as text. */
 export function toText(pem: string | Uint8Array): string {
   return typeof pem === "string" ? pem : new TextDecoder().decode(pem);
 }

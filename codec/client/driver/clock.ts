@@ -52,7 +52,6 @@ export function createClientClock(): Clock {
   return { nowMs, schedule };
 }
 
-/** Validates a `clock` option. */
 export const aClock: Check = {
   expected: "a clock with nowMs() and schedule() methods",
   test: (value) => aFunction.test(Object(value).nowMs) && aFunction.test(Object(value).schedule),

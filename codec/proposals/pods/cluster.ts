@@ -58,7 +58,6 @@ export const MAX_INT32 = 2_147_483_647;
 /** The most partitions that one call lists, places or assigns. */
 export const MAX_PARTITIONS = 1_000_000;
 
-/** Accepts a required array. */
 export const anArray: Check = /* @__PURE__ */ required({
   expected: "an array",
   test: Array.isArray,

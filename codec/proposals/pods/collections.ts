@@ -1,6 +1,5 @@
 import type { Random } from "../../client/machine/random.ts";
 
-/** Adds `delta` to the count of a broker. */
 export function addCount(counts: Map<number, number>, brokerId: number, delta: number): void {
   counts.set(brokerId, (counts.get(brokerId) ?? 0) + delta);
 }

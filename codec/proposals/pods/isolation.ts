@@ -11,7 +11,6 @@ import { filterActive, listPods, type PodBroker } from "./cluster.ts";
 /** Maps a pod name to a predicate that returns whether a partition index belongs in that pod. */
 export type PlacementRules = ReadonlyMap<string, (partition: number) => boolean>;
 
-/** Accepts {@linkcode PlacementRules}. */
 export const aRuleMap: Check = {
   expected: "a Map from pod name to predicate, such as the result of canaryRules()",
   test: (value) => typeof (value as PlacementRules | null)?.get === "function",
