@@ -1,4 +1,17 @@
-import { type AcceptedSocket, createTcpServer, type TcpServer } from "./tcp_server.ts";
+import { findBuiltin } from "./builtins.ts";
+import type { AcceptedSocket } from "./tcp_server.ts";
+
+/** The parts of a `net.Server` that the library uses. */
+interface TcpServer {
+  listen(
+    options: { host: string; port: number; exclusive: boolean },
+    onListening: () => void,
+  ): void;
+  address(): { readonly port: number };
+  close(): void;
+  on(event: "connection", listener: (socket: AcceptedSocket) => void): this;
+  on(event: "error", listener: (error: unknown) => void): this;
+}
 
 const LISTEN_PROBLEMS: { readonly [code: string]: string } = {
   EADDRINUSE: "the port is already in use",
@@ -31,7 +44,8 @@ export class TcpListeners {
    * @throws {ListenError} If the address cannot be used.
    */
   async open({ host, port }: Address): Promise<Address> {
-    const server = createTcpServer();
+    const net = findBuiltin<{ createServer(options: object): TcpServer }>("node:net");
+    const server = net?.createServer({ noDelay: true });
     if (server === undefined) {
       throw new ListenError(
         "Cannot listen on a TCP port: this runtime has no node:net. Use Node.js 20.16, 22.3 or " +

@@ -14,24 +14,6 @@ export interface AcceptedSocket extends Socket {
   resetAndDestroy(): void;
 }
 
-/** The parts of a `net.Server` that the library uses. */
-export interface TcpServer {
-  listen(
-    options: { host: string; port: number; exclusive: boolean },
-    onListening: () => void,
-  ): void;
-  address(): { readonly port: number };
-  close(): void;
-  on(event: "connection", listener: (socket: AcceptedSocket) => void): this;
-  on(event: "error", listener: (error: unknown) => void): this;
-}
-
-/** Returns a server that is not yet listening, or `undefined` if the runtime lacks `node:net`. */
-export function createTcpServer(): TcpServer | undefined {
-  const net = findBuiltin<{ createServer(options: { noDelay: boolean }): TcpServer }>("node:net");
-  return net?.createServer({ noDelay: true });
-}
-
 interface TlsModule {
   createSecureContext(options: { cert: string; key: string }): object;
   TLSSocket: new (

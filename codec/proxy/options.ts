@@ -68,7 +68,7 @@ export const LINK_OPTIONS: OptionTable<Pick<ClientSettings, keyof LinkSettings>>
     receiveMaxFrameBytes: CLIENT_OPTIONS.receiveMaxFrameBytes,
   }))();
 
-type ProxySettings =
+export type ProxySettings =
   & Pick<ClientSettings, keyof LinkSettings>
   & Resolved<Omit<StartProxyOptions, keyof LinkSettings>, "intercept" | "onError">;
 

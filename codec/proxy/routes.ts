@@ -1,3 +1,4 @@
+import { parseBootstrapList } from "../client/cluster/bootstrap.ts";
 import { ClientError } from "../client/errors/client_error.ts";
 import type { DialTarget } from "../client/dialers/dialer.ts";
 import type { Endpoint } from "../client/redirect/decision.ts";
@@ -7,6 +8,7 @@ import { TcpListeners } from "../platform/tcp_listeners.ts";
 import { type AdvertisedBroker, findAddressFields, removeUnknownAddresses } from "./addresses.ts";
 import type { LinkTarget } from "./broker_link.ts";
 import type { Message } from "./messages.ts";
+import type { ProxySettings } from "./options.ts";
 
 const MAX_BROKERS = 1_000;
 
@@ -16,18 +18,10 @@ interface Route {
   broker: AdvertisedBroker;
 }
 
-/** Where the proxy listens. */
-export interface ListenOptions {
-  readonly host: string;
-  readonly advertisedHost: string;
-  /** The bootstrap port. Brokers get the free ports after it, or any free ports if it is 0. */
-  readonly port: number;
-}
-
 /** The ports of a proxy: one for bootstrapping, and one for each broker that it has seen. */
 export class Routes {
   readonly #listeners = new TcpListeners();
-  readonly #options: ListenOptions;
+  readonly #options: ProxySettings;
   /** In the order in which they were last advertised. */
   readonly #routes = new Map<string, Route>();
   readonly #byPort = new Map<number, Route>();
@@ -39,14 +33,14 @@ export class Routes {
 
   /** @param accept Receives each connection, with the brokers that it can go to, in order. */
   constructor(
-    options: ListenOptions,
-    bootstrapServers: readonly Endpoint[],
+    options: ProxySettings,
     accept: (socket: AcceptedSocket, targets: readonly LinkTarget[]) => void,
   ) {
     this.#options = options;
     this.#lastPort = options.port;
-    this.#bootstrapServers = bootstrapServers;
-    const servers = bootstrapServers.map((it) => ({ ...it, purpose: "bootstrap" } as const));
+    const { addresses } = parseBootstrapList(options.bootstrapServers, "bootstrapServers");
+    this.#bootstrapServers = addresses;
+    const servers = addresses.map((it) => ({ ...it, purpose: "bootstrap" } as const));
     this.#listeners.onConnection = (socket, { port }) => {
       this.#ownAddresses.add(toKey(socket.localAddress ?? "", port));
       const route = this.#byPort.get(port);
@@ -54,11 +48,6 @@ export class Routes {
       // A client that reconnects must not end up at the same frozen server again.
       if (!route) servers.push(servers.shift()!);
     };
-  }
-
-  /** Opens the bootstrap port, and returns it. */
-  openBootstrapPort(): Promise<number> {
-    return this.#listen(this.#options.port);
   }
 
   /** Replaces the addresses in a response with the proxy's, and returns whether it has changed. */
@@ -127,15 +116,16 @@ export class Routes {
       // On the same machine, a broker that is down will need its port again.
       if (this.#listBrokers().some(({ port }) => port === next)) continue;
       try {
-        return await this.#listen(next);
+        return await this.listen(next);
       } catch (error) {
         if (Object(Object(error).cause).code !== "EADDRINUSE") throw error;
       }
     }
-    return await this.#listen(0);
+    return await this.listen(0);
   }
 
-  async #listen(port: number): Promise<number> {
+  /** Opens a port, or any free one for 0, and returns it. */
+  async listen(port: number): Promise<number> {
     const address = await this.#listeners.open({ host: this.#options.host, port });
     this.#ownAddresses.add(toKey(address.host, address.port));
     return address.port;

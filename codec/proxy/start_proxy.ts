@@ -1,11 +1,9 @@
 import { ClientError } from "../client/errors/client_error.ts";
-import { parseBootstrapList } from "../client/cluster/bootstrap.ts";
 import type { Duplex } from "../client/dialers/dialer.ts";
 import { toDuplex } from "../client/dialers/socket_dialer.ts";
 import { formatAddress } from "../client/machine/address.ts";
 import { type AsyncDisposal, makeDisposable } from "../client/cluster_client/client.ts";
 import { copyOptions, pickOptions, resolveOptions } from "../client/machine/options.ts";
-import type { Endpoint } from "../client/redirect/decision.ts";
 import type { AcceptedSocket } from "../platform/tcp_server.ts";
 import { invalidOption, throwOnErrors } from "../protocol/options/validate.ts";
 import { BrokerLink, type LinkTarget, validateLinkSettings } from "./broker_link.ts";
@@ -13,11 +11,12 @@ import {
   LINK_OPTIONS,
   type LinkSettings,
   PROXY_OPTIONS,
+  type ProxySettings,
   type StartProxyOptions,
 } from "./options.ts";
 import { Relay } from "./relay.ts";
 import { skipRepeats } from "./repeats.ts";
-import { type ListenOptions, Routes } from "./routes.ts";
+import { Routes } from "./routes.ts";
 
 /** A proxy that is listening. */
 export interface RunningProxy extends AsyncDisposal {
@@ -60,24 +59,26 @@ const MAX_CONNECTIONS = 1_000;
  * ```
  */
 export async function startProxy(options: StartProxyOptions): Promise<RunningProxy> {
-  const { bootstrapServers, host, port, advertisedHost } = resolveOptions(options, PROXY_OPTIONS);
-  const { addresses } = parseBootstrapList(bootstrapServers, "bootstrapServers");
+  const settings = resolveOptions(options, PROXY_OPTIONS);
+  const { advertisedHost } = settings;
   if (["", "0.0.0.0", "::"].includes(advertisedHost)) {
     const expected = "a name or address of this machine that clients can connect to";
     throwOnErrors([invalidOption("advertisedHost", expected, advertisedHost)]);
   }
-  const proxy = new Proxy({ host, port, advertisedHost }, addresses, copyOptions(options));
+  const proxy = new Proxy(settings, pickOptions(copyOptions(options), LINK_OPTIONS));
   return makeDisposable({
-    bootstrapServers: formatAddress({ host: advertisedHost, port: await proxy.listen() }),
+    bootstrapServers: formatAddress({
+      host: advertisedHost,
+      port: await proxy.routes.listen(settings.port),
+    }),
     close: () => proxy.close(),
   });
 }
 
 class Proxy {
-  readonly #routes: Routes;
-  readonly #settings: LinkSettings;
-  readonly #intercept: StartProxyOptions["intercept"];
-  readonly #onError: StartProxyOptions["onError"];
+  readonly routes: Routes;
+  readonly #settings: ProxySettings;
+  readonly #linkSettings: LinkSettings;
   readonly #print = skipRepeats((error) => console.error("kafka-wire proxy:", error));
   readonly #links = new Set<BrokerLink>();
   readonly #relays = new Set<Relay>();
@@ -86,27 +87,18 @@ class Proxy {
   #connectionCount = 0;
   #isClosed = false;
 
-  constructor(
-    listen: ListenOptions,
-    servers: readonly Endpoint[],
-    { intercept, onError, ...options }: StartProxyOptions,
-  ) {
-    this.#settings = pickOptions(options, LINK_OPTIONS);
-    validateLinkSettings(this.#settings);
-    this.#intercept = intercept;
-    this.#routes = new Routes(listen, servers, (socket, targets) => this.#serve(socket, targets));
-    this.#onError = onError;
-  }
-
-  listen(): Promise<number> {
-    return this.#routes.openBootstrapPort();
+  constructor(settings: ProxySettings, linkSettings: LinkSettings) {
+    validateLinkSettings(linkSettings);
+    this.#settings = settings;
+    this.#linkSettings = linkSettings;
+    this.routes = new Routes(settings, (socket, targets) => this.#serve(socket, targets));
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
     for (const relay of this.#relays) relay.stop();
     for (const link of this.#links) link.close();
-    await this.#routes.close();
+    await this.routes.close();
     const hookError = this.#hookError;
     this.#hookError = undefined;
     if (hookError) throw hookError.error;
@@ -114,9 +106,10 @@ class Proxy {
 
   #report(error: unknown): void {
     if (this.#isClosed) return;
-    if (!this.#onError) return this.#print(error instanceof ClientError ? error.message : error);
+    const { onError } = this.#settings;
+    if (!onError) return this.#print(error instanceof ClientError ? error.message : error);
     try {
-      this.#onError(error);
+      onError(error);
     } catch (error) {
       this.#hookError ??= { error };
     }
@@ -157,8 +150,8 @@ class Proxy {
       throw new ClientError(message, { reason: "QUEUE_FULL" });
     }
     const link = new BrokerLink(
-      { ...this.#settings, ...target },
-      (address) => this.#routes.checkAddress(address),
+      { ...this.#linkSettings, ...target },
+      (address) => this.routes.checkAddress(address),
     );
     this.#links.add(link);
     return link;
@@ -166,17 +159,17 @@ class Proxy {
 
   #createRelay(client: Duplex, link: BrokerLink, target: LinkTarget, connection: number): Relay {
     const { nodeId = null } = target;
-    const intercept = this.#intercept;
+    const { intercept } = this.#settings;
     const onError = (error: unknown) => {
-      if (!this.#onError) this.#hookError ??= { error };
+      if (!this.#settings.onError) this.#hookError ??= { error };
       this.#report(error);
     };
     const address = formatAddress(target);
     return new Relay(client, link, {
       brokerName: nodeId === null ? address : `node ${nodeId} (${address})`,
-      maxFrameBytes: this.#settings.receiveMaxFrameBytes,
+      maxFrameBytes: this.#linkSettings.receiveMaxFrameBytes,
       interception: intercept && { intercept, onError, connection, nodeId },
-      rewriteAddresses: (response) => this.#routes.rewriteAddresses(response),
+      rewriteAddresses: (response) => this.routes.rewriteAddresses(response),
     });
   }
 }
