@@ -14,11 +14,6 @@ export const aPodName: Check = {
   test: (value) => typeof value === "string" && value !== "",
 };
 
-/** Accepts any int32 as `canary.partition.interval`. Values below 1 disable canaries. */
-function anInterval(): Check {
-  return required(anInteger(-MAX_INT32 - 1));
-}
-
 /** The options of {@linkcode canaryPartitioner} and {@linkcode canaryAssignor}. */
 export interface CanaryOptions {
   /** `canary.partition.interval`. Below 1, no partition is a canary. */
@@ -29,7 +24,8 @@ export interface CanaryOptions {
 
 /** Throws an `OptionsError` if an option is missing, unknown or out of range. */
 export function validateCanaryOptions(options: CanaryOptions): void {
-  validateOptions(options, { interval: anInterval(), canary: required(aBoolean) });
+  const interval = required(anInteger(-MAX_INT32 - 1)); // Any int32. Below 1, it disables canaries.
+  validateOptions(options, { interval, canary: required(aBoolean) });
 }
 
 /**

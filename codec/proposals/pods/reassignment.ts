@@ -181,7 +181,9 @@ class ReplacementSelector {
     kept: readonly number[],
     home: string | null,
   ): number[] | undefined {
-    const candidates = this.#getCandidates(home);
+    const candidates = this.#candidatesByHome.get(home) ??
+      this.#activeBrokers.filter(({ pod }) => this.#isolation.mayHost(pod, home));
+    this.#candidatesByHome.set(home, candidates);
     this.#comparisons += candidates.length * removed.length;
     if (this.#comparisons > MAX_COMPARISONS) {
       throw new RangeError(
@@ -210,13 +212,6 @@ class ReplacementSelector {
     for (const id of removed) addCount(this.#replicaCounts, id, -1);
     for (const id of added) addCount(this.#replicaCounts, id, 1);
     return added;
-  }
-
-  #getCandidates(home: string | null): readonly PodBroker[] {
-    const candidates = this.#candidatesByHome.get(home) ??
-      this.#activeBrokers.filter(({ pod }) => this.#isolation.mayHost(pod, home));
-    this.#candidatesByHome.set(home, candidates);
-    return candidates;
   }
 
   /** Returns the unused broker with the lowest penalty and, among those, the fewest replicas. */
