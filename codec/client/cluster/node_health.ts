@@ -94,8 +94,8 @@ export class NodeHealth {
   }
 
   /**
-   * Forgets nodes that the cluster no longer has. It leaves `foreignSinceMs` and the rejected logins,
-   * or each rebootstrap would start their time limits again.
+   * Forgets nodes that the cluster no longer has. It leaves `foreignSinceMs` and the rejected
+   * logins, or each rebootstrap would start their time limits again.
    */
   forget(nodeIds: Iterable<number>): void {
     const tables = [

@@ -19,7 +19,6 @@ import {
   CLIENT_OPTIONS,
   type ClientOptions,
   type ClientSettings,
-  REDIRECTOR_OPTION,
   resolveClientOptions,
   toMachineOptions,
 } from "./options.ts";
@@ -166,7 +165,7 @@ export class ClusterClientImpl extends BaseClient {
   setRedirector(option: ClientOptions["redirector"] = null): void {
     const { redirector } = resolveOptions<Pick<ClientSettings, "redirector">, object>({
       redirector: option,
-    }, { redirector: REDIRECTOR_OPTION });
+    }, { redirector: CLIENT_OPTIONS.redirector });
     this.driver.handle({ type: "setRedirector", redirector });
   }
 }

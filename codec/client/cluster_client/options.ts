@@ -142,24 +142,21 @@ export const SEED_OPTION: OptionTable<ClientSettings>["seed"] = {
   defaultValue: () => Math.floor(Math.random() * 2 ** 32),
 };
 
-/** Unlike a machine, a client also takes rules that have not been parsed. */
-export const REDIRECTOR_OPTION: OptionTable<ClientSettings>["redirector"] = /* @__PURE__ */ (() => {
-  const isRules = (value: unknown) =>
-    typeof value === "string" ||
-    typeof value === "object" && value !== null && !aFunction.test(Object(value).evaluate);
-  const convert = (value: string) => isRules(value) ? parseRedirector(value) : value;
-  const check = either({ expected: "redirect rules", test: isRules }, aRedirector);
-  return property("broker.redirector", { ...check, convert }, null);
-})();
-
 /** The options of every client. The dialer determines `transport`. */
 export const CLIENT_OPTIONS: OptionTable<ClientSettings> = /* @__PURE__ */ (() => {
   const { transport: _, ...inherited } = SHARED_OPTIONS;
+  // Unlike a machine, a client also takes rules that have not been parsed.
+  const isRules = (value: unknown) =>
+    typeof value === "string" ||
+    typeof value === "object" && value !== null && !aFunction.test(Object(value).evaluate);
   return {
     ...inherited,
     defaultApiTimeoutMs: CLUSTER_OPTIONS.defaultApiTimeoutMs,
     seed: SEED_OPTION,
-    redirector: REDIRECTOR_OPTION,
+    redirector: property("broker.redirector", {
+      ...either({ expected: "redirect rules", test: isRules }, aRedirector),
+      convert: (value: string) => isRules(value) ? parseRedirector(value) : value,
+    }, null),
     tls: withDefault({ ...either(aBoolean, anObject()), secret: true }, false),
     sasl: { ...inherited.sasl, convert: validateSasl },
     dialer: {

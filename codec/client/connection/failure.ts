@@ -68,7 +68,7 @@ export function isRetriable(reason: FailureReason): reason is Exclude<FailureRea
   return FAILURE_KINDS[reason] !== "fatal";
 }
 
-/** Returns whether a disconnect for this reason is orderly, and indicates no problem with the node. */
+/** Returns whether a disconnect for this reason is orderly, and no fault of the node. */
 export function isRoutine(reason: FailureReason): boolean {
   return FAILURE_KINDS[reason] === "routine";
 }
