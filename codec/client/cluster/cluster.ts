@@ -26,14 +26,12 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { throwOnErrors } from "../../protocol/options/validate.ts";
 import { LENIENT_DECODING } from "../connection/calls.ts";
 import type { ConnectionEffect, ResponseEvent, VersionTable } from "../connection/effects.ts";
-import { isRetriable } from "../connection/failure.ts";
+import { isRetriable, isRoutine } from "../connection/failure.ts";
 import type { Disconnected } from "../connection/rejected_logins.ts";
 import { findConnectionConflicts, type NodeOptions } from "../connection/options.ts";
 import { addTopicNames } from "../connection/topic_ids.ts";
 import { OK } from "../machine/engine.ts";
-import type { FailureReason } from "../machine/failure.ts";
 import type { CommandResult, Machine } from "../machine/machine.ts";
-import type { Redirector } from "../redirect/decision.ts";
 import type { Command, RequestCall } from "./call.ts";
 import { ConnectionPool } from "./connection_pool.ts";
 import { Dispatcher } from "./dispatcher.ts";
@@ -57,15 +55,6 @@ import type { ClusterView } from "./view.ts";
 
 /** The timers that `postponeTimeouts` affects, besides those of the connections. */
 const TIMEOUTS: readonly Timer[] = ["callDeadline", "drainTimeout"];
-
-/** The reasons for a disconnect that do not indicate a problem with the node. */
-export const ORDERLY_DISCONNECTS: readonly FailureReason[] = [
-  "PEER_IDLE_CLOSE",
-  "IDLE_EXPIRED",
-  "DRAIN_TIMEOUT",
-  "LOCAL_CLOSE",
-  "INVALIDATED",
-];
 
 /**
  * A client for a whole Kafka cluster, as a state machine that performs no I/O. It keeps metadata up
@@ -124,12 +113,12 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const queue = this.#queue;
     const health = this.#health;
     const settings = this.#settings = resolveClusterOptions(options, onlyNode);
-    const engine = this.#engine = new ClusterEngine(settings.seed);
-    const cache = this.#cache = new MetadataCache(settings, engine);
-    const schedule = this.#schedule = new RefreshSchedule(settings, engine);
-    const pool = this.#pool = new ConnectionPool(settings, engine, cache, health);
-    const redirects = this.#redirects = new RedirectMonitor(settings, engine, cache, pool);
-    const selector = new NodeSelector(settings, engine, pool, health);
+    const engine = this.#engine = new ClusterEngine(settings);
+    const cache = this.#cache = new MetadataCache(engine);
+    const schedule = this.#schedule = new RefreshSchedule(engine);
+    const pool = this.#pool = new ConnectionPool(engine, cache, health);
+    const redirects = this.#redirects = new RedirectMonitor(engine, cache, pool);
+    const selector = new NodeSelector(engine, pool, health);
     const parts = { settings, engine, queue, cache, schedule, pool, health, selector };
     this.#dispatcher = new Dispatcher(parts);
     this.#updater = new MetadataUpdater(parts, redirects, this.#dispatcher);
@@ -245,7 +234,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         if (input.id === undefined) break;
         return this.#start({ type: input.type, id: input.id, route: "any" });
       case "setRedirector":
-        this.#applyRedirector(input.redirector);
+        for (const retired of this.#pool.applyRedirector(input.redirector)) {
+          this.#queue.rerouteBacklog(retired);
+        }
+        this.#redirects.checkForCollapses();
         break;
       case "postponeTimeouts":
         this.#engine.timers.hold(TIMEOUTS, this.#engine.nowMs + input.delayMs);
@@ -274,13 +266,6 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#health.forgetRejections();
     this.#dispatcher.start(command);
     return OK;
-  }
-
-  #applyRedirector(redirector: Redirector | null): void {
-    for (const retired of this.#pool.applyRedirector(redirector)) {
-      this.#queue.rerouteBacklog(retired);
-    }
-    this.#redirects.checkForCollapses();
   }
 
   #close(): void {
@@ -350,7 +335,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #handleEffect(connection: NodeConnection, effect: ConnectionEffect): void {
     switch (effect.type) {
       case "response": {
-        this.#health.recordResponse(connection.nodeId);
+        this.#health.unresponsive.delete(connection.nodeId);
         const call = this.#queue.takeRequest(effect.id);
         if (call) return this.#handleResponse(connection, call, effect);
         return this.#updater.handleResponse(connection, effect);
@@ -380,9 +365,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case "stateChanged": {
         // Requests fail before `disconnected` is emitted, and their errors need its details.
         const disconnect = connection.peekDisconnect();
-        if (
-          disconnect && !connection.isRetired && !ORDERLY_DISCONNECTS.includes(disconnect.reason)
-        ) {
+        if (disconnect && !connection.isRetired && !isRoutine(disconnect.reason)) {
           this.#health.recordFailure(connection.nodeId, disconnect, this.#engine.nowMs);
         }
         const node = this.#cache.findNode(connection.nodeId);
@@ -453,7 +436,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       // The other idle connections were probably dropped too. Find out now, not one after another.
       for (const other of this.#pool.all()) other.prepareToSend();
     }
-    if (ORDERLY_DISCONNECTS.includes(reason)) return;
+    if (isRoutine(reason)) return;
     this.#updater.handleDisconnect(event);
     if (detail.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED && !this.#settings.onlyNode) {
       // The broker is not the expected node (KIP-1242). If a redirect rule led there, a rebootstrap

@@ -10,7 +10,6 @@ import type { MetadataCache, NodeChanges } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
 import { NodeConnection } from "./node_connection.ts";
 import type { NodeHealth } from "./node_health.ts";
-import type { ClusterSettings } from "./options.ts";
 
 /**
  * A broker has up to two connections. As in the Java client, coordinator requests have their own,
@@ -26,7 +25,9 @@ const SEED_STEP = 0x9e3779b1;
 
 /** Creates the connections of a cluster on demand, and retires them when their node moves. */
 export class ConnectionPool {
-  readonly #settings: ClusterSettings;
+  redirector: Redirector | null;
+  /** When the next timer of a connection fires, provided that no connection is unread. */
+  deadlineMs: number = Infinity;
   readonly #engine: ClusterEngine;
   readonly #cache: MetadataCache;
   readonly #health: NodeHealth;
@@ -35,49 +36,32 @@ export class ConnectionPool {
   readonly #slots = { main: new Map<number, Slot>(), coordinator: new Map<number, Slot>() };
   /** The connection of each input whose effects the cluster has yet to read. */
   readonly #unread: NodeConnection[] = [];
-  #deadlineMs = Infinity;
-  #redirector: Redirector | null;
   /** Whether any node so far can confirm its IDs (KIP-1242). */
   #canVerifyIdentity = false;
   #createdCount = 0;
   #nextRequestId = 0;
 
-  constructor(
-    settings: ClusterSettings,
-    engine: ClusterEngine,
-    cache: MetadataCache,
-    health: NodeHealth,
-  ) {
-    this.#settings = settings;
+  constructor(engine: ClusterEngine, cache: MetadataCache, health: NodeHealth) {
     this.#engine = engine;
     this.#cache = cache;
     this.#health = health;
-    this.#redirector = settings.redirector;
-  }
-
-  get redirector(): Redirector | null {
-    return this.#redirector;
+    this.redirector = engine.settings.redirector;
   }
 
   get hasUnread(): boolean {
     return this.#unread.length > 0;
   }
 
-  /** When the next timer of a connection fires, provided that no connection is unread. */
-  get deadlineMs(): number {
-    return this.#deadlineMs;
-  }
-
   /** If `hasUnread`, returns the next such connection. The caller must read its new effects. */
   takeUnread(): NodeConnection {
     const connection = this.#unread.shift()!;
-    const wasNext = connection.deadlineMs === this.#deadlineMs;
+    const wasNext = connection.deadlineMs === this.deadlineMs;
     connection.updateDeadline();
-    if (connection.deadlineMs <= this.#deadlineMs) this.#deadlineMs = connection.deadlineMs;
+    if (connection.deadlineMs <= this.deadlineMs) this.deadlineMs = connection.deadlineMs;
     else if (wasNext) {
       let nextMs = Infinity;
       for (const { deadlineMs } of this.all()) if (deadlineMs < nextMs) nextMs = deadlineMs;
-      this.#deadlineMs = nextMs;
+      this.deadlineMs = nextMs;
     }
     return connection;
   }
@@ -97,7 +81,7 @@ export class ConnectionPool {
   /** Passes a tick to the connection whose timer fires first. */
   tickNext(): void {
     for (const connection of this.#connections.values()) {
-      if (connection.deadlineMs === this.#deadlineMs) {
+      if (connection.deadlineMs === this.deadlineMs) {
         return void connection.handle({ type: "tick" });
       }
     }
@@ -114,30 +98,19 @@ export class ConnectionPool {
   findOrCreate(node: Node, kind: ConnectionKind = "main"): NodeConnection {
     const existing = this.find(node.id, kind);
     if (existing) return existing;
-    const slotName = this.#toSlotName(node.id, kind);
+    // The prefix is `b` for a bootstrap address, `c` for a controller and `n` for a broker.
+    const prefix = node.id < 0 ? "b" : this.#engine.settings.usesControllers ? "c" : "n";
     const count = (this.#slots[kind].get(node.id)?.count ?? 0) + 1;
-    const id = count === 1 ? slotName : `${slotName}.${count}`;
+    const id = `${prefix}:${node.id}/${kind}${count === 1 ? "" : `.${count}`}`;
     const machine = this.#createMachine(id, node, kind);
-    const created = new NodeConnection(
-      id,
-      node.toClusterNode(),
-      machine,
-      this.#engine,
-      this.#unread,
-    );
+    const created = new NodeConnection(id, node, machine, this.#engine, this.#unread);
     this.#slots[kind].set(node.id, { id, count });
     this.#connections.set(id, created);
     return created;
   }
 
-  /** The prefix is `b` for a bootstrap address, `c` for a controller and `n` for a broker. */
-  #toSlotName(nodeId: number, kind: ConnectionKind): string {
-    const prefix = nodeId < 0 ? "b" : this.#settings.usesControllers ? "c" : "n";
-    return `${prefix}:${nodeId}/${kind}`;
-  }
-
   #createMachine(id: string, node: Node, kind: ConnectionKind): Connection {
-    const settings = this.#settings;
+    const { settings } = this.#engine;
     const cache = this.#cache;
     const isBootstrap = node.id < 0;
     let purpose: RedirectInput["purpose"] = kind === "main" ? "broker" : "coordinator";
@@ -148,7 +121,6 @@ export class ConnectionPool {
     const verifiesIdentity = !isBootstrap && settings.metadataClusterCheckEnable &&
       settings.metadataRecoveryStrategy !== "none" && this.#canVerifyIdentity &&
       /^[ -~]{1,255}$/.test(cache.clusterId ?? "");
-    const getRedirector = () => this.#redirector;
     return new Connection({
       ...settings,
       ...node.toClusterNode(),
@@ -158,17 +130,13 @@ export class ConnectionPool {
       clusterId: verifiesIdentity ? cache.clusterId : null,
       ...settings.onlyNode,
     }, {
-      get redirector() {
-        return getRedirector();
-      },
-      get clusterId() {
-        return settings.onlyNode?.clusterId ?? cache.clusterId;
-      },
-      get generation() {
-        return cache.generation;
-      },
+      read: () => ({
+        redirector: this.redirector,
+        clusterId: settings.onlyNode?.clusterId ?? cache.clusterId,
+        generation: cache.generation,
+      }),
       withdrawWrites: () =>
-        this.#engine.withdraw((it) => it.type === "write" && it.connection === id).length,
+        this.#engine.withdraw((it) => it.type === "write" && it.connection === id),
     });
   }
 
@@ -189,7 +157,7 @@ export class ConnectionPool {
     { versions }: NodeConnection,
     api: Api<Request, unknown>,
     message: Request,
-    timeoutMs: number = this.#settings.requestTimeoutMs,
+    timeoutMs: number = this.#engine.settings.requestTimeoutMs,
   ): SendCommand {
     return createSendCommand(api, { id: this.#nextRequestId++, message, versions, timeoutMs });
   }
@@ -216,7 +184,7 @@ export class ConnectionPool {
 
   /** Sets the redirector, and retires and returns the connections that it would send elsewhere. */
   applyRedirector(redirector: Redirector | null): NodeConnection[] {
-    this.#redirector = redirector;
+    this.redirector = redirector;
     const obsolete: NodeConnection[] = [];
     for (const connection of this.#connections.values()) {
       const node = this.#cache.findNode(connection.nodeId);

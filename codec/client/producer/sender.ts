@@ -11,7 +11,7 @@ import { createResponseError } from "../errors/response_errors.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { Acknowledgement, Compression, ProducerBatch } from "./batch.ts";
-import type { ProducerContext } from "./context.ts";
+import type { ProducerContext } from "./options.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
 
 /** What a transaction adds to sending. */
@@ -190,7 +190,7 @@ export class Sender {
   async #send(broker: Broker): Promise<void> {
     const { client, clock } = this.#context;
     const { nodeId } = broker;
-    const versions = client.findVersionsIfReady(nodeId, clock.nowMs()) ??
+    const versions = client.machine.findVersionsIfReady(nodeId, clock.nowMs()) ??
       await this.#waitForNode(nodeId);
     let entries = versions && this.#checkCompression(nodeId, versions) ? this.#drain(nodeId) : [];
     broker.requestsInFlight++;
