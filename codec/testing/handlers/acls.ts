@@ -13,10 +13,10 @@ import {
 } from "../../protocol/messages/delete-acls.ts";
 import { DescribeAclsServer } from "../../protocol/messages/describe-acls.ts";
 import type { ApiError } from "../metadata/cluster_state.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { CLUSTER_NAME, parseIpv4Range, toAccessError } from "../security/access.ts";
 import { type Acl, validateCapacity } from "../security/acl.ts";
 import { invalidRequest, SUCCESS } from "./api_errors.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 
 /** Kafka's limit on the ACLs that one request deletes. */
 const MAX_DELETIONS = 10_000;
@@ -38,29 +38,36 @@ const ANY = 1;
 
 type Filter = DeleteAclsRequestFilter;
 
-export const createAclsHandler: ApiHandler = defineHandler(CreateAclsServer, (request, context) => {
-  const denial = toAccessError(context.access.checkCluster(AclOperation.ALTER));
-  if (denial) return { throttleTimeMs: 0, results: request.creations.map(() => denial) };
-  const acls = request.creations.map((creation): Acl => {
-    const { resourceType, resourceName, principal, host, operation, permissionType } = creation;
-    const patternType = creation.resourcePatternType;
-    return { resourceType, resourceName, patternType, principal, host, operation, permissionType };
-  });
-  if (acls.some((acl) => Object.values(acl).includes(0))) return closeConnection(context);
-  const stored = context.cluster.acls;
-  const results = acls.map((acl) => {
-    const error = context.access.hasAuthorizer
-      ? validateAcl(acl) ?? validateCapacity(stored, toKey(acl))
-      : NO_AUTHORIZER;
-    if (!error) stored.set(toKey(acl), acl);
-    return error ?? { ...SUCCESS, errorMessage: "" };
-  });
-  return { throttleTimeMs: 0, results };
-});
+export const ACL_HANDLERS: readonly ApiHandler[] = [
+  defineHandler(CreateAclsServer, (request, context) => {
+    const denial = toAccessError(context.access.checkCluster(AclOperation.ALTER));
+    if (denial) return { throttleTimeMs: 0, results: request.creations.map(() => denial) };
+    const acls = request.creations.map((creation): Acl => {
+      const { resourceType, resourceName, principal, host, operation, permissionType } = creation;
+      const patternType = creation.resourcePatternType;
+      return {
+        resourceType,
+        resourceName,
+        patternType,
+        principal,
+        host,
+        operation,
+        permissionType,
+      };
+    });
+    if (acls.some((acl) => Object.values(acl).includes(0))) return closeConnection(context);
+    const stored = context.cluster.acls;
+    const results = acls.map((acl) => {
+      const error = context.access.hasAuthorizer
+        ? validateAcl(acl) ?? validateCapacity(stored, toKey(acl))
+        : NO_AUTHORIZER;
+      if (!error) stored.set(toKey(acl), acl);
+      return error ?? { ...SUCCESS, errorMessage: "" };
+    });
+    return { throttleTimeMs: 0, results };
+  }),
 
-export const describeAclsHandler: ApiHandler = defineHandler(
-  DescribeAclsServer,
-  (filter, context) => {
+  defineHandler(DescribeAclsServer, (filter, context) => {
     const denial = toAccessError(context.access.checkCluster(AclOperation.DESCRIBE));
     if (denial) return { throttleTimeMs: 0, ...denial, resources: [] };
     if (hasZeroCode(filter)) return closeConnection(context);
@@ -75,13 +82,10 @@ export const describeAclsHandler: ApiHandler = defineHandler(
     );
     const resources = [...byPattern.values()].map((acls) => ({ ...acls[0]!, acls }));
     return { throttleTimeMs: 0, ...SUCCESS, errorMessage: "", resources };
-  },
-);
+  }),
 
-/** An ACL that matches several filters is reported for each of them. */
-export const deleteAclsHandler: ApiHandler = defineHandler(
-  DeleteAclsServer,
-  ({ filters }, context) => {
+  // An ACL that matches several filters is reported for each of them.
+  defineHandler(DeleteAclsServer, ({ filters }, context) => {
     if (filters.some(hasZeroCode)) return closeConnection(context);
     const denial = toAccessError(context.access.checkCluster(AclOperation.ALTER));
     const stored = context.cluster.acls;
@@ -103,8 +107,8 @@ export const deleteAclsHandler: ApiHandler = defineHandler(
       return { ...SUCCESS, matchingAcls: found.map((acl) => ({ ...SUCCESS, ...acl })) };
     });
     return { throttleTimeMs: 0, filterResults };
-  },
-);
+  }),
+];
 
 function validateAcl(acl: Acl): { errorCode: number; errorMessage: string | null } | undefined {
   const { resourceType, resourceName, patternType, principal, host } = acl;

@@ -6,9 +6,9 @@ import {
   type FetchResponsePartitionDataInit,
   FetchServer,
 } from "../../protocol/messages/fetch.ts";
+import type { PartitionLog } from "../log/partition_log.ts";
 import type { FakePartition } from "../metadata/cluster_state.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
-import type { PartitionLog } from "../log/partition_log.ts";
 import {
   findEpochEnd,
   findLeaderPartition,
@@ -22,11 +22,13 @@ const FIRST_CURRENT_LEADER_VERSION = 16;
 
 type ReplicaOffsets = Pick<PartitionLog, "endOffset" | "highWatermark" | "lastStableOffset">;
 
-/** Every request lists all its partitions, because `FetchSessionCache` expands incremental ones. */
-export const fetchHandler: ApiHandler = defineHandler(
-  FetchServer,
-  (request, context) => fetch(request, context, context.nowMs + request.maxWaitMs),
-);
+export const FETCH_HANDLERS: readonly ApiHandler[] = [
+  // Every request lists all its partitions, because `FetchSessionCache` expands incremental ones.
+  defineHandler(
+    FetchServer,
+    (request, context) => fetch(request, context, context.nowMs + request.maxWaitMs),
+  ),
+];
 
 function fetch(
   request: FetchRequest,

@@ -9,10 +9,10 @@ import {
 } from "../../protocol/messages/produce.ts";
 import type { Batch } from "../../protocol/records/batch.ts";
 import { BATCH_LIMITS_MESSAGE, BatchDecoder } from "../log/batch_codec.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
-import { isUnderMinIsr } from "../metadata/isr.ts";
 import { validateBatch } from "../log/log_validator.ts";
 import { parseBatch } from "../log/partition_log.ts";
+import { isUnderMinIsr } from "../metadata/isr.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import {
   findLeaderPartition,
   FIRST_TOPIC_ID_VERSION,
@@ -25,9 +25,8 @@ const FIRST_CURRENT_LEADER_VERSION = 10;
 const TRANSACTION_VERSIONS = { abortable: 11, v2: 12 };
 const FULL_MESSAGE = "The fake cluster is full. Raise its `maxLogBytes`, or set retention.bytes.";
 
-export const produceHandler: ApiHandler = defineHandler(
-  ProduceServer,
-  (request, context) => {
+export const PRODUCE_HANDLERS: readonly ApiHandler[] = [
+  defineHandler(ProduceServer, (request, context) => {
     const { acks, topicData } = request;
     const limits = { reader: new BatchDecoder(), isFull: !context.cluster.hasFreeSpace() };
     const responses = topicData.map((topic) => ({
@@ -43,8 +42,8 @@ export const produceHandler: ApiHandler = defineHandler(
     const failed = partitions.find(({ errorCode }) => errorCode !== ErrorCode.NONE);
     if (failed) context.close(`Produce with acks=0 failed with error code ${failed.errorCode}`);
     return null;
-  },
-);
+  }),
+];
 
 function append(
   { acks, transactionalId }: ProduceRequest,

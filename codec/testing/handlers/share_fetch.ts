@@ -31,9 +31,8 @@ const ShareSessionEpoch = { INITIAL: 0, FINAL: -1 };
 const NO_LEADER = { leaderId: 0, leaderEpoch: 0 };
 const NO_RECORDS = { records: new Uint8Array(0), acquiredRecords: [] };
 
-export const shareAcknowledgeHandler: ApiHandler = defineHandler(
-  ShareAcknowledgeServer,
-  (request, context) => {
+export const SHARE_FETCH_HANDLERS: readonly ApiHandler[] = [
+  defineHandler(ShareAcknowledgeServer, (request, context) => {
     const session = validateSender(request, context) || continueSession(request, context);
     if (typeof session === "number") return createError(session);
     if (crashesAuthorizer(request, context)) return createError(ErrorCode.UNKNOWN_SERVER_ERROR);
@@ -42,54 +41,54 @@ export const shareAcknowledgeHandler: ApiHandler = defineHandler(
       context.cluster.shareSessions.close(session);
     }
     return createResponse(results, session, context);
-  },
-);
+  }),
 
-export const shareFetchHandler: ApiHandler = defineHandler(ShareFetchServer, (request, context) => {
-  const { shareSessionEpoch, isRenewAck, maxWaitMs, minBytes, maxBytes, maxRecords } = request;
-  const denial = validateSender(request, context);
-  if (denial) return createError(denial);
-  const isInitial = shareSessionEpoch === ShareSessionEpoch.INITIAL;
-  const hasAcknowledgements = request.topics
-    .some(({ partitions }) => partitions.some((it) => it.acknowledgementBatches.length > 0));
-  if (
-    isRenewAck && (maxWaitMs || minBytes || maxBytes || maxRecords) ||
-    isInitial && hasAcknowledgements
-  ) return createError(ErrorCode.INVALID_REQUEST);
-  const deadlineMs = context.nowMs + maxWaitMs;
-  const session = isInitial ? openSession(request, context) : continueSession(request, context);
-  if (session === ErrorCode.SHARE_SESSION_LIMIT_REACHED) {
-    // The delay keeps a client from retrying in a tight loop.
-    const fail = (): ShareFetchResponseInit | null =>
-      context.nowMs < deadlineMs ? context.wait(fail, deadlineMs) : createError(session);
-    return fail();
-  }
-  if (typeof session === "number") return createError(session);
-  if (shareSessionEpoch !== ShareSessionEpoch.FINAL) updatePartitions(session, request);
-  if (crashesAuthorizer(request, context)) return createError(ErrorCode.UNKNOWN_SERVER_ERROR);
-
-  const acknowledged = hasAcknowledgements ? acknowledge(request, session, context) : [];
-  const respond = (fetched: ReadonlyMap<PartitionKey, FetchResult>) => {
-    const results = new Map(fetched);
-    for (const [key, { errorCode, errorMessage }] of acknowledged) {
-      const outcome = { acknowledgeErrorCode: errorCode, acknowledgeErrorMessage: errorMessage };
-      results.set(key, { errorCode: ErrorCode.NONE, ...results.get(key), ...outcome });
+  defineHandler(ShareFetchServer, (request, context) => {
+    const { shareSessionEpoch, isRenewAck, maxWaitMs, minBytes, maxBytes, maxRecords } = request;
+    const denial = validateSender(request, context);
+    if (denial) return createError(denial);
+    const isInitial = shareSessionEpoch === ShareSessionEpoch.INITIAL;
+    const hasAcknowledgements = request.topics
+      .some(({ partitions }) => partitions.some((it) => it.acknowledgementBatches.length > 0));
+    if (
+      isRenewAck && (maxWaitMs || minBytes || maxBytes || maxRecords) ||
+      isInitial && hasAcknowledgements
+    ) return createError(ErrorCode.INVALID_REQUEST);
+    const deadlineMs = context.nowMs + maxWaitMs;
+    const session = isInitial ? openSession(request, context) : continueSession(request, context);
+    if (session === ErrorCode.SHARE_SESSION_LIMIT_REACHED) {
+      // The delay keeps a client from retrying in a tight loop.
+      const fail = (): ShareFetchResponseInit | null =>
+        context.nowMs < deadlineMs ? context.wait(fail, deadlineMs) : createError(session);
+      return fail();
     }
-    return createResponse(results, session, context);
-  };
-  if (shareSessionEpoch === ShareSessionEpoch.FINAL) {
-    context.cluster.shareSessions.close(session);
-    return respond(new Map());
-  }
-  if (isRenewAck) return respond(new Map());
-  const { epoch } = session;
-  return fetch(request, session, context, deadlineMs, (fetched) => {
-    if (isInitial) return respond(fetched);
-    if (session.epoch === epoch) return respond(omitUnchanged(fetched, session));
-    // A request on another connection has used the session while this one was waiting.
-    return { ...respond(new Map()), errorCode: ErrorCode.INVALID_SHARE_SESSION_EPOCH };
-  });
-});
+    if (typeof session === "number") return createError(session);
+    if (shareSessionEpoch !== ShareSessionEpoch.FINAL) updatePartitions(session, request);
+    if (crashesAuthorizer(request, context)) return createError(ErrorCode.UNKNOWN_SERVER_ERROR);
+
+    const acknowledged = hasAcknowledgements ? acknowledge(request, session, context) : [];
+    const respond = (fetched: ReadonlyMap<PartitionKey, FetchResult>) => {
+      const results = new Map(fetched);
+      for (const [key, { errorCode, errorMessage }] of acknowledged) {
+        const outcome = { acknowledgeErrorCode: errorCode, acknowledgeErrorMessage: errorMessage };
+        results.set(key, { errorCode: ErrorCode.NONE, ...results.get(key), ...outcome });
+      }
+      return createResponse(results, session, context);
+    };
+    if (shareSessionEpoch === ShareSessionEpoch.FINAL) {
+      context.cluster.shareSessions.close(session);
+      return respond(new Map());
+    }
+    if (isRenewAck) return respond(new Map());
+    const { epoch } = session;
+    return fetch(request, session, context, deadlineMs, (fetched) => {
+      if (isInitial) return respond(fetched);
+      if (session.epoch === epoch) return respond(omitUnchanged(fetched, session));
+      // A request on another connection has used the session while this one was waiting.
+      return { ...respond(new Map()), errorCode: ErrorCode.INVALID_SHARE_SESSION_EPOCH };
+    });
+  }),
+];
 
 function validateSender(request: ShareAcknowledgeRequest, { access }: RequestContext): number {
   if (request.groupId === null) return ErrorCode.INVALID_REQUEST;

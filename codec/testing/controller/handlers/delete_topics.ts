@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { DeleteTopicsServer } from "../../../protocol/messages/delete-topics.ts";
 import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
-import { getTopicsToDelete } from "../../handlers/delete_topics.ts";
+import { getTopicsToDelete } from "../../handlers/topics.ts";
 import type { Quorum } from "../quorum.ts";
 
 /** The active controller uses the broker's handler. A standby rejects every topic. */

@@ -1,9 +1,9 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { AclOperation } from "../../../protocol/enums.ts";
 import { DescribeClusterServer } from "../../../protocol/messages/describe-cluster.ts";
+import { validateEndpointType } from "../../handlers/cluster.ts";
 import { toAccessError } from "../../security/access.ts";
 import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
-import { validateEndpointType } from "../../handlers/describe_cluster.ts";
 import type { Quorum } from "../quorum.ts";
 
 /** Lists the controllers instead of the brokers (KIP-919). */

@@ -1,14 +1,18 @@
+// The APIs that look up the offsets of a log, or move its start.
+
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { AclOperation, IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
+import { DeleteRecordsServer } from "../../protocol/messages/delete-records.ts";
 import {
   type ListOffsetsRequest,
   ListOffsetsServer,
 } from "../../protocol/messages/list-offsets.ts";
+import { OffsetForLeaderEpochServer } from "../../protocol/messages/offset-for-leader-epoch.ts";
 import { BatchDecoder } from "../log/batch_codec.ts";
-import { type ApiHandler, defineHandler } from "./handler.ts";
 import type { PartitionLog } from "../log/partition_log.ts";
-import { findLeaderPartition } from "./partition_lookup.ts";
+import { type ApiHandler, defineHandler } from "./handler.ts";
+import { findEpochEnd, findLeaderPartition } from "./partition_lookup.ts";
 
 const FIRST_LEADER_EPOCH_VERSION = 4;
 /** The first version that accepts each of the negative timestamps. */
@@ -23,10 +27,10 @@ const FIRST_VERSIONS = new Map<bigint, number>([
 /** The replica IDs of a consumer, and of a tool that can query any replica. */
 const ReplicaId = { CONSUMER: -1, DEBUGGING: -2 } as const;
 const NOT_FOUND = { offset: -1n, timestamp: -1n };
+const HIGH_WATERMARK = -1n;
 
-export const listOffsetsHandler: ApiHandler = defineHandler(
-  ListOffsetsServer,
-  (request, context) => {
+export const LOG_OFFSET_HANDLERS: readonly ApiHandler[] = [
+  defineHandler(ListOffsetsServer, (request, context) => {
     const reader = new BatchDecoder();
     const topics = mergeTopics(request).map(({ name, partitions, isRepeated }) => ({
       name,
@@ -59,8 +63,64 @@ export const listOffsetsHandler: ApiHandler = defineHandler(
       }),
     }));
     return { topics };
-  },
-);
+  }),
+
+  // Consumers send this after a leader change, to check that the log was not truncated (KIP-320).
+  defineHandler(OffsetForLeaderEpochServer, (request, context) => ({
+    topics: request.topics.map(({ topic, partitions }) => ({
+      topic,
+      partitions: partitions.map(({ partition: index, currentLeaderEpoch, leaderEpoch }) => {
+        const denial = context.access.checkCluster(AclOperation.CLUSTER_ACTION) &&
+          context.access.checkTopic(AclOperation.DESCRIBE, topic);
+        if (denial) return { partition: index, errorCode: denial };
+        const key = { name: topic };
+        const { errorCode, partition } = findLeaderPartition(
+          context,
+          key,
+          index,
+          currentLeaderEpoch,
+        );
+        return {
+          partition: index,
+          errorCode,
+          ...partition && findEpochEnd(partition, leaderEpoch),
+        };
+      }),
+    })),
+  })),
+
+  defineHandler(DeleteRecordsServer, (request, context) => {
+    const logs = new Set<PartitionLog>();
+    const topics = request.topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex, offset }) => {
+        const fail = (errorCode: number) => ({ partitionIndex, errorCode, lowWatermark: -1n });
+        const denial = context.access.checkTopic(AclOperation.DELETE, name);
+        if (denial) return fail(denial);
+        const { errorCode, partition, topic } = findLeaderPartition(
+          context,
+          { name },
+          partitionIndex,
+        );
+        if (!partition) return fail(errorCode);
+        if (topic!.isInternal) return fail(ErrorCode.INVALID_TOPIC_EXCEPTION);
+        const { log } = partition;
+        if (logs.has(log)) return fail(ErrorCode.INVALID_REQUEST);
+        logs.add(log);
+        const configs = context.cluster.configs.topic(name, context.node.nodeId);
+        if (configs.getString("cleanup.policy") === "compact") {
+          return fail(ErrorCode.POLICY_VIOLATION);
+        }
+        if (offset < HIGH_WATERMARK || offset > log.highWatermark) {
+          return fail(ErrorCode.OFFSET_OUT_OF_RANGE);
+        }
+        log.deleteBefore(offset === HIGH_WATERMARK ? log.highWatermark : offset);
+        return { partitionIndex, errorCode, lowWatermark: log.startOffset };
+      }),
+    }));
+    return { throttleTimeMs: 0, topics };
+  }),
+];
 
 /** Lists each topic and partition once, as Kafka does. A lookup can take milliseconds. */
 function mergeTopics({ topics }: ListOffsetsRequest) {

@@ -1,24 +1,37 @@
+// The APIs that create, extend and delete topics.
+
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { AclOperation, ConfigResourceType, ConfigSource } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import {
+  type CreatePartitionsRequest,
+  CreatePartitionsServer,
+} from "../../protocol/messages/create-partitions.ts";
+import {
   type CreateTopicsRequestCreatableTopic,
   CreateTopicsServer,
 } from "../../protocol/messages/create-topics.ts";
-import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
-import type { ApiError, ClusterState, FakeTopicInit } from "../metadata/cluster_state.ts";
-import { describeConfigs } from "../configs/describe.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
-import { validateDynamicConfigs, validateRequestSize } from "./alter_configs.ts";
 import {
+  type DeleteTopicsRequest,
+  DeleteTopicsServer,
+} from "../../protocol/messages/delete-topics.ts";
+import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
+import { describeConfigs } from "../configs/describe.ts";
+import type { ApiError, ClusterState, FakeTopicInit } from "../metadata/cluster_state.ts";
+import { toAccessError } from "../security/access.ts";
+import {
+  createError,
   DUPLICATE_TOPIC,
   invalidConfig,
   invalidRequest,
   MAX_PARTITIONS_PER_REQUEST,
   SUCCESS,
   TOO_MANY_PARTITIONS,
+  UNKNOWN_TOPIC_MESSAGE,
   validateTopicName,
 } from "./api_errors.ts";
+import { validateDynamicConfigs, validateRequestSize } from "./configs.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 
 /** Requests the broker's `num.partitions` or `default.replication.factor`. */
 const USE_DEFAULT = -1;
@@ -27,10 +40,19 @@ const MAX_TOPICS_PER_REQUEST = 2000;
 const METADATA_TOPIC = "__cluster_metadata";
 
 type NewTopic = FakeTopicInit & { partitions: number; replicationFactor: number };
+const { DELETE, DESCRIBE } = AclOperation;
 
-export const createTopicsHandler: ApiHandler = defineHandler(
-  CreateTopicsServer,
-  (request, context) => {
+const FIRST_DELETION_DISABLED_VERSION = 3;
+const UNKNOWN_ID = createError(
+  ErrorCode.UNKNOWN_TOPIC_ID,
+  "This server does not host this topic ID.",
+);
+const UNKNOWN_NAME = createError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_MESSAGE);
+
+type Topic = DeleteTopicsRequest["topics"][number];
+
+export const TOPIC_HANDLERS: readonly ApiHandler[] = [
+  defineHandler(CreateTopicsServer, (request, context) => {
     const { access, apiVersion, cluster, node } = context;
     const defaults = getTopicDefaults(context);
     const sizeError = validateRequestSize(request.topics);
@@ -67,8 +89,68 @@ export const createTopicsHandler: ApiHandler = defineHandler(
       return { name, topicId, ...SUCCESS, numPartitions: partitions, replicationFactor, configs };
     });
     return { topics };
-  },
-);
+  }),
+
+  defineHandler(CreatePartitionsServer, ({ topics, validateOnly }, { access, cluster }) => {
+    let total = 0;
+    for (const { name, count } of topics) {
+      total += Math.max(count - (cluster.topic(name)?.partitions.length ?? count), 0);
+    }
+    const results = [...groupBy(topics, ({ name }) => name)].map(([name, [topic, duplicate]]) => {
+      const errorCode = access.checkTopic(AclOperation.ALTER, name);
+      if (errorCode) return { name, errorCode };
+      if (total > MAX_PARTITIONS_PER_REQUEST) return { name, ...TOO_MANY_PARTITIONS };
+      if (!duplicate) return { name, ...addPartitions(cluster, topic!, validateOnly) };
+      return { name, ...DUPLICATE_TOPIC };
+    });
+    return { throttleTimeMs: 0, results };
+  }),
+
+  defineHandler(DeleteTopicsServer, (request, { access, apiVersion, cluster, node }) => {
+    const requested = getTopicsToDelete(request);
+    if (!cluster.configs.broker(node.nodeId).getBoolean("delete.topic.enable")) {
+      const errorCode = apiVersion < FIRST_DELETION_DISABLED_VERSION
+        ? ErrorCode.INVALID_REQUEST
+        : ErrorCode.TOPIC_DELETION_DISABLED;
+      return {
+        responses: requested.map(({ name, topicId }) => ({
+          name,
+          topicId,
+          errorCode,
+          errorMessage: null,
+        })),
+      };
+    }
+    const find = ({ name, topicId }: Topic) =>
+      name === null ? cluster.topicById(topicId) : cluster.topic(name);
+    const byTopic = groupBy(requested, (it) => find(it) ?? `${it.topicId} ${it.name}`);
+    const responses = [...byTopic.values()].map((entries) => {
+      const { name, topicId } = entries[0]!;
+      const topic = find(entries[0]!);
+      // A client that can describe a topic may learn that it does not exist.
+      const denial = toAccessError(
+        access.checkCluster(DELETE) &&
+          access.checkTopicByNameOrId(topic ? DELETE : DESCRIBE, entries[0]!),
+      );
+      if (denial) {
+        const isHidden = topicId !== ZERO_UUID &&
+          access.checkTopicByNameOrId(DESCRIBE, entries[0]!);
+        return { name: isHidden ? null : name ?? topic!.name, topicId, ...denial };
+      }
+      if (entries.some((it) => (it.name === null) !== (name === null))) {
+        const message = "The provided topic name maps to an ID that was already supplied.";
+        return { name: topic!.name, topicId: topic!.topicId, ...invalidRequest(message) };
+      }
+      const error = validateEntries(entries);
+      if (error || !topic) {
+        return { name, topicId, ...error ?? (name === null ? UNKNOWN_ID : UNKNOWN_NAME) };
+      }
+      cluster.deleteTopic(topic.name);
+      return { name: topic.name, topicId: topic.topicId, ...SUCCESS };
+    });
+    return { responses };
+  }),
+];
 
 /**
  * Creates a topic for a Metadata request. Returns the error code for the response, which is
@@ -166,4 +248,46 @@ function validateTopic(cluster: ClusterState, topic: NewTopic): ApiError | undef
   }
   if (topic.partitions > MAX_PARTITIONS_PER_REQUEST) return TOO_MANY_PARTITIONS;
   return cluster.validatePlacement(topic);
+}
+
+function addPartitions(
+  cluster: ClusterState,
+  { name, count, assignments }: CreatePartitionsRequest["topics"][number],
+  validateOnly: boolean,
+): { errorCode: number; errorMessage?: string } {
+  const topic = cluster.topic(name);
+  if (!topic) return { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION };
+  const current = topic.partitions.length;
+  if (count <= current) {
+    const errorMessage = count === current
+      ? `Topic already has ${current} partition(s).`
+      : `The topic ${name} currently has ${current} partition(s); ${count} would not be an increase.`;
+    return { errorCode: ErrorCode.INVALID_PARTITIONS, errorMessage };
+  }
+  const partitions = count - current;
+  if (assignments && assignments.length !== partitions) {
+    const errorMessage = `Attempted to add ${partitions} additional partition(s), but only ` +
+      `${assignments.length} assignment(s) were specified.`;
+    return { errorCode: ErrorCode.INVALID_REPLICA_ASSIGNMENT, errorMessage };
+  }
+  const added = {
+    name,
+    partitions,
+    replicationFactor: topic.partitions[0]?.replicas.length ?? 1,
+    ...assignments && { assignments: assignments.map(({ brokerIds }) => brokerIds) },
+  };
+  return cluster.addPartitions(added, validateOnly) ?? { errorCode: ErrorCode.NONE };
+}
+
+/** Checks that a topic is listed once, with either its name or its ID. */
+function validateEntries([topic, duplicate]: readonly Topic[]): ApiError | undefined {
+  const [hasName, hasId] = [topic!.name !== null, topic!.topicId !== ZERO_UUID];
+  if (hasName && hasId) return invalidRequest("You may not specify both topic name and topic id.");
+  if (!hasName && !hasId) return invalidRequest("Neither topic name nor id were specified.");
+  return duplicate && invalidRequest(`Duplicate topic ${hasName ? "name" : "id"}.`);
+}
+
+/** Returns the requested topics, which are in `topicNames` up to v5 and in `topics` from v6. */
+export function getTopicsToDelete(request: DeleteTopicsRequest): DeleteTopicsRequest["topics"] {
+  return [...request.topicNames.map((name) => ({ name, topicId: ZERO_UUID })), ...request.topics];
 }

@@ -1,12 +1,21 @@
-// AlterConfigs replaces all dynamic configs of a resource, and IncrementalAlterConfigs edits them.
-// Both compute the new configs, validate them as a whole, and then store them.
+// The APIs that describe and alter configs. AlterConfigs replaces all dynamic configs of a resource,
+// and IncrementalAlterConfigs edits them. Both validate the new configs as a whole.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { AclOperation, ConfigOperation, ConfigResourceType } from "../../protocol/enums.ts";
+import {
+  AclOperation,
+  ConfigOperation,
+  ConfigResourceType,
+  ConfigSource,
+} from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { AlterConfigsServer } from "../../protocol/messages/alter-configs.ts";
+import {
+  type DescribeConfigsRequestResource,
+  DescribeConfigsServer,
+} from "../../protocol/messages/describe-configs.ts";
 import { IncrementalAlterConfigsServer } from "../../protocol/messages/incremental-alter-configs.ts";
-import type { ApiError } from "../metadata/cluster_state.ts";
+import { ListConfigResourcesServer } from "../../protocol/messages/list-config-resources.ts";
 import { MIN_ISR } from "../configs/config_store.ts";
 import {
   findBrokerDefinition,
@@ -17,17 +26,30 @@ import {
   isResourceType,
   splitList,
 } from "../configs/definitions.ts";
+import { describeConfigs } from "../configs/describe.ts";
+import type { ApiError, ClusterState } from "../metadata/cluster_state.ts";
 import { toAccessError } from "../security/access.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import {
   createError,
+  INVALID_REQUEST_ERROR,
   invalidConfig,
   invalidRequest,
   SUCCESS,
   validateTopicName,
 } from "./api_errors.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 
 const { BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP, TOPIC } = ConfigResourceType;
+
+/** Kafka describes a resource each time it is listed, so a small request could exhaust memory. */
+const MAX_DESCRIBED_CONFIGS = 50_000;
+const MAX_DESCRIBED_CHARACTERS = 16 << 20;
+
+const DESCRIBE_EMPTY_NAME_MESSAGES = new Map<number, string>([
+  [BROKER_LOGGER, "Broker id must not be empty"],
+  [CLIENT_METRICS, "Client metrics subscription name must not be empty"],
+  [GROUP, "Group name must not be empty"],
+]);
 const { APPEND, DELETE, SET, SUBTRACT } = ConfigOperation;
 
 /** The number of metadata records that Kafka's controller writes for one request. */
@@ -40,7 +62,7 @@ const MAX_REQUEST_CHARACTERS = 1 << 20;
 const MAX_STORED_CHARACTERS = 8 << 20;
 const LOG_LEVELS = ["DEBUG", "ERROR", "FATAL", "INFO", "TRACE", "WARN"];
 
-const EMPTY_NAME_MESSAGES = new Map<number, string>([
+const ALTER_EMPTY_NAME_MESSAGES = new Map<number, string>([
   [TOPIC, "Default topic resources are not allowed."],
   [GROUP, "Default group resources are not allowed."],
   [CLIENT_METRICS, "Subscription name can't be empty"],
@@ -52,15 +74,101 @@ interface Resource {
   readonly configs: readonly { name: string; value: string | null; configOperation?: number }[];
 }
 
-export const alterConfigsHandler: ApiHandler = defineHandler(
-  AlterConfigsServer,
-  (request, context) => alterResources(request, context, false),
-);
+export const CONFIG_HANDLERS: readonly ApiHandler[] = [
+  // Version 0 lists only client metrics. In version 1, no types means all types (KIP-1142).
+  defineHandler(ListConfigResourcesServer, (request, { access, apiVersion, cluster }) => {
+    const errorCode = access.checkCluster(AclOperation.DESCRIBE_CONFIGS);
+    if (errorCode) return { throttleTimeMs: 0, errorCode, configResources: [] };
+    const types = apiVersion === 0 ? [ConfigResourceType.CLIENT_METRICS] : request.resourceTypes;
+    if (!types.every(isResourceType)) {
+      return { throttleTimeMs: 0, errorCode: ErrorCode.UNSUPPORTED_VERSION, configResources: [] };
+    }
+    const configResources = listNames(cluster)
+      .filter(([resourceType]) => types.length === 0 || types.includes(resourceType))
+      .flatMap(([resourceType, names]) =>
+        names.map((resourceName) => ({ resourceType, resourceName }))
+      );
+    return { throttleTimeMs: 0, errorCode: ErrorCode.NONE, configResources };
+  }),
 
-export const incrementalAlterConfigsHandler: ApiHandler = defineHandler(
-  IncrementalAlterConfigsServer,
-  (request, context) => alterResources(request, context, true),
-);
+  // As in Kafka, one resource of an unknown type makes every resource in the request fail.
+  defineHandler(DescribeConfigsServer, ({ resources, includeSynonyms }, context) => {
+    const { access, apiVersion, cluster, node } = context;
+    const isValid = resources.every(({ resourceType }) => isResourceType(resourceType));
+    const results = [];
+    let count = 0;
+    let characters = 0;
+    for (const resource of resources) {
+      const { resourceType, resourceName } = resource;
+      const error = toAccessError(access.checkConfigs(AclOperation.DESCRIBE_CONFIGS, resource)) ??
+        (isValid ? validateDescribed(context, resource) : INVALID_REQUEST_ERROR);
+      const all = error ? [] : describeConfigs(cluster.configs, resourceType, resourceName, node);
+      count += all.length;
+      for (const { name, value } of all) characters += name.length + (value?.length ?? 0);
+      if (count > MAX_DESCRIBED_CONFIGS || characters > MAX_DESCRIBED_CHARACTERS) {
+        throw new RangeError(
+          `The fake cluster describes up to ${MAX_DESCRIBED_CONFIGS} configs or 16 MiB.`,
+        );
+      }
+      const keys = new Set(resource.configurationKeys);
+      const configs = all
+        .filter(({ name }) => keys.size === 0 || keys.has(name))
+        .map(({ configSource, synonyms, ...config }) => ({
+          ...config,
+          ...apiVersion === 0
+            ? { isDefault: configSource === ConfigSource.DEFAULT_CONFIG }
+            : { configSource },
+          synonyms: includeSynonyms ? synonyms : [],
+          documentation: null,
+        }));
+      const status = error ?? { errorCode: ErrorCode.NONE, errorMessage: "" };
+      results.push({ ...status, resourceType, resourceName, configs });
+    }
+    return { throttleTimeMs: 0, results };
+  }),
+
+  defineHandler(AlterConfigsServer, (request, context) => alterResources(request, context, false)),
+
+  defineHandler(
+    IncrementalAlterConfigsServer,
+    (request, context) => alterResources(request, context, true),
+  ),
+];
+
+/** Returns the names of each type in Kafka's order. A group is listed only if it has configs. */
+function listNames({ configs, liveNodes, topics }: ClusterState): [number, string[]][] {
+  const { GROUP, CLIENT_METRICS, BROKER_LOGGER, BROKER, TOPIC } = ConfigResourceType;
+  const nodeIds = liveNodes.map(({ nodeId }) => `${nodeId}`);
+  return [
+    [GROUP, configs.listNames(GROUP)],
+    [CLIENT_METRICS, configs.listNames(CLIENT_METRICS)],
+    [BROKER_LOGGER, nodeIds],
+    [BROKER, nodeIds],
+    [TOPIC, topics.map(({ name }) => name)],
+  ];
+}
+
+function validateDescribed(
+  { cluster, node }: RequestContext,
+  { resourceType, resourceName }: DescribeConfigsRequestResource,
+): ApiError | undefined {
+  if (resourceType === TOPIC) {
+    if (cluster.topic(resourceName)) return undefined;
+    return validateTopicName(resourceName) ??
+      { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, errorMessage: "" };
+  }
+  if (resourceName === "") {
+    const errorMessage = DESCRIBE_EMPTY_NAME_MESSAGES.get(resourceType);
+    return errorMessage === undefined ? undefined : invalidRequest(errorMessage);
+  }
+  const isBroker = resourceType === BROKER || resourceType === BROKER_LOGGER;
+  if (!isBroker || resourceName === `${node.nodeId}`) return undefined;
+  const expected = `${node.nodeId}${resourceType === BROKER ? " or empty string," : ""}`;
+  const errorMessage = /^[+-]?\d+$/.test(resourceName)
+    ? `Unexpected broker id, expected ${expected} but received ${resourceName}`
+    : `Broker id must be an integer, but it is: ${resourceName}`;
+  return invalidRequest(errorMessage);
+}
 
 function alterResources(
   { resources, validateOnly }: { resources: readonly Resource[]; validateOnly: boolean },
@@ -80,7 +188,7 @@ function alterResources(
       return invalidRequest("Each resource must appear at most once.");
     }
     const configs = new Map(isIncremental ? store.getDynamic(resourceType, resourceName) : []);
-    const error = validateResource(context, resource, isIncremental) ??
+    const error = validateAltered(context, resource, isIncremental) ??
       applyOperations(resource, configs) ??
       validateDynamicConfigs(context, resourceType, resourceName, configs);
     if (error) return error;
@@ -119,7 +227,7 @@ export function validateRequestSize(
   );
 }
 
-function validateResource(
+function validateAltered(
   { node }: RequestContext,
   { resourceType, resourceName, configs }: Resource,
   isIncremental: boolean,
@@ -135,7 +243,7 @@ function validateResource(
   if (!isResourceType(resourceType) || resourceType === BROKER_LOGGER && !isIncremental) {
     return invalidRequest(`Unknown resource type ${resourceType}`);
   }
-  const emptyNameMessage = resourceName === "" && EMPTY_NAME_MESSAGES.get(resourceType);
+  const emptyNameMessage = resourceName === "" && ALTER_EMPTY_NAME_MESSAGES.get(resourceType);
   if (emptyNameMessage) return invalidRequest(emptyNameMessage);
   if (resourceType === TOPIC) return validateTopicName(resourceName);
   const isNode = resourceType === BROKER_LOGGER || resourceType === BROKER && resourceName !== "";

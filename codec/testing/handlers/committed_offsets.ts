@@ -1,0 +1,240 @@
+// The APIs that store, return and delete the committed offsets of a group.
+
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
+import { groupBy } from "../../protocol/group_by.ts";
+import {
+  type OffsetCommitRequest,
+  type OffsetCommitResponseInit,
+  OffsetCommitServer,
+} from "../../protocol/messages/offset-commit.ts";
+import { OffsetDeleteServer } from "../../protocol/messages/offset-delete.ts";
+import {
+  type OffsetFetchRequestGroup,
+  OffsetFetchServer,
+} from "../../protocol/messages/offset-fetch.ts";
+import {
+  type TxnOffsetCommitRequest,
+  TxnOffsetCommitServer,
+} from "../../protocol/messages/txn-offset-commit.ts";
+import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
+import { CONSUMER_PROTOCOL_TYPE } from "../groups/group.ts";
+import type { CommittedOffset } from "../groups/offset_store.ts";
+import { findGroup, FIRST_OFFSET_TOPIC_ID_VERSION, groupResults } from "./group_lookup.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
+import { validateTransactionalWrite } from "./transaction_checks.ts";
+
+/** The bytes of a record in `__consumer_offsets`, apart from its three strings. */
+const RECORD_OVERHEAD_BYTES = 60;
+const FIRST_TXN_TOPIC_ID_VERSION = 6;
+const TRANSACTION_VERSIONS = { abortable: 4, v2: 5 };
+/** The first version that has an error code for the whole group. */
+const FIRST_GROUP_ERROR_VERSION = 2;
+/** The first version that fetches the offsets of several groups at once (KIP-709). */
+const FIRST_BATCH_VERSION = 8;
+
+export const COMMITTED_OFFSET_HANDLERS: readonly ApiHandler[] = [
+  defineHandler(OffsetCommitServer, (request, context) => ({
+    topics: commitOffsets(request, context, context.apiVersion >= FIRST_OFFSET_TOPIC_ID_VERSION),
+  })),
+
+  defineHandler(TxnOffsetCommitServer, (request, context) => {
+    const { groupId, producerId } = request;
+    const validate = () =>
+      validateTransactionalWrite(context, request, groupId, TRANSACTION_VERSIONS);
+    const usesIds = context.apiVersion >= FIRST_TXN_TOPIC_ID_VERSION;
+    const topics = commitOffsets(request, context, usesIds, { producerId, validate });
+    return { throttleTimeMs: 0, topics };
+  }),
+
+  defineHandler(OffsetFetchServer, (request, context) => {
+    const { groupId, requireStable } = request;
+    if (context.apiVersion >= FIRST_BATCH_VERSION) {
+      const groups = new Map(request.groups.map((group) => [group.groupId, group])).values();
+      return { groups: [...groups].map((group) => fetchOffsets(context, group, requireStable)) };
+    }
+    const topics = request.topics?.map((topic) => ({ ...topic, topicId: ZERO_UUID })) ?? null;
+    const group = { groupId, memberId: null, memberEpoch: -1, topics };
+    const result = fetchOffsets(context, group, requireStable);
+    return {
+      ...context.apiVersion >= FIRST_GROUP_ERROR_VERSION && { errorCode: result.errorCode },
+      topics: result.topics.map(({ name, partitions }) => ({ name, partitions })),
+    };
+  }),
+
+  defineHandler(OffsetDeleteServer, ({ groupId, topics }, context) => {
+    const { access, cluster } = context;
+    const fail = (errorCode: number) => ({ throttleTimeMs: 0, errorCode, topics: [] });
+    const denial = access.checkGroup(AclOperation.DELETE, groupId);
+    if (denial) return fail(denial);
+    const { errorCode, group } = findGroup(context, groupId);
+    if (!group || group.type === "share") return fail(errorCode || ErrorCode.GROUP_ID_NOT_FOUND);
+    // The subscriptions of other kinds of members are opaque to the coordinator.
+    if (group.state !== "Empty" && group.protocolType !== CONSUMER_PROTOCOL_TYPE) {
+      return fail(ErrorCode.NON_EMPTY_GROUP);
+    }
+    const names = [...new Set(topics.map(({ name }) => name))].filter((it) => cluster.topic(it));
+    const subscribed = new Set(group.filterSubscribed(names));
+    const deleted = new Set<string>();
+    const results = topics.flatMap(({ name, partitions }) => {
+      const topic = { name };
+      const known = cluster.topic(name)?.partitions;
+      const outcome = subscribed.has(name) ? ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC : ErrorCode.NONE;
+      return partitions.map(({ partitionIndex }) => {
+        const errorCode = access.checkTopic(AclOperation.READ, name) ||
+          (known?.[partitionIndex] ? outcome : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        if (!errorCode) deleted.add(`${name}:${partitionIndex}`);
+        return { topic, partitionIndex, errorCode };
+      });
+    });
+    cluster.offsets.delete(({ topic, partition }) => deleted.has(`${topic}:${partition}`), groupId);
+    return { throttleTimeMs: 0, errorCode, topics: groupResults(results) };
+  }),
+];
+
+/**
+ * Stores the offsets of an OffsetCommit or TxnOffsetCommit request, and returns the results.
+ *
+ * @param usesIds Whether this version identifies topics by ID.
+ * @param transaction The producer, and a check of its transaction that returns an error code.
+ */
+export function commitOffsets(
+  request: OffsetCommitRequest | TxnOffsetCommitRequest,
+  context: RequestContext,
+  usesIds: boolean,
+  transaction?: { readonly producerId: bigint; validate(): number },
+): OffsetCommitResponseInit["topics"] {
+  const { groupId, memberId, groupInstanceId, generationIdOrMemberEpoch } = request;
+  const { access, apiVersion, cluster, nowMs } = context;
+  const requestDenial = "transactionalId" in request &&
+      access.checkTransaction(AclOperation.WRITE, request.transactionalId) ||
+    access.checkGroup(AclOperation.READ, groupId);
+  const commits = request.topics.flatMap(({ name, topicId, partitions }) => {
+    const key = { name, topicId };
+    const denial = requestDenial || access.checkTopicByNameOrId(AclOperation.READ, key);
+    const topic = usesIds ? cluster.topicById(topicId) : cluster.topic(name);
+    return partitions.map((partition) => ({
+      key,
+      denial,
+      topic: denial ? undefined : topic,
+      ...partition,
+    }));
+  });
+  const partitions = commits.flatMap(({ topic, partitionIndex: partition }) =>
+    topic?.partitions[partition] ? { topicId: topic.topicId, partition } : []
+  );
+  const committer = {
+    groupId,
+    memberId,
+    groupInstanceId,
+    generationId: generationIdOrMemberEpoch,
+    isTransactional: transaction !== undefined,
+    apiVersion,
+    partitions,
+  };
+  const configs = cluster.configs.broker(context.node.nodeId);
+  // Kafka compares this limit with the number of characters.
+  const maxMetadataLength = configs.getNumber("offset.metadata.max.bytes");
+  // The coordinator writes all the offsets in one batch, which must not be too large.
+  let batchBytes = 0;
+  for (const { topic, partitionIndex, committedMetadata } of commits) {
+    const { length } = committedMetadata ?? "";
+    if (!topic?.partitions[partitionIndex] || length > maxMetadataLength) continue;
+    batchBytes += RECORD_OVERHEAD_BYTES + groupId.length + topic.name.length + length;
+  }
+  // A request without a valid partition does not reach the coordinator, so it creates no group.
+  const groupError = partitions.length === 0
+    ? ErrorCode.NONE
+    : findGroup(context, groupId, { allowsEmptyId: true }).errorCode || transaction?.validate() ||
+      cluster.groups.validateCommit(committer, nowMs) ||
+      (batchBytes > configs.getNumber("message.max.bytes") ? ErrorCode.UNKNOWN_SERVER_ERROR : 0);
+
+  const store = ({ topic, partitionIndex: partition, ...commit }: typeof commits[number]) => {
+    if (commit.denial) return commit.denial;
+    if (!topic && usesIds) return ErrorCode.UNKNOWN_TOPIC_ID;
+    if (!topic?.partitions[partition]) return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+    if (groupError) return groupError;
+    const { committedOffset: offset, committedLeaderEpoch: leaderEpoch } = commit;
+    const metadata = commit.committedMetadata ?? "";
+    if (metadata.length > maxMetadataLength) return ErrorCode.OFFSET_METADATA_TOO_LARGE;
+    cluster.offsets.commit(groupId, {
+      topic: topic.name,
+      partition,
+      offset,
+      leaderEpoch,
+      metadata,
+    }, transaction?.producerId);
+    return ErrorCode.NONE;
+  };
+  const results = commits.map((commit) => ({
+    topic: commit.key,
+    partitionIndex: commit.partitionIndex,
+    errorCode: store(commit),
+  }));
+  return groupResults(results);
+}
+
+function fetchOffsets(
+  context: RequestContext,
+  { groupId, memberId, memberEpoch, topics }: OffsetFetchRequestGroup,
+  requireStable: boolean,
+) {
+  const { access, apiVersion, cluster } = context;
+  const { errorCode: lookupError, group } = findGroup(context, groupId, { allowsEmptyId: true });
+  const errorCode = access.checkGroup(AclOperation.DESCRIBE, groupId) ||
+    (group?.type === "consumer" ? group.validateOffsetFetch(memberId, memberEpoch) : lookupError);
+  if (errorCode && apiVersion >= FIRST_GROUP_ERROR_VERSION) {
+    return { groupId, errorCode, topics: [] };
+  }
+
+  const pending = requireStable ? cluster.offsets.listPending(groupId) : [];
+  const unstable = new Set(pending.map(({ topic, partition }) => `${topic}:${partition}`));
+  const fetchOffset = (topic: string | undefined, partition: number) => {
+    if (errorCode) return toResult(partition, errorCode);
+    if (topic === undefined) return toResult(partition, ErrorCode.UNKNOWN_TOPIC_ID);
+    const denial = access.checkTopic(AclOperation.DESCRIBE, topic);
+    if (denial) return toResult(partition, denial);
+    return unstable.has(`${topic}:${partition}`)
+      ? toResult(partition, ErrorCode.UNSTABLE_OFFSET_COMMIT)
+      : toResult(partition, ErrorCode.NONE, cluster.offsets.get(groupId, topic, partition));
+  };
+  const usesIds = apiVersion >= FIRST_OFFSET_TOPIC_ID_VERSION;
+  // Repeated entries are merged, so that a small request cannot cause a huge response.
+  const requested = groupBy(
+    topics ?? listCommittedTopics(context, groupId),
+    (topic) => usesIds ? topic.topicId : topic.name,
+  );
+  const results = [...requested.values()].map((entries) => {
+    const { name, topicId } = entries[0]!;
+    const indexes = new Set(entries.flatMap(({ partitionIndexes }) => partitionIndexes));
+    const topic = usesIds ? cluster.topicById(topicId)?.name : name;
+    const partitions = [...indexes].map((index) => fetchOffset(topic, index));
+    return { isKnown: topic !== undefined, result: { name, topicId, partitions } };
+  });
+  // Kafka appends the topics whose IDs it does not know.
+  results.sort((a, b) => Number(b.isKnown) - Number(a.isKnown));
+  return { groupId, errorCode, topics: results.map(({ result }) => result) };
+}
+
+/** Omits the topics that the client cannot describe. */
+function listCommittedTopics({ access, cluster }: RequestContext, groupId: string) {
+  const byTopic = groupBy(cluster.offsets.list(groupId), ({ topic }) => topic);
+  return [...byTopic].filter(([name]) => !access.checkTopic(AclOperation.DESCRIBE, name)).map((
+    [name, offsets],
+  ) => ({
+    name,
+    topicId: cluster.topic(name)?.topicId ?? ZERO_UUID,
+    partitionIndexes: offsets.map(({ partition }) => partition).sort((a, b) => a - b),
+  }));
+}
+
+function toResult(partitionIndex: number, errorCode: number, committed?: CommittedOffset) {
+  const { offset = -1n, leaderEpoch = -1, metadata = "" } = committed ?? {};
+  return {
+    partitionIndex,
+    committedOffset: offset,
+    committedLeaderEpoch: leaderEpoch,
+    metadata,
+    errorCode,
+  };
+}

@@ -1,0 +1,291 @@
+// The APIs of a transactional producer (KIP-98), and those that find hanging transactions (KIP-664).
+
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AclOperation } from "../../protocol/enums.ts";
+import { groupBy } from "../../protocol/group_by.ts";
+import { AddOffsetsToTxnServer } from "../../protocol/messages/add-offsets-to-txn.ts";
+import {
+  type AddPartitionsToTxnRequest,
+  AddPartitionsToTxnServer,
+} from "../../protocol/messages/add-partitions-to-txn.ts";
+import { DescribeProducersServer } from "../../protocol/messages/describe-producers.ts";
+import { DescribeTransactionsServer } from "../../protocol/messages/describe-transactions.ts";
+import { EndTxnServer } from "../../protocol/messages/end-txn.ts";
+import {
+  type InitProducerIdRequest,
+  InitProducerIdServer,
+} from "../../protocol/messages/init-producer-id.ts";
+import { ListTransactionsServer } from "../../protocol/messages/list-transactions.ts";
+import { TopicRegex } from "../groups/topic_regex.ts";
+import { WorkBudget } from "../groups/work_budget.ts";
+import { toAccessError } from "../security/access.ts";
+import { fail, type ProducerResult } from "../transactions/transaction_coordinator.ts";
+import { UNKNOWN_TOPIC_MESSAGE, validateTopicName } from "./api_errors.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
+import { downgradeFenced, expireProducers, validateTransactionalId } from "./transaction_checks.ts";
+
+const FIRST_INIT_FENCED_VERSION = 4;
+const FIRST_FENCED_VERSION = 2;
+/** The first version with several transactions. Only brokers send it (KIP-890). */
+const FIRST_BATCH_VERSION = 4;
+/** The first version for transaction version 2 (KIP-890). */
+const FIRST_V2_VERSION = 5;
+const STATES = [
+  "Empty",
+  "Ongoing",
+  "PrepareCommit",
+  "PrepareAbort",
+  "CompleteCommit",
+  "CompleteAbort",
+  "Dead",
+  "PrepareEpochFence",
+];
+
+/** The fields next to an error code in a DescribeTransactions response. */
+const NO_TRANSACTION = {
+  transactionState: "",
+  transactionTimeoutMs: 0,
+  transactionStartTimeMs: 0n,
+  producerId: 0n,
+  producerEpoch: 0,
+  topics: [],
+} as const;
+
+export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
+  defineHandler(InitProducerIdServer, (request, context) => {
+    const result = initProducer(request, context);
+    const errorCode = downgradeFenced(
+      result.errorCode,
+      context.apiVersion < FIRST_INIT_FENCED_VERSION,
+    );
+    return { throttleTimeMs: 0, ...result, errorCode };
+  }),
+
+  defineHandler(AddPartitionsToTxnServer, (request, context) => {
+    // Every partition in a transaction gets a marker, which needs memory.
+    const isFull = !context.cluster.hasFreeSpace();
+    if (context.apiVersion >= FIRST_BATCH_VERSION) {
+      const errorCode = context.access.checkCluster(AclOperation.CLUSTER_ACTION);
+      if (errorCode) return { throttleTimeMs: 0, errorCode };
+      const resultsByTransaction = request.transactions.map((transaction) => ({
+        transactionalId: transaction.transactionalId,
+        topicResults: addPartitions(transaction, context, isFull),
+      }));
+      return { throttleTimeMs: 0, resultsByTransaction };
+    }
+    const transaction = {
+      transactionalId: request.v3AndBelowTransactionalId,
+      producerId: request.v3AndBelowProducerId,
+      producerEpoch: request.v3AndBelowProducerEpoch,
+      topics: request.v3AndBelowTopics,
+      verifyOnly: false,
+    };
+    return {
+      throttleTimeMs: 0,
+      resultsByTopicV3AndBelow: addPartitions(transaction, context, isFull),
+    };
+  }),
+
+  defineHandler(AddOffsetsToTxnServer, (request, context) => {
+    const { access, cluster, nowMs } = context;
+    const errorCode = access.checkTransaction(AclOperation.WRITE, request.transactionalId) ||
+      access.checkGroup(AclOperation.READ, request.groupId) ||
+      validateTransactionalId(context, request.transactionalId) ||
+      cluster.transactions.add(request, [request.groupId], nowMs);
+    const isOldVersion = context.apiVersion < FIRST_FENCED_VERSION;
+    return { throttleTimeMs: 0, errorCode: downgradeFenced(errorCode, isOldVersion) };
+  }),
+
+  defineHandler(EndTxnServer, (request, context) => {
+    const { access, apiVersion, cluster } = context;
+    const errorCode = access.checkTransaction(AclOperation.WRITE, request.transactionalId) ||
+      validateTransactionalId(context, request.transactionalId);
+    if (errorCode) return { throttleTimeMs: 0, errorCode };
+    const result = cluster.transactions.end(
+      request,
+      request.committed,
+      apiVersion >= FIRST_V2_VERSION,
+    );
+    const isOldVersion = apiVersion < FIRST_FENCED_VERSION;
+    return {
+      throttleTimeMs: 0,
+      ...result,
+      errorCode: downgradeFenced(result.errorCode, isOldVersion),
+    };
+  }),
+
+  defineHandler(
+    ListTransactionsServer,
+    ({ stateFilters, producerIdFilters, durationFilter, transactionalIdPattern }, context) => {
+      const budget = new WorkBudget();
+      let regex: TopicRegex | undefined;
+      try {
+        if (transactionalIdPattern) regex = new TopicRegex(transactionalIdPattern);
+      } catch (error) {
+        if (!(error instanceof SyntaxError)) throw error;
+        const errorCode = ErrorCode.INVALID_REGULAR_EXPRESSION;
+        return { throttleTimeMs: 0, errorCode, unknownStateFilters: [], transactionStates: [] };
+      }
+      const [states, producerIds] = [new Set(stateFilters), new Set(producerIdFilters)];
+      const transactionStates = [...context.cluster.transactions.byId]
+        .filter(([id, { state, producer, start }]) =>
+          (states.size === 0 || states.has(state)) &&
+          (producerIds.size === 0 || producerIds.has(producer.producerId)) &&
+          (durationFilter < 0n || context.nowMs - (start?.nowMs ?? -Infinity) > durationFilter) &&
+          !context.access.checkTransaction(AclOperation.DESCRIBE, id) &&
+          !validateTransactionalId(context, id) && (regex?.matches(id, budget) ?? true)
+        )
+        .map(([transactionalId, { state, producer: { producerId } }]) => ({
+          transactionalId,
+          producerId,
+          transactionState: state,
+        }));
+      const unknownStateFilters = [...states].filter((state) => !STATES.includes(state));
+      return {
+        throttleTimeMs: 0,
+        errorCode: ErrorCode.NONE,
+        unknownStateFilters,
+        transactionStates,
+      };
+    },
+  ),
+
+  defineHandler(DescribeTransactionsServer, (request, context) => {
+    const { access, cluster } = context;
+    const topicNames = new Map<unknown, string>();
+    for (const { name, partitions } of cluster.topics) {
+      if (access.checkTopic(AclOperation.DESCRIBE, name)) continue;
+      for (const partition of partitions) topicNames.set(partition, name);
+    }
+    const transactionStates = [...new Set(request.transactionalIds)].map((transactionalId) => {
+      const transaction = cluster.transactions.byId.get(transactionalId);
+      const errorCode = access.checkTransaction(AclOperation.DESCRIBE, transactionalId) ||
+        validateTransactionalId(context, transactionalId);
+      if (errorCode || !transaction) {
+        return {
+          transactionalId,
+          errorCode: errorCode ?? ErrorCode.TRANSACTIONAL_ID_NOT_FOUND,
+          ...NO_TRANSACTION,
+        };
+      }
+      const { state, settings, start, producer, participants } = transaction;
+      const partitions = [...participants].flatMap((it) =>
+        typeof it !== "string" && topicNames.has(it) ? it : []
+      );
+      const topics = [...groupBy(partitions, (it) => topicNames.get(it)!)]
+        .map(([topic, partitions]) => ({
+          topic,
+          partitions: partitions.map(({ index }) => index),
+        }));
+      return {
+        transactionalId,
+        errorCode: ErrorCode.NONE,
+        transactionState: state,
+        transactionTimeoutMs: settings.timeoutMs,
+        transactionStartTimeMs: start?.timestamp ?? -1n,
+        ...producer,
+        topics,
+      };
+    });
+    return { throttleTimeMs: 0, transactionStates };
+  }),
+
+  // Any replica of a partition can describe its producers.
+  defineHandler(DescribeProducersServer, (request, context) => ({
+    throttleTimeMs: 0,
+    // Repeated entries are merged, so that a small request cannot cause a huge response.
+    topics: [...groupBy(request.topics, ({ name }) => name)].map(([name, entries]) => ({
+      name,
+      partitions: [...new Set(entries.flatMap((it) => it.partitionIndexes))].map(
+        (partitionIndex) => {
+          const denial = toAccessError(context.access.checkTopic(AclOperation.READ, name));
+          if (denial) return { partitionIndex, ...denial, activeProducers: [] };
+          const topic = context.cluster.topic(name);
+          const partition = topic?.partitions[partitionIndex];
+          if (partition?.replicas.includes(context.node.nodeId)) {
+            expireProducers(context, partition);
+            return {
+              partitionIndex,
+              errorCode: ErrorCode.NONE,
+              activeProducers: partition.log.producers.describe(),
+            };
+          }
+          const errorCode = partition
+            ? ErrorCode.NOT_LEADER_OR_FOLLOWER
+            : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+          const error = validateTopicName(name) ??
+            { errorCode, errorMessage: topic ? null : UNKNOWN_TOPIC_MESSAGE };
+          return { partitionIndex, ...error, activeProducers: [] };
+        },
+      ),
+    })),
+  })),
+];
+
+function initProducer(request: InitProducerIdRequest, context: RequestContext): ProducerResult {
+  const { transactionalId, transactionTimeoutMs: timeoutMs, producerId, producerEpoch } = request;
+  const { access, cluster: { transactions } } = context;
+  const denial = transactionalId === null
+    ? !access.canWriteAnyTopic() && access.checkCluster(AclOperation.IDEMPOTENT_WRITE)
+    : access.checkTransaction(AclOperation.WRITE, transactionalId);
+  if (denial) return fail(denial);
+  if ((producerId === -1n) !== (producerEpoch === -1)) return fail(ErrorCode.INVALID_REQUEST);
+  if (transactionalId === null) {
+    return { errorCode: ErrorCode.NONE, ...transactions.createProducer() };
+  }
+  const errorCode = validateTransactionalId(context, transactionalId);
+  if (errorCode) return fail(errorCode);
+  const configs = context.cluster.configs.broker(context.node.nodeId);
+  if (timeoutMs <= 0 || timeoutMs > configs.getNumber("transaction.max.timeout.ms")) {
+    return fail(ErrorCode.INVALID_TRANSACTION_TIMEOUT);
+  }
+  const producer = { transactionalId, producerId, producerEpoch };
+  return transactions.initProducer(producer, {
+    timeoutMs,
+    abortIntervalMs: configs.getNumber(
+      "transaction.abort.timed.out.transaction.cleanup.interval.ms",
+    ),
+    expirationMs: configs.getNumber("transactional.id.expiration.ms"),
+    version: context.transactionVersion,
+  });
+}
+
+/** Adds all the partitions, or none if one of them does not exist or is denied. */
+function addPartitions(
+  request: AddPartitionsToTxnRequest["transactions"][number],
+  context: RequestContext,
+  isFull: boolean,
+) {
+  const { access, apiVersion, cluster, nowMs } = context;
+  const checkAccess = (name: string) =>
+    apiVersion >= FIRST_BATCH_VERSION
+      ? ErrorCode.NONE
+      : access.checkTransaction(AclOperation.WRITE, request.transactionalId) ||
+        access.checkTopic(AclOperation.WRITE, name);
+  const find = (name: string, index: number) => cluster.topic(name)?.partitions[index];
+  const all = request.topics.flatMap(({ name, partitions }) =>
+    partitions.map((i) => find(name, i))
+  );
+  let errorCode = validateTransactionalId(context, request.transactionalId);
+  const isDenied = request.topics.some(({ name }) => checkAccess(name));
+  if (isDenied || !all.every((partition) => partition !== undefined)) {
+    errorCode = ErrorCode.OPERATION_NOT_ATTEMPTED;
+  } else if (!request.verifyOnly) {
+    errorCode ??= isFull
+      ? ErrorCode.POLICY_VIOLATION
+      : cluster.transactions.add(request, all, nowMs);
+  }
+
+  return request.topics.map(({ name, partitions }) => ({
+    name,
+    resultsByPartition: partitions.map((partitionIndex) => {
+      const partition = find(name, partitionIndex);
+      const result = partition
+        ? errorCode ?? cluster.transactions.verify(request, partition)
+        : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+      const partitionErrorCode = checkAccess(name) ||
+        downgradeFenced(result, apiVersion < FIRST_FENCED_VERSION);
+      return { partitionIndex, partitionErrorCode };
+    }),
+  }));
+}
