@@ -25,7 +25,7 @@ import { BrokerSession, type FakeSession, type SessionHost } from "./session/fak
 import { FetchSessionCache } from "./session/fetch_session_cache.ts";
 import { type Fault, FaultQueue } from "./faults/faults.ts";
 import { FEATURES } from "./metadata/features.ts";
-import { type ApiHandler, defineHandler, type RequestContext } from "./handlers/handler.ts";
+import type { ApiHandler, RequestContext } from "./handlers/handler.ts";
 import { BROKER_HANDLERS } from "./handlers/mod.ts";
 import { aConfigRecord, type FakeNodeOptions, NODE_CHECKS } from "./node_options.ts";
 
@@ -212,7 +212,7 @@ export class FakeBroker {
     handle: (request: Req, context: RequestContext<Req, Res>) => Res | null,
   ): this {
     const previous = this.#handlers.get(api.key);
-    this.#handlers.set(api.key, { ...defineHandler(api, handle), previous });
+    this.#handlers.set(api.key, { api, handle, previous } as ApiHandler);
     return this;
   }
 

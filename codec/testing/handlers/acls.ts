@@ -41,7 +41,7 @@ type Filter = DeleteAclsRequestFilter;
 export const ACL_HANDLERS: readonly ApiHandler[] = [
   defineHandler(CreateAclsServer, (request, context) => {
     const denial = toAccessError(context.access.checkCluster(AclOperation.ALTER));
-    if (denial) return { throttleTimeMs: 0, results: request.creations.map(() => denial) };
+    if (denial) return { results: request.creations.map(() => denial) };
     const acls = request.creations.map((creation): Acl => {
       const { resourceType, resourceName, principal, host, operation, permissionType } = creation;
       const patternType = creation.resourcePatternType;
@@ -64,16 +64,16 @@ export const ACL_HANDLERS: readonly ApiHandler[] = [
       if (!error) stored.set(toKey(acl), acl);
       return error ?? { ...SUCCESS, errorMessage: "" };
     });
-    return { throttleTimeMs: 0, results };
+    return { results };
   }),
 
   defineHandler(DescribeAclsServer, (filter, context) => {
     const denial = toAccessError(context.access.checkCluster(AclOperation.DESCRIBE));
-    if (denial) return { throttleTimeMs: 0, ...denial, resources: [] };
+    if (denial) return { ...denial, resources: [] };
     if (hasZeroCode(filter)) return closeConnection(context);
     if (!context.access.hasAuthorizer) {
       const errorMessage = "No Authorizer is configured on the broker";
-      return { throttleTimeMs: 0, ...NO_AUTHORIZER, errorMessage, resources: [] };
+      return { ...NO_AUTHORIZER, errorMessage, resources: [] };
     }
     const acls = [...context.cluster.acls.values()].filter((acl) => matches(acl, filter));
     const byPattern = groupBy(
@@ -81,7 +81,7 @@ export const ACL_HANDLERS: readonly ApiHandler[] = [
       (it) => `${it.resourceType} ${it.patternType} ${it.resourceName}`,
     );
     const resources = [...byPattern.values()].map((acls) => ({ ...acls[0]!, acls }));
-    return { throttleTimeMs: 0, ...SUCCESS, errorMessage: "", resources };
+    return { ...SUCCESS, errorMessage: "", resources };
   }),
 
   // An ACL that matches several filters is reported for each of them.
@@ -106,7 +106,7 @@ export const ACL_HANDLERS: readonly ApiHandler[] = [
       for (const acl of found) stored.delete(toKey(acl));
       return { ...SUCCESS, matchingAcls: found.map((acl) => ({ ...SUCCESS, ...acl })) };
     });
-    return { throttleTimeMs: 0, filterResults };
+    return { filterResults };
   }),
 ];
 

@@ -141,7 +141,6 @@ export const CLUSTER_HANDLERS: readonly ApiHandler[] = [
     DescribeClusterServer,
     (request, { access, cluster }) =>
       validateEndpointType(request.endpointType, "BROKER") ?? {
-        throttleTimeMs: 0,
         errorCode: ErrorCode.NONE,
         clusterId: cluster.clusterId,
         controllerId: cluster.controllerId,
@@ -198,7 +197,7 @@ function describeTopic(topic: FakeTopic, liveIds: ReadonlySet<number>): Metadata
 export function validateEndpointType(
   requested: number,
   listener: "BROKER" | "CONTROLLER",
-): DescribeClusterResponseInit | undefined {
+): Omit<DescribeClusterResponseInit, "throttleTimeMs"> | undefined {
   if (requested === EndpointType[listener]) return undefined;
   const other = listener === "BROKER" ? "CONTROLLER" : "BROKER";
   const error = requested === EndpointType[other]
@@ -211,7 +210,7 @@ export function validateEndpointType(
       errorCode: ErrorCode.UNSUPPORTED_ENDPOINT_TYPE,
       errorMessage: `Unsupported endpoint type ${requested}`,
     };
-  return { throttleTimeMs: 0, ...error, clusterId: "", controllerId: -1, brokers: [] };
+  return { ...error, clusterId: "", controllerId: -1, brokers: [] };
 }
 
 function findCoordinator(context: RequestContext, key: string, keyType: number) {

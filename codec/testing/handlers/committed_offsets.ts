@@ -44,7 +44,7 @@ export const COMMITTED_OFFSET_HANDLERS: readonly ApiHandler[] = [
       validateTransactionalWrite(context, request, groupId, TRANSACTION_VERSIONS);
     const usesIds = context.apiVersion >= FIRST_TXN_TOPIC_ID_VERSION;
     const topics = commitOffsets(request, context, usesIds, { producerId, validate });
-    return { throttleTimeMs: 0, topics };
+    return { topics };
   }),
 
   defineHandler(OffsetFetchServer, (request, context) => {
@@ -64,7 +64,7 @@ export const COMMITTED_OFFSET_HANDLERS: readonly ApiHandler[] = [
 
   defineHandler(OffsetDeleteServer, ({ groupId, topics }, context) => {
     const { access, cluster } = context;
-    const fail = (errorCode: number) => ({ throttleTimeMs: 0, errorCode, topics: [] });
+    const fail = (errorCode: number) => ({ errorCode, topics: [] });
     const denial = access.checkGroup(AclOperation.DELETE, groupId);
     if (denial) return fail(denial);
     const { errorCode, group } = findGroup(context, groupId);
@@ -88,7 +88,7 @@ export const COMMITTED_OFFSET_HANDLERS: readonly ApiHandler[] = [
       });
     });
     cluster.offsets.delete(({ topic, partition }) => deleted.has(`${topic}:${partition}`), groupId);
-    return { throttleTimeMs: 0, errorCode, topics: groupResults(results) };
+    return { errorCode, topics: groupResults(results) };
   }),
 ];
 

@@ -78,17 +78,17 @@ export const CONFIG_HANDLERS: readonly ApiHandler[] = [
   // Version 0 lists only client metrics. In version 1, no types means all types (KIP-1142).
   defineHandler(ListConfigResourcesServer, (request, { access, apiVersion, cluster }) => {
     const errorCode = access.checkCluster(AclOperation.DESCRIBE_CONFIGS);
-    if (errorCode) return { throttleTimeMs: 0, errorCode, configResources: [] };
+    if (errorCode) return { errorCode, configResources: [] };
     const types = apiVersion === 0 ? [ConfigResourceType.CLIENT_METRICS] : request.resourceTypes;
     if (!types.every(isResourceType)) {
-      return { throttleTimeMs: 0, errorCode: ErrorCode.UNSUPPORTED_VERSION, configResources: [] };
+      return { errorCode: ErrorCode.UNSUPPORTED_VERSION, configResources: [] };
     }
     const configResources = listNames(cluster)
       .filter(([resourceType]) => types.length === 0 || types.includes(resourceType))
       .flatMap(([resourceType, names]) =>
         names.map((resourceName) => ({ resourceType, resourceName }))
       );
-    return { throttleTimeMs: 0, errorCode: ErrorCode.NONE, configResources };
+    return { errorCode: ErrorCode.NONE, configResources };
   }),
 
   // As in Kafka, one resource of an unknown type makes every resource in the request fail.
@@ -124,7 +124,7 @@ export const CONFIG_HANDLERS: readonly ApiHandler[] = [
       const status = error ?? { errorCode: ErrorCode.NONE, errorMessage: "" };
       results.push({ ...status, resourceType, resourceName, configs });
     }
-    return { throttleTimeMs: 0, results };
+    return { results };
   }),
 
   defineHandler(AlterConfigsServer, (request, context) => alterResources(request, context, false)),
@@ -207,7 +207,7 @@ function alterResources(
     resourceType: resource.resourceType,
     resourceName: resource.resourceName,
   }));
-  return { throttleTimeMs: 0, responses };
+  return { responses };
 }
 
 /** Returns the error for a request that sets too many configs. */

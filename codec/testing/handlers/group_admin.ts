@@ -95,7 +95,6 @@ export const GROUP_ADMIN_HANDLERS: readonly ApiHandler[] = [
     )),
 
   defineHandler(DeleteGroupsServer, (request, context) => ({
-    throttleTimeMs: 0,
     results: [...new Set(request.groupsNames)].map((groupId) => {
       const denial = context.access.checkGroup(AclOperation.DELETE, groupId);
       if (denial) return { groupId, errorCode: denial };
@@ -138,13 +137,13 @@ export const GROUP_ADMIN_HANDLERS: readonly ApiHandler[] = [
       });
       return { groupId, errorCode: ErrorCode.NONE, topics: results };
     });
-    return { throttleTimeMs: 0, groups };
+    return { groups };
   }),
 
   defineHandler(AlterShareGroupOffsetsServer, ({ groupId, topics }, context) => {
     const { access, cluster, nowMs } = context;
     const fail = (errorCode: number, errorMessage: string | null = null) => (
-      { throttleTimeMs: 0, errorCode, errorMessage, responses: [] }
+      { errorCode, errorMessage, responses: [] }
     );
     const denial = toAccessError(access.checkGroup(AclOperation.READ, groupId));
     if (denial) return fail(denial.errorCode, denial.errorMessage);
@@ -168,7 +167,7 @@ export const GROUP_ADMIN_HANDLERS: readonly ApiHandler[] = [
       });
       return { topicName, topicId: topic?.topicId ?? ZERO_UUID, partitions: results };
     });
-    return { throttleTimeMs: 0, errorCode, responses };
+    return { errorCode, responses };
   }),
 ];
 
@@ -211,5 +210,5 @@ function describeGroups<Details extends { members: readonly Member[] }>(
       { authorizedOperations: access.getGroupOperations(groupId) };
     return { groupId, errorCode, ...details, ...operations };
   });
-  return { throttleTimeMs: 0, groups };
+  return { groups };
 }

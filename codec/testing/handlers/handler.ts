@@ -99,21 +99,25 @@ export type SaslResult = Exclude<
 /** The broker's side of one SASL exchange, which is called with each of the client's tokens. */
 export type SaslServer = (token: Uint8Array) => SaslResult | Promise<SaslResult>;
 
-/** Returns the response to a request, or `null` to send none. */
-export type Handler<Req, Res> = (request: Req, context: RequestContext<Req, Res>) => Res | null;
-
 /** An API and its handler. The message types are erased so that one list can hold every API. */
 export interface ApiHandler {
   readonly api: ServerApi<unknown, unknown>;
-  readonly handle: Handler<unknown, unknown>;
+  /** Returns the response to a request, or `null` to send none. */
+  readonly handle: (request: unknown, context: RequestContext<unknown, unknown>) => unknown;
   /** The handler that this one replaced. */
   readonly previous?: ApiHandler | undefined;
 }
 
-/** Pairs an API with a handler, checking that their message types match. */
+type Unthrottled<Res> = Omit<Res, "throttleTimeMs"> | null;
+
+/** Pairs an API with a built-in handler. That leaves `throttleTimeMs` to the broker and its faults. */
 export function defineHandler<Req, Res>(
   api: ServerApi<Req, Res>,
-  handle: Handler<Req, NoInfer<Res>>,
+  handle: (request: Req, context: RequestContext<Req, Res>) => NoInfer<Unthrottled<Res>>,
 ): ApiHandler {
-  return { api, handle } as ApiHandler;
+  const addThrottleTime: typeof handle = (request, context) => {
+    const response = handle(request, context);
+    return response && { throttleTimeMs: 0, ...response };
+  };
+  return { api, handle: addThrottleTime } as ApiHandler;
 }

@@ -118,7 +118,7 @@ export const LOG_OFFSET_HANDLERS: readonly ApiHandler[] = [
         return { partitionIndex, errorCode, lowWatermark: log.startOffset };
       }),
     }));
-    return { throttleTimeMs: 0, topics };
+    return { topics };
   }),
 ];
 

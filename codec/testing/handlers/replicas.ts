@@ -14,7 +14,6 @@ import {
 } from "../../protocol/messages/describe-topic-partitions.ts";
 import {
   type ElectLeadersRequest,
-  type ElectLeadersResponseInit,
   ElectLeadersServer,
 } from "../../protocol/messages/elect-leaders.ts";
 import { ListPartitionReassignmentsServer } from "../../protocol/messages/list-partition-reassignments.ts";
@@ -71,7 +70,7 @@ export const REPLICA_HANDLERS: readonly ApiHandler[] = [
         errorCode: ErrorCode.INVALID_REQUEST,
         ...missing,
       }));
-      return { throttleTimeMs: 0, topics };
+      return { topics };
     }
     const isLive = (id: number) => cluster.nodes.get(id)?.isFenced === false;
     const limit = cluster.configs.broker(context.node.nodeId).getNumber(
@@ -81,7 +80,7 @@ export const REPLICA_HANDLERS: readonly ApiHandler[] = [
     const topics: DescribeTopicPartitionsResponseTopicInit[] = [];
     for (const name of [...names].filter((name) => name >= firstName).sort()) {
       if (remaining === 0) {
-        return { throttleTimeMs: 0, topics, nextCursor: { topicName: name, partitionIndex: 0 } };
+        return { topics, nextCursor: { topicName: name, partitionIndex: 0 } };
       }
       const denial = access.checkTopic(AclOperation.DESCRIBE, name);
       if (denial) {
@@ -118,10 +117,10 @@ export const REPLICA_HANDLERS: readonly ApiHandler[] = [
       remaining -= partitions.length;
       const partitionIndex = start + partitions.length;
       if (topic?.partitions[partitionIndex]) {
-        return { throttleTimeMs: 0, topics, nextCursor: { topicName: name, partitionIndex } };
+        return { topics, nextCursor: { topicName: name, partitionIndex } };
       }
     }
-    return { throttleTimeMs: 0, topics };
+    return { topics };
   }),
 
   // Reports every replica in the first of `log.dirs`. Kafka's reassignment tool needs this API.
@@ -129,7 +128,7 @@ export const REPLICA_HANDLERS: readonly ApiHandler[] = [
     DescribeLogDirsServer,
     (request, { access, apiVersion, cluster, node: { nodeId } }) => {
       const errorCode = access.checkCluster(AclOperation.DESCRIBE);
-      if (errorCode) return { throttleTimeMs: 0, errorCode, results: [] };
+      if (errorCode) return { errorCode, results: [] };
       const configs = cluster.configs.broker(nodeId);
       const [logDir = ""] = [...configs.getList("log.dirs"), ...configs.getList("log.dir")];
       const requested = request.topics?.map((it) => ({
@@ -151,7 +150,6 @@ export const REPLICA_HANDLERS: readonly ApiHandler[] = [
       const usableBytes = cluster.topics.flatMap(({ partitions }) => partitions)
         .reduce((free, { log }) => free - BigInt(log.sizeBytes), totalBytes);
       return {
-        throttleTimeMs: 0,
         ...apiVersion >= FIRST_LOG_DIRS_ERROR_VERSION && { errorCode },
         results: [{ errorCode: ErrorCode.NONE, logDir, topics, totalBytes, usableBytes }],
       };
@@ -171,13 +169,13 @@ export const REPLICA_HANDLERS: readonly ApiHandler[] = [
           ...error ?? reassign(cluster, name, target, allowReplicationFactorChange) ?? SUCCESS,
         })),
       }));
-      return { throttleTimeMs: 0, allowReplicationFactorChange, ...error ?? SUCCESS, responses };
+      return { allowReplicationFactorChange, ...error ?? SUCCESS, responses };
     },
   ),
 
   defineHandler(ListPartitionReassignmentsServer, (request, { access, cluster }) => {
     const denial = toAccessError(access.checkCluster(AclOperation.DESCRIBE));
-    if (denial) return { throttleTimeMs: 0, ...denial, topics: [] };
+    if (denial) return { ...denial, topics: [] };
     const topics = selectPartitions(cluster, request.topics)
       .map(({ name, partitions }) => ({
         name,
@@ -188,7 +186,7 @@ export const REPLICA_HANDLERS: readonly ApiHandler[] = [
         )),
       }))
       .filter(({ partitions }) => partitions.length > 0);
-    return { throttleTimeMs: 0, ...SUCCESS, topics };
+    return { ...SUCCESS, topics };
   }),
 
   defineHandler(ElectLeadersServer, (request, { access, apiVersion, cluster }) => {
@@ -227,7 +225,7 @@ export const REPLICA_HANDLERS: readonly ApiHandler[] = [
         .filter(({ errorCode }) => topicPartitions || errorCode !== ErrorCode.ELECTION_NOT_NEEDED),
     }));
     const error = apiVersion >= FIRST_ELECTION_ERROR_VERSION && { errorCode: ErrorCode.NONE };
-    return { throttleTimeMs: 0, ...error, replicaElectionResults };
+    return { ...error, replicaElectionResults };
   }),
 ];
 
@@ -298,12 +296,12 @@ function failElections(
   { topicPartitions }: ElectLeadersRequest,
   error: ApiError,
   apiVersion: number,
-): ElectLeadersResponseInit {
+) {
   const replicaElectionResults = (topicPartitions ?? []).map(({ topic, partitions }) => (
     { topic, partitionResult: partitions.map((partitionId) => ({ partitionId, ...error })) }
   ));
   const errorCode = apiVersion >= FIRST_ELECTION_ERROR_VERSION ? error.errorCode : ErrorCode.NONE;
-  return { throttleTimeMs: 0, errorCode, replicaElectionResults };
+  return { errorCode, replicaElectionResults };
 }
 
 function needsElection({ leaderId, replicas }: FakePartition, type: number): boolean {

@@ -103,7 +103,7 @@ export const TOPIC_HANDLERS: readonly ApiHandler[] = [
       if (!duplicate) return { name, ...addPartitions(cluster, topic!, validateOnly) };
       return { name, ...DUPLICATE_TOPIC };
     });
-    return { throttleTimeMs: 0, results };
+    return { results };
   }),
 
   defineHandler(DeleteTopicsServer, (request, { access, apiVersion, cluster, node }) => {

@@ -58,7 +58,7 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
       result.errorCode,
       context.apiVersion < FIRST_INIT_FENCED_VERSION,
     );
-    return { throttleTimeMs: 0, ...result, errorCode };
+    return { ...result, errorCode };
   }),
 
   defineHandler(AddPartitionsToTxnServer, (request, context) => {
@@ -66,12 +66,12 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
     const isFull = !context.cluster.hasFreeSpace();
     if (context.apiVersion >= FIRST_BATCH_VERSION) {
       const errorCode = context.access.checkCluster(AclOperation.CLUSTER_ACTION);
-      if (errorCode) return { throttleTimeMs: 0, errorCode };
+      if (errorCode) return { errorCode };
       const resultsByTransaction = request.transactions.map((transaction) => ({
         transactionalId: transaction.transactionalId,
         topicResults: addPartitions(transaction, context, isFull),
       }));
-      return { throttleTimeMs: 0, resultsByTransaction };
+      return { resultsByTransaction };
     }
     const transaction = {
       transactionalId: request.v3AndBelowTransactionalId,
@@ -81,7 +81,6 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
       verifyOnly: false,
     };
     return {
-      throttleTimeMs: 0,
       resultsByTopicV3AndBelow: addPartitions(transaction, context, isFull),
     };
   }),
@@ -93,14 +92,14 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
       validateTransactionalId(context, request.transactionalId) ||
       cluster.transactions.add(request, [request.groupId], nowMs);
     const isOldVersion = context.apiVersion < FIRST_FENCED_VERSION;
-    return { throttleTimeMs: 0, errorCode: downgradeFenced(errorCode, isOldVersion) };
+    return { errorCode: downgradeFenced(errorCode, isOldVersion) };
   }),
 
   defineHandler(EndTxnServer, (request, context) => {
     const { access, apiVersion, cluster } = context;
     const errorCode = access.checkTransaction(AclOperation.WRITE, request.transactionalId) ||
       validateTransactionalId(context, request.transactionalId);
-    if (errorCode) return { throttleTimeMs: 0, errorCode };
+    if (errorCode) return { errorCode };
     const result = cluster.transactions.end(
       request,
       request.committed,
@@ -108,7 +107,6 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
     );
     const isOldVersion = apiVersion < FIRST_FENCED_VERSION;
     return {
-      throttleTimeMs: 0,
       ...result,
       errorCode: downgradeFenced(result.errorCode, isOldVersion),
     };
@@ -124,7 +122,7 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
       } catch (error) {
         if (!(error instanceof SyntaxError)) throw error;
         const errorCode = ErrorCode.INVALID_REGULAR_EXPRESSION;
-        return { throttleTimeMs: 0, errorCode, unknownStateFilters: [], transactionStates: [] };
+        return { errorCode, unknownStateFilters: [], transactionStates: [] };
       }
       const [states, producerIds] = [new Set(stateFilters), new Set(producerIdFilters)];
       const transactionStates = [...context.cluster.transactions.byId]
@@ -142,7 +140,6 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
         }));
       const unknownStateFilters = [...states].filter((state) => !STATES.includes(state));
       return {
-        throttleTimeMs: 0,
         errorCode: ErrorCode.NONE,
         unknownStateFilters,
         transactionStates,
@@ -187,12 +184,11 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
         topics,
       };
     });
-    return { throttleTimeMs: 0, transactionStates };
+    return { transactionStates };
   }),
 
   // Any replica of a partition can describe its producers.
   defineHandler(DescribeProducersServer, (request, context) => ({
-    throttleTimeMs: 0,
     // Repeated entries are merged, so that a small request cannot cause a huge response.
     topics: [...groupBy(request.topics, ({ name }) => name)].map(([name, entries]) => ({
       name,

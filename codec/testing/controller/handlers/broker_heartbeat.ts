@@ -19,7 +19,7 @@ import type { Registration } from "../registration.ts";
 /** Kafka's `BrokerControlState` (KIP-631). */
 type BrokerState = "FENCED" | "UNFENCED" | "CONTROLLED_SHUTDOWN" | "SHUTDOWN_NOW";
 
-const REJECTED = { throttleTimeMs: 0, isCaughtUp: false, isFenced: true, shouldShutDown: false };
+const REJECTED = { isCaughtUp: false, isFenced: true, shouldShutDown: false };
 
 export function brokerHeartbeatHandler(quorum: Quorum): ApiHandler {
   return defineHandler(BrokerHeartbeatServer, (request, { access, node }) => {
@@ -34,7 +34,7 @@ export function brokerHeartbeatHandler(quorum: Quorum): ApiHandler {
 export function processHeartbeat(
   state: ControllerState,
   request: BrokerHeartbeatRequest,
-): BrokerHeartbeatResponseInit {
+): Omit<BrokerHeartbeatResponseInit, "throttleTimeMs"> {
   const { brokerId, brokerEpoch, cordonedLogDirs } = request;
   const broker = state.registrations.get(brokerId);
   if (broker?.brokerEpoch !== brokerEpoch) {
@@ -54,7 +54,6 @@ export function processHeartbeat(
   }
   state.write(records);
   return {
-    throttleTimeMs: 0,
     errorCode: ErrorCode.NONE,
     isCaughtUp,
     isFenced: next === "FENCED" || next === "SHUTDOWN_NOW",

@@ -22,7 +22,7 @@ const MAX_COUNT = 100;
 export function brokerRegistrationHandler(quorum: Quorum): ApiHandler {
   return defineHandler(BrokerRegistrationServer, (request, { access, node }) => {
     const errorCode = access.checkCluster(AclOperation.CLUSTER_ACTION);
-    if (errorCode) return { throttleTimeMs: 0, errorCode };
+    if (errorCode) return { errorCode };
     const { brokerId, listeners, features, logDirs } = request;
     const brokers = new Set(quorum.state.registrations.keys()).add(brokerId);
     if (Math.max(brokers.size, listeners.length, features.length, logDirs.length) > MAX_COUNT) {
@@ -34,7 +34,7 @@ export function brokerRegistrationHandler(quorum: Quorum): ApiHandler {
     const result = quorum.isLeader(node)
       ? registerBroker(quorum.state, request)
       : { errorCode: ErrorCode.NOT_CONTROLLER, brokerEpoch: -1n };
-    return { throttleTimeMs: 0, ...result };
+    return { ...result };
   });
 }
 

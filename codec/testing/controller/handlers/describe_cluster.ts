@@ -10,13 +10,12 @@ import type { Quorum } from "../quorum.ts";
 export function describeClusterHandler(quorum: Quorum): ApiHandler {
   return defineHandler(DescribeClusterServer, (request, { access, apiVersion, cluster }) => {
     const denial = toAccessError(access.checkCluster(AclOperation.ALTER));
-    if (denial) return { throttleTimeMs: 0, ...denial, clusterId: "", brokers: [] };
+    if (denial) return { ...denial, clusterId: "", brokers: [] };
     const { endpointType } = request;
     const error = validateEndpointType(endpointType, "CONTROLLER");
     // Version 0 always requests brokers, and predates the MISMATCHED_ENDPOINT_TYPE error code.
     if (error) return apiVersion === 0 ? { ...error, errorCode: ErrorCode.INVALID_REQUEST } : error;
     return {
-      throttleTimeMs: 0,
       errorCode: ErrorCode.NONE,
       endpointType,
       clusterId: cluster.clusterId,

@@ -13,20 +13,20 @@ export function unregisterBrokerHandler(quorum: Quorum): ApiHandler {
   const { state } = quorum;
   return defineHandler(UnregisterBrokerServer, ({ brokerId }, { access, node }) => {
     const denial = toAccessError(access.checkCluster(AclOperation.ALTER));
-    if (denial) return { throttleTimeMs: 0, ...denial };
+    if (denial) return denial;
     if (!quorum.isLeader(node)) {
-      return { throttleTimeMs: 0, errorCode: ErrorCode.NOT_CONTROLLER, errorMessage: null };
+      return { errorCode: ErrorCode.NOT_CONTROLLER, errorMessage: null };
     }
     const brokerEpoch = state.registrations.get(brokerId)?.brokerEpoch;
     if (brokerEpoch === undefined) {
       const errorMessage = `Broker ID ${brokerId} is not currently registered`;
-      return { throttleTimeMs: 0, errorCode: ErrorCode.BROKER_ID_NOT_REGISTERED, errorMessage };
+      return { errorCode: ErrorCode.BROKER_ID_NOT_REGISTERED, errorMessage };
     }
     state.sessions.delete(brokerId);
     state.write([
       ...createLeaveRecords(state, brokerId, false),
       encodeMetadataRecord(UnregisterBrokerRecordCodec, { brokerId, brokerEpoch }, 0),
     ]);
-    return { throttleTimeMs: 0, errorCode: ErrorCode.NONE, errorMessage: "" };
+    return { errorCode: ErrorCode.NONE, errorMessage: "" };
   });
 }
