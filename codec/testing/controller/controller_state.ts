@@ -39,6 +39,7 @@ import {
   type FakeTopicInit,
   type MetadataWriter,
   type PartitionChange,
+  type PlacementFailure,
 } from "../metadata/cluster_state.ts";
 import { validateConfigs } from "../configs/config_store.ts";
 import { type LoggedRecord, MetadataLog } from "./metadata_log.ts";
@@ -172,7 +173,7 @@ export class ControllerState implements MetadataWriter {
     this.write([encodeMetadataRecord(RemoveTopicRecordCodec, { topicId }, 0)]);
   }
 
-  validatePlacement(init: FakeTopicInit): ApiError | undefined {
+  validatePlacement(init: FakeTopicInit): PlacementFailure | undefined {
     const placement = this.#placer.place(init, this.registrations);
     this.#lastPlacement = { init, logEndOffset: this.metadata.log.endOffset, placement };
     return placement.error;

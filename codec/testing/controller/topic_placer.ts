@@ -8,9 +8,9 @@ import {
 import { createStripedPlacer } from "../../proposals/pods/striped_placer.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import {
-  type ApiError,
   createReplicationError,
   type FakeTopicInit,
+  type PlacementFailure,
   validateReplicationFactor,
 } from "../metadata/cluster_state.ts";
 import { validateReplicas } from "../metadata/reassignment.ts";
@@ -21,7 +21,7 @@ type Assignments = readonly (readonly number[])[];
 /** The replicas of each partition of a new topic. They are valid only if there is no `error`. */
 export interface Placement {
   readonly assignments: Assignments;
-  readonly error?: ApiError | undefined;
+  readonly error?: PlacementFailure | undefined;
 }
 
 interface TopicPlacerOptions {

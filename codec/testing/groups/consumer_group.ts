@@ -365,10 +365,10 @@ export class ConsumerGroup {
       return ErrorCode.UNSUPPORTED_VERSION;
     }
     if (epoch === member.epoch) return ErrorCode.NONE;
-    const ownsAll = epoch < member.epoch && partitions.every(({ topicId, partition }) => {
-      const key = toPartitionKey(topicId, partition);
-      return epoch >= (member.assigned.get(key) ?? member.revoking.get(key) ?? Infinity);
-    });
+    const ownsAll = epoch < member.epoch &&
+      partitions.every((key) =>
+        epoch >= (member.assigned.get(key) ?? member.revoking.get(key) ?? Infinity)
+      );
     return ownsAll ? ErrorCode.NONE : getEpochError(member);
   }
 
@@ -477,7 +477,7 @@ export class ConsumerGroup {
       member.rebalanceDeadlineMs = Infinity;
     } else this.#remove([member]);
     const { memberId } = member;
-    return { ...createHeartbeatError(ErrorCode.NONE, null), memberId, memberEpoch };
+    return { ...createHeartbeatError(ErrorCode.NONE), memberId, memberEpoch };
   }
 
   #remove(members: readonly Member[]): void {
@@ -584,8 +584,8 @@ export class ConsumerGroup {
   }
 }
 
-export function createHeartbeatError(errorCode: number, message: string | null): HeartbeatResponse {
-  const errorMessage = message && truncate(message);
+export function createHeartbeatError(errorCode: number, message?: string): HeartbeatResponse {
+  const errorMessage = message === undefined ? null : truncate(message);
   return { throttleTimeMs: 0, errorCode, errorMessage, memberEpoch: 0, heartbeatIntervalMs: 0 };
 }
 

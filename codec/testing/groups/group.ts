@@ -2,7 +2,7 @@
 
 import { groupBy } from "../../protocol/group_by.ts";
 import type { ConfigStore } from "../configs/config_store.ts";
-import type { Topic } from "./assignors.ts";
+import type { PartitionKey, Topic } from "./assignors.ts";
 
 /** Identifies the client that sent a request, and when. A `RequestContext` is one. */
 export interface Caller {
@@ -51,7 +51,7 @@ export interface Committer {
   readonly isTransactional: boolean;
   readonly apiVersion: number;
   /** The partitions to commit. A member may use an older epoch for those it has kept (KIP-1251). */
-  readonly partitions: readonly { readonly topicId: string; readonly partition: number }[];
+  readonly partitions: readonly PartitionKey[];
 }
 
 /** The protocol type of groups whose members are consumers, as opposed to Connect workers. */

@@ -3,7 +3,7 @@
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { MemberEpoch } from "../../protocol/enums.ts";
-import type { ShareGroupDescribeResponseDescribedGroupInit as DescribedGroup } from "../../protocol/messages/share-group-describe.ts";
+import type { ConsumerGroupDescribeResponseDescribedGroupInit } from "../../protocol/messages/consumer-group-describe.ts";
 import type {
   ShareGroupHeartbeatRequest as HeartbeatRequest,
   ShareGroupHeartbeatResponseInit as HeartbeatResponse,
@@ -97,7 +97,7 @@ export class ShareGroup {
     const { memberId, memberEpoch, subscribedTopicNames } = request;
     const error = this.#validateMember(request, caller);
     if (error) return error;
-    const success = { ...createHeartbeatError(ErrorCode.NONE, null), memberId, memberEpoch };
+    const success = { ...createHeartbeatError(ErrorCode.NONE), memberId, memberEpoch };
     if (memberEpoch === MemberEpoch.LEAVE_GROUP) {
       this.#remove(memberId);
       return success;
@@ -133,7 +133,9 @@ export class ShareGroup {
     this.partitions.set(key, new SharePartition(partition, configs, startOffset));
   }
 
-  describe({ cluster }: Caller): Omit<DescribedGroup, "groupId" | "errorCode"> {
+  describe(
+    { cluster }: Caller,
+  ): Omit<ConsumerGroupDescribeResponseDescribedGroupInit, "groupId" | "errorCode"> {
     return {
       groupState: this.state,
       groupEpoch: this.#epoch,
@@ -146,6 +148,7 @@ export class ShareGroup {
         ...member.client,
         subscribedTopicNames: [...member.topicNames],
         assignment: describeAssignment(member.assigned, cluster),
+        targetAssignment: describeAssignment(member.assigned, cluster),
       })),
     };
   }

@@ -7,15 +7,12 @@ import {
 } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { CreateAclsServer } from "../../protocol/messages/create-acls.ts";
-import {
-  type DeleteAclsRequestFilter,
-  DeleteAclsServer,
-} from "../../protocol/messages/delete-acls.ts";
+import { type DeleteAclsRequest, DeleteAclsServer } from "../../protocol/messages/delete-acls.ts";
 import { DescribeAclsServer } from "../../protocol/messages/describe-acls.ts";
 import type { ApiError } from "../metadata/cluster_state.ts";
 import { CLUSTER_NAME, parseIpv4Range, toAccessError } from "../security/access.ts";
-import { type Acl, validateCapacity } from "../security/acl.ts";
-import { invalidRequest, SUCCESS } from "./api_errors.ts";
+import type { Acl } from "../security/acl.ts";
+import { createError, invalidRequest, SUCCESS } from "./api_errors.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 
 /** Kafka's limit on the ACLs that one request deletes. */
@@ -23,10 +20,14 @@ const MAX_DELETIONS = 10_000;
 /** The fake compares each filter with every ACL. */
 const MAX_FILTERS = 1000;
 const TOO_MANY_FILTERS = invalidRequest(`The fake cluster is limited to ${MAX_FILTERS} filters.`);
-const NO_AUTHORIZER = {
-  errorCode: ErrorCode.SECURITY_DISABLED,
-  errorMessage: "No Authorizer is configured.",
-};
+const NO_AUTHORIZER = createError(ErrorCode.SECURITY_DISABLED, "No Authorizer is configured.");
+/** The limits on the number of ACLs, and on the characters of each. */
+const MAX_ACLS = 2000;
+const MAX_KEY_LENGTH = 2000;
+const TOO_MANY_ACLS = createError(
+  ErrorCode.POLICY_VIOLATION,
+  `The fake cluster is limited to ${MAX_ACLS} such entries of ${MAX_KEY_LENGTH} characters.`,
+);
 const ENUM_FIELDS = [
   ["resourceType", AclResourceType],
   ["patternType", AclPatternType],
@@ -36,7 +37,7 @@ const ENUM_FIELDS = [
 /** The code of ANY in each of the four enums. */
 const ANY = 1;
 
-type Filter = DeleteAclsRequestFilter;
+type Filter = DeleteAclsRequest["filters"][number];
 
 export const ACL_HANDLERS: readonly ApiHandler[] = [
   defineHandler(CreateAclsServer, (request, context) => {
@@ -58,10 +59,12 @@ export const ACL_HANDLERS: readonly ApiHandler[] = [
     if (acls.some((acl) => Object.values(acl).includes(0))) return closeConnection(context);
     const stored = context.cluster.acls;
     const results = acls.map((acl) => {
+      const key = toKey(acl);
+      const fits = stored.has(key) || stored.size < MAX_ACLS && key.length <= MAX_KEY_LENGTH;
       const error = context.access.hasAuthorizer
-        ? validateAcl(acl) ?? validateCapacity(stored, toKey(acl))
+        ? validateAcl(acl) ?? (fits ? undefined : TOO_MANY_ACLS)
         : NO_AUTHORIZER;
-      if (!error) stored.set(toKey(acl), acl);
+      if (!error) stored.set(key, acl);
       return error ?? { ...SUCCESS, errorMessage: "" };
     });
     return { results };
@@ -110,10 +113,10 @@ export const ACL_HANDLERS: readonly ApiHandler[] = [
   }),
 ];
 
-function validateAcl(acl: Acl): { errorCode: number; errorMessage: string | null } | undefined {
+function validateAcl(acl: Acl): ApiError | undefined {
   const { resourceType, resourceName, patternType, principal, host } = acl;
   if (Object.values(acl).includes(ANY) || patternType === AclPatternType.MATCH) {
-    return { errorCode: ErrorCode.UNKNOWN_SERVER_ERROR, errorMessage: null };
+    return createError(ErrorCode.UNKNOWN_SERVER_ERROR);
   }
   const invalid = ENUM_FIELDS.find(([field, codes]) => isUnknown(codes, acl[field]));
   if (invalid) return invalidRequest(`Invalid ${invalid[0]} UNKNOWN`);

@@ -22,21 +22,16 @@ export const INVALID_REQUEST_ERROR: ApiError = {
     "message was sent to an incompatible broker. See the broker logs for more details.",
 };
 
-export const SUCCESS: { readonly errorCode: number; readonly errorMessage: null } = {
-  errorCode: ErrorCode.NONE,
-  errorMessage: null,
-};
+export const SUCCESS: ApiError = { errorCode: ErrorCode.NONE, errorMessage: null };
 
-/** Kafka's message for UNKNOWN_TOPIC_OR_PARTITION. */
-export const UNKNOWN_TOPIC_MESSAGE = "This server does not host this topic-partition.";
 export const UNKNOWN_PARTITION_ERROR: ApiError = {
   errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-  errorMessage: UNKNOWN_TOPIC_MESSAGE,
+  errorMessage: "This server does not host this topic-partition.",
 };
 
 /** Returns an error whose message fits in a response, even if it quotes the request. */
-export function createError(errorCode: number, message: string): ApiError {
-  return { errorCode, errorMessage: truncate(message) };
+export function createError(errorCode: number, message: string | null = null): ApiError {
+  return { errorCode, errorMessage: message && truncate(message) };
 }
 
 export function invalidRequest(message: string): ApiError {

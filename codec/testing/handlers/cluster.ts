@@ -8,21 +8,19 @@ import {
   DescribeClusterServer,
 } from "../../protocol/messages/describe-cluster.ts";
 import { FindCoordinatorServer } from "../../protocol/messages/find-coordinator.ts";
-import {
-  type MetadataRequest,
-  type MetadataResponseTopicInit,
-  MetadataServer,
-} from "../../protocol/messages/metadata.ts";
+import { type MetadataRequest, MetadataServer } from "../../protocol/messages/metadata.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
-import type { FakeTopic } from "../metadata/cluster_state.ts";
+import type { ClusterState, FakeTopic } from "../metadata/cluster_state.ts";
 import { ADVERTISED_FEATURES, TRANSACTION_VERSION } from "../metadata/features.ts";
 import { toAccessError } from "../security/access.ts";
 import {
+  createError,
   INVALID_REQUEST_ERROR,
   MAX_PARTITIONS_PER_REQUEST,
   validateTopicName,
 } from "./api_errors.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
+import { describePartition } from "./partition_lookup.ts";
 import { autoCreateTopic } from "./topics.ts";
 
 const SOFTWARE_NAME_PATTERN = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
@@ -31,6 +29,7 @@ const FIRST_METADATA_TOPIC_ID_VERSION = 12;
 const MAX_CREATED_TOPICS = 100;
 /** The first version that looks up several keys at once (KIP-699). */
 const FIRST_BATCH_VERSION = 4;
+const NO_TOPIC = { isInternal: false, partitions: [] };
 const NO_NODE = { nodeId: -1, host: "", port: -1 };
 
 export const CLUSTER_HANDLERS: readonly ApiHandler[] = [
@@ -69,13 +68,13 @@ export const CLUSTER_HANDLERS: readonly ApiHandler[] = [
   }),
 
   defineHandler(MetadataServer, (request, context) => {
-    const { access, apiVersion, cluster } = context;
+    const { access, apiVersion, cluster, configs } = context;
     // Versions 10 and 11 can encode a topic ID or no name, but brokers do not support that.
     if (
       apiVersion < FIRST_METADATA_TOPIC_ID_VERSION &&
       request.topics?.some(({ name, topicId }) => name === null || topicId !== ZERO_UUID)
     ) {
-      const error = { errorCode: ErrorCode.INVALID_REQUEST, isInternal: false, partitions: [] };
+      const error = { errorCode: ErrorCode.INVALID_REQUEST, ...NO_TOPIC };
       const topics = request.topics.map(({ name, topicId }) => ({
         name: name ?? "",
         topicId,
@@ -83,38 +82,21 @@ export const CLUSTER_HANDLERS: readonly ApiHandler[] = [
       }));
       return { brokers: [], topics };
     }
-    const { liveNodes } = cluster;
-    const liveIds = new Set(liveNodes.map(({ nodeId }) => nodeId));
     const getOperations = (name: string) =>
       request.includeTopicAuthorizedOperations &&
       { topicAuthorizedOperations: access.getTopicOperations(name) };
-    const describe = (topic: FakeTopic) => ({
-      ...describeTopic(topic, liveIds),
-      ...getOperations(topic.name),
-    });
-    const requested = getRequestedTopics(request, apiVersion);
-    // Like Kafka, report each topic once, so that a small request cannot cause a huge response.
-    const unique = requested &&
-      new Map(requested.map((it) => [it.name ?? it.topicId, it])).values();
-    const configs = cluster.configs.broker(context.node.nodeId);
     const createsTopics = request.allowAutoTopicCreation &&
       configs.getBoolean("auto.create.topics.enable");
     let creations = Math.min(
       MAX_CREATED_TOPICS,
       MAX_PARTITIONS_PER_REQUEST / configs.getNumber("num.partitions"),
     );
-    const topics = unique && [...unique].map(({ name, topicId }) => {
-      const fail = (errorCode: number) => ({
-        name,
-        topicId,
-        errorCode,
-        isInternal: false,
-        partitions: [],
-      });
+    const topics = getRequestedTopics(request, context).map(({ name, topicId }) => {
+      const fail = (errorCode: number) => ({ name, topicId, errorCode, ...NO_TOPIC });
       const denial = access.checkTopicByNameOrId(AclOperation.DESCRIBE, { name, topicId });
       if (denial) return fail(denial);
       const topic = name === null ? cluster.topicById(topicId) : cluster.topic(name);
-      if (topic) return describe(topic);
+      if (topic) return { ...describeTopic(cluster, topic), ...getOperations(topic.name) };
       if (name === null) return fail(ErrorCode.UNKNOWN_TOPIC_ID);
       const creationDenial = createsTopics && access.checkTopicCreation(name);
       if (creationDenial) return fail(creationDenial);
@@ -125,13 +107,10 @@ export const CLUSTER_HANDLERS: readonly ApiHandler[] = [
       return { ...fail(errorCode), ...getOperations(name) };
     });
     return {
-      brokers: liveNodes.map(({ isFenced: _, ...node }) => node),
+      brokers: cluster.liveNodes.map(({ isFenced: _, ...node }) => node),
       clusterId: cluster.clusterId,
       controllerId: cluster.controllerId,
-      topics: topics ??
-        cluster.topics.filter(({ name }) => !access.checkTopic(AclOperation.DESCRIBE, name)).map(
-          describe,
-        ),
+      topics,
       ...request.includeClusterAuthorizedOperations &&
         { clusterAuthorizedOperations: access.getClusterOperations() },
     };
@@ -166,30 +145,25 @@ export const CLUSTER_HANDLERS: readonly ApiHandler[] = [
   }),
 ];
 
-/** Returns the topics that a request is for, or `null` for all. Those without a name have an ID. */
-function getRequestedTopics(
-  { topics }: MetadataRequest,
-  apiVersion: number,
-): MetadataRequest["topics"] {
+/** Returns the topics that a request is for. Those without a name have an ID. */
+function getRequestedTopics({ topics }: MetadataRequest, context: RequestContext) {
   // Version 0 has no null array, and uses an empty one to request all topics.
-  if (!topics || apiVersion === 0 && topics.length === 0) return null;
+  if (!topics || context.apiVersion === 0 && topics.length === 0) {
+    return context.access.listTopics();
+  }
   // If there is any ID, Kafka ignores all names. The Java client sends an empty name with an ID.
   const byId = topics.filter(({ topicId }) => topicId !== ZERO_UUID);
-  if (byId.length === 0) return topics;
-  return byId.map(({ topicId }) => ({ name: null, topicId }));
+  const requested = byId[0] ? byId.map(({ topicId }) => ({ name: null, topicId })) : topics;
+  // Like Kafka, report each topic once, so that a small request cannot cause a huge response.
+  return [...new Map(requested.map((it) => [it.name ?? it.topicId, it])).values()];
 }
 
-function describeTopic(topic: FakeTopic, liveIds: ReadonlySet<number>): MetadataResponseTopicInit {
-  const { name, topicId, isInternal } = topic;
-  const partitions = topic.partitions.map(({ index, leaderId, leaderEpoch, replicas, isr }) => ({
-    errorCode: liveIds.has(leaderId) ? ErrorCode.NONE : ErrorCode.LEADER_NOT_AVAILABLE,
-    partitionIndex: index,
-    leaderId: liveIds.has(leaderId) ? leaderId : -1,
-    leaderEpoch,
-    replicaNodes: replicas,
-    isrNodes: isr,
-    offlineReplicas: replicas.filter((id) => !liveIds.has(id)),
-  }));
+function describeTopic(cluster: ClusterState, { name, topicId, isInternal, ...topic }: FakeTopic) {
+  const partitions = topic.partitions.map((partition) => {
+    const described = describePartition(cluster, partition);
+    const errorCode = described.leaderId < 0 ? ErrorCode.LEADER_NOT_AVAILABLE : ErrorCode.NONE;
+    return { ...described, errorCode };
+  });
   return { errorCode: ErrorCode.NONE, name, topicId, isInternal, partitions };
 }
 
@@ -201,15 +175,11 @@ export function validateEndpointType(
   if (requested === EndpointType[listener]) return undefined;
   const other = listener === "BROKER" ? "CONTROLLER" : "BROKER";
   const error = requested === EndpointType[other]
-    ? {
-      errorCode: ErrorCode.MISMATCHED_ENDPOINT_TYPE,
-      errorMessage: `The request was sent to an endpoint of type ${listener}, ` +
-        `but we wanted an endpoint of type ${other}`,
-    }
-    : {
-      errorCode: ErrorCode.UNSUPPORTED_ENDPOINT_TYPE,
-      errorMessage: `Unsupported endpoint type ${requested}`,
-    };
+    ? createError(
+      ErrorCode.MISMATCHED_ENDPOINT_TYPE,
+      `The request was sent to an endpoint of type ${listener}, but we wanted an endpoint of type ${other}`,
+    )
+    : createError(ErrorCode.UNSUPPORTED_ENDPOINT_TYPE, `Unsupported endpoint type ${requested}`);
   return { ...error, clusterId: "", controllerId: -1, brokers: [] };
 }
 

@@ -5,7 +5,6 @@ import { AclOperation } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import {
   type OffsetCommitRequest,
-  type OffsetCommitResponseInit,
   OffsetCommitServer,
 } from "../../protocol/messages/offset-commit.ts";
 import { OffsetDeleteServer } from "../../protocol/messages/offset-delete.ts";
@@ -18,12 +17,21 @@ import {
   TxnOffsetCommitServer,
 } from "../../protocol/messages/txn-offset-commit.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
+import { toPartitionKey } from "../groups/assignors.ts";
 import { CONSUMER_PROTOCOL_TYPE } from "../groups/group.ts";
 import type { CommittedOffset } from "../groups/offset_store.ts";
-import { findGroup, FIRST_OFFSET_TOPIC_ID_VERSION, groupResults } from "./group_lookup.ts";
+import { findGroup } from "./group_lookup.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
-import { validateTransactionalWrite } from "./transaction_checks.ts";
+import { mergeTopics, type RequestedTopic } from "./partition_lookup.ts";
+import { validateTransactionalWrite } from "./transactions.ts";
 
+/** The first version of OffsetCommit and OffsetFetch that identifies topics by ID. */
+const FIRST_OFFSET_TOPIC_ID_VERSION = 10;
+const EARLY_ERRORS: readonly number[] = [
+  ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+  ErrorCode.UNKNOWN_TOPIC_ID,
+  ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+];
 /** The bytes of a record in `__consumer_offsets`, apart from its three strings. */
 const RECORD_OVERHEAD_BYTES = 60;
 const FIRST_TXN_TOPIC_ID_VERSION = 6;
@@ -32,6 +40,10 @@ const TRANSACTION_VERSIONS = { abortable: 4, v2: 5 };
 const FIRST_GROUP_ERROR_VERSION = 2;
 /** The first version that fetches the offsets of several groups at once (KIP-709). */
 const FIRST_BATCH_VERSION = 8;
+
+type RequestedGroup = Omit<OffsetFetchRequestGroup, "topics"> & {
+  topics: readonly RequestedTopic[] | null;
+};
 
 export const COMMITTED_OFFSET_HANDLERS: readonly ApiHandler[] = [
   defineHandler(OffsetCommitServer, (request, context) => ({
@@ -53,8 +65,7 @@ export const COMMITTED_OFFSET_HANDLERS: readonly ApiHandler[] = [
       const groups = new Map(request.groups.map((group) => [group.groupId, group])).values();
       return { groups: [...groups].map((group) => fetchOffsets(context, group, requireStable)) };
     }
-    const topics = request.topics?.map((topic) => ({ ...topic, topicId: ZERO_UUID })) ?? null;
-    const group = { groupId, memberId: null, memberEpoch: -1, topics };
+    const group = { groupId, memberId: null, memberEpoch: -1, topics: request.topics };
     const result = fetchOffsets(context, group, requireStable);
     return {
       ...context.apiVersion >= FIRST_GROUP_ERROR_VERSION && { errorCode: result.errorCode },
@@ -65,9 +76,7 @@ export const COMMITTED_OFFSET_HANDLERS: readonly ApiHandler[] = [
   defineHandler(OffsetDeleteServer, ({ groupId, topics }, context) => {
     const { access, cluster } = context;
     const fail = (errorCode: number) => ({ errorCode, topics: [] });
-    const denial = access.checkGroup(AclOperation.DELETE, groupId);
-    if (denial) return fail(denial);
-    const { errorCode, group } = findGroup(context, groupId);
+    const { errorCode, group } = findGroup(context, groupId, { operation: AclOperation.DELETE });
     if (!group || group.type === "share") return fail(errorCode || ErrorCode.GROUP_ID_NOT_FOUND);
     // The subscriptions of other kinds of members are opaque to the coordinator.
     if (group.state !== "Empty" && group.protocolType !== CONSUMER_PROTOCOL_TYPE) {
@@ -98,31 +107,29 @@ export const COMMITTED_OFFSET_HANDLERS: readonly ApiHandler[] = [
  * @param usesIds Whether this version identifies topics by ID.
  * @param transaction The producer, and a check of its transaction that returns an error code.
  */
-export function commitOffsets(
+function commitOffsets(
   request: OffsetCommitRequest | TxnOffsetCommitRequest,
   context: RequestContext,
   usesIds: boolean,
   transaction?: { readonly producerId: bigint; validate(): number },
-): OffsetCommitResponseInit["topics"] {
+) {
   const { groupId, memberId, groupInstanceId, generationIdOrMemberEpoch } = request;
-  const { access, apiVersion, cluster, nowMs } = context;
+  const { access, apiVersion, cluster, configs, nowMs } = context;
   const requestDenial = "transactionalId" in request &&
       access.checkTransaction(AclOperation.WRITE, request.transactionalId) ||
     access.checkGroup(AclOperation.READ, groupId);
   const commits = request.topics.flatMap(({ name, topicId, partitions }) => {
-    const key = { name, topicId };
-    const denial = requestDenial || access.checkTopicByNameOrId(AclOperation.READ, key);
-    const topic = usesIds ? cluster.topicById(topicId) : cluster.topic(name);
-    return partitions.map((partition) => ({
-      key,
-      denial,
-      topic: denial ? undefined : topic,
-      ...partition,
-    }));
+    const topic = { name, topicId };
+    const known = usesIds ? cluster.topicById(topicId) : cluster.topic(name);
+    const topicError = requestDenial || access.checkTopicByNameOrId(AclOperation.READ, topic) ||
+      (!known && usesIds ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.NONE);
+    return partitions.map((commit) => {
+      const errorCode = topicError ||
+        (known?.partitions[commit.partitionIndex] ? 0 : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+      return { ...commit, metadata: commit.committedMetadata ?? "", topic, known, errorCode };
+    });
   });
-  const partitions = commits.flatMap(({ topic, partitionIndex: partition }) =>
-    topic?.partitions[partition] ? { topicId: topic.topicId, partition } : []
-  );
+  const valid = commits.filter(({ errorCode }) => !errorCode);
   const committer = {
     groupId,
     memberId,
@@ -130,59 +137,46 @@ export function commitOffsets(
     generationId: generationIdOrMemberEpoch,
     isTransactional: transaction !== undefined,
     apiVersion,
-    partitions,
+    partitions: valid.map((it) => toPartitionKey(it.known!.topicId, it.partitionIndex)),
   };
-  const configs = cluster.configs.broker(context.node.nodeId);
   // Kafka compares this limit with the number of characters.
   const maxMetadataLength = configs.getNumber("offset.metadata.max.bytes");
   // The coordinator writes all the offsets in one batch, which must not be too large.
   let batchBytes = 0;
-  for (const { topic, partitionIndex, committedMetadata } of commits) {
-    const { length } = committedMetadata ?? "";
-    if (!topic?.partitions[partitionIndex] || length > maxMetadataLength) continue;
-    batchBytes += RECORD_OVERHEAD_BYTES + groupId.length + topic.name.length + length;
+  for (const { known, metadata } of valid) {
+    if (metadata.length > maxMetadataLength) continue;
+    batchBytes += RECORD_OVERHEAD_BYTES + groupId.length + known!.name.length + metadata.length;
   }
   // A request without a valid partition does not reach the coordinator, so it creates no group.
-  const groupError = partitions.length === 0
+  const groupError = valid.length === 0
     ? ErrorCode.NONE
     : findGroup(context, groupId, { allowsEmptyId: true }).errorCode || transaction?.validate() ||
       cluster.groups.validateCommit(committer, nowMs) ||
       (batchBytes > configs.getNumber("message.max.bytes") ? ErrorCode.UNKNOWN_SERVER_ERROR : 0);
 
-  const store = ({ topic, partitionIndex: partition, ...commit }: typeof commits[number]) => {
-    if (commit.denial) return commit.denial;
-    if (!topic && usesIds) return ErrorCode.UNKNOWN_TOPIC_ID;
-    if (!topic?.partitions[partition]) return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-    if (groupError) return groupError;
-    const { committedOffset: offset, committedLeaderEpoch: leaderEpoch } = commit;
-    const metadata = commit.committedMetadata ?? "";
-    if (metadata.length > maxMetadataLength) return ErrorCode.OFFSET_METADATA_TOO_LARGE;
-    cluster.offsets.commit(groupId, {
-      topic: topic.name,
-      partition,
-      offset,
-      leaderEpoch,
-      metadata,
-    }, transaction?.producerId);
-    return ErrorCode.NONE;
-  };
-  const results = commits.map((commit) => ({
-    topic: commit.key,
-    partitionIndex: commit.partitionIndex,
-    errorCode: store(commit),
-  }));
-  return groupResults(results);
+  for (const commit of valid) {
+    const { committedOffset: offset, committedLeaderEpoch: leaderEpoch, metadata } = commit;
+    commit.errorCode = groupError ||
+      (metadata.length > maxMetadataLength ? ErrorCode.OFFSET_METADATA_TOO_LARGE : ErrorCode.NONE);
+    if (commit.errorCode) continue;
+    const [topic, partition] = [commit.known!.name, commit.partitionIndex];
+    const committed = { topic, partition, offset, leaderEpoch, metadata };
+    cluster.offsets.commit(groupId, committed, transaction?.producerId);
+  }
+  return groupResults(commits);
 }
 
 function fetchOffsets(
   context: RequestContext,
-  { groupId, memberId, memberEpoch, topics }: OffsetFetchRequestGroup,
+  { groupId, memberId, memberEpoch, topics }: RequestedGroup,
   requireStable: boolean,
 ) {
   const { access, apiVersion, cluster } = context;
-  const { errorCode: lookupError, group } = findGroup(context, groupId, { allowsEmptyId: true });
-  const errorCode = access.checkGroup(AclOperation.DESCRIBE, groupId) ||
-    (group?.type === "consumer" ? group.validateOffsetFetch(memberId, memberEpoch) : lookupError);
+  const lookup = { operation: AclOperation.DESCRIBE, allowsEmptyId: true };
+  const { errorCode: lookupError, group } = findGroup(context, groupId, lookup);
+  const errorCode = group?.type === "consumer"
+    ? group.validateOffsetFetch(memberId, memberEpoch)
+    : lookupError;
   if (errorCode && apiVersion >= FIRST_GROUP_ERROR_VERSION) {
     return { groupId, errorCode, topics: [] };
   }
@@ -199,16 +193,10 @@ function fetchOffsets(
       : toResult(partition, ErrorCode.NONE, cluster.offsets.get(groupId, topic, partition));
   };
   const usesIds = apiVersion >= FIRST_OFFSET_TOPIC_ID_VERSION;
-  // Repeated entries are merged, so that a small request cannot cause a huge response.
-  const requested = groupBy(
-    topics ?? listCommittedTopics(context, groupId),
-    (topic) => usesIds ? topic.topicId : topic.name,
-  );
-  const results = [...requested.values()].map((entries) => {
-    const { name, topicId } = entries[0]!;
-    const indexes = new Set(entries.flatMap(({ partitionIndexes }) => partitionIndexes));
-    const topic = usesIds ? cluster.topicById(topicId)?.name : name;
-    const partitions = [...indexes].map((index) => fetchOffset(topic, index));
+  const results = mergeTopics(topics ?? listCommittedTopics(context, groupId)).map((requested) => {
+    const { name, topicId, partitionIndexes } = requested;
+    const topic = usesIds ? cluster.topicById(topicId!)?.name : name;
+    const partitions = partitionIndexes.map((index) => fetchOffset(topic, index));
     return { isKnown: topic !== undefined, result: { name, topicId, partitions } };
   });
   // Kafka appends the topics whose IDs it does not know.
@@ -219,9 +207,8 @@ function fetchOffsets(
 /** Omits the topics that the client cannot describe. */
 function listCommittedTopics({ access, cluster }: RequestContext, groupId: string) {
   const byTopic = groupBy(cluster.offsets.list(groupId), ({ topic }) => topic);
-  return [...byTopic].filter(([name]) => !access.checkTopic(AclOperation.DESCRIBE, name)).map((
-    [name, offsets],
-  ) => ({
+  const visible = [...byTopic].filter(([name]) => !access.checkTopic(AclOperation.DESCRIBE, name));
+  return visible.map(([name, offsets]) => ({
     name,
     topicId: cluster.topic(name)?.topicId ?? ZERO_UUID,
     partitionIndexes: offsets.map(({ partition }) => partition).sort((a, b) => a - b),
@@ -229,12 +216,30 @@ function listCommittedTopics({ access, cluster }: RequestContext, groupId: strin
 }
 
 function toResult(partitionIndex: number, errorCode: number, committed?: CommittedOffset) {
-  const { offset = -1n, leaderEpoch = -1, metadata = "" } = committed ?? {};
+  const { offset: committedOffset = -1n, leaderEpoch = -1, metadata = "" } = committed ?? {};
   return {
     partitionIndex,
-    committedOffset: offset,
+    committedOffset,
     committedLeaderEpoch: leaderEpoch,
     metadata,
     errorCode,
   };
+}
+
+/**
+ * Orders the results of OffsetCommit or OffsetDelete as Kafka does, which reports the unknown
+ * and denied partitions before it passes the others to the coordinator.
+ */
+function groupResults<Topic extends { name: string; topicId?: string }>(
+  results: readonly { topic: Topic; partitionIndex: number; errorCode: number }[],
+) {
+  const isEarly = ({ errorCode }: { errorCode: number }) => EARLY_ERRORS.includes(errorCode);
+  const early = results.filter(isEarly);
+  const ordered = [...early, ...results.filter((result) => !isEarly(result))];
+  // Kafka merges the entries of a repeated topic only when it combines the two lists.
+  const getKey = ({ topic }: { topic: Topic }) => early[0] ? topic.name || topic.topicId : topic;
+  return [...groupBy(ordered, getKey).values()].map((partitions) => ({
+    ...partitions[0]!.topic,
+    partitions: partitions.map(({ partitionIndex, errorCode }) => ({ partitionIndex, errorCode })),
+  }));
 }

@@ -10,10 +10,7 @@ import {
 } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { AlterConfigsServer } from "../../protocol/messages/alter-configs.ts";
-import {
-  type DescribeConfigsRequestResource,
-  DescribeConfigsServer,
-} from "../../protocol/messages/describe-configs.ts";
+import { DescribeConfigsServer } from "../../protocol/messages/describe-configs.ts";
 import { IncrementalAlterConfigsServer } from "../../protocol/messages/incremental-alter-configs.ts";
 import { ListConfigResourcesServer } from "../../protocol/messages/list-config-resources.ts";
 import { MIN_ISR } from "../configs/config_store.ts";
@@ -79,7 +76,7 @@ export const CONFIG_HANDLERS: readonly ApiHandler[] = [
   defineHandler(ListConfigResourcesServer, (request, { access, apiVersion, cluster }) => {
     const errorCode = access.checkCluster(AclOperation.DESCRIBE_CONFIGS);
     if (errorCode) return { errorCode, configResources: [] };
-    const types = apiVersion === 0 ? [ConfigResourceType.CLIENT_METRICS] : request.resourceTypes;
+    const types = apiVersion === 0 ? [CLIENT_METRICS] : request.resourceTypes;
     if (!types.every(isResourceType)) {
       return { errorCode: ErrorCode.UNSUPPORTED_VERSION, configResources: [] };
     }
@@ -137,7 +134,6 @@ export const CONFIG_HANDLERS: readonly ApiHandler[] = [
 
 /** Returns the names of each type in Kafka's order. A group is listed only if it has configs. */
 function listNames({ configs, liveNodes, topics }: ClusterState): [number, string[]][] {
-  const { GROUP, CLIENT_METRICS, BROKER_LOGGER, BROKER, TOPIC } = ConfigResourceType;
   const nodeIds = liveNodes.map(({ nodeId }) => `${nodeId}`);
   return [
     [GROUP, configs.listNames(GROUP)],
@@ -150,7 +146,7 @@ function listNames({ configs, liveNodes, topics }: ClusterState): [number, strin
 
 function validateDescribed(
   { cluster, node }: RequestContext,
-  { resourceType, resourceName }: DescribeConfigsRequestResource,
+  { resourceType, resourceName }: Omit<Resource, "configs">,
 ): ApiError | undefined {
   if (resourceType === TOPIC) {
     if (cluster.topic(resourceName)) return undefined;
@@ -341,7 +337,7 @@ function validateBrokerConfig(broker: string, name: string, value: string): ApiE
 }
 
 function validateConfig(
-  { cluster, node }: RequestContext,
+  { configs }: RequestContext,
   resourceType: number,
   name: string,
   value: string,
@@ -370,7 +366,7 @@ function validateConfig(
   const [min, max] = ["min", "max"]
     .map((side) => `group.${name.replace(".", `.${side}.`)}`)
     .filter((limit) => getDefinitions(BROKER).has(limit))
-    .map((limit) => cluster.configs.broker(node.nodeId).getNumber(limit));
+    .map((limit) => configs.getNumber(limit));
   if (max === undefined || isInRange(min!, max)) return undefined;
   return invalidConfig(`${name} must be in the range ${min} to ${max} inclusive.`);
 }

@@ -3,7 +3,7 @@ import { AclOperation, IsolationLevel } from "../../protocol/enums.ts";
 import {
   type FetchRequest,
   type FetchResponseInit,
-  type FetchResponsePartitionDataInit,
+  type FetchResponsePartitionDataInit as PartitionData,
   FetchServer,
 } from "../../protocol/messages/fetch.ts";
 import type { PartitionLog } from "../log/partition_log.ts";
@@ -35,9 +35,8 @@ function fetch(
   context: RequestContext,
   deadlineMs: number,
 ): FetchResponseInit | null {
-  const { access, apiVersion, cluster } = context;
+  const { access, apiVersion, cluster, configs } = context;
   const isReadCommitted = request.isolationLevel === IsolationLevel.READ_COMMITTED;
-  const configs = cluster.configs.broker(context.node.nodeId);
   const maxTotalBytes = Math.min(request.maxBytes, configs.getNumber("fetch.max.bytes"));
   const isRackAware = configs.getString("replica.selector.class") !== null;
   // This is the ID of the broker that sent the request, or negative for a consumer.
@@ -48,7 +47,7 @@ function fetch(
   const responses = request.topics.map(({ topic, topicId, partitions }) => ({
     topic,
     topicId,
-    partitions: partitions.map((requested): FetchResponsePartitionDataInit => {
+    partitions: partitions.map((requested): PartitionData => {
       const { partition: index, currentLeaderEpoch, fetchOffset, partitionMaxBytes } = requested;
       const isDenied = replicaId >= 0
         ? access.checkCluster(AclOperation.CLUSTER_ACTION)
@@ -57,13 +56,12 @@ function fetch(
       // Only a topic in a fetch session has both a name and an ID.
       const usesTopicIds = apiVersion >= FIRST_TOPIC_ID_VERSION;
       const isDeleted = usesTopicIds && topic !== "" && !cluster.topicById(topicId);
-      const { errorCode, partition, currentLeader } = findLeaderPartition(
-        context,
-        usesTopicIds && !isDeleted ? { topicId } : { name: topic },
+      const { errorCode, partition, currentLeader } = findLeaderPartition(context, {
+        ...usesTopicIds && !isDeleted ? { topicId } : { name: topic },
         index,
-        isDeleted ? -1 : currentLeaderEpoch,
-        apiVersion >= FIRST_FOLLOWER_VERSION,
-      );
+        currentLeaderEpoch: isDeleted ? -1 : currentLeaderEpoch,
+        allowFollower: apiVersion >= FIRST_FOLLOWER_VERSION,
+      });
       if (!partition) {
         const hint = currentLeader && apiVersion >= FIRST_CURRENT_LEADER_VERSION &&
           { currentLeader };
@@ -177,10 +175,7 @@ function findDivergingEpoch(
   return epoch < lastFetchedEpoch || endOffset < fetchOffset ? { epoch, endOffset } : undefined;
 }
 
-function createPartitionError(
-  partitionIndex: number,
-  errorCode: number,
-): FetchResponsePartitionDataInit {
+function createPartitionError(partitionIndex: number, errorCode: number): PartitionData {
   const isRejectedEarly = errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION ||
     errorCode === ErrorCode.UNKNOWN_TOPIC_ID || errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED;
   return {

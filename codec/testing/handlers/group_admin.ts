@@ -10,23 +10,21 @@ import { DescribeShareGroupOffsetsServer } from "../../protocol/messages/describ
 import { ListGroupsServer } from "../../protocol/messages/list-groups.ts";
 import {
   type ShareGroupDescribeRequest,
-  type ShareGroupDescribeResponseAssignmentInit as Assignment,
   ShareGroupDescribeServer,
 } from "../../protocol/messages/share-group-describe.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import { toPartitionKey } from "../groups/assignors.ts";
 import { describeAssignment } from "../groups/consumer_group.ts";
-import type { Group } from "../groups/group_coordinator.ts";
 import { ShareGroup } from "../groups/share_group.ts";
 import { toAccessError } from "../security/access.ts";
-import { UNKNOWN_PARTITION_ERROR } from "./api_errors.ts";
+import { createError, UNKNOWN_PARTITION_ERROR } from "./api_errors.ts";
 import { createNotFoundMessage, findGroup, isConsumerProtocolEnabled } from "./group_lookup.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 
 /** The first version that reports an unknown group as an error (KIP-1043). */
 const FIRST_NOT_FOUND_VERSION = 6;
+const DESCRIBE_ANY_ID = { operation: AclOperation.DESCRIBE, allowsEmptyId: true };
 const NO_CLASSIC_DETAILS = { groupState: "", protocolType: "", protocolData: "", members: [] };
-type Member = { assignment: Assignment; targetAssignment?: Assignment };
 
 const HIDDEN_TOPIC_MESSAGE =
   "The group has described topic(s) that the client is not authorized to describe.";
@@ -58,9 +56,7 @@ export const GROUP_ADMIN_HANDLERS: readonly ApiHandler[] = [
 
   defineHandler(DescribeGroupsServer, (request, context) => ({
     groups: [...new Set(request.groups)].map((groupId) => {
-      const denial = context.access.checkGroup(AclOperation.DESCRIBE, groupId);
-      if (denial) return { groupId, errorCode: denial, ...NO_CLASSIC_DETAILS };
-      const { errorCode, group } = findGroup(context, groupId, { allowsEmptyId: true });
+      const { errorCode, group } = findGroup(context, groupId, DESCRIBE_ANY_ID);
       if (errorCode) return { groupId, errorCode, ...NO_CLASSIC_DETAILS };
       const isClassic = group?.type === "classic";
       const details = isClassic ? group.describe() : { ...NO_CLASSIC_DETAILS, groupState: "Dead" };
@@ -68,37 +64,26 @@ export const GROUP_ADMIN_HANDLERS: readonly ApiHandler[] = [
         const errorMessage = createNotFoundMessage(groupId, group && "classic");
         return { groupId, errorCode: ErrorCode.GROUP_ID_NOT_FOUND, errorMessage, ...details };
       }
-      return {
-        groupId,
-        errorCode,
-        ...details,
-        ...request.includeAuthorizedOperations &&
-          { authorizedOperations: context.access.getGroupOperations(groupId) },
-      };
+      const operations = request.includeAuthorizedOperations &&
+        { authorizedOperations: context.access.getGroupOperations(groupId) };
+      return { groupId, errorCode, ...details, ...operations };
     }),
   })),
 
-  defineHandler(ConsumerGroupDescribeServer, (request, context) =>
-    describeGroups(
-      request,
-      context,
-      "consumer",
-      (group) => group.type === "consumer" && group.describe(context),
-    )),
+  defineHandler(
+    ConsumerGroupDescribeServer,
+    (request, context) => describeGroups(request, context, "consumer"),
+  ),
 
-  defineHandler(ShareGroupDescribeServer, (request, context) =>
-    describeGroups(
-      request,
-      context,
-      "share",
-      (group) => group.type === "share" && group.describe(context),
-    )),
+  defineHandler(
+    ShareGroupDescribeServer,
+    (request, context) => describeGroups(request, context, "share"),
+  ),
 
   defineHandler(DeleteGroupsServer, (request, context) => ({
     results: [...new Set(request.groupsNames)].map((groupId) => {
-      const denial = context.access.checkGroup(AclOperation.DELETE, groupId);
-      if (denial) return { groupId, errorCode: denial };
-      const { errorCode, group } = findGroup(context, groupId, { allowsEmptyId: true });
+      const lookup = { operation: AclOperation.DELETE, allowsEmptyId: true };
+      const { errorCode, group } = findGroup(context, groupId, lookup);
       if (!group) return { groupId, errorCode: errorCode || ErrorCode.GROUP_ID_NOT_FOUND };
       if (group.state !== "Empty") return { groupId, errorCode: ErrorCode.NON_EMPTY_GROUP };
       context.cluster.groups.delete(groupId);
@@ -117,8 +102,7 @@ export const GROUP_ADMIN_HANDLERS: readonly ApiHandler[] = [
       if (errorCode && !topics) {
         return {
           groupId,
-          errorCode,
-          errorMessage: "This is not the correct coordinator.",
+          ...createError(errorCode, "This is not the correct coordinator."),
           topics: [],
         };
       }
@@ -142,11 +126,12 @@ export const GROUP_ADMIN_HANDLERS: readonly ApiHandler[] = [
 
   defineHandler(AlterShareGroupOffsetsServer, ({ groupId, topics }, context) => {
     const { access, cluster, nowMs } = context;
-    const fail = (errorCode: number, errorMessage: string | null = null) => (
-      { errorCode, errorMessage, responses: [] }
-    );
+    const fail = (errorCode: number, message?: string) => ({
+      ...createError(errorCode, message),
+      responses: [],
+    });
     const denial = toAccessError(access.checkGroup(AclOperation.READ, groupId));
-    if (denial) return fail(denial.errorCode, denial.errorMessage);
+    if (denial) return { ...denial, responses: [] };
     const { errorCode, group = new ShareGroup(groupId) } = findGroup(context, groupId);
     if (errorCode) return fail(errorCode);
     if (group.type !== "share") {
@@ -177,19 +162,20 @@ function createFilter(values: readonly string[]): (value: string) => boolean {
   return (value) => accepted.size === 0 || accepted.has(value.toLowerCase());
 }
 
-/** @param describe Returns `false` for a group of another type. */
-function describeGroups<Details extends { members: readonly Member[] }>(
+/** Serves ConsumerGroupDescribe and ShareGroupDescribe, which differ only in the fields of a member. */
+function describeGroups(
   { groupIds, includeAuthorizedOperations }: ShareGroupDescribeRequest,
   context: RequestContext,
-  type: Group["type"],
-  describe: (group: Group) => Details | false,
+  type: "consumer" | "share",
 ) {
   const { access } = context;
   // Kafka reports invalid IDs first.
   const groups = [...new Set(groupIds)].sort((a, b) => Number(!b) - Number(!a)).map((groupId) => {
-    const fail = (errorCode: number, errorMessage: string | null = null) => (
-      { groupId, errorCode, errorMessage, ...NO_DETAILS }
-    );
+    const fail = (errorCode: number, message?: string) => ({
+      groupId,
+      ...createError(errorCode, message),
+      ...NO_DETAILS,
+    });
     const denial = access.checkGroup(AclOperation.DESCRIBE, groupId);
     if (denial) return fail(denial);
     if (type === "consumer" && !isConsumerProtocolEnabled(context)) {
@@ -197,13 +183,12 @@ function describeGroups<Details extends { members: readonly Member[] }>(
     }
     const { errorCode, group } = findGroup(context, groupId);
     if (errorCode) return fail(errorCode);
-    const details = group && describe(group);
-    if (!details) {
+    if (group?.type !== type) {
       return fail(ErrorCode.GROUP_ID_NOT_FOUND, createNotFoundMessage(groupId, group && type));
     }
+    const details = group.describe(context);
     const hasHiddenTopic = details.members
-      .flatMap((it) => [it.assignment, it.targetAssignment])
-      .flatMap((assignment) => assignment?.topicPartitions ?? [])
+      .flatMap((it) => [...it.assignment.topicPartitions, ...it.targetAssignment.topicPartitions])
       .some(({ topicName }) => access.checkTopic(AclOperation.DESCRIBE, topicName));
     if (hasHiddenTopic) return fail(ErrorCode.TOPIC_AUTHORIZATION_FAILED, HIDDEN_TOPIC_MESSAGE);
     const operations = includeAuthorizedOperations &&

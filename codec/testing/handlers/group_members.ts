@@ -14,20 +14,23 @@ import {
   ShareGroupHeartbeatServer,
 } from "../../protocol/messages/share-group-heartbeat.ts";
 import { SyncGroupServer } from "../../protocol/messages/sync-group.ts";
-import { ClassicGroup, createJoinError, createSyncError } from "../groups/classic_group.ts";
+import {
+  ClassicGroup,
+  createJoinError,
+  createSyncError,
+  type Deferred,
+} from "../groups/classic_group.ts";
 import { ConsumerGroup, createHeartbeatError } from "../groups/consumer_group.ts";
 import { CONSUMER_PROTOCOL_TYPE } from "../groups/group.ts";
 import { allowsMigration } from "../groups/group_coordinator.ts";
 import { ShareGroup } from "../groups/share_group.ts";
 import {
-  awaitResponse,
   createNotFoundMessage,
   findGroup,
-  findMemberGroup,
   isConsumerProtocolEnabled,
   isValidShareMemberId,
 } from "./group_lookup.ts";
-import { type ApiHandler, defineHandler } from "./handler.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 
 /** The first version in which the protocol name can be null (KIP-559). */
 const FIRST_NULL_PROTOCOL_VERSION = 7;
@@ -48,8 +51,7 @@ export const GROUP_MEMBER_HANDLERS: readonly ApiHandler[] = [
     if (denial) return respond(createJoinError(denial, ""));
     const { errorCode, group: existing } = findGroup(context, groupId);
     if (errorCode) return fail(errorCode);
-    const { cluster, node, nowMs } = context;
-    const configs = cluster.configs.broker(node.nodeId);
+    const { cluster, configs, nowMs } = context;
     if (
       sessionTimeoutMs < configs.getNumber("group.min.session.timeout.ms") ||
       sessionTimeoutMs > configs.getNumber("group.max.session.timeout.ms")
@@ -81,15 +83,11 @@ export const GROUP_MEMBER_HANDLERS: readonly ApiHandler[] = [
   }),
 
   defineHandler(HeartbeatServer, (request, context) => {
-    const denial = context.access.checkGroup(AclOperation.READ, request.groupId);
-    if (denial) return { errorCode: denial };
     const { errorCode, group } = findMemberGroup(context, request.groupId);
     return { errorCode: group?.heartbeat(request, context.nowMs) ?? errorCode };
   }),
 
   defineHandler(LeaveGroupServer, (request, context) => {
-    const denial = context.access.checkGroup(AclOperation.READ, request.groupId);
-    if (denial) return { errorCode: denial };
     const { errorCode, group } = findMemberGroup(context, request.groupId);
     if (context.apiVersion < FIRST_BATCH_VERSION) {
       const member = { memberId: request.memberId, groupInstanceId: null };
@@ -97,27 +95,22 @@ export const GROUP_MEMBER_HANDLERS: readonly ApiHandler[] = [
     }
     if (!group && errorCode !== ErrorCode.UNKNOWN_MEMBER_ID) return { errorCode, members: [] };
     const errorCodes = group?.leave(request.members, context.nowMs);
-    return {
-      errorCode: ErrorCode.NONE,
-      members: request.members.map(({ memberId, groupInstanceId }, i) => ({
-        memberId,
-        groupInstanceId,
-        errorCode: errorCodes?.[i] ?? errorCode,
-      })),
-    };
+    const members = request.members.map(({ memberId, groupInstanceId }, i) => (
+      { memberId, groupInstanceId, errorCode: errorCodes?.[i] ?? errorCode }
+    ));
+    return { errorCode: ErrorCode.NONE, members };
   }),
 
   defineHandler(ConsumerGroupHeartbeatServer, (request, context) => {
     const { groupId, memberEpoch, serverAssignor } = request;
-    const { access, cluster, node, nowMs } = context;
+    const { access, cluster, configs, nowMs } = context;
     const denial = access.checkGroup(AclOperation.READ, groupId) ||
       request.subscribedTopicNames?.map((name) => access.checkTopic(AclOperation.DESCRIBE, name))
         .find(Boolean);
-    if (denial) return createHeartbeatError(denial, null);
-    const configs = cluster.configs.broker(node.nodeId);
+    if (denial) return createHeartbeatError(denial);
     const assignors = configs.getList("group.consumer.assignors");
     if (!isConsumerProtocolEnabled(context)) {
-      return createHeartbeatError(ErrorCode.UNSUPPORTED_VERSION, null);
+      return createHeartbeatError(ErrorCode.UNSUPPORTED_VERSION);
     }
     const problem = validateConsumerHeartbeat(request, context.apiVersion);
     if (problem) return createHeartbeatError(ErrorCode.INVALID_REQUEST, problem);
@@ -129,7 +122,7 @@ export const GROUP_MEMBER_HANDLERS: readonly ApiHandler[] = [
       );
     }
     const { errorCode, group } = findGroup(context, groupId);
-    if (errorCode) return createHeartbeatError(errorCode, null);
+    if (errorCode) return createHeartbeatError(errorCode);
     if (memberEpoch >= 0) cluster.groups.reserve(groupId, nowMs);
     if (group?.type === "consumer") return group.consumerHeartbeat(request, context, access);
 
@@ -164,11 +157,11 @@ export const GROUP_MEMBER_HANDLERS: readonly ApiHandler[] = [
     const rejection = access.checkGroup(AclOperation.READ, groupId) ||
       !isValidShareMemberId(memberId) && ErrorCode.INVALID_REQUEST ||
       names?.map((name) => access.checkTopic(AclOperation.DESCRIBE, name)).find(Boolean);
-    if (rejection) return createHeartbeatError(rejection, null);
+    if (rejection) return createHeartbeatError(rejection);
     const problem = validateShareHeartbeat(request);
     if (problem) return createHeartbeatError(ErrorCode.INVALID_REQUEST, problem);
     const { errorCode, group: existing } = findGroup(context, groupId);
-    if (errorCode) return createHeartbeatError(errorCode, null);
+    if (errorCode) return createHeartbeatError(errorCode);
     const isJoining = memberEpoch === MemberEpoch.JOIN_GROUP;
     const group = existing ?? (isJoining ? new ShareGroup(groupId) : undefined);
     if (group?.type !== "share") {
@@ -220,4 +213,33 @@ function validateShareHeartbeat(request: ShareGroupHeartbeatRequest): string | u
   if (request.memberEpoch === MemberEpoch.JOIN_GROUP && !request.subscribedTopicNames?.length) {
     return "SubscribedTopicNames must be set in first request.";
   }
+}
+
+/** Like `findGroup`, for a request of the classic protocol from a member. Has `group` on success. */
+function findMemberGroup(context: RequestContext, groupId: string) {
+  const { errorCode, group } = findGroup(context, groupId, { operation: AclOperation.READ });
+  if (group && group.type !== "share") return { errorCode, group };
+  return { errorCode: errorCode || ErrorCode.UNKNOWN_MEMBER_ID };
+}
+
+/**
+ * Waits until a classic group has produced a response, or has moved to another coordinator.
+ *
+ * @param adapt Adapts the group's response to the version of the request.
+ */
+function awaitResponse<Res>(
+  context: RequestContext<never, Res>,
+  groupId: string,
+  deferred: Deferred<Res>,
+  createError: (errorCode: number) => Res,
+  adapt: (response: Res) => Res = (response) => response,
+): Res | null {
+  const retry = (): Res | null => {
+    // The lookup applies timeouts, which can produce the response.
+    const { errorCode, group } = findMemberGroup(context, groupId);
+    if (deferred.response) return adapt(deferred.response);
+    if (group?.type === "classic") return context.wait(retry, group.deadlineMs);
+    return createError(errorCode || ErrorCode.UNKNOWN_MEMBER_ID);
+  };
+  return retry();
 }

@@ -1,4 +1,5 @@
 import type { ServerApi } from "../../protocol/wire/api.ts";
+import type { FakeConfigValues } from "../configs/config_store.ts";
 import type { ClusterState, FakeNode } from "../metadata/cluster_state.ts";
 import type { PartitionLog } from "../log/partition_log.ts";
 import type { Access } from "../security/access.ts";
@@ -33,6 +34,12 @@ export interface RequestContext<Req = never, Res = unknown> {
    * @internal
    */
   readonly access: Access;
+  /**
+   * The configs of the broker that received the request.
+   *
+   * @internal
+   */
+  readonly configs: FakeConfigValues;
   /**
    * A handler can set `onEnd`, which is called when the connection has ended.
    *

@@ -32,26 +32,21 @@ const HIGH_WATERMARK = -1n;
 export const LOG_OFFSET_HANDLERS: readonly ApiHandler[] = [
   defineHandler(ListOffsetsServer, (request, context) => {
     const reader = new BatchDecoder();
-    const topics = mergeTopics(request).map(({ name, partitions, isRepeated }) => ({
+    const topics = listOnce(request).map(({ name, partitions, isRepeated }) => ({
       name,
       partitions: partitions.map(({ partitionIndex, currentLeaderEpoch, timestamp }) => {
+        const fail = (errorCode: number) => ({ partitionIndex, errorCode });
         const denial = context.access.checkTopic(AclOperation.DESCRIBE, name);
-        if (denial) return { partitionIndex, errorCode: denial };
+        if (denial) return fail(denial);
         if (timestamp < 0n && context.apiVersion < (FIRST_VERSIONS.get(timestamp) ?? Infinity)) {
-          return { partitionIndex, errorCode: ErrorCode.UNSUPPORTED_VERSION };
+          return fail(ErrorCode.UNSUPPORTED_VERSION);
         }
-        const { errorCode, partition } = findLeaderPartition(
-          context,
-          { name },
-          partitionIndex,
-          currentLeaderEpoch,
-          request.replicaId === ReplicaId.DEBUGGING,
-        );
-        if (isRepeated(partitionIndex)) {
-          return { partitionIndex, errorCode: ErrorCode.INVALID_REQUEST };
-        }
-        if (!partition) return { partitionIndex, errorCode };
-        if (reader.isExhausted) return { partitionIndex, errorCode: ErrorCode.REQUEST_TIMED_OUT };
+        if (isRepeated(partitionIndex)) return fail(ErrorCode.INVALID_REQUEST);
+        const allowFollower = request.replicaId === ReplicaId.DEBUGGING;
+        const key = { name, index: partitionIndex, currentLeaderEpoch, allowFollower };
+        const { errorCode, partition } = findLeaderPartition(context, key);
+        if (!partition) return fail(errorCode);
+        if (reader.isExhausted) return fail(ErrorCode.REQUEST_TIMED_OUT);
         const result = findOffset(partition.log, timestamp, request, reader);
         const hasEpoch = context.apiVersion >= FIRST_LEADER_EPOCH_VERSION && result.offset >= 0n;
         // The latest offset has the current epoch, even if it is the last stable offset.
@@ -73,13 +68,8 @@ export const LOG_OFFSET_HANDLERS: readonly ApiHandler[] = [
         const denial = context.access.checkCluster(AclOperation.CLUSTER_ACTION) &&
           context.access.checkTopic(AclOperation.DESCRIBE, topic);
         if (denial) return { partition: index, errorCode: denial };
-        const key = { name: topic };
-        const { errorCode, partition } = findLeaderPartition(
-          context,
-          key,
-          index,
-          currentLeaderEpoch,
-        );
+        const key = { name: topic, index, currentLeaderEpoch };
+        const { errorCode, partition } = findLeaderPartition(context, key);
         return {
           partition: index,
           errorCode,
@@ -97,11 +87,8 @@ export const LOG_OFFSET_HANDLERS: readonly ApiHandler[] = [
         const fail = (errorCode: number) => ({ partitionIndex, errorCode, lowWatermark: -1n });
         const denial = context.access.checkTopic(AclOperation.DELETE, name);
         if (denial) return fail(denial);
-        const { errorCode, partition, topic } = findLeaderPartition(
-          context,
-          { name },
-          partitionIndex,
-        );
+        const key = { name, index: partitionIndex };
+        const { errorCode, partition, topic } = findLeaderPartition(context, key);
         if (!partition) return fail(errorCode);
         if (topic!.isInternal) return fail(ErrorCode.INVALID_TOPIC_EXCEPTION);
         const { log } = partition;
@@ -123,7 +110,7 @@ export const LOG_OFFSET_HANDLERS: readonly ApiHandler[] = [
 ];
 
 /** Lists each topic and partition once, as Kafka does. A lookup can take milliseconds. */
-function mergeTopics({ topics }: ListOffsetsRequest) {
+function listOnce({ topics }: ListOffsetsRequest) {
   return [...groupBy(topics, ({ name }) => name)].map(([name, entries]) => {
     const byIndex = groupBy(entries.flatMap((it) => it.partitions), (it) => it.partitionIndex);
     const partitions = [...byIndex.values()].map(([first]) => first!);

@@ -8,11 +8,18 @@ import type {
   FakePartition,
   FakeTopic,
 } from "../metadata/cluster_state.ts";
+import type { DescribeTopicPartitionsResponsePartitionInit } from "../../protocol/messages/describe-topic-partitions.ts";
 import { isUnderMinIsr } from "../metadata/isr.ts";
 import type { RequestContext } from "./handler.ts";
 
 /** The first version of Produce and Fetch that identifies topics by ID instead of name (KIP-516). */
 export const FIRST_TOPIC_ID_VERSION = 13;
+
+export interface RequestedTopic {
+  readonly name: string;
+  readonly topicId?: string;
+  readonly partitionIndexes: readonly number[];
+}
 
 /** Has `partition` and `topic` on success. Has `currentLeader` if the client's metadata is stale (KIP-951). */
 export interface PartitionLookup {
@@ -22,22 +29,24 @@ export interface PartitionLookup {
   readonly currentLeader?: { readonly leaderId: number; readonly leaderEpoch: number };
 }
 
-/**
- * Finds a partition and checks that this broker is its leader.
- *
- * @param currentLeaderEpoch The client's leader epoch, or -1 to skip that check (KIP-320).
- * @param allowFollower Accepts any replica of the partition (KIP-392).
- */
+/** Identifies a partition by the name of its topic, or else by its ID. */
+interface PartitionQuery {
+  readonly name?: string;
+  readonly topicId?: string;
+  readonly index: number;
+  /** The client's leader epoch. The default of -1 skips that check (KIP-320). */
+  readonly currentLeaderEpoch?: number;
+  /** Accepts any replica of the partition (KIP-392). */
+  readonly allowFollower?: boolean;
+}
+
+/** Finds a partition and checks that this broker is its leader. */
 export function findLeaderPartition(
-  context: RequestContext,
-  key: { readonly name: string } | { readonly topicId: string },
-  index: number,
-  currentLeaderEpoch = -1,
-  allowFollower = false,
+  { cluster, node: { nodeId } }: RequestContext,
+  { name, topicId, index, currentLeaderEpoch = -1, allowFollower }: PartitionQuery,
 ): PartitionLookup {
-  const { cluster, node: { nodeId } } = context;
-  const topic = "name" in key ? cluster.topic(key.name) : cluster.topicById(key.topicId);
-  if (!topic && "topicId" in key) return { errorCode: ErrorCode.UNKNOWN_TOPIC_ID };
+  const topic = name === undefined ? cluster.topicById(topicId!) : cluster.topic(name);
+  if (!topic && name === undefined) return { errorCode: ErrorCode.UNKNOWN_TOPIC_ID };
   const partition = topic?.partitions[index];
   if (!partition) return { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION };
   // Only requests can observe the high watermark, so this is early enough to update it.
@@ -71,22 +80,32 @@ export function findEpochEnd(
 export function getLeaderEndpoints(
   { cluster }: RequestContext,
   partitions: readonly { currentLeader?: { leaderId?: number | undefined } | undefined }[],
-): Pick<FakeNode, "nodeId" | "host" | "port" | "rack">[] {
+): FakeNode[] {
   const leaderIds = new Set(partitions.map(({ currentLeader }) => currentLeader?.leaderId ?? -1));
-  return [...leaderIds]
-    .flatMap((id) => cluster.nodes.get(id) ?? [])
-    .map(({ nodeId, host, port, rack }) => ({ nodeId, host, port, rack }));
+  return [...leaderIds].flatMap((id) => cluster.nodes.get(id) ?? []);
 }
 
-/** Returns the requested partitions that exist, each once. Without a request, returns them all. */
-export function selectPartitions(
-  cluster: ClusterState,
-  topics: readonly { name: string; partitionIndexes: readonly number[] }[] | null | undefined,
-): readonly Pick<FakeTopic, "name" | "partitions">[] {
-  if (!topics) return cluster.topics;
-  return [...groupBy(topics, ({ name }) => name)].map(([name, entries]) => {
-    const indexes = new Set(entries.flatMap(({ partitionIndexes }) => partitionIndexes));
-    const partitions = [...indexes].flatMap((i) => cluster.topic(name)?.partitions[i] ?? []);
-    return { name, partitions };
-  });
+/** Merges the repeated entries of a request, so that a small one cannot cause a huge response. */
+export function mergeTopics(topics: readonly RequestedTopic[]): RequestedTopic[] {
+  return [...groupBy(topics, ({ name, topicId }) => name || topicId).values()].map((entries) => ({
+    ...entries[0]!,
+    partitionIndexes: [...new Set(entries.flatMap(({ partitionIndexes }) => partitionIndexes))],
+  }));
+}
+
+/** Returns a partition as Metadata and DescribeTopicPartitions report it. */
+export function describePartition(
+  { nodes }: ClusterState,
+  { index, leaderId, leaderEpoch, replicas, isr }: FakePartition,
+): DescribeTopicPartitionsResponsePartitionInit {
+  const isLive = (id: number) => nodes.get(id)?.isFenced === false;
+  return {
+    errorCode: ErrorCode.NONE,
+    partitionIndex: index,
+    leaderId: isLive(leaderId) ? leaderId : -1,
+    leaderEpoch,
+    replicaNodes: replicas,
+    isrNodes: isr,
+    offlineReplicas: replicas.filter((id) => !isLive(id)),
+  };
 }

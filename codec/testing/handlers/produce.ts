@@ -2,9 +2,7 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { AclOperation } from "../../protocol/enums.ts";
 import {
   type ProduceRequest,
-  type ProduceRequestPartitionProduceData,
-  type ProduceRequestTopicProduceData,
-  type ProduceResponsePartitionProduceResponseInit,
+  type ProduceResponseInit,
   ProduceServer,
 } from "../../protocol/messages/produce.ts";
 import type { Batch } from "../../protocol/records/batch.ts";
@@ -18,12 +16,14 @@ import {
   FIRST_TOPIC_ID_VERSION,
   getLeaderEndpoints,
 } from "./partition_lookup.ts";
-import { expireProducers, validateTransactionalWrite } from "./transaction_checks.ts";
+import { expireProducers, validateTransactionalWrite } from "./transactions.ts";
 
 const FIRST_ZSTD_VERSION = 7;
 const FIRST_CURRENT_LEADER_VERSION = 10;
-const TRANSACTION_VERSIONS = { abortable: 11, v2: 12 };
+const TXN_VERSIONS = { abortable: 11, v2: 12 };
 const FULL_MESSAGE = "The fake cluster is full. Raise its `maxLogBytes`, or set retention.bytes.";
+
+type TopicData = ProduceRequest["topicData"][number];
 
 export const PRODUCE_HANDLERS: readonly ApiHandler[] = [
   defineHandler(ProduceServer, (request, context) => {
@@ -47,25 +47,22 @@ export const PRODUCE_HANDLERS: readonly ApiHandler[] = [
 
 function append(
   { acks, transactionalId }: ProduceRequest,
-  { name, topicId }: ProduceRequestTopicProduceData,
-  { index, records }: ProduceRequestPartitionProduceData,
+  { name, topicId }: TopicData,
+  { index, records }: TopicData["partitionData"][number],
   context: RequestContext,
   { reader, isFull }: { reader: BatchDecoder; isFull: boolean },
-): ProduceResponsePartitionProduceResponseInit {
+): ProduceResponseInit["responses"][number]["partitionResponses"][number] {
   const { access, apiVersion } = context;
-  const fail = (errorCode: number, logStartOffset = -1n) => ({
-    index,
-    errorCode,
-    baseOffset: -1n,
-    logStartOffset,
-  });
+  const fail = (errorCode: number, logStartOffset = -1n) => (
+    { index, errorCode, baseOffset: -1n, logStartOffset }
+  );
   const denial =
     transactionalId !== null && access.checkTransaction(AclOperation.WRITE, transactionalId) ||
     access.checkTopicByNameOrId(AclOperation.WRITE, { name, topicId });
   if (denial) return fail(denial);
   if (acks < -1 || acks > 1) return fail(ErrorCode.INVALID_REQUIRED_ACKS);
-  const key = apiVersion >= FIRST_TOPIC_ID_VERSION ? { topicId } : { name };
-  const { errorCode, partition, topic, currentLeader } = findLeaderPartition(context, key, index);
+  const key = apiVersion >= FIRST_TOPIC_ID_VERSION ? { topicId, index } : { name, index };
+  const { errorCode, partition, topic, currentLeader } = findLeaderPartition(context, key);
   if (!partition || !topic) {
     const hint = currentLeader && apiVersion >= FIRST_CURRENT_LEADER_VERSION && { currentLeader };
     return { ...fail(errorCode), ...hint };
@@ -91,17 +88,12 @@ function append(
     if (transactionalId === null) return fail(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
     const { producerId, producerEpoch, baseSequence } = batch;
     const producer = { transactionalId, producerId, producerEpoch };
-    const errorCode = validateTransactionalWrite(
-      context,
-      producer,
-      partition,
-      TRANSACTION_VERSIONS,
-    );
+    const errorCode = validateTransactionalWrite(context, producer, partition, TXN_VERSIONS);
     if (errorCode === ErrorCode.INVALID_TXN_STATE) {
       return { ...fail(errorCode), errorMessage: "Partition was not added to the transaction" };
     }
     if (errorCode !== ErrorCode.NONE) return fail(errorCode);
-    const mustStartAtZero = apiVersion >= TRANSACTION_VERSIONS.v2 && !log.producers.has(producerId);
+    const mustStartAtZero = apiVersion >= TXN_VERSIONS.v2 && !log.producers.has(producerId);
     if (mustStartAtZero && baseSequence !== 0) {
       return fail(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, log.startOffset);
     }

@@ -8,14 +8,8 @@ import {
   AlterPartitionReassignmentsServer,
 } from "../../protocol/messages/alter-partition-reassignments.ts";
 import { DescribeLogDirsServer } from "../../protocol/messages/describe-log-dirs.ts";
-import {
-  type DescribeTopicPartitionsResponseTopicInit,
-  DescribeTopicPartitionsServer,
-} from "../../protocol/messages/describe-topic-partitions.ts";
-import {
-  type ElectLeadersRequest,
-  ElectLeadersServer,
-} from "../../protocol/messages/elect-leaders.ts";
+import { DescribeTopicPartitionsServer } from "../../protocol/messages/describe-topic-partitions.ts";
+import { ElectLeadersServer } from "../../protocol/messages/elect-leaders.ts";
 import { ListPartitionReassignmentsServer } from "../../protocol/messages/list-partition-reassignments.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type {
@@ -42,14 +36,10 @@ import {
   validateTopicName,
 } from "./api_errors.ts";
 import { type ApiHandler, defineHandler } from "./handler.ts";
-import { selectPartitions } from "./partition_lookup.ts";
+import { describePartition, mergeTopics, type RequestedTopic } from "./partition_lookup.ts";
 
 /** The first version that has an error code for the whole request. */
 const FIRST_LOG_DIRS_ERROR_VERSION = 3;
-interface Failure {
-  readonly errorCode: number;
-  readonly errorMessage: string | null;
-}
 const [PREFERRED, UNCLEAN] = [0, 1];
 /** The first version that has an error code for the whole request. */
 const FIRST_ELECTION_ERROR_VERSION = 1;
@@ -57,31 +47,20 @@ const FIRST_ELECTION_ERROR_VERSION = 1;
 export const REPLICA_HANDLERS: readonly ApiHandler[] = [
   // Describes topics in the order of their names, a page of partitions at a time (KIP-966).
   defineHandler(DescribeTopicPartitionsServer, (request, context) => {
-    const { access, cluster } = context;
+    const { access, cluster, configs } = context;
     const { topicName: firstName = "", partitionIndex: firstIndex = 0 } = request.cursor ?? {};
-    const requested = request.topics.length > 0
-      ? request.topics
-      : cluster.topics.filter(({ name }) => !access.checkTopic(AclOperation.DESCRIBE, name));
+    const requested = request.topics.length > 0 ? request.topics : access.listTopics();
     const names = new Set(requested.map(({ name }) => name));
     const missing = { topicId: ZERO_UUID, isInternal: false, partitions: [] };
     if (firstIndex < 0 || request.cursor && request.topics.length > 0 && !names.has(firstName)) {
-      const topics = request.topics.map(({ name }) => ({
-        name,
-        errorCode: ErrorCode.INVALID_REQUEST,
-        ...missing,
-      }));
-      return { topics };
+      const errorCode = ErrorCode.INVALID_REQUEST;
+      return { topics: request.topics.map(({ name }) => ({ name, errorCode, ...missing })) };
     }
-    const isLive = (id: number) => cluster.nodes.get(id)?.isFenced === false;
-    const limit = cluster.configs.broker(context.node.nodeId).getNumber(
-      "max.request.partition.size.limit",
-    );
+    const limit = configs.getNumber("max.request.partition.size.limit");
     let remaining = Math.max(Math.min(request.responsePartitionLimit, limit), 1);
-    const topics: DescribeTopicPartitionsResponseTopicInit[] = [];
+    const topics = [];
     for (const name of [...names].filter((name) => name >= firstName).sort()) {
-      if (remaining === 0) {
-        return { topics, nextCursor: { topicName: name, partitionIndex: 0 } };
-      }
+      if (remaining === 0) return { topics, nextCursor: { topicName: name, partitionIndex: 0 } };
       const denial = access.checkTopic(AclOperation.DESCRIBE, name);
       if (denial) {
         topics.push({ name, errorCode: denial, ...missing });
@@ -89,31 +68,17 @@ export const REPLICA_HANDLERS: readonly ApiHandler[] = [
       }
       const topic = cluster.topic(name);
       const start = name === firstName ? firstIndex : 0;
-      const partitions = (topic?.partitions ?? []).slice(start, start + remaining).map((
-        partition,
-      ) => ({
-        errorCode: ErrorCode.NONE,
-        partitionIndex: partition.index,
-        leaderId: isLive(partition.leaderId) ? partition.leaderId : -1,
-        leaderEpoch: partition.leaderEpoch,
-        replicaNodes: partition.replicas,
-        isrNodes: partition.isr,
-        eligibleLeaderReplicas: partition.eligibleLeaderReplicas,
-        lastKnownElr: partition.lastKnownElr,
-        offlineReplicas: partition.replicas.filter((id) => !isLive(id)),
+      const partitions = (topic?.partitions ?? []).slice(start, start + remaining).map((it) => ({
+        ...describePartition(cluster, it),
+        eligibleLeaderReplicas: it.eligibleLeaderReplicas,
+        lastKnownElr: it.lastKnownElr,
       }));
       const errorCode = topic
         ? ErrorCode.NONE
         : validateTopicName(name)?.errorCode ?? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
       const { topicId, isInternal } = topic ?? missing;
-      topics.push({
-        name,
-        errorCode,
-        topicId,
-        isInternal,
-        partitions,
-        topicAuthorizedOperations: access.getTopicOperations(name),
-      });
+      const topicAuthorizedOperations = access.getTopicOperations(name);
+      topics.push({ name, errorCode, topicId, isInternal, partitions, topicAuthorizedOperations });
       remaining -= partitions.length;
       const partitionIndex = start + partitions.length;
       if (topic?.partitions[partitionIndex]) {
@@ -126,26 +91,25 @@ export const REPLICA_HANDLERS: readonly ApiHandler[] = [
   // Reports every replica in the first of `log.dirs`. Kafka's reassignment tool needs this API.
   defineHandler(
     DescribeLogDirsServer,
-    (request, { access, apiVersion, cluster, node: { nodeId } }) => {
+    (request, { access, apiVersion, cluster, configs, node }) => {
       const errorCode = access.checkCluster(AclOperation.DESCRIBE);
       if (errorCode) return { errorCode, results: [] };
-      const configs = cluster.configs.broker(nodeId);
       const [logDir = ""] = [...configs.getList("log.dirs"), ...configs.getList("log.dir")];
       const requested = request.topics?.map((it) => ({
         name: it.topic,
         partitionIndexes: it.partitions,
       }));
-      const topics = selectPartitions(cluster, requested).map(({ name, partitions }) => ({
-        name,
-        partitions: partitions.filter(({ replicas }) => replicas.includes(nodeId)).map((
-          { index, log },
-        ) => ({
-          partitionIndex: index,
-          partitionSize: BigInt(log.batchBytes),
-          offsetLag: 0n,
-          isFutureKey: false,
-        })),
-      })).filter(({ partitions }) => partitions.length > 0);
+      const topics = describePartitions(
+        cluster,
+        requested,
+        ({ index, log, replicas }) =>
+          replicas.includes(node.nodeId) && {
+            partitionIndex: index,
+            partitionSize: BigInt(log.batchBytes),
+            offsetLag: 0n,
+            isFutureKey: false,
+          },
+      );
       const totalBytes = BigInt(Math.floor(Math.min(cluster.maxLogBytes, Number.MAX_SAFE_INTEGER)));
       const usableBytes = cluster.topics.flatMap(({ partitions }) => partitions)
         .reduce((free, { log }) => free - BigInt(log.sizeBytes), totalBytes);
@@ -176,65 +140,72 @@ export const REPLICA_HANDLERS: readonly ApiHandler[] = [
   defineHandler(ListPartitionReassignmentsServer, (request, { access, cluster }) => {
     const denial = toAccessError(access.checkCluster(AclOperation.DESCRIBE));
     if (denial) return { ...denial, topics: [] };
-    const topics = selectPartitions(cluster, request.topics)
-      .map(({ name, partitions }) => ({
-        name,
-        partitions: partitions.filter(isReassigning).map((
-          { index, replicas, addingReplicas, removingReplicas },
-        ) => (
-          { partitionIndex: index, replicas, addingReplicas, removingReplicas }
-        )),
-      }))
-      .filter(({ partitions }) => partitions.length > 0);
+    const topics = describePartitions(cluster, request.topics, (partition) => {
+      const { index, replicas, addingReplicas, removingReplicas } = partition;
+      return isReassigning(partition) &&
+        { partitionIndex: index, replicas, addingReplicas, removingReplicas };
+    });
     return { ...SUCCESS, topics };
   }),
 
   defineHandler(ElectLeadersServer, (request, { access, apiVersion, cluster }) => {
     const { electionType, topicPartitions } = request;
-    const denial = toAccessError(access.checkCluster(AclOperation.ALTER));
-    if (denial) return failElections(request, denial, apiVersion);
-    if (electionType !== PREFERRED && electionType !== UNCLEAN) {
-      return failElections(
-        request,
-        invalidRequest(`Unknown election type ${electionType}`),
-        apiVersion,
-      );
-    }
-    const requested = topicPartitions ??
-      cluster.topics.map(({ name, partitions }) => ({
+    const rejection = toAccessError(access.checkCluster(AclOperation.ALTER)) ??
+      (electionType === PREFERRED || electionType === UNCLEAN
+        ? undefined
+        : invalidRequest(`Unknown election type ${electionType}`));
+    const requested = topicPartitions ?? (rejection ? [] : cluster.topics)
+      .map(({ name, partitions }) => ({
         topic: name,
-        partitions: partitions.map(({ index }) => index),
+        partitions: partitions.map((it) => it.index),
       }));
     const needed = requested.flatMap(({ topic, partitions }) =>
       partitions.flatMap((index) => cluster.topic(topic)?.partitions[index] ?? [])
     ).filter((partition) => needsElection(partition, electionType));
-    if (needed.length > MAX_PARTITIONS_PER_REQUEST) {
-      return failElections(
-        { ...request, topicPartitions: requested },
-        TOO_MANY_PARTITIONS,
-        apiVersion,
-      );
-    }
+    // An error for the whole request is repeated for each partition.
+    const error = rejection ??
+      (needed.length > MAX_PARTITIONS_PER_REQUEST ? TOO_MANY_PARTITIONS : undefined);
     const replicaElectionResults = requested.map(({ topic, partitions }) => ({
       topic,
       partitionResult: partitions
-        .map((partitionId) => ({
-          partitionId,
-          ...elect(cluster, topic, partitionId, electionType) ?? SUCCESS,
+        .map((id) => ({
+          partitionId: id,
+          ...error ?? elect(cluster, topic, id, electionType) ?? SUCCESS,
         }))
         .filter(({ errorCode }) => topicPartitions || errorCode !== ErrorCode.ELECTION_NOT_NEEDED),
     }));
-    const error = apiVersion >= FIRST_ELECTION_ERROR_VERSION && { errorCode: ErrorCode.NONE };
-    return { ...error, replicaElectionResults };
+    const { errorCode } = error ?? SUCCESS;
+    return {
+      ...apiVersion >= FIRST_ELECTION_ERROR_VERSION && { errorCode },
+      replicaElectionResults,
+    };
   }),
 ];
+
+/** Describes the requested partitions that exist, or by default all. `false` leaves one out. */
+function describePartitions<T>(
+  cluster: ClusterState,
+  requested: readonly RequestedTopic[] | null | undefined,
+  describe: (partition: FakePartition) => T | false,
+) {
+  const topics = requested && mergeTopics(requested).map(({ name, partitionIndexes }) => ({
+    name,
+    partitions: partitionIndexes.flatMap((index) => cluster.topic(name)?.partitions[index] ?? []),
+  }));
+  return (topics ?? cluster.topics)
+    .map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.flatMap((it) => describe(it) || []),
+    }))
+    .filter(({ partitions }) => partitions.length > 0);
+}
 
 function reassign(
   cluster: ClusterState,
   name: string,
   { partitionIndex, replicas: target }: AlterPartitionReassignmentsRequestReassignablePartition,
   allowsReplicationFactorChange: boolean,
-): Failure | undefined {
+): ApiError | undefined {
   const topic = cluster.topic(name);
   const partition = topic?.partitions[partitionIndex];
   if (!topic || !partition) {
@@ -254,9 +225,8 @@ function reassign(
   const addingReplicas = target.filter((id) =>
     !partition.replicas.includes(id) || partition.addingReplicas.includes(id)
   ).sort((a, b) => a - b);
-  const removingReplicas = partition.replicas.filter((id) => !target.includes(id)).sort((a, b) =>
-    a - b
-  );
+  const removingReplicas = partition.replicas.filter((id) => !target.includes(id))
+    .sort((a, b) => a - b);
   const started = { replicas: [...target, ...removingReplicas], addingReplicas, removingReplicas };
   const caughtUp = addingReplicas.filter((id) =>
     partition.leaderId >= 0 && !partition.isr.includes(id) && !cluster.nodes.get(id)!.isFenced
@@ -272,14 +242,8 @@ function reassign(
 }
 
 /** Removes the replicas that were being added, and keeps those that were being removed. */
-function cancel(
-  cluster: ClusterState,
-  topic: FakeTopic,
-  partition: FakePartition,
-): Failure | undefined {
-  if (!isReassigning(partition)) {
-    return { errorCode: ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, errorMessage: null };
-  }
+function cancel(cluster: ClusterState, topic: FakeTopic, partition: FakePartition) {
+  if (!isReassigning(partition)) return createError(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS);
   const change = endReassignment(partition, partition.addingReplicas);
   if (change.isr.length === 0) {
     return createError(
@@ -291,29 +255,11 @@ function cancel(
   cluster.changePartition(topic, partition, change);
 }
 
-/** Returns a response that reports one error for the request and for all its partitions. */
-function failElections(
-  { topicPartitions }: ElectLeadersRequest,
-  error: ApiError,
-  apiVersion: number,
-) {
-  const replicaElectionResults = (topicPartitions ?? []).map(({ topic, partitions }) => (
-    { topic, partitionResult: partitions.map((partitionId) => ({ partitionId, ...error })) }
-  ));
-  const errorCode = apiVersion >= FIRST_ELECTION_ERROR_VERSION ? error.errorCode : ErrorCode.NONE;
-  return { errorCode, replicaElectionResults };
-}
-
 function needsElection({ leaderId, replicas }: FakePartition, type: number): boolean {
   return type === PREFERRED ? leaderId !== replicas[0] : leaderId < 0;
 }
 
-function elect(
-  cluster: ClusterState,
-  name: string,
-  index: number,
-  type: number,
-): ApiError | undefined {
+function elect(cluster: ClusterState, name: string, index: number, type: number) {
   const topic = cluster.topic(name);
   const partition = topic?.partitions[index];
   if (!topic || !partition) {
@@ -343,11 +289,7 @@ function elect(
       "Eligible topic partition leaders are not available.",
     );
   } else {
-    cluster.changePartition(topic, partition, {
-      leader,
-      isr: live,
-      eligibleLeaderReplicas: [],
-      lastKnownElr: [],
-    });
+    const change = { leader, isr: live, eligibleLeaderReplicas: [], lastKnownElr: [] };
+    cluster.changePartition(topic, partition, change);
   }
 }

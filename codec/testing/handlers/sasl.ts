@@ -31,11 +31,8 @@ export const SASL_HANDLERS: readonly ApiHandler[] = [
       const { token = EMPTY, principal, error } = result;
       if (error !== undefined) {
         context.close(error, FAILED_AUTHENTICATION_DELAY_MS);
-        return {
-          errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED,
-          errorMessage: error,
-          authBytes: EMPTY,
-        };
+        const errorCode = ErrorCode.SASL_AUTHENTICATION_FAILED;
+        return { errorCode, errorMessage: error, authBytes: EMPTY };
       }
       const sessionLifetimeMs = principal === undefined
         ? 0n

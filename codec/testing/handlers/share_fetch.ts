@@ -157,14 +157,12 @@ function omitUnchanged(
   }));
 }
 
-function listPartitions(
-  { topics }: ShareAcknowledgeRequest,
-): Map<PartitionKey, readonly AcknowledgementBatch[]> {
+function listPartitions({ topics }: ShareAcknowledgeRequest) {
   return new Map(
     topics.flatMap(({ topicId, partitions }) =>
-      partitions.map((
-        it,
-      ) => [toPartitionKey(topicId, it.partitionIndex), it.acknowledgementBatches])
+      partitions.map(({ partitionIndex, acknowledgementBatches }) =>
+        [toPartitionKey(topicId, partitionIndex), acknowledgementBatches] as const
+      )
     ),
   );
 }
@@ -219,7 +217,7 @@ function fetch(
   deadlineMs: number,
   respond: (results: Map<PartitionKey, FetchResult>) => ShareFetchResponseInit,
 ): ShareFetchResponseInit | null {
-  const { cluster, node, nowMs } = context;
+  const { cluster, configs, nowMs } = context;
   const results = new Map<PartitionKey, FetchResult>();
   const states = new Map<PartitionKey, SharePartition>();
   // Each request starts with another partition, so that none is starved.
@@ -239,8 +237,7 @@ function fetch(
     else states.set(key, found);
   }
 
-  const brokerMaxBytes = cluster.configs.broker(node.nodeId).getNumber("fetch.max.bytes");
-  const maxBytes = Math.min(request.maxBytes, brokerMaxBytes);
+  const maxBytes = Math.min(request.maxBytes, configs.getNumber("fetch.max.bytes"));
   // Kafka responds at once, and without records, when it finds that the log's start has moved.
   const moved = [...states.values()].filter((state) => state.skipDeleted());
   const reads = [...states].flatMap(([key, state]) => {
@@ -280,7 +277,7 @@ function findSharePartition(
   key: PartitionKey,
 ): SharePartition | FetchResult {
   const { topicId, partition } = parsePartitionKey(key);
-  const { errorCode, currentLeader } = findLeaderPartition(context, { topicId }, partition);
+  const { errorCode, currentLeader } = findLeaderPartition(context, { topicId, index: partition });
   if (currentLeader) return { errorCode, currentLeader };
   const state = context.cluster.groups.getSharePartitions(groupId).get(key);
   // No member has subscribed to the topic.

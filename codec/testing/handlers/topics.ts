@@ -8,7 +8,7 @@ import {
   CreatePartitionsServer,
 } from "../../protocol/messages/create-partitions.ts";
 import {
-  type CreateTopicsRequestCreatableTopic,
+  type CreateTopicsRequest,
   CreateTopicsServer,
 } from "../../protocol/messages/create-topics.ts";
 import {
@@ -27,7 +27,7 @@ import {
   MAX_PARTITIONS_PER_REQUEST,
   SUCCESS,
   TOO_MANY_PARTITIONS,
-  UNKNOWN_TOPIC_MESSAGE,
+  UNKNOWN_PARTITION_ERROR,
   validateTopicName,
 } from "./api_errors.ts";
 import { validateDynamicConfigs, validateRequestSize } from "./configs.ts";
@@ -39,6 +39,7 @@ const FIRST_CONFIGS_VERSION = 5;
 const MAX_TOPICS_PER_REQUEST = 2000;
 const METADATA_TOPIC = "__cluster_metadata";
 
+type CreatableTopic = CreateTopicsRequest["topics"][number];
 type NewTopic = FakeTopicInit & { partitions: number; replicationFactor: number };
 const { DELETE, DESCRIBE } = AclOperation;
 
@@ -47,7 +48,6 @@ const UNKNOWN_ID = createError(
   ErrorCode.UNKNOWN_TOPIC_ID,
   "This server does not host this topic ID.",
 );
-const UNKNOWN_NAME = createError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_MESSAGE);
 
 type Topic = DeleteTopicsRequest["topics"][number];
 
@@ -106,20 +106,13 @@ export const TOPIC_HANDLERS: readonly ApiHandler[] = [
     return { results };
   }),
 
-  defineHandler(DeleteTopicsServer, (request, { access, apiVersion, cluster, node }) => {
+  defineHandler(DeleteTopicsServer, (request, { access, apiVersion, cluster, configs }) => {
     const requested = getTopicsToDelete(request);
-    if (!cluster.configs.broker(node.nodeId).getBoolean("delete.topic.enable")) {
+    if (!configs.getBoolean("delete.topic.enable")) {
       const errorCode = apiVersion < FIRST_DELETION_DISABLED_VERSION
         ? ErrorCode.INVALID_REQUEST
         : ErrorCode.TOPIC_DELETION_DISABLED;
-      return {
-        responses: requested.map(({ name, topicId }) => ({
-          name,
-          topicId,
-          errorCode,
-          errorMessage: null,
-        })),
-      };
+      return { responses: requested.map(({ name, topicId }) => ({ name, topicId, errorCode })) };
     }
     const find = ({ name, topicId }: Topic) =>
       name === null ? cluster.topicById(topicId) : cluster.topic(name);
@@ -143,7 +136,11 @@ export const TOPIC_HANDLERS: readonly ApiHandler[] = [
       }
       const error = validateEntries(entries);
       if (error || !topic) {
-        return { name, topicId, ...error ?? (name === null ? UNKNOWN_ID : UNKNOWN_NAME) };
+        return {
+          name,
+          topicId,
+          ...error ?? (name === null ? UNKNOWN_ID : UNKNOWN_PARTITION_ERROR),
+        };
       }
       cluster.deleteTopic(topic.name);
       return { name: topic.name, topicId: topic.topicId, ...SUCCESS };
@@ -164,18 +161,14 @@ export function autoCreateTopic(context: RequestContext, name: string): number {
   return error?.errorCode ?? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
-function getTopicDefaults({ cluster, node }: RequestContext): Omit<NewTopic, "name"> {
-  const configs = cluster.configs.broker(node.nodeId);
+function getTopicDefaults({ configs }: RequestContext): Omit<NewTopic, "name"> {
   return {
     partitions: configs.getNumber("num.partitions"),
     replicationFactor: configs.getNumber("default.replication.factor"),
   };
 }
 
-function toNewTopic(
-  requested: CreateTopicsRequestCreatableTopic,
-  defaults: Omit<NewTopic, "name">,
-): NewTopic {
+function toNewTopic(requested: CreatableTopic, defaults: Omit<NewTopic, "name">): NewTopic {
   const { name, numPartitions, replicationFactor } = requested;
   const configs = Object.fromEntries(requested.configs.map(({ name, value }) => [name, value!]));
   const assignments = [...requested.assignments]
@@ -194,10 +187,7 @@ function toNewTopic(
   };
 }
 
-function validateNewConfigs(
-  context: RequestContext,
-  { name, configs }: CreateTopicsRequestCreatableTopic,
-): ApiError | undefined {
+function validateNewConfigs(context: RequestContext, { name, configs }: CreatableTopic) {
   const nulls = configs.filter(({ value }) => value === null).map(({ name }) => name);
   if (nulls.length > 0) {
     return invalidConfig(`Null value not supported for topic configs: ${nulls.join()}`);
@@ -207,7 +197,7 @@ function validateNewConfigs(
 }
 
 /** Checks that a request has either a valid replication factor or a complete assignment. */
-function validateReplicas(requested: CreateTopicsRequestCreatableTopic): ApiError | undefined {
+function validateReplicas(requested: CreatableTopic): ApiError | undefined {
   const { numPartitions, replicationFactor, assignments } = requested;
   if (assignments.length === 0) {
     if (replicationFactor > 0 || replicationFactor === USE_DEFAULT) return undefined;
@@ -231,8 +221,7 @@ function validateTopic(cluster: ClusterState, topic: NewTopic): ApiError | undef
   const nameError = validateTopicName(topic.name);
   if (nameError) return nameError;
   if (cluster.topic(topic.name)) {
-    const errorMessage = `Topic '${topic.name}' already exists.`;
-    return { errorCode: ErrorCode.TOPIC_ALREADY_EXISTS, errorMessage };
+    return createError(ErrorCode.TOPIC_ALREADY_EXISTS, `Topic '${topic.name}' already exists.`);
   }
   if (topic.name === METADATA_TOPIC) {
     return invalidRequest(`Creation of internal topic ${METADATA_TOPIC} is prohibited.`);
@@ -254,9 +243,9 @@ function addPartitions(
   cluster: ClusterState,
   { name, count, assignments }: CreatePartitionsRequest["topics"][number],
   validateOnly: boolean,
-): { errorCode: number; errorMessage?: string } {
+): ApiError {
   const topic = cluster.topic(name);
-  if (!topic) return { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION };
+  if (!topic) return createError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
   const current = topic.partitions.length;
   if (count <= current) {
     const errorMessage = count === current
@@ -276,7 +265,7 @@ function addPartitions(
     replicationFactor: topic.partitions[0]?.replicas.length ?? 1,
     ...assignments && { assignments: assignments.map(({ brokerIds }) => brokerIds) },
   };
-  return cluster.addPartitions(added, validateOnly) ?? { errorCode: ErrorCode.NONE };
+  return cluster.addPartitions(added, validateOnly) ?? SUCCESS;
 }
 
 /** Checks that a topic is listed once, with either its name or its ID. */

@@ -1,7 +1,7 @@
 // The APIs of a transactional producer (KIP-98), and those that find hanging transactions (KIP-664).
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { AclOperation } from "../../protocol/enums.ts";
+import { AclOperation, CoordinatorType } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { AddOffsetsToTxnServer } from "../../protocol/messages/add-offsets-to-txn.ts";
 import {
@@ -18,11 +18,17 @@ import {
 import { ListTransactionsServer } from "../../protocol/messages/list-transactions.ts";
 import { TopicRegex } from "../groups/topic_regex.ts";
 import { WorkBudget } from "../groups/work_budget.ts";
+import type { ApiError, FakePartition } from "../metadata/cluster_state.ts";
 import { toAccessError } from "../security/access.ts";
-import { fail, type ProducerResult } from "../transactions/transaction_coordinator.ts";
-import { UNKNOWN_TOPIC_MESSAGE, validateTopicName } from "./api_errors.ts";
+import {
+  fail,
+  type Participant,
+  type ProducerResult,
+  type TransactionalProducer,
+} from "../transactions/transaction_coordinator.ts";
+import { createError, SUCCESS, UNKNOWN_PARTITION_ERROR, validateTopicName } from "./api_errors.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
-import { downgradeFenced, expireProducers, validateTransactionalId } from "./transaction_checks.ts";
+import { mergeTopics } from "./partition_lookup.ts";
 
 const FIRST_INIT_FENCED_VERSION = 4;
 const FIRST_FENCED_VERSION = 2;
@@ -80,9 +86,7 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
       topics: request.v3AndBelowTopics,
       verifyOnly: false,
     };
-    return {
-      resultsByTopicV3AndBelow: addPartitions(transaction, context, isFull),
-    };
+    return { resultsByTopicV3AndBelow: addPartitions(transaction, context, isFull) };
   }),
 
   defineHandler(AddOffsetsToTxnServer, (request, context) => {
@@ -91,8 +95,7 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
       access.checkGroup(AclOperation.READ, request.groupId) ||
       validateTransactionalId(context, request.transactionalId) ||
       cluster.transactions.add(request, [request.groupId], nowMs);
-    const isOldVersion = context.apiVersion < FIRST_FENCED_VERSION;
-    return { errorCode: downgradeFenced(errorCode, isOldVersion) };
+    return { errorCode: downgradeFenced(errorCode, context.apiVersion < FIRST_FENCED_VERSION) };
   }),
 
   defineHandler(EndTxnServer, (request, context) => {
@@ -105,10 +108,9 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
       request.committed,
       apiVersion >= FIRST_V2_VERSION,
     );
-    const isOldVersion = apiVersion < FIRST_FENCED_VERSION;
     return {
       ...result,
-      errorCode: downgradeFenced(result.errorCode, isOldVersion),
+      errorCode: downgradeFenced(result.errorCode, apiVersion < FIRST_FENCED_VERSION),
     };
   }),
 
@@ -133,11 +135,9 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
           !context.access.checkTransaction(AclOperation.DESCRIBE, id) &&
           !validateTransactionalId(context, id) && (regex?.matches(id, budget) ?? true)
         )
-        .map(([transactionalId, { state, producer: { producerId } }]) => ({
-          transactionalId,
-          producerId,
-          transactionState: state,
-        }));
+        .map(([transactionalId, { state, producer: { producerId } }]) => (
+          { transactionalId, producerId, transactionState: state }
+        ));
       const unknownStateFilters = [...states].filter((state) => !STATES.includes(state));
       return {
         errorCode: ErrorCode.NONE,
@@ -150,8 +150,7 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
   defineHandler(DescribeTransactionsServer, (request, context) => {
     const { access, cluster } = context;
     const topicNames = new Map<unknown, string>();
-    for (const { name, partitions } of cluster.topics) {
-      if (access.checkTopic(AclOperation.DESCRIBE, name)) continue;
+    for (const { name, partitions } of access.listTopics()) {
       for (const partition of partitions) topicNames.set(partition, name);
     }
     const transactionStates = [...new Set(request.transactionalIds)].map((transactionalId) => {
@@ -170,10 +169,7 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
         typeof it !== "string" && topicNames.has(it) ? it : []
       );
       const topics = [...groupBy(partitions, (it) => topicNames.get(it)!)]
-        .map(([topic, partitions]) => ({
-          topic,
-          partitions: partitions.map(({ index }) => index),
-        }));
+        .map(([topic, partitions]) => ({ topic, partitions: partitions.map((it) => it.index) }));
       return {
         transactionalId,
         errorCode: ErrorCode.NONE,
@@ -189,38 +185,19 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
 
   // Any replica of a partition can describe its producers.
   defineHandler(DescribeProducersServer, (request, context) => ({
-    // Repeated entries are merged, so that a small request cannot cause a huge response.
-    topics: [...groupBy(request.topics, ({ name }) => name)].map(([name, entries]) => ({
+    topics: mergeTopics(request.topics).map(({ name, partitionIndexes }) => ({
       name,
-      partitions: [...new Set(entries.flatMap((it) => it.partitionIndexes))].map(
-        (partitionIndex) => {
-          const denial = toAccessError(context.access.checkTopic(AclOperation.READ, name));
-          if (denial) return { partitionIndex, ...denial, activeProducers: [] };
-          const topic = context.cluster.topic(name);
-          const partition = topic?.partitions[partitionIndex];
-          if (partition?.replicas.includes(context.node.nodeId)) {
-            expireProducers(context, partition);
-            return {
-              partitionIndex,
-              errorCode: ErrorCode.NONE,
-              activeProducers: partition.log.producers.describe(),
-            };
-          }
-          const errorCode = partition
-            ? ErrorCode.NOT_LEADER_OR_FOLLOWER
-            : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-          const error = validateTopicName(name) ??
-            { errorCode, errorMessage: topic ? null : UNKNOWN_TOPIC_MESSAGE };
-          return { partitionIndex, ...error, activeProducers: [] };
-        },
-      ),
+      partitions: partitionIndexes.map((index) => ({
+        partitionIndex: index,
+        ...describeProducers(context, name, index),
+      })),
     })),
   })),
 ];
 
 function initProducer(request: InitProducerIdRequest, context: RequestContext): ProducerResult {
   const { transactionalId, transactionTimeoutMs: timeoutMs, producerId, producerEpoch } = request;
-  const { access, cluster: { transactions } } = context;
+  const { access, cluster: { transactions }, configs } = context;
   const denial = transactionalId === null
     ? !access.canWriteAnyTopic() && access.checkCluster(AclOperation.IDEMPOTENT_WRITE)
     : access.checkTransaction(AclOperation.WRITE, transactionalId);
@@ -231,7 +208,6 @@ function initProducer(request: InitProducerIdRequest, context: RequestContext): 
   }
   const errorCode = validateTransactionalId(context, transactionalId);
   if (errorCode) return fail(errorCode);
-  const configs = context.cluster.configs.broker(context.node.nodeId);
   if (timeoutMs <= 0 || timeoutMs > configs.getNumber("transaction.max.timeout.ms")) {
     return fail(ErrorCode.INVALID_TRANSACTION_TIMEOUT);
   }
@@ -262,7 +238,7 @@ function addPartitions(
   const all = request.topics.flatMap(({ name, partitions }) =>
     partitions.map((i) => find(name, i))
   );
-  let errorCode = validateTransactionalId(context, request.transactionalId);
+  let errorCode: number | undefined = validateTransactionalId(context, request.transactionalId);
   const isDenied = request.topics.some(({ name }) => checkAccess(name));
   if (isDenied || !all.every((partition) => partition !== undefined)) {
     errorCode = ErrorCode.OPERATION_NOT_ATTEMPTED;
@@ -284,4 +260,60 @@ function addPartitions(
       return { partitionIndex, partitionErrorCode };
     }),
   }));
+}
+
+function describeProducers(context: RequestContext, name: string, index: number) {
+  const fail = (error: ApiError) => ({ ...error, activeProducers: [] });
+  const denial = toAccessError(context.access.checkTopic(AclOperation.READ, name));
+  if (denial) return fail(denial);
+  const topic = context.cluster.topic(name);
+  if (!topic) return fail(validateTopicName(name) ?? UNKNOWN_PARTITION_ERROR);
+  const partition = topic.partitions[index];
+  if (!partition) return fail(createError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
+  const isReplica = partition.replicas.includes(context.node.nodeId);
+  if (!isReplica) return fail(createError(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+  expireProducers(context, partition);
+  return { ...SUCCESS, activeProducers: partition.log.producers.describe() };
+}
+
+/** Returns an error code if the transactional ID is empty or another broker coordinates it. */
+function validateTransactionalId({ cluster, node }: RequestContext, transactionalId: string) {
+  if (transactionalId === "") return ErrorCode.INVALID_REQUEST;
+  const coordinator = cluster.findCoordinator(transactionalId, CoordinatorType.TRANSACTION);
+  return coordinator?.nodeId === node.nodeId ? undefined : ErrorCode.NOT_COORDINATOR;
+}
+
+/** Replaces PRODUCER_FENCED in the versions of an API that are older than that code (KIP-588). */
+function downgradeFenced(errorCode: number, isOldVersion: boolean): number {
+  const isUnknown = isOldVersion && errorCode === ErrorCode.PRODUCER_FENCED;
+  return isUnknown ? ErrorCode.INVALID_PRODUCER_EPOCH : errorCode;
+}
+
+/**
+ * Returns the error code for a transactional Produce or TxnOffsetCommit (KIP-890).
+ *
+ * @param versions `abortable` is the first version of the API that has TRANSACTION_ABORTABLE. From
+ * version `v2`, the request itself adds the participant to the transaction.
+ */
+export function validateTransactionalWrite(
+  { apiVersion, cluster: { transactions }, configs, nowMs }: RequestContext,
+  producer: TransactionalProducer,
+  participant: Participant,
+  versions: { readonly abortable: number; readonly v2: number },
+): number {
+  const isV2 = apiVersion >= versions.v2;
+  const isVerified = isV2 || configs.getBoolean("transaction.partition.verification.enable");
+  if (!isVerified) return ErrorCode.NONE;
+  const errorCode = isV2
+    ? transactions.add(producer, [participant], nowMs)
+    : transactions.verify(producer, participant);
+  if (errorCode === ErrorCode.PRODUCER_FENCED) return ErrorCode.INVALID_PRODUCER_EPOCH;
+  const isUnknown = errorCode === ErrorCode.TRANSACTION_ABORTABLE &&
+    apiVersion < versions.abortable;
+  return isUnknown ? ErrorCode.INVALID_TXN_STATE : errorCode;
+}
+
+/** Makes a partition forget the producers that have exceeded `producer.id.expiration.ms`. */
+export function expireProducers({ configs, nowMs }: RequestContext, { log }: FakePartition): void {
+  log.producers.expire(configs.getNumber("producer.id.expiration.ms"), nowMs);
 }

@@ -128,17 +128,19 @@ export type FakeNodeInit = Parameters<ClusterState["addNode"]>[0];
  */
 export interface MetadataWriter {
   addNode(init: FakeNodeInit): FakeNode;
-  validatePlacement(init: FakeTopicInit): ApiError | undefined;
+  validatePlacement(init: FakeTopicInit): PlacementFailure | undefined;
   createTopic(init: FakeTopicInit): FakeTopic;
   addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined;
   changePartition(topic: FakeTopic, partition: FakePartition, change: PartitionChange): void;
   deleteTopic(topic: FakeTopic): void;
 }
 
+export type PlacementFailure = ApiError & { readonly errorMessage: string };
+
 /** An error as a response reports it. */
 export interface ApiError {
   readonly errorCode: number;
-  readonly errorMessage: string;
+  readonly errorMessage: string | null;
 }
 
 /**
@@ -431,7 +433,7 @@ export class ClusterState {
     };
   }
 
-  #validateCapacity(init: FakeTopicInit): ApiError | undefined {
+  #validateCapacity(init: FakeTopicInit): PlacementFailure | undefined {
     if (this.#partitionCount + countPartitions(init) <= MAX_PARTITIONS) return undefined;
     const errorMessage = `The fake cluster is limited to ${MAX_PARTITIONS} partitions.`;
     return { errorCode: ErrorCode.POLICY_VIOLATION, errorMessage };
@@ -504,7 +506,7 @@ export function createUuid(prefix: string, number: number): string {
 export function validateReplicationFactor(
   replicationFactor: number,
   brokerCount: number,
-): ApiError | undefined {
+): PlacementFailure | undefined {
   if (replicationFactor >= 1 && replicationFactor <= brokerCount) return undefined;
   return createReplicationError(
     replicationFactor,
@@ -513,7 +515,10 @@ export function validateReplicationFactor(
   );
 }
 
-export function createReplicationError(replicationFactor: number, reason: string): ApiError {
+export function createReplicationError(
+  replicationFactor: number,
+  reason: string,
+): PlacementFailure {
   return {
     errorCode: ErrorCode.INVALID_REPLICATION_FACTOR,
     errorMessage: `Unable to replicate the partition ${replicationFactor} time(s): ${reason}`,

@@ -8,7 +8,7 @@ import {
 } from "../../protocol/enums.ts";
 import { measure } from "../groups/group.ts";
 import { WorkBudget } from "../groups/work_budget.ts";
-import type { ApiError, ClusterState } from "../metadata/cluster_state.ts";
+import type { ApiError, ClusterState, FakeTopic } from "../metadata/cluster_state.ts";
 import type { Acl } from "./acl.ts";
 
 /** The name of the only resource of type CLUSTER. */
@@ -135,6 +135,11 @@ export class Access {
   checkTransaction(operation: number, transactionalId: string): number {
     const errorCode = ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
     return this.#check(operation, TRANSACTIONAL_ID, transactionalId, errorCode);
+  }
+
+  /** Returns the topics that the principal can describe. */
+  listTopics(): FakeTopic[] {
+    return this.#cluster.topics.filter(({ name }) => !this.checkTopic(DESCRIBE, name));
   }
 
   /** Returns whether the principal can write to any topic, even one that does not exist. */

@@ -79,6 +79,10 @@ export class Exchange implements RequestContext<unknown, unknown> {
     return this.#access ??= new Access(cluster, node.nodeId, sasl.principal, clientHost);
   }
 
+  get configs(): RequestContext["configs"] {
+    return this.cluster.configs.broker(this.node.nodeId);
+  }
+
   get supportedApis(): RequestContext["supportedApis"] {
     return this.#host.broker.supportedApis;
   }

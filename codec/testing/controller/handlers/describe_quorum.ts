@@ -2,17 +2,24 @@ import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { AclOperation } from "../../../protocol/enums.ts";
 import {
   type DescribeQuorumRequest,
-  type DescribeQuorumResponseInit,
   DescribeQuorumServer,
 } from "../../../protocol/messages/describe-quorum.ts";
 import { toAccessError } from "../../security/access.ts";
 import { type ApiHandler, defineHandler } from "../../handlers/handler.ts";
-import { UNKNOWN_TOPIC_MESSAGE } from "../../handlers/api_errors.ts";
+import { UNKNOWN_PARTITION_ERROR } from "../../handlers/api_errors.ts";
+import type { ApiError } from "../../metadata/cluster_state.ts";
 import { CONTROLLER_LISTENER, type Quorum } from "../quorum.ts";
 
 const METADATA_TOPIC = "__cluster_metadata";
 /** The first version with the voters' directory IDs and listeners (KIP-853). */
 const FIRST_DIRECTORY_VERSION = 2;
+const NO_QUORUM = {
+  leaderId: 0,
+  leaderEpoch: 0,
+  highWatermark: 0n,
+  currentVoters: [],
+  observers: [],
+};
 
 /** Reports every voter as fully caught up, and no observers. */
 export function describeQuorumHandler(quorum: Quorum): ApiHandler {
@@ -24,10 +31,13 @@ export function describeQuorumHandler(quorum: Quorum): ApiHandler {
       topic?.topicName === METADATA_TOPIC &&
       topic.partitions.length === 1 && topic.partitions[0]?.partitionIndex === 0;
     if (!isMetadataPartition) {
-      return failPartitions(request, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_MESSAGE);
+      return failPartitions(request, UNKNOWN_PARTITION_ERROR);
     }
     if (!quorum.isLeader(node)) {
-      return failPartitions(request, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
+      return failPartitions(request, {
+        errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER,
+        errorMessage: null,
+      });
     }
 
     const { log, leaderEpoch } = quorum.state.metadata;
@@ -62,25 +72,13 @@ export function describeQuorumHandler(quorum: Quorum): ApiHandler {
   });
 }
 
-function failPartitions(
-  request: DescribeQuorumRequest,
-  errorCode: number,
-  errorMessage: string | null,
-): DescribeQuorumResponseInit {
-  const empty = {
-    leaderId: 0,
-    leaderEpoch: 0,
-    highWatermark: 0n,
-    currentVoters: [],
-    observers: [],
-  };
+function failPartitions(request: DescribeQuorumRequest, error: ApiError) {
   const topics = request.topics.map(({ topicName, partitions }) => ({
     topicName,
     partitions: partitions.map(({ partitionIndex }) => ({
       partitionIndex,
-      errorCode,
-      errorMessage,
-      ...empty,
+      ...error,
+      ...NO_QUORUM,
     })),
   }));
   return { errorCode: ErrorCode.NONE, errorMessage: "", topics };
