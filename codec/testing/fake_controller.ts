@@ -10,13 +10,12 @@ import {
   type Checks,
   validateOptions,
 } from "../protocol/options/validate.ts";
-import { processHeartbeat } from "./controller/handlers/broker_heartbeat.ts";
-import { registerBroker } from "./controller/handlers/broker_registration.ts";
-import { CONTROLLER_HANDLERS } from "./controller/handlers/mod.ts";
+import { processHeartbeat, registerBroker } from "./controller/broker_lifecycle.ts";
 import { ControllerState } from "./controller/controller_state.ts";
+import { createControllerHandlers } from "./controller/handlers.ts";
 import { createFenceRecords } from "./controller/partition_changes.ts";
-import { Quorum } from "./controller/quorum.ts";
-import { TopicPlacer } from "./controller/topic_placer.ts";
+import { encodeBootstrapRecords } from "./controller/records.ts";
+import { createTopicPlacer } from "./controller/topic_placer.ts";
 import { FakeBroker } from "./fake_broker.ts";
 import { ClusterState } from "./metadata/cluster_state.ts";
 import { BROKER_HANDLERS } from "./handlers/mod.ts";
@@ -92,21 +91,8 @@ export const CONTROLLER_CHECKS: Checks<FakeControllerOptions> = {
 
 const NODE_OPTION_NAMES = Object.keys(NODE_CHECKS) as (keyof FakeNodeOptions)[];
 
-/** The APIs of a broker that a controller serves too. It has its own handlers for some of them. */
-const SHARED_APIS = [
-  "ApiVersions",
-  "CreateTopics",
-  "DeleteTopics",
-  "DescribeCluster",
-  "DescribeConfigs",
-  "Fetch",
-  "SaslAuthenticate",
-  "SaslHandshake",
-];
-/** Disables the others. */
-const BROKER_ONLY_APIS = Object.fromEntries(
-  BROKER_HANDLERS.flatMap(({ api: { name } }) => SHARED_APIS.includes(name) ? [] : [[name, null]]),
-);
+/** The APIs that a controller serves with a broker's handlers alone. */
+const INHERITED_APIS = ["DescribeConfigs", "SaslAuthenticate", "SaslHandshake"];
 
 /**
  * An in-memory KRaft controller. It writes the same metadata log as Kafka 4.4, plus the pods of
@@ -133,7 +119,7 @@ const BROKER_ONLY_APIS = Object.fromEntries(
 export class FakeController extends FakeBroker {
   /** @internal */
   override readonly fetchSessions = undefined;
-  readonly #quorum: Quorum;
+  readonly #state: ControllerState;
 
   /**
    * Creates a controller and, unless `log` or `peer` is set, bootstraps a new metadata log.
@@ -146,49 +132,49 @@ export class FakeController extends FakeBroker {
   constructor(options: FakeControllerOptions = {}) {
     validateOptions(options, CONTROLLER_CHECKS);
     const { nodeId = 100, port = 9093, peer, clock, log, leaderEpoch = 1 } = options;
-    const state = peer ? peer.#quorum.state : new ControllerState(
+    const state = peer ? peer.#state : new ControllerState(
       options.cluster ?? new ClusterState(options),
-      new TopicPlacer(options),
+      createTopicPlacer(options),
       () => BigInt(Math.floor(clock?.nowMs() ?? 0)),
     );
-    const versions = { ...BROKER_ONLY_APIS, ...options.versions };
-    const nodeOptions = pickOptions<FakeNodeOptions, keyof FakeNodeOptions>(
-      options,
-      NODE_OPTION_NAMES,
-    );
+    const handlers = createControllerHandlers(state);
+    const served = [...INHERITED_APIS, ...handlers.map(({ api }) => api.name)];
+    const others = BROKER_HANDLERS.map(({ api }) => api.name).filter((it) => !served.includes(it));
+    const versions = { ...Object.fromEntries(others.map((it) => [it, null])), ...options.versions };
+    const nodeOptions = pickOptions(options as FakeNodeOptions, NODE_OPTION_NAMES);
     super({ ...nodeOptions, cluster: state.cluster, nodeId, port, versions });
+    for (const { api, handle } of handlers) this.on(api, handle);
+    this.#state = state;
     state.removeBrokerNode(nodeId);
 
-    const voter = { node: this.node, directoryId: options.directoryId ?? "ZmFrZS1jb250cm9sbGVyLQ" };
-    this.#quorum = peer ? peer.#quorum : new Quorum(state, voter);
-    if (peer) this.#quorum.addVoter(voter);
+    const { directoryId = "ZmFrZS1jb250cm9sbGVyLQ" } = options;
+    state.quorum.voters.push({ node: this.node, directoryId });
+    if (peer) state.quorum.writeVoters();
     else if (log?.length) state.load(log);
-    else this.#quorum.bootstrap(leaderEpoch);
-
-    for (const createHandler of CONTROLLER_HANDLERS) {
-      const { api, handle } = createHandler(this.#quorum);
-      this.on(api, handle);
+    else {
+      state.quorum.bootstrap(leaderEpoch);
+      state.write(encodeBootstrapRecords());
     }
   }
 
   /** Whether this is the active controller of its quorum. */
   get isActive(): boolean {
-    return this.#quorum.isLeader(this.node);
+    return this.#state.quorum.isLeader(this.node);
   }
 
   /** The metadata log. */
   get log(): PartitionLog {
-    return this.#quorum.state.metadata.log;
+    return this.#state.quorum.log;
   }
 
   /** The quorum's leader epoch, which a Fetch request for the metadata log must specify. */
   get leaderEpoch(): number {
-    return this.#quorum.state.metadata.leaderEpoch;
+    return this.#state.quorum.leaderEpoch;
   }
 
   /** Makes this the active controller and starts a new epoch, unless it is active already. */
   becomeActive(): void {
-    if (!this.isActive) this.#quorum.elect(this.node);
+    if (!this.isActive) this.#state.quorum.elect(this.node);
   }
 
   /**
@@ -197,7 +183,7 @@ export class FakeController extends FakeBroker {
    * @throws {RangeError} If a broker belongs to another cluster or its registration is rejected.
    */
   register(...brokers: readonly FakeBroker[]): void {
-    const { state } = this.#quorum;
+    const state = this.#state;
     for (const broker of brokers) {
       const brokerId = broker.node.nodeId;
       if (broker.cluster !== this.cluster) {
@@ -216,7 +202,6 @@ export class FakeController extends FakeBroker {
         currentMetadataOffset: this.log.endOffset,
         wantFence: false,
         wantShutDown: false,
-        offlineLogDirs: [],
         cordonedLogDirs: null,
       });
     }
@@ -230,7 +215,7 @@ export class FakeController extends FakeBroker {
    */
   fence(nodeId: number): void {
     validateNodeId(nodeId);
-    const { state } = this.#quorum;
+    const state = this.#state;
     const registration = state.registrations.get(nodeId);
     if (!registration) throw new RangeError(`Cannot fence broker ${nodeId}: it is not registered.`);
     state.sessions.delete(nodeId);
@@ -246,6 +231,6 @@ export class FakeController extends FakeBroker {
    * still written.
    */
   write(values: readonly Uint8Array[]): void {
-    this.#quorum.state.write(values);
+    this.#state.write(values);
   }
 }

@@ -1,26 +1,14 @@
 import { ConfigResourceType } from "../../protocol/enums.ts";
 import { AbortTransactionRecordCodec } from "../../protocol/messages/abort-transaction-record.ts";
 import { BeginTransactionRecordCodec } from "../../protocol/messages/begin-transaction-record.ts";
-import {
-  type BrokerRegistrationChangeRecord,
-  BrokerRegistrationChangeRecordCodec,
-} from "../../protocol/messages/broker-registration-change-record.ts";
+import { BrokerRegistrationChangeRecordCodec } from "../../protocol/messages/broker-registration-change-record.ts";
 import { ConfigRecordCodec } from "../../protocol/messages/config-record.ts";
 import { EndTransactionRecordCodec } from "../../protocol/messages/end-transaction-record.ts";
 import { FeatureLevelRecordCodec } from "../../protocol/messages/feature-level-record.ts";
 import { FenceBrokerRecordCodec } from "../../protocol/messages/fence-broker-record.ts";
-import {
-  type PartitionChangeRecord,
-  PartitionChangeRecordCodec,
-} from "../../protocol/messages/partition-change-record.ts";
-import {
-  type PartitionRecord,
-  PartitionRecordCodec,
-} from "../../protocol/messages/partition-record.ts";
-import {
-  type RegisterBrokerRecord,
-  RegisterBrokerRecordCodec,
-} from "../../protocol/messages/register-broker-record.ts";
+import { PartitionChangeRecordCodec } from "../../protocol/messages/partition-change-record.ts";
+import { PartitionRecordCodec } from "../../protocol/messages/partition-record.ts";
+import { RegisterBrokerRecordCodec } from "../../protocol/messages/register-broker-record.ts";
 import { RemoveTopicRecordCodec } from "../../protocol/messages/remove-topic-record.ts";
 import { TopicRecordCodec } from "../../protocol/messages/topic-record.ts";
 import { UnfenceBrokerRecordCodec } from "../../protocol/messages/unfence-broker-record.ts";
@@ -42,7 +30,7 @@ import {
   type PlacementFailure,
 } from "../metadata/cluster_state.ts";
 import { validateConfigs } from "../configs/config_store.ts";
-import { type LoggedRecord, MetadataLog } from "./metadata_log.ts";
+import { type LoggedRecord, Quorum } from "./quorum.ts";
 import {
   encodePartitionChange,
   encodePartitionRecords,
@@ -62,15 +50,13 @@ const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_g
  */
 export class ControllerState implements MetadataWriter {
   readonly cluster: ClusterState;
-  readonly metadata: MetadataLog = new MetadataLog(() => this.cluster.changes.notify());
+  readonly quorum: Quorum;
   readonly registrations: Map<number, Registration> = new Map();
   /** The broker epoch of each broker that has sent a heartbeat and has not timed out. */
   readonly sessions: Map<number, bigint> = new Map();
   /** The finalized feature levels, without those that are 0. */
   readonly features: Map<string, number> = new Map();
-  /** Returns the timestamp for new records. */
-  readonly nowMs: () => bigint;
-  readonly #placer: TopicPlacer;
+  readonly #place: TopicPlacer;
   /** The nodes of all `FakeBroker`s, which move into `nodes` when they register. */
   readonly #brokerNodes = new Map<number, FakeNode>();
   /** The buffered records of an open metadata transaction (KIP-868). */
@@ -79,14 +65,30 @@ export class ControllerState implements MetadataWriter {
 
   /** The record types that affect the state. Others are written to the log and ignored. */
   readonly #replayers = new Map([
-    defineReplayer(RegisterBrokerRecordCodec, (record, offset) => this.#register(record, offset)),
+    defineReplayer(RegisterBrokerRecordCodec, (record, offset) => {
+      const { brokerId: nodeId, endPoints, rack, pod, fenced } = record;
+      const node = this.#brokerNodes.get(nodeId) ?? this.cluster.nodes.get(nodeId) ??
+        createNode({ nodeId });
+      const { host, port } = endPoints[0] ?? node; // Clients are directed to the first listener.
+      Object.assign(node, { host, port, rack, pod, isFenced: fenced });
+      this.cluster.nodes.set(nodeId, node);
+      this.registrations.set(nodeId, { ...record, node, offset });
+    }),
     defineReplayer(UnregisterBrokerRecordCodec, ({ brokerId }) => {
       this.cluster.nodes.delete(brokerId);
       this.registrations.delete(brokerId);
     }),
     defineReplayer(FenceBrokerRecordCodec, ({ id }) => this.#getBroker(id).node.isFenced = true),
     defineReplayer(UnfenceBrokerRecordCodec, ({ id }) => this.#getBroker(id).node.isFenced = false),
-    defineReplayer(BrokerRegistrationChangeRecordCodec, (record) => this.#changeBroker(record)),
+    defineReplayer(BrokerRegistrationChangeRecordCodec, (record) => {
+      const { brokerId, fenced, inControlledShutdown, logDirs, cordonedLogDirs } = record;
+      const registration = this.#getBroker(brokerId);
+      // In the two numeric fields, 1 sets the flag, -1 clears it and 0 leaves it unchanged.
+      if (fenced !== 0) registration.node.isFenced = fenced > 0;
+      if (inControlledShutdown !== 0) registration.inControlledShutdown = inControlledShutdown > 0;
+      if (logDirs.length > 0) registration.logDirs = logDirs;
+      if (cordonedLogDirs !== null) registration.cordonedLogDirs = cordonedLogDirs;
+    }),
     defineReplayer(TopicRecordCodec, ({ name, topicId }) => {
       const isInternal = INTERNAL_TOPICS.includes(name);
       this.cluster.insertTopic({ name, topicId, isInternal, assignments: [] });
@@ -94,8 +96,22 @@ export class ControllerState implements MetadataWriter {
     defineReplayer(RemoveTopicRecordCodec, ({ topicId }) => {
       this.cluster.removeTopic(this.#getTopic(topicId));
     }),
-    defineReplayer(PartitionRecordCodec, (record) => this.#setPartition(record)),
-    defineReplayer(PartitionChangeRecordCodec, (record) => this.#changePartition(record)),
+    defineReplayer(PartitionRecordCodec, (record) => {
+      const { topicId, partitionId, replicas, leaderEpoch } = record;
+      const topic = this.#getTopic(topicId);
+      if (partitionId === topic.partitions.length) this.cluster.insertPartition(topic, replicas);
+      const partition = this.#getPartition(topicId, partitionId);
+      applyPartitionChange(partition, {
+        ...record,
+        eligibleLeaderReplicas: record.eligibleLeaderReplicas ?? [],
+        lastKnownElr: record.lastKnownElr ?? [],
+      });
+      partition.leaderEpoch = leaderEpoch;
+    }),
+    defineReplayer(PartitionChangeRecordCodec, ({ leader, ...record }) => {
+      const partition = this.#getPartition(record.topicId, record.partitionId);
+      applyPartitionChange(partition, { ...record, ...leader !== NO_LEADER_CHANGE && { leader } });
+    }),
     defineReplayer(ConfigRecordCodec, ({ resourceType, resourceName, name, value }) => {
       this.cluster.configs.alter(resourceType, resourceName, name, value);
     }),
@@ -105,11 +121,11 @@ export class ControllerState implements MetadataWriter {
     }),
   ]);
 
-  constructor(cluster: ClusterState, placer: TopicPlacer, nowMs: () => bigint) {
+  constructor(cluster: ClusterState, place: TopicPlacer, nowMs: () => bigint) {
     this.cluster = cluster;
     cluster.writer = this;
-    this.#placer = placer;
-    this.nowMs = nowMs;
+    this.quorum = new Quorum(nowMs, () => cluster.changes.notify());
+    this.#place = place;
   }
 
   /** Appends record values to the log as one batch, and replays them. */
@@ -119,12 +135,12 @@ export class ControllerState implements MetadataWriter {
       const { type, version, body } = readMetadataFrame(value);
       this.#replayers.get(type)?.codec.decode(body, version);
     }
-    for (const record of this.metadata.append(values, this.nowMs())) this.#replay(record);
+    for (const record of this.quorum.append(values)) this.#replay(record);
   }
 
   /** Replays an existing log, and starts a session for each broker in it. */
   load(segment: Uint8Array): void {
-    for (const record of this.metadata.load(segment)) this.#replay(record);
+    for (const record of this.quorum.load(segment)) this.#replay(record);
     for (const [id, { brokerEpoch }] of this.registrations) this.sessions.set(id, brokerEpoch);
   }
 
@@ -152,9 +168,9 @@ export class ControllerState implements MetadataWriter {
     // validating a topic first would change its assignment.
     const last = this.#lastPlacement;
     const { assignments, error } =
-      last?.init === init && last.logEndOffset === this.metadata.log.endOffset
+      last?.init === init && last.logEndOffset === this.quorum.log.endOffset
         ? last.placement
-        : this.#placer.place(init, this.registrations);
+        : this.#place(init, this.registrations);
     if (error) throw new RangeError(`Cannot create topic "${name}": ${error.errorMessage}`);
     const { topicId = this.cluster.nextTopicId() } = init;
     this.write(encodeTopicRecords({ ...init, topicId }, assignments, this.registrations));
@@ -163,7 +179,7 @@ export class ControllerState implements MetadataWriter {
 
   addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined {
     const { topicId, partitions: { length } } = this.cluster.topic(init.name)!;
-    const { assignments, error } = this.#placer.place(init, this.registrations, length);
+    const { assignments, error } = this.#place(init, this.registrations, length);
     if (error || validateOnly) return error;
     this.write(encodePartitionRecords(topicId, assignments, this.registrations, length));
     return undefined;
@@ -174,16 +190,12 @@ export class ControllerState implements MetadataWriter {
   }
 
   validatePlacement(init: FakeTopicInit): PlacementFailure | undefined {
-    const placement = this.#placer.place(init, this.registrations);
-    this.#lastPlacement = { init, logEndOffset: this.metadata.log.endOffset, placement };
+    const placement = this.#place(init, this.registrations);
+    this.#lastPlacement = { init, logEndOffset: this.quorum.log.endOffset, placement };
     return placement.error;
   }
 
-  changePartition(
-    topic: FakeTopic,
-    partition: FakePartition,
-    change: PartitionChange,
-  ): void {
+  changePartition(topic: FakeTopic, partition: FakePartition, change: PartitionChange): void {
     const directories =
       change.replicas?.map((id) => getDefaultDirectory(this.registrations.get(id))) ?? null;
     this.write([encodePartitionChange(topic.topicId, partition.index, { ...change, directories })]);
@@ -205,44 +217,6 @@ export class ControllerState implements MetadataWriter {
       const replayer = this.#replayers.get(type);
       replayer?.apply(replayer.codec.decode(body, version), offset);
     }
-  }
-
-  #register(record: RegisterBrokerRecord, offset: bigint): void {
-    const { brokerId: nodeId, endPoints, rack, pod, fenced } = record;
-    const node = this.#brokerNodes.get(nodeId) ?? this.cluster.nodes.get(nodeId) ??
-      createNode({ nodeId });
-    const { host, port } = endPoints[0] ?? node; // Clients are directed to the first listener.
-    Object.assign(node, { host, port, rack, pod, isFenced: fenced });
-    this.cluster.nodes.set(nodeId, node);
-    this.registrations.set(nodeId, { ...record, node, offset });
-  }
-
-  #changeBroker(record: BrokerRegistrationChangeRecord): void {
-    const { brokerId, fenced, inControlledShutdown, logDirs, cordonedLogDirs } = record;
-    const registration = this.#getBroker(brokerId);
-    // In the two numeric fields, 1 sets the flag, -1 clears it and 0 leaves it unchanged.
-    if (fenced !== 0) registration.node.isFenced = fenced > 0;
-    if (inControlledShutdown !== 0) registration.inControlledShutdown = inControlledShutdown > 0;
-    if (logDirs.length > 0) registration.logDirs = logDirs;
-    if (cordonedLogDirs !== null) registration.cordonedLogDirs = cordonedLogDirs;
-  }
-
-  #setPartition(record: PartitionRecord): void {
-    const { topicId, partitionId, replicas, leaderEpoch } = record;
-    const topic = this.#getTopic(topicId);
-    if (partitionId === topic.partitions.length) this.cluster.insertPartition(topic, replicas);
-    const partition = this.#getPartition(topicId, partitionId);
-    applyPartitionChange(partition, {
-      ...record,
-      eligibleLeaderReplicas: record.eligibleLeaderReplicas ?? [],
-      lastKnownElr: record.lastKnownElr ?? [],
-    });
-    partition.leaderEpoch = leaderEpoch;
-  }
-
-  #changePartition({ leader, ...record }: PartitionChangeRecord): void {
-    const partition = this.#getPartition(record.topicId, record.partitionId);
-    applyPartitionChange(partition, { ...record, ...leader !== NO_LEADER_CHANGE && { leader } });
   }
 
   #getBroker(brokerId: number): Registration {

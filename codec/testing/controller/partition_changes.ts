@@ -1,7 +1,6 @@
 // Computes the leader and ISR changes when a broker leaves or returns.
 
-import type { PartitionChangeRecord } from "../../protocol/messages/partition-change-record.ts";
-import type { FakePartition } from "../metadata/cluster_state.ts";
+import type { FakePartition, PartitionChange } from "../metadata/cluster_state.ts";
 import { expandIsr, shrinkIsr } from "../metadata/isr.ts";
 import { advanceReassignment } from "../metadata/reassignment.ts";
 import type { ControllerState } from "./controller_state.ts";
@@ -12,14 +11,9 @@ import { isActive, type Registration } from "./registration.ts";
 const RECOVERING = 1;
 
 /** Returns the records that move a broker's leaderships away and then fence it. */
-export function createFenceRecords(
-  state: ControllerState,
-  broker: Registration,
-): Uint8Array[] {
-  return [
-    ...createLeaveRecords(state, broker.node.nodeId, true),
-    encodeBrokerChange(broker, { fenced: 1 }),
-  ];
+export function createFenceRecords(state: ControllerState, broker: Registration): Uint8Array[] {
+  const leaving = createLeaveRecords(state, broker.node.nodeId, true);
+  return [...leaving, encodeBrokerChange(broker, { fenced: 1 })];
 }
 
 /**
@@ -56,10 +50,7 @@ export function createRejoinRecords(state: ControllerState, brokerId: number): U
     const { eligibleLeaderReplicas: elr, lastKnownElr } = partition;
     const elected = { isr: [brokerId], leader: brokerId, lastKnownElr: [] };
     if (elr.includes(brokerId)) {
-      return {
-        ...elected,
-        eligibleLeaderReplicas: elr.filter((id) => id !== brokerId),
-      };
+      return { ...elected, eligibleLeaderReplicas: elr.filter((id) => id !== brokerId) };
     }
     const isUncleanAllowed = partition.replicas.includes(brokerId) &&
       state.cluster.configs.topic(topic).getBoolean("unclean.leader.election.enable");
@@ -87,10 +78,7 @@ export function createRejoinRecords(state: ControllerState, brokerId: number): U
 
 function changePartitions(
   state: ControllerState,
-  getChange: (
-    partition: FakePartition,
-    topic: string,
-  ) => Partial<PartitionChangeRecord> | undefined,
+  getChange: (partition: FakePartition, topic: string) => PartitionChange | undefined,
 ): Uint8Array[] {
   return state.cluster.topics.flatMap(({ name, topicId, partitions }) =>
     partitions.flatMap((partition) => {

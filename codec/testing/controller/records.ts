@@ -82,18 +82,12 @@ export function encodeTopicRecords(
   assignments: readonly (readonly number[])[],
   registrations: Registrations,
 ): Uint8Array[] {
-  const configRecords = Object.entries(configs).map(([key, value]) =>
-    encodeMetadataRecord(ConfigRecordCodec, {
-      resourceType: ConfigResourceType.TOPIC,
-      resourceName: name,
-      name: key,
-      value,
-    }, 0)
-  );
-  const topicRecord = encodeMetadataRecord(TopicRecordCodec, { name, topicId }, 0);
+  const resource = { resourceType: ConfigResourceType.TOPIC, resourceName: name };
   return [
-    topicRecord,
-    ...configRecords,
+    encodeMetadataRecord(TopicRecordCodec, { name, topicId }, 0),
+    ...Object.entries(configs).map(([name, value]) =>
+      encodeMetadataRecord(ConfigRecordCodec, { ...resource, name, value }, 0)
+    ),
     ...encodePartitionRecords(topicId, assignments, registrations),
   ];
 }

@@ -1,5 +1,4 @@
 import { canaryRules } from "../../proposals/pods/canary.ts";
-import type { PlacementRules } from "../../proposals/pods/isolation.ts";
 import {
   PlacementError,
   placePartitions,
@@ -32,25 +31,23 @@ interface TopicPlacerOptions {
   readonly placer?: ReplicaPlacer;
 }
 
-/** Places the replicas of new topics, and reports failures with the messages of Kafka's controller. */
-export class TopicPlacer {
-  readonly #rules: PlacementRules;
-  readonly #carryState: boolean;
-  readonly #placer: ReplicaPlacer;
+/**
+ * Computes the assignments of new partitions, or validates their manual ones.
+ *
+ * @param start The number of partitions that the topic already has.
+ */
+export type TopicPlacer = (
+  topic: FakeTopicInit,
+  registrations: Registrations,
+  start?: number,
+) => Placement;
 
-  constructor(options: TopicPlacerOptions) {
-    const { canaryInterval: interval = 0, canaryPod: pod, carryState = false, seed = 1 } = options;
-    this.#rules = canaryRules({ interval, ...pod !== undefined && { pod } });
-    this.#carryState = carryState;
-    this.#placer = options.placer ?? createStripedPlacer(seed);
-  }
-
-  /**
-   * Computes the assignments of new partitions, or validates their manual ones.
-   *
-   * @param start The number of partitions that the topic already has.
-   */
-  place(topic: FakeTopicInit, registrations: Registrations, start = 0): Placement {
+/** Returns a placer that reports failures with the messages of Kafka's controller. */
+export function createTopicPlacer(options: TopicPlacerOptions): TopicPlacer {
+  const { canaryInterval: interval = 0, canaryPod: pod, carryState = false, seed = 1 } = options;
+  const rules = canaryRules({ interval, ...pod !== undefined && { pod } });
+  const placer = options.placer ?? createStripedPlacer(seed);
+  return (topic, registrations, start = 0) => {
     const { assignments, partitions = 1, replicationFactor = 1 } = topic;
     if (assignments) {
       const errorCode = ErrorCode.INVALID_REPLICA_ASSIGNMENT;
@@ -58,16 +55,14 @@ export class TopicPlacer {
       const errorMessage = validateManualAssignments(assignments, replicaCount, registrations);
       return { assignments, error: errorMessage ? { errorCode, errorMessage } : undefined };
     }
-    const fail = (reason: string) => ({
-      assignments: [],
-      error: createReplicationError(replicationFactor, reason),
-    });
+    const fail = (reason: string) => (
+      { assignments: [], error: createReplicationError(replicationFactor, reason) }
+    );
     const brokers = [...registrations.values()]
       .map(({ node: { nodeId, rack, pod, isFenced } }) => ({ id: nodeId, rack, pod, isFenced }));
-    const request = { brokers, start, count: partitions, replicationFactor, rules: this.#rules };
+    const request = { brokers, start, count: partitions, replicationFactor, rules, carryState };
     try {
-      const placed = placePartitions({ ...request, carryState: this.#carryState }, this.#placer);
-      const assignments = placed.assignments.map(({ replicas }) => replicas);
+      const assignments = placePartitions(request, placer).assignments.map((it) => it.replicas);
       return findLeaderless(assignments, registrations) < 0
         ? { assignments }
         : fail("All brokers are currently fenced or in controlled shutdown.");
@@ -78,7 +73,7 @@ export class TopicPlacer {
       const error = validateReplicationFactor(replicationFactor, brokers);
       return error ? { assignments: [], error } : fail("All brokers are currently fenced.");
     }
-  }
+  };
 }
 
 /** Returns the index of the first partition without an active replica, or -1. */

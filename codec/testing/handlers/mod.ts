@@ -16,7 +16,7 @@ import { TRANSACTION_HANDLERS } from "./transactions.ts";
 
 /**
  * The built-in handlers of a fake broker. To add an API, add its handler to one of these lists, and
- * check `context.access` in it. Controllers inherit those in `SHARED_APIS`.
+ * check `context.access` in it.
  */
 export const BROKER_HANDLERS: readonly ApiHandler[] = [
   ...ACL_HANDLERS,

@@ -37,7 +37,7 @@ import { type ApiHandler, defineHandler, type RequestContext } from "./handler.t
 const USE_DEFAULT = -1;
 const FIRST_CONFIGS_VERSION = 5;
 const MAX_TOPICS_PER_REQUEST = 2000;
-const METADATA_TOPIC = "__cluster_metadata";
+export const METADATA_TOPIC = "__cluster_metadata";
 
 type CreatableTopic = CreateTopicsRequest["topics"][number];
 type NewTopic = FakeTopicInit & { partitions: number; replicationFactor: number };
