@@ -13,12 +13,7 @@ import {
   validateOptions,
 } from "../protocol/options/validate.ts";
 import type { ServerApi } from "../protocol/wire/api.ts";
-import {
-  ClusterState,
-  createUuid,
-  type FakeNode,
-  type FakeTopicInit,
-} from "./metadata/cluster_state.ts";
+import { ClusterState, createUuid, type FakeNode } from "./metadata/cluster_state.ts";
 import type { FakeConfigs } from "./configs/config_store.ts";
 import type { ReceivedRequest } from "./session/exchange.ts";
 import { BrokerSession, type FakeSession, type SessionHost } from "./session/fake_session.ts";
@@ -27,6 +22,7 @@ import { type Fault, FaultQueue } from "./faults/faults.ts";
 import { FEATURES } from "./metadata/features.ts";
 import type { ApiHandler, RequestContext } from "./handlers/handler.ts";
 import { BROKER_HANDLERS } from "./handlers/mod.ts";
+import type { FakeTopicInit } from "./metadata/topic.ts";
 import { aConfigRecord, type FakeNodeOptions, NODE_CHECKS } from "./node_options.ts";
 
 /** The options of a {@linkcode FakeBroker}: those of the node, and the cluster it belongs to. */

@@ -11,12 +11,7 @@ import {
   validateOptions,
 } from "../protocol/options/validate.ts";
 import type { OpenBatchOptions } from "../protocol/records/options.ts";
-import {
-  ClusterState,
-  type FakePartition,
-  type FakeTopic,
-  type FakeTopicInit,
-} from "./metadata/cluster_state.ts";
+import { ClusterState } from "./metadata/cluster_state.ts";
 import { expandIsr, shrinkIsr } from "./metadata/isr.ts";
 import { encodePartitionChange } from "./controller/records.ts";
 import {
@@ -42,6 +37,7 @@ import {
   type FakeRecordInit,
   readTopic,
 } from "./log/topic_records.ts";
+import type { FakePartition, FakeTopic, FakeTopicInit } from "./metadata/topic.ts";
 
 /**
  * The options of a {@linkcode FakeCluster}. `sasl`, `versions`, `transactionVersion` and

@@ -42,7 +42,8 @@ export { FakeBrokerError } from "./fake_broker_error.ts";
 
 // Prepare and inspect the state of a fake
 export type { FakeRecord, FakeRecordInit } from "./log/topic_records.ts";
-export type { ClusterState, FakeNode, FakeTopic, FakeTopicInit } from "./metadata/cluster_state.ts";
+export type { ClusterState, FakeNode } from "./metadata/cluster_state.ts";
+export type { FakeTopic, FakeTopicInit } from "./metadata/topic.ts";
 export type { PartitionLog } from "./log/partition_log.ts";
 export type { FakeDelivery } from "./groups/share_partition.ts";
 export type { OffsetStore } from "./groups/offset_store.ts";

@@ -8,6 +8,7 @@ import type {
 import type { BrokerRegistrationRequest } from "../../protocol/messages/broker-registration.ts";
 import { RegisterBrokerRecordCodec } from "../../protocol/messages/register-broker-record.ts";
 import { encodeMetadataRecord } from "../../protocol/records/metadata_record.ts";
+import { hasSameItems } from "../groups/group.ts";
 import { createUuid } from "../metadata/cluster_state.ts";
 import { METADATA_VERSION } from "../metadata/features.ts";
 import type { ControllerState } from "./controller_state.ts";

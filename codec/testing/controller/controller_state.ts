@@ -17,19 +17,21 @@ import { encodeMetadataRecord, readMetadataFrame } from "../../protocol/records/
 import type { MessageCodec } from "../../protocol/wire/api.ts";
 import {
   type ApiError,
-  applyPartitionChange,
   type ClusterState,
   createNode,
   type FakeNode,
   type FakeNodeInit,
-  type FakePartition,
-  type FakeTopic,
-  type FakeTopicInit,
   type MetadataWriter,
-  type PartitionChange,
   type PlacementFailure,
 } from "../metadata/cluster_state.ts";
 import { validateConfigs } from "../configs/config_store.ts";
+import {
+  applyPartitionChange,
+  type FakePartition,
+  type FakeTopic,
+  type FakeTopicInit,
+  type PartitionChange,
+} from "../metadata/topic.ts";
 import { type LoggedRecord, Quorum } from "./quorum.ts";
 import {
   encodePartitionChange,

@@ -1,8 +1,8 @@
 // Computes the leader and ISR changes when a broker leaves or returns.
 
-import type { FakePartition, PartitionChange } from "../metadata/cluster_state.ts";
 import { expandIsr, shrinkIsr } from "../metadata/isr.ts";
 import { advanceReassignment } from "../metadata/reassignment.ts";
+import type { FakePartition, PartitionChange } from "../metadata/topic.ts";
 import type { ControllerState } from "./controller_state.ts";
 import { encodeBrokerChange, encodePartitionChange } from "./records.ts";
 import { isActive, type Registration } from "./registration.ts";

@@ -17,8 +17,8 @@ import { PartitionRecordCodec } from "../../protocol/messages/partition-record.t
 import { TopicRecordCodec } from "../../protocol/messages/topic-record.ts";
 import { encodeMetadataRecord } from "../../protocol/records/metadata_record.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
-import type { FakeTopicInit } from "../metadata/cluster_state.ts";
 import { FEATURES, KRAFT_VERSION, METADATA_VERSION } from "../metadata/features.ts";
+import type { FakeTopicInit } from "../metadata/topic.ts";
 import { isActive, type Registration, type Registrations } from "./registration.ts";
 
 /** The `leader` of a PartitionChangeRecord that keeps the current leader. */

@@ -8,11 +8,11 @@ import { createStripedPlacer } from "../../proposals/pods/striped_placer.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import {
   createReplicationError,
-  type FakeTopicInit,
   type PlacementFailure,
   validateReplicationFactor,
 } from "../metadata/cluster_state.ts";
 import { validateReplicas } from "../metadata/reassignment.ts";
+import type { FakeTopicInit } from "../metadata/topic.ts";
 import { isActive, type Registrations } from "./registration.ts";
 
 type Assignments = readonly (readonly number[])[];

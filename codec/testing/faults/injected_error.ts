@@ -7,7 +7,8 @@
 // lacks only that part, and only its error codes are replaced.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ClusterState, type FakeTopic } from "../metadata/cluster_state.ts";
+import { ClusterState } from "../metadata/cluster_state.ts";
+import type { FakeTopic } from "../metadata/topic.ts";
 import { enterScope, type FaultTarget, isInScope } from "./fault_target.ts";
 
 type PartialError = FaultTarget & { readonly errorCode: number };

@@ -2,14 +2,8 @@
 
 import { assignRange } from "../../client/consumer/assignors.ts";
 import { groupBy } from "../../protocol/group_by.ts";
+import type { FakeTopic } from "../metadata/topic.ts";
 import type { WorkBudget } from "./work_budget.ts";
-
-/** What a group needs to know about a topic of the cluster. */
-export interface Topic {
-  readonly name: string;
-  readonly topicId: string;
-  readonly partitions: readonly { readonly index: number }[];
-}
 
 /** A topic ID and a partition index in one string, so that sets can hold partitions. */
 export type PartitionKey = `${string}:${number}`;
@@ -36,24 +30,22 @@ export function groupByTopic(
 /** A member with its subscribed topics and its previous target assignment. */
 export interface Subscriber {
   readonly memberId: string;
-  readonly instanceId: string | null;
-  readonly topics: ReadonlySet<Topic>;
+  readonly groupInstanceId: string | null;
+  readonly topics: ReadonlySet<FakeTopic>;
   readonly target: ReadonlySet<PartitionKey>;
 }
 
 /** Returns the new target assignment of each subscriber, in the same order. */
 type Assignor = (subscribers: readonly Subscriber[], budget: WorkBudget) => Set<PartitionKey>[];
 
-export const ASSIGNORS: ReadonlyMap<string, Assignor> = new Map([
+export const ASSIGNORS: ReadonlyMap<string, Assignor> = new Map<string, Assignor>([
   ["uniform", assignUniformly],
   ["range", assignRanges],
+  ["simple", assignShared],
 ]);
 
 /** Balances the number of partitions, and leaves each with its current owner if possible. */
-function assignUniformly(
-  subscribers: readonly Subscriber[],
-  budget: WorkBudget,
-): Set<PartitionKey>[] {
+function assignUniformly(subscribers: readonly Subscriber[], budget: WorkBudget) {
   const members = subscribers.map((member) => ({ ...member, next: new Set<PartitionKey>() }));
   const partitions = [...listTopics(subscribers)].flatMap((topic) => {
     const candidates = members.filter(({ topics }) => topics.has(topic));
@@ -86,19 +78,15 @@ function assignUniformly(
 }
 
 /** Assigns uniformly, and gives each member that is left over the partition with the fewest members. */
-export function assignShared(
-  subscribers: readonly Subscriber[],
-  budget: WorkBudget,
-): Set<PartitionKey>[] {
+function assignShared(subscribers: readonly Subscriber[], budget: WorkBudget) {
   const targets = assignUniformly(subscribers, budget);
   const extraMembers = new Map<PartitionKey, number>();
   const count = (key: PartitionKey) => extraMembers.get(key) ?? 0;
   for (const [i, { topics }] of subscribers.entries()) {
     if (targets[i]!.size > 0) continue;
-    const keys = [...topics]
-      .flatMap((topic) =>
-        topic.partitions.map(({ index }) => toPartitionKey(topic.topicId, index))
-      );
+    const keys = [...topics].flatMap(({ topicId, partitions }) =>
+      partitions.map(({ index }) => toPartitionKey(topicId, index))
+    );
     const [key] = keys.sort((a, b) => count(a) - count(b));
     if (!key) continue;
     targets[i]!.add(key);
@@ -109,16 +97,15 @@ export function assignShared(
 
 function assignRanges(subscribers: readonly Subscriber[]): Set<PartitionKey>[] {
   const counts = new Map([...listTopics(subscribers)].map((t) => [t.topicId, t.partitions.length]));
-  const members = subscribers.map(({ memberId, instanceId, topics }) => ({
-    memberId,
-    groupInstanceId: instanceId,
-    topics: [...topics].map(({ topicId }) => topicId),
+  const members = subscribers.map((member) => ({
+    ...member,
+    topics: [...member.topics].map(({ topicId }) => topicId),
   }));
   return assignRange(members, (topicId) => counts.get(topicId)!).map(({ assignedPartitions }) =>
     new Set(assignedPartitions.flatMap((t) => t.partitions.map((i) => toPartitionKey(t.topic, i))))
   );
 }
 
-function listTopics(subscribers: readonly Subscriber[]): Set<Topic> {
+function listTopics(subscribers: readonly Subscriber[]): Set<FakeTopic> {
   return new Set(subscribers.flatMap(({ topics }) => [...topics]));
 }

@@ -25,12 +25,14 @@ import {
   CONSUMER_PROTOCOL_TYPE,
   describeClient,
   findCommonProtocols,
+  findMember,
   findMostCommon,
   getMaxSize,
   type Identity,
   measure,
   type Migration,
   truncate,
+  validateMember,
 } from "./group.ts";
 import { WorkBudget } from "./work_budget.ts";
 
@@ -53,13 +55,6 @@ interface Member extends ClassicMember {
   sync?: Deferred<SyncGroupResponseInit> | undefined;
 }
 
-interface StoredGroup {
-  readonly generationId: number;
-  readonly protocolName: string | null;
-  readonly leaderId: string;
-  readonly members: readonly Member[];
-}
-
 export class ClassicGroup {
   readonly type = "classic";
   #state: "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable" = "Empty";
@@ -68,8 +63,6 @@ export class ClassicGroup {
   #protocolName: string | null = null;
   #leaderId = "";
   readonly #members = new Map<string, Member>();
-  /** The IDs of the static members, keyed by instance ID. */
-  readonly #staticIds = new Map<string, string>();
   /** The IDs that were sent with MEMBER_ID_REQUIRED and not yet used, with their expiry times. */
   readonly #pendingIds = new Map<string, number>();
   /** When members that have not sent JoinGroup or SyncGroup, depending on the phase, are removed. */
@@ -83,7 +76,7 @@ export class ClassicGroup {
   static fromMigration({ generationId, members }: Migration, nowMs: number): ClassicGroup {
     const group = new ClassicGroup();
     for (const member of members) {
-      group.#put({ ...member, lastHeartbeatMs: nowMs, hasSynced: true });
+      group.#members.set(member.memberId, { ...member, lastHeartbeatMs: nowMs, hasSynced: true });
     }
     group.#state = "Stable";
     group.#generationId = generationId;
@@ -97,6 +90,10 @@ export class ClassicGroup {
 
   get state(): string {
     return this.#state;
+  }
+
+  get generationId(): number {
+    return this.#generationId;
   }
 
   get protocolType(): string {
@@ -155,7 +152,7 @@ export class ClassicGroup {
   reload(nowMs: number): void {
     this.removeMembers(ErrorCode.NOT_COORDINATOR);
     const { generationId, protocolName, leaderId, members } = this.#stored;
-    for (const member of members) this.#put({ ...member, lastHeartbeatMs: nowMs });
+    for (const it of members) this.#members.set(it.memberId, { ...it, lastHeartbeatMs: nowMs });
     this.#state = members.length > 0 ? "Stable" : "Empty";
     this.#generationId = generationId;
     this.#protocolName = protocolName;
@@ -170,11 +167,6 @@ export class ClassicGroup {
     for (const member of this.#members.values()) this.#remove(member, errorCode);
   }
 
-  /** Returns the members for a KIP-848 group. */
-  toMigration(): Migration {
-    return { generationId: this.#generationId, members: this.members };
-  }
-
   join(request: JoinGroupRequest, caller: Caller): Deferred<JoinGroupResponseInit> {
     const { memberId, groupInstanceId } = request;
     if (!this.#supportsProtocols(request)) {
@@ -184,7 +176,7 @@ export class ClassicGroup {
     if (groupInstanceId === null && this.#pendingIds.delete(memberId)) {
       return this.#awaitJoin(this.#add(memberId, request, caller), request, caller);
     }
-    const errorCode = this.#validateMember(request);
+    const errorCode = validateMember(findMember(this.#members, request), memberId);
     if (errorCode) return { response: createJoinError(errorCode, memberId) };
 
     // A member that repeats its request has probably lost the response. The leader of a stable
@@ -225,12 +217,12 @@ export class ClassicGroup {
 
   /** Removes members, and returns an error code for each. */
   leave(identities: readonly Identity[], nowMs: number): number[] {
-    const errorCodes = identities.map(({ memberId, groupInstanceId }) => {
-      if (this.#pendingIds.delete(memberId)) return ErrorCode.NONE;
+    const errorCodes = identities.map((identity) => {
+      if (this.#pendingIds.delete(identity.memberId)) return ErrorCode.NONE;
+      const member = findMember(this.#members, identity);
       // An administrator can remove a static member by its instance ID alone.
-      memberId ||= this.#findStaticMember(groupInstanceId)?.memberId ?? "";
-      const errorCode = this.#validateMember({ memberId, groupInstanceId });
-      if (!errorCode) this.#remove(this.#members.get(memberId)!, ErrorCode.UNKNOWN_MEMBER_ID);
+      const errorCode = validateMember(member, identity.memberId || member?.memberId);
+      if (!errorCode) this.#remove(member!, ErrorCode.UNKNOWN_MEMBER_ID);
       return errorCode;
     });
     if (errorCodes.includes(ErrorCode.NONE) && this.#state !== "Empty") this.#rebalance(nowMs);
@@ -283,7 +275,7 @@ export class ClassicGroup {
 
   #joinWithoutId(request: JoinGroupRequest, caller: Caller): Deferred<JoinGroupResponseInit> {
     const { groupInstanceId, sessionTimeoutMs } = request;
-    const previous = this.#findStaticMember(groupInstanceId);
+    const previous = findMember(this.#members, request);
     const size = this.#members.size + this.#pendingIds.size;
     if (!previous && size >= getMaxSize(caller, "group.max.size")) {
       return { response: createJoinError(ErrorCode.GROUP_MAX_SIZE_REACHED, "") };
@@ -323,40 +315,24 @@ export class ClassicGroup {
       hasSynced: true,
     };
     this.#protocolType = request.protocolType;
-    this.#put(member);
+    this.#members.set(memberId, member);
     return member;
   }
 
-  #put(member: Member): void {
-    this.#members.set(member.memberId, member);
-    if (member.groupInstanceId !== null) {
-      this.#staticIds.set(member.groupInstanceId, member.memberId);
-    }
-  }
-
   /** Removes a member, and fails its waiting requests with `errorCode`. */
-  #remove({ memberId, groupInstanceId, join, sync }: Member, errorCode: number): void {
+  #remove({ memberId, join, sync }: Member, errorCode: number): void {
     const isUnknown = errorCode === ErrorCode.UNKNOWN_MEMBER_ID;
     if (join) join.response = createJoinError(errorCode, isUnknown ? "" : memberId);
     if (sync) sync.response = createSyncError(errorCode);
-    if (this.#findStaticMember(groupInstanceId)?.memberId === memberId) {
-      this.#staticIds.delete(groupInstanceId!);
-    }
     this.#members.delete(memberId);
   }
 
-  #awaitJoin(
-    member: Member,
-    request: JoinGroupRequest,
-    caller: Caller,
-  ): Deferred<JoinGroupResponseInit> {
+  #awaitJoin(member: Member, request: JoinGroupRequest, caller: Caller) {
     Object.assign(member, readSettings(request, caller));
     const deferred = member.join ??= {};
-    const { cluster, node, nowMs } = caller;
-    const delayMs = this.#state === "Empty"
-      ? cluster.configs.broker(node.nodeId).getNumber("group.initial.rebalance.delay.ms")
-      : 0;
-    if (delayMs > 0) {
+    const { configs, nowMs } = caller;
+    const delayMs = configs.getNumber("group.initial.rebalance.delay.ms");
+    if (this.#state === "Empty" && delayMs > 0) {
       const lastDeadlineMs = nowMs + member.rebalanceTimeoutMs;
       this.#initialDelay = { delayMs, lastDeadlineMs, memberCount: 1 };
       this.#state = "PreparingRebalance";
@@ -412,7 +388,7 @@ export class ClassicGroup {
     }
   }
 
-  #copy(): StoredGroup {
+  #copy() {
     return {
       generationId: this.#generationId,
       protocolName: this.#protocolName,
@@ -483,21 +459,8 @@ export class ClassicGroup {
     return protocols.get(this.#protocolName ?? "") ?? NO_BYTES;
   }
 
-  #findStaticMember(instanceId: string | null): Member | undefined {
-    const memberId = instanceId === null ? undefined : this.#staticIds.get(instanceId);
-    return this.#members.get(memberId ?? "");
-  }
-
-  #validateMember({ memberId, groupInstanceId }: Identity): number {
-    const member = groupInstanceId === null
-      ? this.#members.get(memberId)
-      : this.#findStaticMember(groupInstanceId);
-    if (!member) return ErrorCode.UNKNOWN_MEMBER_ID;
-    return member.memberId === memberId ? ErrorCode.NONE : ErrorCode.FENCED_INSTANCE_ID;
-  }
-
   #validateGeneration(request: Identity & { generationId: number }): number {
-    return this.#validateMember(request) ||
+    return validateMember(findMember(this.#members, request), request.memberId) ||
       (request.generationId === this.#generationId ? ErrorCode.NONE : ErrorCode.ILLEGAL_GENERATION);
   }
 

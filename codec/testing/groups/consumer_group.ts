@@ -1,7 +1,6 @@
-// The consumer rebalance protocol (KIP-848). A change of members, subscriptions or topics raises the
-// group epoch, and the coordinator computes a target assignment for it. Each member then converges
-// on its own, one heartbeat at a time: it revokes what it must give up, moves to the new epoch, and
-// receives its new partitions once their previous owners have revoked them.
+// The consumer rebalance protocol (KIP-848). Each member converges to its target on its own, one
+// heartbeat at a time: it revokes what it must give up, moves to the new epoch, and receives its new
+// partitions once their previous owners have revoked them.
 //
 // While an application migrates, the group can also have classic members. The coordinator assigns
 // their partitions too. Their JoinGroup does the work of a heartbeat, their generation is their
@@ -14,8 +13,7 @@ import {
   encodeAssignment,
   type Subscription,
 } from "../../protocol/consumer/consumer_protocol.ts";
-import { AclOperation, MemberEpoch } from "../../protocol/enums.ts";
-import type { ConsumerGroupDescribeResponseDescribedGroupInit } from "../../protocol/messages/consumer-group-describe.ts";
+import { MemberEpoch } from "../../protocol/enums.ts";
 import type {
   ConsumerGroupHeartbeatRequest as HeartbeatRequest,
   ConsumerGroupHeartbeatResponseInit as HeartbeatResponse,
@@ -29,7 +27,7 @@ import type {
   SyncGroupResponseInit,
 } from "../../protocol/messages/sync-group.ts";
 import { randomUuid } from "../../protocol/uuids.ts";
-import { ASSIGNORS, groupByTopic, type PartitionKey, toPartitionKey } from "./assignors.ts";
+import { groupByTopic, type PartitionKey, toPartitionKey } from "./assignors.ts";
 import {
   createJoinError,
   createSyncError,
@@ -43,94 +41,30 @@ import {
   describeClient,
   ENTRY_BYTES,
   findCommonProtocols,
+  findMember,
   findMostCommon,
-  getMaxSize,
   type Identity,
-  measure,
   type Migration,
-  truncate,
+  validateMember,
 } from "./group.ts";
+import { createHeartbeatError, Member, ModernGroup, type TopicAccess } from "./modern_group.ts";
 import { TopicRegex } from "./topic_regex.ts";
 import { WorkBudget } from "./work_budget.ts";
 
 /** The first version of OffsetCommit that carries a member epoch. */
 const FIRST_MEMBER_EPOCH_VERSION = 9;
-/** The `memberType` of KIP-1099. */
-const MemberType = { CLASSIC: 0, CONSUMER: 1 };
 const LATEST_ASSIGNMENT_VERSION = 3;
 
-/** The permissions of a client, if the broker has an authorizer. */
-interface Access {
-  readonly sizeBytes: number;
-  /** Returns an error code, which is 0 if the operation is allowed. */
-  checkTopic(operation: number, name: string): number;
-}
-
-class Member {
-  memberId = "";
-  instanceId: string | null = null;
-  rackId: string | null = null;
-  client = { clientId: "", clientHost: "" };
-  epoch: number = MemberEpoch.JOIN_GROUP;
-  previousEpoch = -1;
-  topicNames: ReadonlySet<string> = new Set();
-  regex: TopicRegex | undefined;
-  /** A regular expression matches only the topics that the member is authorized to describe. */
-  access: Access | undefined;
-  /** Set if the member uses the classic protocol. `version` is that of its subscription. */
-  classic:
-    | { readonly protocols: ReadonlyMap<string, Uint8Array>; readonly version: number }
-    | undefined;
-  assignor: string | null = null;
-  rebalanceTimeoutMs = -1;
-  sessionTimeoutMs: number = Infinity;
-  lastHeartbeatMs = 0;
-  /** When the member must have revoked its partitions, or have sent JoinGroup or SyncGroup. */
-  rebalanceDeadlineMs: number = Infinity;
-  target: ReadonlySet<PartitionKey> = new Set();
-  /** The member's partitions, each with the epoch at which it was assigned. */
-  readonly assigned: Map<PartitionKey, number> = new Map();
-  /** The partitions that the member must revoke and may still be consuming. */
-  readonly revoking: Map<PartitionKey, number> = new Map();
-
-  get sizeBytes(): number {
-    const { memberId, instanceId, rackId, client, classic, regex, target, assigned } = this;
-    return measure([memberId, instanceId, rackId, client.clientId]) + measure(this.topicNames) +
-      measure(classic?.protocols.keys() ?? []) + measure(classic?.protocols.values() ?? []) +
-      (regex?.sizeBytes ?? 0) + (this.access?.sizeBytes ?? 0) +
-      ENTRY_BYTES * (target.size + assigned.size);
-  }
-
-  isSubscribedTo(topic: string, budget: WorkBudget): boolean {
-    budget.spend(1);
-    return this.topicNames.has(topic) ||
-      !!this.regex?.matches(topic, budget) &&
-        !this.access?.checkTopic(AclOperation.DESCRIBE, topic);
-  }
-}
-
-export class ConsumerGroup {
+export class ConsumerGroup extends ModernGroup {
   readonly type = "consumer";
-  readonly protocolType: string = CONSUMER_PROTOCOL_TYPE;
-  readonly #groupId: string;
-  readonly #members = new Map<string, Member>();
-  #epoch = 1;
-  #assignmentEpoch = 1;
-  /** The IDs and partition counts of the subscribed topics at the last heartbeat. */
-  #topicSummary = "";
-  /** The names of those topics, keyed by ID. */
+  /** The names of the subscribed topics at the last heartbeat, keyed by ID. */
   #topicNames = new Map<string, string>();
-  #hasNewSubscription = false;
-
-  constructor(groupId: string) {
-    this.#groupId = groupId;
-  }
 
   /** Takes over the members of a classic group, or returns why that is impossible. */
   upgrade({ generationId, members }: Migration, { cluster, nowMs }: Caller): string | undefined {
-    this.#epoch = this.#assignmentEpoch = generationId;
+    this.epoch = this.assignmentEpoch = generationId;
     const budget = new WorkBudget();
-    for (const { groupInstanceId: instanceId, protocols, assignment, ...settings } of members) {
+    for (const { groupInstanceId, protocols, assignment, ...settings } of members) {
       const [metadata] = protocols.values();
       budget.spendOnDecoding([metadata!, assignment]);
       const subscription = tryDecode(decodeSubscription, metadata!);
@@ -142,7 +76,7 @@ export class ConsumerGroup {
       }
       const { memberId, client, sessionTimeoutMs, rebalanceTimeoutMs } = settings;
       const member = Object.assign(new Member(), {
-        ...{ memberId, instanceId, client, sessionTimeoutMs, rebalanceTimeoutMs },
+        ...{ memberId, groupInstanceId, client, sessionTimeoutMs, rebalanceTimeoutMs },
         ...{ epoch: generationId, previousEpoch: generationId, lastHeartbeatMs: nowMs },
         rackId: subscription.rackId,
         topicNames: new Set(subscription.topics),
@@ -150,7 +84,7 @@ export class ConsumerGroup {
         target: new Set(toKeys(assigned.assignedPartitions, cluster)),
       });
       for (const key of member.target) member.assigned.set(key, generationId);
-      this.#members.set(memberId, member);
+      this.membersById.set(memberId, member);
     }
   }
 
@@ -159,10 +93,10 @@ export class ConsumerGroup {
     const { members } = this;
     if (members.length === 0 || members.some(({ classic }) => !classic)) return undefined;
     return {
-      generationId: this.#assignmentEpoch,
+      generationId: this.assignmentEpoch,
       members: members.map((member) => ({
         memberId: member.memberId,
-        groupInstanceId: member.instanceId,
+        groupInstanceId: member.groupInstanceId,
         client: member.client,
         protocols: member.classic!.protocols,
         sessionTimeoutMs: member.sessionTimeoutMs,
@@ -172,117 +106,75 @@ export class ConsumerGroup {
     };
   }
 
-  get members(): readonly Member[] {
-    return [...this.#members.values()];
-  }
-
   /** Whether every member has received its assignment. */
   get isSettled(): boolean {
     return this.state === "Stable" &&
       this.members.every(({ rebalanceDeadlineMs }) => rebalanceDeadlineMs === Infinity);
   }
 
-  get sizeBytes(): number {
-    const topicBytes = ENTRY_BYTES * this.#topicNames.size;
-    return this.members.reduce((total, { sizeBytes }) => total + sizeBytes, topicBytes);
+  override get sizeBytes(): number {
+    return super.sizeBytes + ENTRY_BYTES * this.#topicNames.size;
   }
 
   get state(): string {
-    if (this.#members.size === 0) return "Empty";
-    if (this.#epoch > this.#assignmentEpoch) return "Assigning";
-    const isStable = this.members
-      .every(({ epoch, assigned, target }) =>
-        epoch === this.#epoch && assigned.size === target.size
-      );
+    if (this.membersById.size === 0) return "Empty";
+    if (this.epoch > this.assignmentEpoch) return "Assigning";
+    const isStable = this.members.every(({ epoch, assigned, target }) =>
+      epoch === this.epoch && assigned.size === target.size
+    );
     return isStable ? "Stable" : "Reconciling";
-  }
-
-  /** Removes the members whose session timeout or rebalance timeout has expired. */
-  advance(nowMs: number): void {
-    for (const member of this.#members.values()) {
-      const sessionDeadlineMs = member.lastHeartbeatMs + member.sessionTimeoutMs;
-      if (Math.min(sessionDeadlineMs, member.rebalanceDeadlineMs) <= nowMs) this.#remove([member]);
-    }
-  }
-
-  /** Restarts the timeouts, as a new coordinator does. Kafka stores all the other state. */
-  reload(nowMs: number): void {
-    for (const member of this.#members.values()) {
-      member.lastHeartbeatMs = nowMs;
-      if (member.revoking.size > 0) member.rebalanceDeadlineMs = nowMs + member.rebalanceTimeoutMs;
-    }
   }
 
   consumerHeartbeat(
     request: HeartbeatRequest,
     caller: Caller,
-    access: Access,
+    access: TopicAccess,
   ): HeartbeatResponse {
     const { memberEpoch, subscribedTopicNames, subscribedTopicRegex, topicPartitions } = request;
     const owned = topicPartitions?.flatMap(({ topicId, partitions }) =>
       partitions.map((partition) => toPartitionKey(topicId, partition))
     );
     const isJoining = memberEpoch === MemberEpoch.JOIN_GROUP;
-    const known = this.#findMember(request.memberId, request.instanceId);
-    const error = this.#validateMember(request, known) ?? validateEpoch(memberEpoch, known, owned);
+    const known = findMember(this.membersById, { ...request, groupInstanceId: request.instanceId });
+    const error = this.#validateMember(request, known) ??
+      this.#validateEpoch(memberEpoch, known, owned) ??
+      (known ? undefined : this.checkCapacity(caller));
     if (error) return error;
-    if (memberEpoch < 0) return this.#leave(known!, memberEpoch);
-    const maxSize = getMaxSize(caller, "group.consumer.max.size");
-    if (!known && this.#members.size >= maxSize) {
-      const message = `The consumer group has reached its maximum capacity of ${maxSize} members.`;
-      return createHeartbeatError(ErrorCode.GROUP_MAX_SIZE_REACHED, message);
-    }
+    if (memberEpoch < 0) return this.leaveGroup(known!, memberEpoch);
 
-    const member = known ?? this.#members.get(request.memberId) ?? new Member();
+    const member = known ?? this.membersById.get(request.memberId) ?? new Member();
     const regexError = this.#subscribe(member, subscribedTopicNames, subscribedTopicRegex);
     if (regexError) return regexError;
-    const assignor = this.#selectAssignor(caller);
+    const assignor = this.selectAssignor(caller);
     // In v0, the coordinator generates the ID (KIP-1082).
     if (isJoining) this.#admit(member, request.memberId || randomUuid(), request.instanceId);
-    const configs = caller.cluster.configs.group(this.#groupId, caller.node.nodeId);
     member.classic = undefined;
-    member.client = describeClient(caller);
+    this.renewSession(member, request.rackId, caller);
     member.access = member.regex && access;
-    member.rackId = request.rackId ?? member.rackId;
     member.assignor = request.serverAssignor ?? member.assignor;
-    member.sessionTimeoutMs = configs.getNumber("consumer.session.timeout.ms");
-    member.lastHeartbeatMs = caller.nowMs;
     if (request.rebalanceTimeoutMs !== -1) member.rebalanceTimeoutMs = request.rebalanceTimeoutMs;
-    if (this.#selectAssignor(caller) !== assignor) this.#hasNewSubscription = true;
+    if (this.selectAssignor(caller) !== assignor) this.hasNewSubscription = true;
     this.#updateTargets(caller);
     const hasChanged = this.#reconcile(member, owned, caller.nowMs);
 
     // A client sends every field after an error, when it may have missed an assignment.
     const isFullRequest = request.rebalanceTimeoutMs !== -1 && owned !== undefined &&
       (subscribedTopicNames ?? subscribedTopicRegex) !== null;
-    return {
-      throttleTimeMs: 0,
-      errorCode: ErrorCode.NONE,
-      memberId: member.memberId,
-      memberEpoch: member.epoch,
-      heartbeatIntervalMs: configs.getNumber("consumer.heartbeat.interval.ms"),
-      assignment: hasChanged || isFullRequest
-        ? { topicPartitions: groupByTopic(member.assigned.keys()) }
-        : null,
-    };
+    return this.createResponse(member, caller, hasChanged || isFullRequest);
   }
 
   join(request: JoinGroupRequest, caller: Caller): JoinGroupResponseInit {
     const { groupInstanceId, protocols } = request;
     const fail = (errorCode: number) => createJoinError(errorCode, "");
-    const known = this.#findMember(request.memberId, groupInstanceId);
-    if (!known && this.#members.size >= getMaxSize(caller, "group.consumer.max.size")) {
-      return fail(ErrorCode.GROUP_MAX_SIZE_REACHED);
-    }
+    const known = findMember(this.membersById, request);
+    if (!known && this.checkCapacity(caller)) return fail(ErrorCode.GROUP_MAX_SIZE_REACHED);
     const common = findCommonProtocols(this.members.flatMap(({ classic }) => classic ?? []));
     const isSupported = request.protocolType === CONSUMER_PROTOCOL_TYPE &&
       protocols.some(({ name }) => common?.has(name) ?? true);
     if (!isSupported) return fail(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     const memberId = request.memberId || randomUuid();
-    if (groupInstanceId !== null && request.memberId !== "") {
-      if (!known) return fail(ErrorCode.UNKNOWN_MEMBER_ID);
-      if (known.memberId !== memberId) return fail(ErrorCode.FENCED_INSTANCE_ID);
-    }
+    const errorCode = validateMember(known, memberId);
+    if (errorCode && groupInstanceId !== null && request.memberId !== "") return fail(errorCode);
     const needsId = groupInstanceId === null &&
       caller.apiVersion >= FIRST_MEMBER_ID_REQUIRED_VERSION;
     if (needsId && !request.memberId) {
@@ -318,7 +210,7 @@ export class ConsumerGroup {
     const isConsistent = (protocolType ?? CONSUMER_PROTOCOL_TYPE) === CONSUMER_PROTOCOL_TYPE &&
       (protocolName ?? expectedName) === expectedName;
     if (!isConsistent) return createSyncError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
-    if (member.epoch < this.#assignmentEpoch && member.revoking.size === 0) {
+    if (member.epoch < this.assignmentEpoch && member.revoking.size === 0) {
       return createSyncError(requireJoin(member, nowMs));
     }
     member.lastHeartbeatMs = nowMs;
@@ -332,34 +224,30 @@ export class ConsumerGroup {
     if (!member) return errorCode;
     member.lastHeartbeatMs = nowMs;
     const missingCount = member.target.size - member.assigned.size;
-    const mustJoin = member.epoch < this.#epoch || member.revoking.size > 0 ||
+    const mustJoin = member.epoch < this.epoch || member.revoking.size > 0 ||
       missingCount > 0 && this.#findReleased(member).length === missingCount;
     return mustJoin ? requireJoin(member, nowMs) : ErrorCode.NONE;
   }
 
   /** Removes members of either protocol, and returns an error code for each. */
   leave(identities: readonly Identity[]): number[] {
-    const byInstanceId = new Map(this.members.map((member) => [member.instanceId, member]));
     const leaving = new Set<Member>();
-    const errorCodes = identities.map(({ memberId, groupInstanceId }) => {
-      const member = groupInstanceId === null
-        ? this.#members.get(memberId)
-        : byInstanceId.get(groupInstanceId);
-      if (!member) return ErrorCode.UNKNOWN_MEMBER_ID;
-      if (memberId !== "" && memberId !== member.memberId) return ErrorCode.FENCED_INSTANCE_ID;
-      leaving.add(member);
-      return ErrorCode.NONE;
+    const errorCodes = identities.map((identity) => {
+      const member = findMember(this.membersById, identity);
+      const errorCode = validateMember(member, identity.memberId || member?.memberId);
+      if (!errorCode) leaving.add(member!);
+      return errorCode;
     });
-    if (leaving.size > 0) this.#remove([...leaving]);
+    if (leaving.size > 0) this.remove([...leaving]);
     return errorCodes;
   }
 
   validateCommit(committer: Committer): number {
     const { memberId, generationId: epoch, isTransactional, partitions } = committer;
-    if (epoch < 0 && this.#members.size === 0) return ErrorCode.NONE;
+    if (epoch < 0 && this.membersById.size === 0) return ErrorCode.NONE;
     const isAnonymous = epoch === -1 && memberId === "" && committer.groupInstanceId === null;
     if (isAnonymous && isTransactional) return ErrorCode.NONE;
-    const member = this.#members.get(memberId);
+    const member = this.membersById.get(memberId);
     if (!member) return ErrorCode.UNKNOWN_MEMBER_ID;
     if (!isTransactional && !member.classic && committer.apiVersion < FIRST_MEMBER_EPOCH_VERSION) {
       return ErrorCode.UNSUPPORTED_VERSION;
@@ -374,7 +262,7 @@ export class ConsumerGroup {
 
   validateOffsetFetch(memberId: string | null, epoch: number): number {
     if (memberId === null && epoch < 0) return ErrorCode.NONE;
-    const member = this.#members.get(memberId ?? "");
+    const member = this.membersById.get(memberId ?? "");
     if (!member) return ErrorCode.UNKNOWN_MEMBER_ID;
     return epoch === member.epoch ? ErrorCode.NONE : getEpochError(member);
   }
@@ -385,47 +273,21 @@ export class ConsumerGroup {
     return topics.filter((topic) => members.some((it) => it.isSubscribedTo(topic, budget)));
   }
 
-  describe(
-    caller: Caller,
-  ): Omit<ConsumerGroupDescribeResponseDescribedGroupInit, "groupId" | "errorCode"> {
-    const { cluster } = caller;
-    return {
-      groupState: this.state,
-      groupEpoch: this.#epoch,
-      assignmentEpoch: this.#assignmentEpoch,
-      assignorName: this.#selectAssignor(caller),
-      members: this.members.map((member) => ({
-        memberId: member.memberId,
-        instanceId: member.instanceId,
-        rackId: member.rackId,
-        memberEpoch: member.epoch,
-        ...member.client,
-        subscribedTopicNames: [...member.topicNames],
-        subscribedTopicRegex: member.regex?.pattern ?? "",
-        assignment: describeAssignment(
-          [...member.assigned.keys(), ...member.revoking.keys()],
-          cluster,
-        ),
-        targetAssignment: describeAssignment(member.target, cluster),
-        memberType: member.classic ? MemberType.CLASSIC : MemberType.CONSUMER,
-      })),
-    };
-  }
-
-  #findMember(memberId: string, instanceId: string | null): Member | undefined {
-    if (instanceId === null) return this.#members.get(memberId);
-    return this.members.find((member) => member.instanceId === instanceId);
+  /** Returns the assignor that the most members request. */
+  protected selectAssignor({ configs }: Caller): string {
+    const names = this.members.flatMap(({ assignor }) => assignor ?? []);
+    return findMostCommon(names) ?? configs.getList("group.consumer.assignors")[0]!;
   }
 
   /** Checks the sender of a SyncGroup or Heartbeat request. Has `member` on success. */
-  #findClassicMember(
-    { memberId, groupInstanceId, generationId }: Identity & { generationId: number },
-  ): { errorCode: number; member?: Member } {
-    const member = this.#findMember(memberId, groupInstanceId);
-    if (member && member.memberId !== memberId) return { errorCode: ErrorCode.FENCED_INSTANCE_ID };
-    if (!member?.classic) return { errorCode: ErrorCode.UNKNOWN_MEMBER_ID };
-    if (generationId !== member.epoch) return { errorCode: ErrorCode.ILLEGAL_GENERATION };
-    return { errorCode: ErrorCode.NONE, member };
+  #findClassicMember(request: Identity & { generationId: number }) {
+    const member = findMember(this.membersById, request);
+    const errorCode = validateMember(member, request.memberId);
+    if (!member?.classic || errorCode) {
+      return { errorCode: errorCode || ErrorCode.UNKNOWN_MEMBER_ID };
+    }
+    if (request.generationId !== member.epoch) return { errorCode: ErrorCode.ILLEGAL_GENERATION };
+    return { errorCode, member };
   }
 
   #encodeAssignment({ classic }: Member, keys: Iterable<PartitionKey>): Uint8Array {
@@ -448,58 +310,36 @@ export class ConsumerGroup {
         `${sender} cannot join the group because the instance id is owned by ${member.memberId} member.`,
       );
     }
-    if (!member) {
-      return createHeartbeatError(
-        ErrorCode.UNKNOWN_MEMBER_ID,
-        instanceId === null
-          ? `Member ${memberId} is not a member of group ${this.#groupId}.`
-          : `Instance id ${instanceId} is unknown.`,
-      );
-    }
+    if (!member) return this.createUnknownMemberError(memberId, instanceId);
     if (member.memberId === memberId) return undefined;
     const message = `${sender} was fenced by member ${member.memberId}.`;
     return createHeartbeatError(ErrorCode.FENCED_INSTANCE_ID, message);
   }
 
+  #validateEpoch(epoch: number, member?: Member, owned?: PartitionKey[]) {
+    if (!member || epoch <= MemberEpoch.JOIN_GROUP || epoch === member.epoch) return undefined;
+    // The response that raised the member's epoch may have been lost.
+    const isRetry = epoch === member.previousEpoch && epoch < member.epoch;
+    if (isRetry && owned?.every((key) => member.assigned.has(key))) return undefined;
+    return this.createFencedError(epoch, member);
+  }
+
   /** Adds a member. A static member that returns has a new member ID and keeps its partitions. */
   #admit(member: Member, memberId: string, instanceId: string | null): void {
     if (member.epoch === MemberEpoch.LEAVE_GROUP_STATIC) member.epoch = MemberEpoch.JOIN_GROUP;
-    this.#members.delete(member.memberId);
+    this.membersById.delete(member.memberId);
     member.memberId = memberId;
-    member.instanceId = instanceId ?? member.instanceId;
-    this.#members.set(memberId, member);
-  }
-
-  #leave(member: Member, memberEpoch: number): HeartbeatResponse {
-    if (memberEpoch === MemberEpoch.LEAVE_GROUP_STATIC) {
-      member.epoch = memberEpoch;
-      member.revoking.clear();
-      member.rebalanceDeadlineMs = Infinity;
-    } else this.#remove([member]);
-    const { memberId } = member;
-    return { ...createHeartbeatError(ErrorCode.NONE), memberId, memberEpoch };
-  }
-
-  #remove(members: readonly Member[]): void {
-    for (const { memberId } of members) this.#members.delete(memberId);
-    this.#epoch++;
-    if (this.#members.size === 0) this.#assignmentEpoch = this.#epoch;
+    member.groupInstanceId = instanceId ?? member.groupInstanceId;
+    this.membersById.set(memberId, member);
   }
 
   /** Updates a member's subscription. Returns an error if its regular expression is invalid. */
-  #subscribe(
-    member: Member,
-    topicNames: readonly string[] | null,
-    regex: string | null,
-  ): HeartbeatResponse | undefined {
-    const current = member.regex?.pattern ?? "";
-    regex ??= current;
-    const names = new Set(topicNames ?? member.topicNames);
-    const hasSameNames = names.size === member.topicNames.size &&
-      [...names].every((name) => member.topicNames.has(name));
-    if (regex === current && hasSameNames) return undefined;
+  #subscribe(member: Member, topicNames: readonly string[] | null, regex: string | null) {
     try {
-      member.regex = regex === "" ? undefined : new TopicRegex(regex);
+      if (regex !== null && regex !== (member.regex?.pattern ?? "")) {
+        member.regex = regex === "" ? undefined : new TopicRegex(regex);
+        this.hasNewSubscription = true;
+      }
     } catch (error) {
       const { message } = error as SyntaxError;
       return createHeartbeatError(
@@ -507,41 +347,16 @@ export class ConsumerGroup {
         `SubscribedTopicRegex \`${regex}\` is not a valid regular expression: ${message}.`,
       );
     }
-    member.topicNames = names;
-    this.#hasNewSubscription = true;
+    this.subscribe(member, topicNames);
   }
 
-  /** Raises the group epoch if the subscribed topics have changed, and assigns for a new epoch. */
   #updateTargets(caller: Caller): void {
     const { cluster } = caller;
     const budget = new WorkBudget();
     const subscribed = this.filterSubscribed(cluster.topics.map(({ name }) => name), budget)
       .map((name) => cluster.topic(name)!);
     this.#topicNames = new Map(subscribed.map(({ topicId, name }) => [topicId, name]));
-    const summary = subscribed.map((topic) => [topic.topicId, topic.partitions.length]).join();
-    if (this.#hasNewSubscription || summary !== this.#topicSummary) this.#epoch++;
-    this.#hasNewSubscription = false;
-    this.#topicSummary = summary;
-    if (this.#assignmentEpoch === this.#epoch) return;
-
-    const { members } = this;
-    const subscribers = members.map((member) => ({
-      ...member,
-      topics: new Set(subscribed.filter(({ name }) => {
-        budget.spend(5); // Most of the time goes into the set.
-        return member.isSubscribedTo(name, budget);
-      })),
-    }));
-    const targets = ASSIGNORS.get(this.#selectAssignor(caller))!(subscribers, budget);
-    for (const [i, member] of members.entries()) member.target = targets[i]!;
-    this.#assignmentEpoch = this.#epoch;
-  }
-
-  /** Returns the assignor that the most members request. */
-  #selectAssignor({ cluster, node }: Caller): string {
-    const names = this.members.flatMap(({ assignor }) => assignor ?? []);
-    return findMostCommon(names) ??
-      cluster.configs.broker(node.nodeId).getList("group.consumer.assignors")[0]!;
+    this.assign(subscribed, caller, budget);
   }
 
   /** Returns the partitions of a member's target that no member has. */
@@ -577,47 +392,11 @@ export class ConsumerGroup {
     const released = this.#findReleased(member);
     const hasChanged = revoking.size > 0 || released.length > 0;
     revoking.clear();
-    for (const key of released) assigned.set(key, this.#epoch);
-    if (hasChanged || member.epoch !== this.#epoch) member.previousEpoch = member.epoch;
-    member.epoch = this.#epoch;
+    for (const key of released) assigned.set(key, this.epoch);
+    if (hasChanged || member.epoch !== this.epoch) member.previousEpoch = member.epoch;
+    member.epoch = this.epoch;
     return hasChanged;
   }
-}
-
-export function createHeartbeatError(errorCode: number, message?: string): HeartbeatResponse {
-  const errorMessage = message === undefined ? null : truncate(message);
-  return { throttleTimeMs: 0, errorCode, errorMessage, memberEpoch: 0, heartbeatIntervalMs: 0 };
-}
-
-/** Returns partitions as the describe APIs list them, without those of deleted topics. */
-export function describeAssignment(
-  keys: Iterable<PartitionKey>,
-  cluster: Caller["cluster"],
-): { topicPartitions: { topicId: string; topicName: string; partitions: number[] }[] } {
-  const topicPartitions = groupByTopic(keys).flatMap((entry) => {
-    const topic = cluster.topicById(entry.topicId);
-    return topic ? { ...entry, topicName: topic.name } : [];
-  });
-  return { topicPartitions };
-}
-
-function validateEpoch(
-  epoch: number,
-  member: Member | undefined,
-  owned: PartitionKey[] | undefined,
-): HeartbeatResponse | undefined {
-  if (!member || epoch <= MemberEpoch.JOIN_GROUP || epoch === member.epoch) return undefined;
-  // The response that raised the member's epoch may have been lost.
-  const isRetry = epoch === member.previousEpoch && epoch < member.epoch;
-  if (isRetry && owned?.every((key) => member.assigned.has(key))) return undefined;
-  return createHeartbeatError(
-    ErrorCode.FENCED_MEMBER_EPOCH,
-    `The consumer group member has a ${
-      epoch > member.epoch ? "greater" : "smaller"
-    } member epoch ` +
-      `(${epoch}) than the one known by the group coordinator (${member.epoch}). ` +
-      "The member must abandon all its partitions and rejoin.",
-  );
 }
 
 function getEpochError({ classic }: Member): number {
@@ -639,10 +418,7 @@ function tryDecode<T>(decode: (bytes: Uint8Array) => T, bytes: Uint8Array): T | 
   }
 }
 
-function toKeys(
-  topics: Subscription["ownedPartitions"],
-  cluster: Caller["cluster"],
-): PartitionKey[] {
+function toKeys(topics: Subscription["ownedPartitions"], cluster: Caller["cluster"]) {
   return topics.flatMap(({ topic, partitions }) => {
     const topicId = cluster.topic(topic)?.topicId;
     return topicId ? partitions.map((partition) => toPartitionKey(topicId, partition)) : [];

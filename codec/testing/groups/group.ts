@@ -1,8 +1,10 @@
 // What classic groups, KIP-848 groups and share groups have in common.
 
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
-import type { ConfigStore } from "../configs/config_store.ts";
-import type { PartitionKey, Topic } from "./assignors.ts";
+import type { ConfigStore, FakeConfigValues } from "../configs/config_store.ts";
+import type { FakeTopic } from "../metadata/topic.ts";
+import type { PartitionKey } from "./assignors.ts";
 
 /** Identifies the client that sent a request, and when. A `RequestContext` is one. */
 export interface Caller {
@@ -11,11 +13,12 @@ export interface Caller {
   readonly clientHost: string;
   readonly nowMs: number;
   readonly node: { readonly nodeId: number };
+  readonly configs: FakeConfigValues;
   readonly cluster: {
     readonly configs: ConfigStore;
-    readonly topics: readonly Topic[];
-    topic(name: string): Topic | undefined;
-    topicById(topicId: string): Topic | undefined;
+    readonly topics: readonly FakeTopic[];
+    topic(name: string): FakeTopic | undefined;
+    topicById(topicId: string): FakeTopic | undefined;
   };
 }
 
@@ -42,10 +45,8 @@ export interface Migration {
 }
 
 /** Identifies the sender of an OffsetCommit or TxnOffsetCommit request. */
-export interface Committer {
+export interface Committer extends Identity {
   readonly groupId: string;
-  readonly memberId: string;
-  readonly groupInstanceId: string | null;
   /** The generation ID or member epoch, or -1 if the sender is not a member. */
   readonly generationId: number;
   readonly isTransactional: boolean;
@@ -64,11 +65,25 @@ const MAX_GROUP_SIZE = 1000;
 export const ENTRY_BYTES = 200;
 
 /** Returns the number of members that a group can have. */
-export function getMaxSize(
-  { cluster, node }: Caller,
-  config: "group.max.size" | "group.consumer.max.size" | "group.share.max.size",
-): number {
-  return Math.min(MAX_GROUP_SIZE, cluster.configs.broker(node.nodeId).getNumber(config));
+export function getMaxSize({ configs }: Caller, config: string): number {
+  return Math.min(MAX_GROUP_SIZE, configs.getNumber(config));
+}
+
+/** Finds a member by its instance ID if the request has one, and otherwise by its member ID. */
+export function findMember<Member extends Identity>(
+  members: ReadonlyMap<string, Member>,
+  { memberId, groupInstanceId }: Identity,
+): Member | undefined {
+  if (groupInstanceId === null) return members.get(memberId);
+  for (const member of members.values()) {
+    if (member.groupInstanceId === groupInstanceId) return member;
+  }
+}
+
+/** Returns the error code for a request with this member ID, given the result of `findMember()`. */
+export function validateMember(member: Identity | undefined, memberId: string | undefined): number {
+  if (!member) return ErrorCode.UNKNOWN_MEMBER_ID;
+  return memberId === member.memberId ? ErrorCode.NONE : ErrorCode.FENCED_INSTANCE_ID;
 }
 
 /** Returns the approximate memory for some strings and byte arrays, and the entries that hold them. */
@@ -100,4 +115,11 @@ export function truncate(text: string): string {
 /** Returns the value with the most votes. The earliest wins a tie. */
 export function findMostCommon<T>(votes: readonly T[]): T | undefined {
   return [...groupBy(votes, (vote) => vote)].sort(([, a], [, b]) => b.length - a.length)[0]?.[0];
+}
+
+export function hasSameItems<T>(
+  a: ReadonlySet<T>,
+  b: Pick<ReadonlySet<T>, "size" | "has">,
+): boolean {
+  return a.size === b.size && [...a].every((item) => b.has(item));
 }

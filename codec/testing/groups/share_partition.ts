@@ -14,15 +14,8 @@ import type {
 } from "../../protocol/messages/share-fetch.ts";
 import type { FakeConfigValues } from "../configs/config_store.ts";
 import { parseResetDuration } from "../configs/definitions.ts";
-import type { PartitionLog, StoredBatch } from "../log/partition_log.ts";
-
-/** What a share group uses of a topic's partition. */
-export interface Partition {
-  readonly index: number;
-  readonly log: PartitionLog;
-  readonly leaderId: number;
-  readonly leaderEpoch: number;
-}
+import type { StoredBatch } from "../log/partition_log.ts";
+import type { FakePartition } from "../metadata/topic.ts";
 
 /** What has become of an offset in a share group. */
 export interface FakeDelivery {
@@ -60,20 +53,20 @@ const OUTCOMES = new Map<number, FakeDelivery["state"]>([
 ]);
 
 export class SharePartition {
-  readonly partition: Partition;
+  readonly partition: FakePartition;
   readonly #configs: FakeConfigValues;
   /** The records in flight, grouped as they were first acquired. Kafka redelivers in these units. */
   #batches: InFlightRecord[][] = [];
   readonly #history: InFlightRecord[] = [];
   #startOffset = -1n;
   /** The leader that has the partition in memory. It loads the partition at the first fetch. */
-  #leader: Pick<Partition, "leaderId" | "leaderEpoch"> | undefined;
+  #leader: Pick<FakePartition, "leaderId" | "leaderEpoch"> | undefined;
   /** What was last stored. Kafka stores the start offset just before it advances it. */
   #stored: { startOffset: bigint; finishedCount: number } | undefined;
   #leaderEpoch = 0;
 
   /** @param configs The group's configs. */
-  constructor(partition: Partition, configs: FakeConfigValues, startOffset = -1n) {
+  constructor(partition: FakePartition, configs: FakeConfigValues, startOffset = -1n) {
     this.partition = partition;
     this.#configs = configs;
     this.#startOffset = startOffset;

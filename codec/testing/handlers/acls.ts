@@ -9,9 +9,8 @@ import { groupBy } from "../../protocol/group_by.ts";
 import { CreateAclsServer } from "../../protocol/messages/create-acls.ts";
 import { type DeleteAclsRequest, DeleteAclsServer } from "../../protocol/messages/delete-acls.ts";
 import { DescribeAclsServer } from "../../protocol/messages/describe-acls.ts";
-import type { ApiError } from "../metadata/cluster_state.ts";
+import type { Acl, ApiError } from "../metadata/cluster_state.ts";
 import { CLUSTER_NAME, parseIpv4Range, toAccessError } from "../security/access.ts";
-import type { Acl } from "../security/acl.ts";
 import { createError, invalidRequest, SUCCESS } from "./api_errors.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 

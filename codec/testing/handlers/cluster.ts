@@ -10,8 +10,9 @@ import {
 import { FindCoordinatorServer } from "../../protocol/messages/find-coordinator.ts";
 import { type MetadataRequest, MetadataServer } from "../../protocol/messages/metadata.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
-import type { ClusterState, FakeTopic } from "../metadata/cluster_state.ts";
+import type { ClusterState } from "../metadata/cluster_state.ts";
 import { ADVERTISED_FEATURES, TRANSACTION_VERSION } from "../metadata/features.ts";
+import type { FakeTopic } from "../metadata/topic.ts";
 import { toAccessError } from "../security/access.ts";
 import {
   createError,

@@ -7,7 +7,7 @@ import {
   FetchServer,
 } from "../../protocol/messages/fetch.ts";
 import type { PartitionLog } from "../log/partition_log.ts";
-import type { FakePartition } from "../metadata/cluster_state.ts";
+import type { FakePartition } from "../metadata/topic.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import {
   findEpochEnd,

@@ -14,7 +14,7 @@ import {
 } from "../../protocol/messages/share-group-describe.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import { toPartitionKey } from "../groups/assignors.ts";
-import { describeAssignment } from "../groups/consumer_group.ts";
+import { describeAssignment } from "../groups/modern_group.ts";
 import { ShareGroup } from "../groups/share_group.ts";
 import { toAccessError } from "../security/access.ts";
 import { createError, UNKNOWN_PARTITION_ERROR } from "./api_errors.ts";

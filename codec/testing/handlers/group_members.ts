@@ -20,9 +20,10 @@ import {
   createSyncError,
   type Deferred,
 } from "../groups/classic_group.ts";
-import { ConsumerGroup, createHeartbeatError } from "../groups/consumer_group.ts";
+import { ConsumerGroup } from "../groups/consumer_group.ts";
 import { CONSUMER_PROTOCOL_TYPE } from "../groups/group.ts";
 import { allowsMigration } from "../groups/group_coordinator.ts";
+import { createHeartbeatError } from "../groups/modern_group.ts";
 import { ShareGroup } from "../groups/share_group.ts";
 import {
   createNotFoundMessage,
@@ -138,7 +139,7 @@ export const GROUP_MEMBER_HANDLERS: readonly ApiHandler[] = [
         ? "online upgrade is disabled"
         : group.protocolType !== CONSUMER_PROTOCOL_TYPE
         ? "the group does not use the consumer embedded protocol"
-        : created.upgrade(group.toMigration(), context);
+        : created.upgrade(group, context);
       const message = `Cannot upgrade classic group ${groupId} to consumer group because`;
       if (obstacle) {
         return createHeartbeatError(ErrorCode.GROUP_ID_NOT_FOUND, `${message} ${obstacle}.`);

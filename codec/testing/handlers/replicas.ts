@@ -12,12 +12,7 @@ import { DescribeTopicPartitionsServer } from "../../protocol/messages/describe-
 import { ElectLeadersServer } from "../../protocol/messages/elect-leaders.ts";
 import { ListPartitionReassignmentsServer } from "../../protocol/messages/list-partition-reassignments.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
-import type {
-  ApiError,
-  ClusterState,
-  FakePartition,
-  FakeTopic,
-} from "../metadata/cluster_state.ts";
+import type { ApiError, ClusterState } from "../metadata/cluster_state.ts";
 import { expandIsr } from "../metadata/isr.ts";
 import {
   advanceReassignment,
@@ -26,6 +21,7 @@ import {
   isReassigning,
   validateReplicas,
 } from "../metadata/reassignment.ts";
+import type { FakePartition, FakeTopic } from "../metadata/topic.ts";
 import { toAccessError } from "../security/access.ts";
 import {
   createError,

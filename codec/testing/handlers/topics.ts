@@ -17,7 +17,8 @@ import {
 } from "../../protocol/messages/delete-topics.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import { describeConfigs } from "../configs/describe.ts";
-import type { ApiError, ClusterState, FakeTopicInit } from "../metadata/cluster_state.ts";
+import type { ApiError, ClusterState } from "../metadata/cluster_state.ts";
+import type { FakeTopicInit } from "../metadata/topic.ts";
 import { toAccessError } from "../security/access.ts";
 import {
   createError,

@@ -18,7 +18,8 @@ import {
 import { ListTransactionsServer } from "../../protocol/messages/list-transactions.ts";
 import { TopicRegex } from "../groups/topic_regex.ts";
 import { WorkBudget } from "../groups/work_budget.ts";
-import type { ApiError, FakePartition } from "../metadata/cluster_state.ts";
+import type { ApiError } from "../metadata/cluster_state.ts";
+import type { FakePartition } from "../metadata/topic.ts";
 import { toAccessError } from "../security/access.ts";
 import {
   fail,

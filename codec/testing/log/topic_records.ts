@@ -17,8 +17,8 @@ import type { OpenBatchOptions } from "../../protocol/records/options.ts";
 import { parseBatch } from "../../protocol/records/read_batches.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
 import { BatchDecoder } from "./batch_codec.ts";
-import type { FakePartition, FakeTopic } from "../metadata/cluster_state.ts";
 import type { FakeConfigValues } from "../configs/config_store.ts";
+import type { FakePartition, FakeTopic } from "../metadata/topic.ts";
 import { validateBatch } from "./log_validator.ts";
 
 /** A record for `FakeCluster.appendRecords()`. Strings are encoded as UTF-8. */

@@ -1,30 +1,28 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ConfigResourceType, ConfigSource, CoordinatorType } from "../../protocol/enums.ts";
-import { readBatches } from "../../protocol/records/read_batches.ts";
+import type { DeleteAclsResponseMatchingAcl } from "../../protocol/messages/delete-acls.ts";
 import { randomUuid } from "../../protocol/uuids.ts";
 import { formatUuid } from "../../protocol/wire/uuid.ts";
 import { ChangeNotifier } from "../session/change_notifier.ts";
 import { ShareSessions } from "../session/share_sessions.ts";
-import { ConfigStore, type FakeConfigs } from "../configs/config_store.ts";
+import { ConfigStore } from "../configs/config_store.ts";
 import { FaultQueue } from "../faults/faults.ts";
 import { GroupCoordinator } from "../groups/group_coordinator.ts";
 import { OffsetStore } from "../groups/offset_store.ts";
 import { applyRetention } from "../log/log_cleaner.ts";
 import { PartitionLog } from "../log/partition_log.ts";
-import type { Acl } from "../security/acl.ts";
 import { FakeTransactionCoordinator } from "../transactions/transaction_coordinator.ts";
+import {
+  applyPartitionChange,
+  type FakePartition,
+  type FakeTopic,
+  type FakeTopicInit,
+  type PartitionChange,
+} from "./topic.ts";
 
 const DEFAULT_MAX_LOG_BYTES = 256 << 20;
 /** Keeps clients from filling the memory with topics, which Metadata alone can create. */
 export const MAX_PARTITIONS = 50_000;
-const REPLICA_LISTS = [
-  "replicas",
-  "isr",
-  "addingReplicas",
-  "removingReplicas",
-  "eligibleLeaderReplicas",
-  "lastKnownElr",
-] as const;
 
 /** A broker as the cluster's metadata describes it. Tests can modify it at any time. */
 export interface FakeNode {
@@ -42,82 +40,8 @@ export interface FakeNode {
   isFenced: boolean;
 }
 
-/** A topic of a fake cluster. */
-export interface FakeTopic {
-  /** The topic name. */
-  readonly name: string;
-  /** The topic ID, in Kafka's base64 form. */
-  readonly topicId: string;
-  /** Whether this is an internal topic such as `__consumer_offsets`. */
-  readonly isInternal: boolean;
-  /**
-   * The partitions, in index order. Tests can modify their leaders and replicas.
-   *
-   * In a cluster without a controller, replicas are assigned when this property is first read, so
-   * a topic can be declared before its brokers.
-   */
-  readonly partitions: readonly {
-    /** The partition index. */
-    readonly index: number;
-    /** The records, which all replicas share. */
-    readonly log: PartitionLog;
-    /** The node ID of the leader, or -1. */
-    leaderId: number;
-    /** The leader epoch. */
-    leaderEpoch: number;
-    /** The node IDs of the replicas. */
-    replicas: readonly number[];
-    /** The node IDs of the in-sync replicas. */
-    isr: readonly number[];
-    /** The replicas that an ongoing reassignment adds. They are also in `replicas`. */
-    addingReplicas: readonly number[];
-    /** The replicas that an ongoing reassignment removes. They are still in `replicas`. */
-    removingReplicas: readonly number[];
-    /** The replicas that can become leader when the ISR is empty (the ELR of KIP-966). */
-    eligibleLeaderReplicas: readonly number[];
-    /** Former members of the ELR, which may have lost unflushed records. */
-    lastKnownElr: readonly number[];
-    /**
-     * Where the log ended when each replica last left the ISR, keyed by node ID.
-     *
-     * @internal
-     */
-    readonly replicaEndOffsets: Map<number, bigint>;
-    /**
-     * The offsets at which `holdFollower()` has stopped followers, keyed by node ID.
-     *
-     * @internal
-     */
-    readonly heldFollowers: Map<number, Pick<PartitionLog, "highWatermark" | "lastStableOffset">>;
-  }[];
-}
-
-export type FakePartition = FakeTopic["partitions"][number];
-
-/** The fields of a partition to replace. Setting `leader` also increments the leader epoch. */
-export type PartitionChange =
-  & { leader?: number }
-  & {
-    [Field in typeof REPLICA_LISTS[number]]?: FakePartition[Field] | null;
-  };
-
-/** Describes a topic to create. */
-export interface FakeTopicInit {
-  /** The topic name. */
-  readonly name: string;
-  /** The number of partitions. Default 1. */
-  readonly partitions?: number;
-  /** The number of replicas of each partition. Default 1. */
-  readonly replicationFactor?: number;
-  /** The replicas of each partition, leader first. Overrides `partitions` and `replicationFactor`. */
-  readonly assignments?: readonly (readonly number[])[];
-  /** The topic ID, in Kafka's base64 form. Default: a generated ID. */
-  readonly topicId?: string;
-  /** Whether this is an internal topic. Default `false`. */
-  readonly isInternal?: boolean;
-  /** Topic-level configs. */
-  readonly configs?: FakeConfigs;
-}
+/** An access control entry and the resource pattern that it applies to. */
+export type Acl = Omit<DeleteAclsResponseMatchingAcl, keyof ApiError | "unknownTaggedFields">;
 
 export type FakeNodeInit = Parameters<ClusterState["addNode"]>[0];
 
@@ -464,30 +388,6 @@ function countPartitions({ assignments, partitions = 1 }: FakeTopicInit): number
 
 function normalizeTopicName(name: string): string {
   return name.replaceAll(".", "_");
-}
-
-export function applyPartitionChange(partition: FakePartition, change: PartitionChange): void {
-  const { isr, eligibleLeaderReplicas, lastKnownElr, log, replicaEndOffsets } = partition;
-  for (const id of change.isr ? isr : []) replicaEndOffsets.set(id, log.endOffset);
-  for (const field of REPLICA_LISTS) partition[field] = change[field] ?? partition[field];
-  const { leader } = change;
-  // A follower has caught up by the time that it leads or rejoins the ISR.
-  for (const id of partition.isr) {
-    if (id === leader || !isr.includes(id)) partition.heldFollowers.delete(id);
-  }
-  if (leader === undefined) return;
-  partition.leaderId = leader;
-  partition.leaderEpoch++;
-  if (isr.length > 0 || leader < 0 || lastKnownElr.includes(leader)) return;
-  // A leader from outside the ISR loses the records that it has not copied. If it is eligible, no
-  // marker among them was acknowledged. Kafka would write those again, so the fake keeps the log.
-  const endOffset = replicaEndOffsets.get(leader) ?? 0n;
-  const lacksMarker = eligibleLeaderReplicas.includes(leader) &&
-    [...readBatches(log.read(endOffset))].some(({ isControl }) => isControl);
-  if (!lacksMarker) log.truncate(endOffset);
-  for (const [id, end] of replicaEndOffsets) {
-    if (end > log.endOffset) replicaEndOffsets.set(id, log.endOffset);
-  }
 }
 
 export function createNode(init: FakeNodeInit): FakeNode {

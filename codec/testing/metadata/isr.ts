@@ -1,6 +1,7 @@
 // The rules that depend on `min.insync.replicas`.
 
-import type { ClusterState, FakePartition } from "./cluster_state.ts";
+import type { ClusterState } from "./cluster_state.ts";
+import type { FakePartition } from "./topic.ts";
 
 /** Returns whether the ISR is below `min.insync.replicas`, which Kafka caps at the replica count. */
 export function isUnderMinIsr(

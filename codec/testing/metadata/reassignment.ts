@@ -1,7 +1,7 @@
 // The steps of a partition reassignment (KIP-455). While one is in progress, `replicas` has the
 // target replicas followed by those that are being removed.
 
-import type { FakePartition, PartitionChange } from "./cluster_state.ts";
+import type { FakePartition, PartitionChange } from "./topic.ts";
 
 export function isReassigning({ addingReplicas, removingReplicas }: FakePartition): boolean {
   return addingReplicas.length > 0 || removingReplicas.length > 0;

@@ -8,8 +8,8 @@ import {
 } from "../../protocol/enums.ts";
 import { measure } from "../groups/group.ts";
 import { WorkBudget } from "../groups/work_budget.ts";
-import type { ApiError, ClusterState, FakeTopic } from "../metadata/cluster_state.ts";
-import type { Acl } from "./acl.ts";
+import type { Acl, ApiError, ClusterState } from "../metadata/cluster_state.ts";
+import type { FakeTopic } from "../metadata/topic.ts";
 
 /** The name of the only resource of type CLUSTER. */
 export const CLUSTER_NAME = "kafka-cluster";

@@ -2,7 +2,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ABORT_TYPE } from "../../protocol/records/control_record.ts";
 import { encodePlainBatch } from "../../protocol/records/encode_batch.ts";
 import type { OffsetStore } from "../groups/offset_store.ts";
-import type { PartitionLog } from "../log/partition_log.ts";
+import type { FakePartition } from "../metadata/topic.ts";
 
 const COMMIT_TYPE = 1;
 /** This epoch is used only in markers. The producer then gets a new ID. */
@@ -27,14 +27,8 @@ export interface ProducerResult extends Producer {
   readonly errorCode: number;
 }
 
-interface Partition {
-  readonly index: number;
-  readonly log: PartitionLog;
-  readonly leaderEpoch: number;
-}
-
 /** A partition that a transaction writes to, or the ID of a group that it commits offsets for. */
-export type Participant = Partition | string;
+export type Participant = FakePartition | string;
 
 /** What InitProducerId sets for the transactions that follow. */
 interface Settings {
@@ -270,11 +264,7 @@ function validateProducer(request: Producer, transaction: Transaction | undefine
   return isSameProducer(request, producer) ? ErrorCode.NONE : ErrorCode.PRODUCER_FENCED;
 }
 
-function appendMarker(
-  { log, leaderEpoch }: Partition,
-  producer: Producer,
-  isCommit: boolean,
-): void {
+function appendMarker({ log, leaderEpoch }: FakePartition, producer: Producer, isCommit: boolean) {
   const record = {
     timestamp: BigInt(Date.now()),
     key: Uint8Array.of(0, 0, 0, isCommit ? COMMIT_TYPE : ABORT_TYPE),
