@@ -1,13 +1,7 @@
 import type { Clock } from "../client/driver/clock.ts";
 import { pendingScramProofs } from "../client/sasl/scram_proofs.ts";
 import { aFunction, aNumber, validateOptions } from "../protocol/options/validate.ts";
-
-interface Timer {
-  readonly dueMs: number;
-  /** Orders timers that are due at the same time. */
-  readonly sequence: number;
-  readonly callback: () => void;
-}
+import { bisect } from "./bisect.ts";
 
 /** The longest delay that `setTimeout` supports. */
 const MAX_DELAY_MS = 2_147_483_647;
@@ -35,9 +29,8 @@ const ONE_HOUR_MS = 3_600_000;
 export class VirtualClock implements Clock {
   readonly #customSettle: (() => Promise<void>) | undefined;
   /** Sorted so that the next timer is last. */
-  readonly #timers: Timer[] = [];
+  readonly #timers: { readonly dueMs: number; readonly callback: () => void }[] = [];
   #nowMs: number;
-  #nextSequence = 0;
   #useCount = 0;
 
   /**
@@ -77,11 +70,11 @@ export class VirtualClock implements Clock {
     if (!(delayMs >= 1 && delayMs <= MAX_DELAY_MS)) {
       throw new RangeError(`The delay must be from 1 to ${MAX_DELAY_MS} ms, but is ${delayMs}.`);
     }
-    const timer = { dueMs: this.#nowMs + delayMs, sequence: this.#nextSequence++, callback };
-    this.#timers.splice(this.#findIndex(timer), 0, timer);
+    const timer = { dueMs: this.#nowMs + delayMs, callback };
+    this.#timers.splice(this.#findIndex(timer.dueMs), 0, timer);
     return () => {
-      const index = this.#findIndex(timer);
-      if (this.#timers[index] === timer) this.#timers.splice(index, 1);
+      const index = this.#timers.indexOf(timer, this.#findIndex(timer.dueMs));
+      if (index >= 0) this.#timers.splice(index, 1);
     };
   }
 
@@ -164,17 +157,8 @@ export class VirtualClock implements Clock {
     }
   }
 
-  /** Returns the index at which the timer is stored or should be inserted. */
-  #findIndex({ dueMs, sequence }: Timer): number {
-    let low = 0;
-    let high = this.#timers.length;
-    while (low < high) {
-      const middle = low + high >> 1;
-      const other = this.#timers[middle]!;
-      const firesLater = other.dueMs > dueMs || other.dueMs === dueMs && other.sequence > sequence;
-      if (firesLater) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+  /** Returns the index of the first timer that is due by `dueMs`. */
+  #findIndex(dueMs: number): number {
+    return bisect(this.#timers, (timer) => timer.dueMs > dueMs);
   }
 }

@@ -2,6 +2,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { Batch } from "../../protocol/records/batch.ts";
 import { readBatches } from "../../protocol/records/read_batches.ts";
 import { DecodeError } from "../../protocol/wire/errors.ts";
+import { bisect } from "../bisect.ts";
 import { BatchDecoder } from "./batch_codec.ts";
 import { FakeBrokerError } from "../fake_broker_error.ts";
 import { ProducerState } from "./producer_state.ts";
@@ -302,14 +303,7 @@ export class PartitionLog {
 
   /** Returns the index of the first batch that ends at or after `offset`. */
   #findBatchIndex(offset: bigint): number {
-    let low = 0;
-    let high = this.#batches.length;
-    while (low < high) {
-      const middle = low + high >> 1;
-      if (this.#batches[middle]!.lastOffset < offset) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return bisect(this.#batches, ({ lastOffset }) => lastOffset < offset);
   }
 }
 

@@ -62,8 +62,27 @@ export function serve(
   validateOptions(options, SERVE_CHECKS);
   const { clock = systemClock, onError = (error) => console.error(error) } = options;
   const timer = new DeadlineTimer(clock, resume);
-  const queue = new ActionQueue(clock, perform, reportIfReady);
+  /** The actions to perform in order. Unless there is none, the first is waiting for its delay. */
+  const queue: FakeAction[] = [];
+  let cancelDelay: (() => void) | undefined;
 
+  function enqueue(actions: readonly FakeAction[]): void {
+    for (const action of actions) queue.push(action); // Too many for a spread call.
+    while (queue[0] && queue[0].afterMs <= 0) perform(queue.shift()!);
+    const [delayed] = queue;
+    if (!delayed || cancelDelay) return;
+    cancelDelay = clock.schedule(delayed.afterMs, () => {
+      cancelDelay = undefined;
+      queue[0] = { ...delayed, afterMs: 0 };
+      enqueue([]);
+      reportIfReady();
+    });
+  }
+  function clearQueue(): void {
+    queue.length = 0;
+    cancelDelay?.();
+    cancelDelay = undefined;
+  }
   function perform(action: FakeAction): void {
     switch (action.type) {
       case "send":
@@ -81,7 +100,7 @@ export function serve(
     }
   }
   function isBusy(): boolean {
-    return session.isWaiting || !queue.isEmpty;
+    return session.isWaiting || queue.length > 0;
   }
   function reportIfReady(): void {
     if (!isBusy()) transport.ready?.();
@@ -91,13 +110,13 @@ export function serve(
     reportIfReady();
   }
   function stop(): void {
-    queue.clear();
+    clearQueue();
     timer.set(Infinity);
     session.end();
   }
   function run(step: (nowMs: number) => readonly FakeAction[]): void {
     try {
-      queue.push(step(clock.nowMs()));
+      enqueue(step(clock.nowMs()));
       timer.set(session.deadlineMs);
     } catch (error) {
       stop();
@@ -107,58 +126,16 @@ export function serve(
   }
 
   session.drive((action) => {
-    queue.clear(); // A broker that goes down does not send its delayed responses.
-    queue.push([action]);
+    clearQueue(); // A broker that goes down does not send its delayed responses.
+    enqueue([action]);
   }, () => void Promise.resolve().then(resume));
   // The transport is already open, so a reset is the closest thing to a refused connection.
-  if (session.opening === "refuse") queue.push([{ type: "reset", afterMs: 0 }]);
-  if (session.opening === "hangUp") queue.push([{ type: "close", afterMs: 0 }]);
+  if (session.opening === "refuse") enqueue([{ type: "reset", afterMs: 0 }]);
+  if (session.opening === "hangUp") enqueue([{ type: "close", afterMs: 0 }]);
 
   return {
     receive: (bytes) => run((nowMs) => session.receive(bytes, nowMs)),
     closed: stop,
     isBusy,
   };
-}
-
-/** Performs actions in order, waiting for each one's delay. */
-class ActionQueue {
-  readonly #clock: Clock;
-  readonly #perform: (action: FakeAction) => void;
-  readonly #afterDelay: () => void;
-  readonly #actions: FakeAction[] = [];
-  #cancelTimer: (() => void) | undefined;
-
-  constructor(clock: Clock, perform: (action: FakeAction) => void, afterDelay: () => void) {
-    this.#clock = clock;
-    this.#perform = perform;
-    this.#afterDelay = afterDelay;
-  }
-
-  get isEmpty(): boolean {
-    return this.#actions.length === 0;
-  }
-
-  push(actions: readonly FakeAction[]): void {
-    for (const action of actions) this.#actions.push(action); // Too many for a spread call.
-    if (!this.#cancelTimer) this.#drain();
-  }
-
-  clear(): void {
-    this.#actions.length = 0;
-    this.#cancelTimer?.();
-    this.#cancelTimer = undefined;
-  }
-
-  #drain(): void {
-    while (this.#actions[0] && this.#actions[0].afterMs <= 0) this.#perform(this.#actions.shift()!);
-    const [delayed] = this.#actions;
-    if (!delayed || this.#cancelTimer) return;
-    this.#cancelTimer = this.#clock.schedule(delayed.afterMs, () => {
-      this.#cancelTimer = undefined;
-      this.#actions[0] = { ...delayed, afterMs: 0 };
-      this.#drain();
-      this.#afterDelay();
-    });
-  }
 }

@@ -5,7 +5,7 @@ import { findApi } from "../../protocol/frame/headers.ts";
 import type { FetchRequest, FetchResponseInit } from "../../protocol/messages/fetch.ts";
 import { DecodeError } from "../../protocol/wire/errors.ts";
 import type { FakeConfigValues } from "../configs/config_store.ts";
-import { Exchange, type ExchangeHost, type ReceivedRequest } from "./exchange.ts";
+import { Exchange, type Origin, type ReceivedRequest } from "./exchange.ts";
 import type { FetchSessionCache, PendingFetch } from "./fetch_session_cache.ts";
 import { applyFault, type FakeAction, type Fault, type FaultQueue } from "../faults/faults.ts";
 import type { ApiHandler, RequestContext } from "../handlers/handler.ts";
@@ -84,15 +84,20 @@ export interface FakeSession {
 type SupportedApi = RequestContext["supportedApis"][number];
 
 /** The parts of a broker that its sessions use. */
-export interface SessionHost extends ExchangeHost {
+export interface SessionHost {
   readonly faults: FaultQueue;
-  readonly broker: ExchangeHost["broker"] & { fetchSessions: FetchSessionCache | undefined };
+  readonly broker: Origin["broker"] & {
+    throttleTimeMs: number;
+    fetchSessions: FetchSessionCache | undefined;
+  };
+
   readonly sasl: FakeNodeOptions["sasl"];
   readonly maxRequestBytes: number;
   /** The open connections, each with the callback that performs its actions. */
   readonly connections: Map<FakeSession, (action: FakeAction) => void>;
   findHandler(apiKey: number): { handler: ApiHandler; versions: SupportedApi } | undefined;
   logRequest(request: ReceivedRequest, sizeBytes: number): void;
+  logClose(reason: string): void;
 }
 
 const SIZE_PREFIX_BYTES = 4;
@@ -108,11 +113,10 @@ export class BrokerSession implements FakeSession {
   readonly opening: FakeSession["opening"];
   closeReason: string | undefined;
   readonly #host: SessionHost;
-  readonly #clientHost: string;
+  readonly #origin: Origin;
   readonly #configs: FakeConfigValues;
   readonly #sasl: SaslAuthenticator;
   readonly #reader = new FrameReader();
-  readonly #connection: RequestContext["connection"] = {};
   #isClosed: boolean;
   #waiting: WaitingRequest | undefined;
   #wake: (() => void) | undefined;
@@ -120,11 +124,12 @@ export class BrokerSession implements FakeSession {
   #requestBytes = 0;
 
   constructor(host: SessionHost, clientHost: string) {
-    this.#host = { ...host, logClose: (reason) => host.logClose(this.closeReason = reason) };
-    this.#clientHost = clientHost;
+    this.#host = host;
     const { changes, configs } = host.broker.cluster;
     this.#configs = configs.broker(host.broker.node.nodeId);
     this.#sasl = new SaslAuthenticator(host.sasl, this.#configs, () => changes.notify());
+    const logClose = (reason: string) => host.logClose(this.closeReason = reason);
+    this.#origin = { broker: host.broker, clientHost, sasl: this.#sasl, connection: {}, logClose };
     this.opening = host.faults.takeConnectFault() ?? "open";
     this.#isClosed = this.opening !== "open";
   }
@@ -182,11 +187,11 @@ export class BrokerSession implements FakeSession {
   }
 
   end(closeReason?: string): void {
-    if (closeReason !== undefined) this.#host.logClose(closeReason);
+    if (closeReason !== undefined) this.#origin.logClose(closeReason);
     this.#stop();
     this.#host.connections.delete(this);
-    this.#connection.onEnd?.();
-    delete this.#connection.onEnd;
+    this.#origin.connection.onEnd?.();
+    delete this.#origin.connection.onEnd;
   }
 
   #stop(): void {
@@ -194,11 +199,7 @@ export class BrokerSession implements FakeSession {
     this.#takeWaiting();
   }
 
-  #wait(
-    retry: WaitingRequest["retry"],
-    deadlineMs: number,
-    sources?: ReadonlySet<object>,
-  ): FakeAction[] {
+  #wait(retry: WaitingRequest["retry"], deadlineMs: number, sources?: ReadonlySet<object>) {
     const cancelWake = this.#host.broker.cluster.changes.once(() => this.#wake?.(), sources);
     this.#waiting = { retry, deadlineMs, cancelWake };
     return [];
@@ -270,21 +271,12 @@ export class BrokerSession implements FakeSession {
 
     const hidesTarget = fault?.kind === "error" && !fault.applied && isPartialError(fault, body);
     const view = hidesTarget ? hideTarget(cluster, apiName, fault) : cluster;
-    const origin = {
-      clientHost: this.#clientHost,
-      sasl: this.#sasl,
-      cluster: view,
-      connection: this.#connection,
-    };
-    const exchange = new Exchange(this.#host, origin, handler, request);
+    const exchange = new Exchange(this.#origin, view, handler, request);
     if (violation) {
-      exchange.close(violation.reason, FAILED_AUTHENTICATION_DELAY_MS);
+      exchange.context.close(violation.reason, FAILED_AUTHENTICATION_DELAY_MS);
       // These fields make a valid response for both SaslHandshake and ApiVersions.
-      return exchange.send({
-        errorCode: ErrorCode.ILLEGAL_SASL_STATE,
-        mechanisms: [],
-        apiKeys: [],
-      });
+      const errorCode = ErrorCode.ILLEGAL_SASL_STATE;
+      return exchange.send({ errorCode, mechanisms: [], apiKeys: [] });
     }
     if (!isSupported || fault?.kind === "unsupportedVersion") {
       // This response always uses v0, which every client can decode (KIP-511).
@@ -311,7 +303,7 @@ export class BrokerSession implements FakeSession {
     }
     if (fault?.kind === "error") {
       response = isPartialError(fault, body)
-        ? addPartialError(response, exchange.cluster, apiName, fault)
+        ? addPartialError(response, exchange.context.cluster, apiName, fault)
         : exchange.reject(fault.errorCode, nowMs);
     }
     const { throttleTimeMs } = fault?.kind === "throttle" ? fault : this.#host.broker;
@@ -326,7 +318,7 @@ export class BrokerSession implements FakeSession {
 
   #close(reason: string, afterMs = 0): FakeAction[] {
     this.#stop();
-    this.#host.logClose(reason);
+    this.#origin.logClose(reason);
     return [{ type: "close", afterMs }];
   }
 }

@@ -5,11 +5,7 @@
 // one before they see it, and their response is reduced afterwards, so neither knows of sessions.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import type {
-  FetchRequest,
-  FetchResponseInit,
-  FetchResponsePartitionDataInit,
-} from "../../protocol/messages/fetch.ts";
+import type { FetchRequest, FetchResponseInit } from "../../protocol/messages/fetch.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import type { RequestContext } from "../handlers/handler.ts";
 import { FIRST_TOPIC_ID_VERSION } from "../handlers/partition_lookup.ts";
@@ -25,6 +21,7 @@ const PARTITION_BYTES = 300;
 
 type FetchContext = Pick<RequestContext, "apiVersion" | "cluster" | "node" | "nowMs">;
 type RequestedTopic = FetchRequest["topics"][number];
+type PartitionData = FetchResponseInit["responses"][number]["partitions"][number];
 type TopicKey = Omit<FetchResponseInit["responses"][number], "partitions">;
 
 interface CachedPartition {
@@ -32,7 +29,7 @@ interface CachedPartition {
   readonly topicId: string;
   readonly requested: RequestedTopic["partitions"][number];
   /** What the client was last told, unless that was an error. */
-  sent?: Pick<FetchResponsePartitionDataInit, "highWatermark" | "logStartOffset"> | undefined;
+  sent?: Pick<PartitionData, "highWatermark" | "logStartOffset"> | undefined;
 }
 
 /** A Fetch in progress. */
@@ -166,16 +163,11 @@ class FetchSession {
 
   /** Returns the parts of a response that the client does not know yet, and remembers them. */
   takeChanges({ responses }: FetchResponseInit): FetchResponseInit["responses"] {
-    return groupByTopic(
-      responses.flatMap((topic) =>
-        topic.partitions.filter((it) => this.#takeChange(topic, it)).map((it) =>
-          [topic, it] as const
-        )
-      ),
-    );
+    const all = responses.flatMap((topic) => topic.partitions.map((it) => [topic, it] as const));
+    return groupByTopic(all.filter(([topic, partition]) => this.#takeChange(topic, partition)));
   }
 
-  #takeChange(topic: TopicKey, partition: FetchResponsePartitionDataInit): boolean {
+  #takeChange(topic: TopicKey, partition: PartitionData): boolean {
     const { errorCode, highWatermark, logStartOffset, records } = partition;
     const key = this.#toKey(topic, partition.partitionIndex);
     const cached = this.#partitions.get(key);

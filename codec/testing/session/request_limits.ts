@@ -68,8 +68,6 @@ function measureBody(apiName: string, body: unknown): number {
   );
 }
 
-function createLimitError(apiName: string, problem: string): FakeBrokerError {
-  return new FakeBrokerError(
-    `The ${apiName} request is too large for the fake cluster: ${problem}.`,
-  );
+function createLimitError(api: string, problem: string): FakeBrokerError {
+  return new FakeBrokerError(`The ${api} request is too large for the fake cluster: ${problem}.`);
 }
