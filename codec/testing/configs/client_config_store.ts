@@ -72,7 +72,6 @@ export class ClientConfigStore {
     request: { readonly includeSynonyms: boolean },
   ): DescribeConfigsResponseResultInit {
     const { resourceType, resourceName, configurationKeys } = resource;
-    const { includeSynonyms } = request;
 
     const configs: DescribeConfigsResponseResourceResultInit[] = [];
     for (const name of CONFIG_KEYS) {
@@ -89,7 +88,7 @@ export class ClientConfigStore {
         readOnly: false,
         configSource: synonyms[0].source,
         isSensitive: false,
-        synonyms: includeSynonyms ? synonyms : [],
+        synonyms: request.includeSynonyms ? synonyms : [],
         configType: name === "acks" ? ConfigType.STRING : ConfigType.INT,
         documentation: null,
       });
@@ -108,7 +107,6 @@ export class ClientConfigStore {
     request: { readonly validateOnly: boolean },
   ): IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit {
     const { resourceType, resourceName, configs } = resource;
-    const { validateOnly } = request;
 
     const errorMessage = new Set(configs.map(({ name }) => name)).size < configs.length
       ? "The request contains duplicate config keys"
@@ -116,7 +114,7 @@ export class ClientConfigStore {
     if (errorMessage !== undefined) {
       return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage, resourceType, resourceName };
     }
-    if (!validateOnly) {
+    if (!request.validateOnly) {
       for (const { name, configOperation, value } of configs) {
         this.put(resourceName, name, configOperation === ConfigOperation.DELETE ? null : value);
       }

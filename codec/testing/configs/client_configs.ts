@@ -4,8 +4,8 @@ import { DescribeConfigsServer } from "../../protocol/messages/describe-configs.
 import { IncrementalAlterConfigsServer } from "../../protocol/messages/incremental-alter-configs.ts";
 import { ListConfigResourcesServer } from "../../protocol/messages/list-config-resources.ts";
 import { anInteger, anObject, validateOptions } from "../../protocol/options/validate.ts";
-import { ClientConfigStore } from "./client_config_store.ts";
 import type { FakeBroker } from "../fake_broker.ts";
+import { ClientConfigStore } from "./client_config_store.ts";
 
 /**
  * Adds dynamic client configuration (KIP-649) to a fake broker's ListConfigResources,
@@ -45,26 +45,20 @@ export function enableClientConfigs(
   });
   // These handlers pass other resources to the previous handler and keep the results in order.
   broker.on(DescribeConfigsServer, (request, context) => {
-    const { resources, includeSynonyms } = request;
-    const response = context.next({
-      ...request,
-      resources: resources.filter((r) => !isClient(r)),
-    })!;
+    const resources = request.resources.filter((it) => !isClient(it));
+    const response = context.next({ ...request, resources })!;
     const others = response.results.values();
-    const results = resources.map((resource) =>
-      isClient(resource) ? store.describe(resource, { includeSynonyms }) : others.next().value!
+    const results = request.resources.map((it) =>
+      isClient(it) ? store.describe(it, request) : others.next().value!
     );
     return { ...response, results };
   });
   broker.on(IncrementalAlterConfigsServer, (request, context) => {
-    const { resources, validateOnly } = request;
-    const response = context.next({
-      ...request,
-      resources: resources.filter((r) => !isClient(r)),
-    })!;
+    const resources = request.resources.filter((it) => !isClient(it));
+    const response = context.next({ ...request, resources })!;
     const others = response.responses.values();
-    const responses = resources.map((resource) =>
-      isClient(resource) ? store.alter(resource, { validateOnly }) : others.next().value!
+    const responses = request.resources.map((it) =>
+      isClient(it) ? store.alter(it, request) : others.next().value!
     );
     return { ...response, responses };
   });

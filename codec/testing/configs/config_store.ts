@@ -109,7 +109,8 @@ export class ConfigStore {
     const entries = Object.entries(configs);
     if (resourceType === BROKER) {
       this.#synonyms.clear();
-      this.#static.set(resourceName, new Map([...this.getStatic(resourceName), ...entries]));
+      const previous = this.#static.get(resourceName) ?? [];
+      this.#static.set(resourceName, new Map([...previous, ...entries]));
       if (resourceName === "" && configs[MIN_ISR]) {
         this.alter(BROKER, "", MIN_ISR, configs[MIN_ISR]);
       }
@@ -192,20 +193,17 @@ export class ConfigStore {
       [...FALLBACKS].find(([main, it]) => main === name || Object.hasOwn(it, name)) ?? [name, {}];
     const names = [main, ...Object.keys(fallbacks)];
     const own = `${nodeId}`;
-    const synonyms: ConfigSynonym[] = [];
-    const add = (source: number, get: (name: string) => string | null | undefined) => {
-      for (const name of names) {
-        const value = get(name) ?? null;
-        if (value !== null) synonyms.push({ name, value, source });
-      }
-    };
-    add(ConfigSource.DYNAMIC_BROKER_CONFIG, (it) => this.getDynamic(BROKER, own).get(it));
-    add(ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG, (it) => this.getDynamic(BROKER, "").get(it));
-    add(
-      ConfigSource.STATIC_BROKER_CONFIG,
-      (it) => this.getStatic(own).get(it) ?? this.getStatic("").get(it),
+    const sources: [number, (name: string) => string | null | undefined][] = [
+      [ConfigSource.DYNAMIC_BROKER_CONFIG, (it) => this.getDynamic(BROKER, own).get(it)],
+      [ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG, (it) => this.getDynamic(BROKER, "").get(it)],
+      [ConfigSource.STATIC_BROKER_CONFIG, (it) => this.getStatic(nodeId).get(it)],
+      [ConfigSource.DEFAULT_CONFIG, (it) => getDefinitions(BROKER).get(it)?.defaultValue],
+    ];
+    const synonyms = sources.flatMap(([source, get]) =>
+      names.flatMap((name) =>
+        typeof get(name) === "string" ? { name, value: get(name)!, source } : []
+      )
     );
-    add(ConfigSource.DEFAULT_CONFIG, (it) => getDefinitions(BROKER).get(it)?.defaultValue);
     this.#synonyms.set(key, synonyms);
     return synonyms;
   }
@@ -229,8 +227,8 @@ export class ConfigStore {
   }
 
   /** @internal */
-  getStatic(brokerName: string): ReadonlyMap<string, string> {
-    return this.#static.get(brokerName) ?? NO_CONFIGS;
+  getStatic(nodeId: number | undefined): ReadonlyMap<string, string> {
+    return new Map([...this.#static.get("")!, ...this.#static.get(`${nodeId}`) ?? []]);
   }
 
   #getValues(resourceType: number, resourceName: string, nodeId?: number): FakeConfigValues {

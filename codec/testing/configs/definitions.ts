@@ -19,6 +19,8 @@ export interface ConfigDefinition {
   readonly defaultValue: string | null;
   /** The broker config that supplies the default of a topic or group config. */
   readonly brokerName: string | undefined;
+  /** Set if the fake lacks the config: to the option that takes its place, or the empty string. */
+  readonly replacement: string | undefined;
   /** A request cannot alter a `readOnly` or `plugin` config. */
   readonly kind: "dynamic" | "readOnly" | "throttle" | "plugin";
 }
@@ -31,6 +33,8 @@ const DEFINITIONS = new Map<number, ReadonlyMap<string, ConfigDefinition>>([
   [
     ConfigResourceType.BROKER,
     new Map([
+      ...parseSynonyms(TOPIC_CONFIGS, "dynamic"),
+      ...parseSynonyms(GROUP_CONFIGS, "readOnly"),
       ...parseTable(DYNAMIC_BROKER_CONFIGS),
       ...parseTable(READ_ONLY_BROKER_CONFIGS, "readOnly"),
       ...parseTable(THROTTLE_CONFIGS, "throttle"),
@@ -39,51 +43,10 @@ const DEFINITIONS = new Map<number, ReadonlyMap<string, ConfigDefinition>>([
   ],
 ]);
 
-/**
- * The configs that change what clients see, but that the fake does not implement. They can
- * only have their default values. Some have an option of the fake in their place.
- */
-const UNSUPPORTED = new Map<string, string | undefined>([
-  ["advertised.listeners", "advertised"],
-  ["alter.config.policy.class.name", undefined],
-  ["broker.id", "nodeId"],
-  ["broker.rack", "rack"],
-  ["cordoned.log.dirs", undefined],
-  ["create.topic.policy.class.name", undefined],
-  ["delegation.token.secret.key", undefined],
-  ["errors.deadletterqueue.topic.name", undefined],
-  ["listener.security.protocol.map", "sasl"],
-  ["listeners", "port"],
-  ["max.connections", undefined],
-  ["max.connections.per.ip", undefined],
-  ["max.connections.per.ip.overrides", undefined],
-  ["node.id", "nodeId"],
-  ["principal.builder.class", undefined],
-  ["process.roles", undefined],
-  ["remote.log.storage.system.enable", undefined],
-  ["sasl.enabled.mechanisms", "sasl"],
-  ["sasl.jaas.config", "sasl"],
-  ["sasl.oauthbearer.expected.audience", "sasl"],
-  ["sasl.oauthbearer.expected.issuer", "sasl"],
-  ["sasl.oauthbearer.jwks.endpoint.url", "sasl"],
-  ["sasl.server.callback.handler.class", "sasl"],
-  ["socket.request.max.bytes", "socketRequestMaxBytes"],
-  ["ssl.cipher.suites", undefined],
-  ["ssl.client.auth", undefined],
-  ["ssl.enabled.protocols", undefined],
-  ["ssl.keystore.key", "tls"],
-  ["ssl.keystore.location", "tls"],
-  ["transaction.two.phase.commit.enable", undefined],
-]);
-
 const STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 const RACK_AWARE_SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
-const INTEGER_BITS: Partial<Record<ConfigDefinition["type"], number>> = {
-  SHORT: 16,
-  INT: 32,
-  LONG: 64,
-};
+const INTEGER_BITS: Partial<Record<string, number>> = { SHORT: 16, INT: 32, LONG: 64 };
 
 /** Returns whether Kafka 4.4 supports this resource type. */
 export function isResourceType(resourceType: number): boolean {
@@ -169,7 +132,7 @@ export function findTopicConflict(configs: ReadonlyMap<string, string>): string 
 
 /** Returns why the fake rejects a valid value of a broker config. */
 export function findUnsupported(definition: ConfigDefinition, value: string): string | undefined {
-  const { name, defaultValue } = definition;
+  const { name, defaultValue, replacement } = definition;
   if (name === "authorizer.class.name" && !["", STANDARD_AUTHORIZER].includes(value.trim())) {
     return `The only ${name} that the fake cluster implements is ${STANDARD_AUTHORIZER}.`;
   }
@@ -179,10 +142,9 @@ export function findUnsupported(definition: ConfigDefinition, value: string): st
   if (name === "auto.leader.rebalance.enable" && formatValue(definition, value) === "true") {
     return `The fake cluster does not implement ${name}. Use setLeader() or ElectLeaders.`;
   }
-  if (!UNSUPPORTED.has(name) || formatValue(definition, value) === defaultValue) return undefined;
-  const option = UNSUPPORTED.get(name);
+  if (replacement === undefined || formatValue(definition, value) === defaultValue) return;
   return `The fake cluster does not implement ${name}.` +
-    (option ? ` Use its \`${option}\` option.` : "");
+    (replacement && ` Use its \`${replacement}\` option.`);
 }
 
 /** Returns a value as Kafka prints it after parsing it. */
@@ -206,14 +168,18 @@ function isNumber(type: ConfigDefinition["type"], text: string): boolean {
     BigInt.asIntN(bits, BigInt(text)) === BigInt(text);
 }
 
-function parseTable(
-  table: string,
-  kind: ConfigDefinition["kind"] = "dynamic",
-): [string, ConfigDefinition][] {
-  return table.trim().split("\n").map((line) => {
-    const [, name = "", typeName = "", validValues = "", defaultValue = null, brokerName] =
-      /^(\S+) (\w+)(?:\((\S+)\))?(?: =(\S*))?(?: <(\S+))?$/.exec(line)!;
-    const type = typeName.toUpperCase() as ConfigDefinition["type"];
-    return [name, { name, type, validValues, defaultValue, brokerName, kind }];
+function parseTable(table: string, kind: ConfigDefinition["kind"] = "dynamic") {
+  return table.trim().split("\n").map((line): [string, ConfigDefinition] => {
+    const [, name = "", typeName, validValues = "", defaultValue = null, brokerName, replacement] =
+      /^(\S+) (\w+)(?:\((\S+)\))?(?: =(\S*))?(?: <(\S+))?(?: !(\w*))?$/.exec(line)!;
+    const type = typeName!.toUpperCase() as ConfigDefinition["type"];
+    return [name, { name, type, validValues, defaultValue, brokerName, replacement, kind }];
   });
+}
+
+/** Returns the broker configs that supply the defaults of a table. */
+function parseSynonyms(table: string, kind: ConfigDefinition["kind"]) {
+  return parseTable(table, kind).flatMap(([, { brokerName: name, ...definition }]) =>
+    name ? [[name, { ...definition, name, brokerName: undefined }] as const] : []
+  );
 }

@@ -1,6 +1,8 @@
 // Reports configs with their sources and synonyms, as Kafka's `ConfigHelper` does.
 
+import { formatAddress } from "../../client/machine/address.ts";
 import { ConfigResourceType, ConfigSource, ConfigType } from "../../protocol/enums.ts";
+import type { DescribeConfigsResponseResourceResult } from "../../protocol/messages/describe-configs.ts";
 import type { FakeNode } from "../metadata/cluster_state.ts";
 import type { ConfigStore, ConfigSynonym } from "./config_store.ts";
 import { findBrokerDefinition, formatValue, getDefinitions } from "./definitions.ts";
@@ -13,15 +15,10 @@ const SOURCES = new Map<number, number>([
   [GROUP, ConfigSource.GROUP_CONFIG],
 ]);
 
-export interface ConfigDescription {
-  readonly name: string;
-  readonly value: string | null;
-  readonly readOnly: boolean;
-  readonly configSource: number;
-  readonly isSensitive: boolean;
-  readonly configType: number;
-  readonly synonyms: readonly (Omit<ConfigSynonym, "value"> & { value: string | null })[];
-}
+export type ConfigDescription = Omit<
+  DescribeConfigsResponseResourceResult,
+  "documentation" | "isDefault"
+>;
 
 /** Returns the configs of a resource, as the broker `node` reports them. */
 export function describeConfigs(
@@ -56,12 +53,9 @@ export function describeConfigs(
 }
 
 /** The broker with the empty name has only the dynamic configs that apply to all brokers. */
-function describeBroker(
-  store: ConfigStore,
-  brokerName: string,
-  { nodeId, host, port, rack }: FakeNode,
-): ConfigDescription[] {
-  const listener = `PLAINTEXT://${host.includes(":") ? `[${host}]` : host}:${port}`;
+function describeBroker(store: ConfigStore, brokerName: string, node: FakeNode) {
+  const { nodeId, rack } = node;
+  const listener = `PLAINTEXT://${formatAddress(node)}`;
   const identity = new Map([
     ["advertised.listeners", listener],
     ["broker.id", `${nodeId}`],
@@ -76,8 +70,7 @@ function describeBroker(
     for (const { name, kind } of getDefinitions(BROKER).values()) {
       if (kind === "dynamic" || kind === "readOnly") names.add(name);
     }
-    const sources = [store.getDynamic(BROKER, brokerName), store.getStatic(brokerName)];
-    for (const source of [...sources, store.getStatic("")]) {
+    for (const source of [store.getDynamic(BROKER, brokerName), store.getStatic(nodeId)]) {
       for (const name of source.keys()) names.add(name);
     }
   }

@@ -1,6 +1,10 @@
 // The configs of Kafka 4.4, as its `ConfigDef` objects define them. Each line has a name, a type
 // with the valid values in parentheses, `=` and the default unless that is null, and `<` and the
-// broker config that supplies the default.
+// broker config that supplies the default. That has the same definition unless it has its own line,
+// and is dynamic for a topic config and read-only for a group config.
+//
+// `!` marks a config that changes what clients see, but that the fake does not implement, so it can
+// only have its default value. The option of the fake that takes its place follows, if there is one.
 
 export const TOPIC_CONFIGS = `
 cleanup.policy list(compact|delete) =delete <log.cleanup.policy
@@ -47,7 +51,7 @@ consumer.assignment.interval.ms int(0..) =1000 <group.consumer.assignment.interv
 consumer.heartbeat.interval.ms int(1..) =5000 <group.consumer.heartbeat.interval.ms
 consumer.session.timeout.ms int(1..) =45000 <group.consumer.session.timeout.ms
 errors.deadletterqueue.copy.record.enable boolean =false
-errors.deadletterqueue.topic.name string =
+errors.deadletterqueue.topic.name string = !
 share.assignment.interval.ms int(0..) =1000 <group.share.assignment.interval.ms
 share.auto.offset.reset string =latest
 share.delivery.count.limit int(2..) =5 <group.share.delivery.count.limit
@@ -75,12 +79,8 @@ metrics list =
 /** The broker configs that a request can alter (KIP-226). */
 export const DYNAMIC_BROKER_CONFIGS = `
 background.threads int(1..) =10
-compression.gzip.level int =-1
-compression.lz4.level int(1..17) =9
-compression.type string(uncompressed|zstd|lz4|snappy|gzip|producer) =producer
-compression.zstd.level int(-131072..22) =3
 config.providers list =
-cordoned.log.dirs list =
+cordoned.log.dirs list = !
 errors.deadletterqueue.auto.create.topics.enable boolean =false
 errors.deadletterqueue.topic.name.prefix string =dlq.
 follower.fetch.last.tiered.offset.enable boolean =false
@@ -88,50 +88,28 @@ group.consumer.assignment.interval.ms int(0..) =1000
 group.coordinator.cached.buffer.max.bytes int(524288..) =1048588
 group.share.assignment.interval.ms int(0..) =1000
 group.streams.assignment.interval.ms int(0..) =1000
-listener.security.protocol.map string =SASL_SSL:SASL_SSL,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT
-listeners list =PLAINTEXT://:9092
+listener.security.protocol.map string =SASL_SSL:SASL_SSL,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT !sasl
+listeners list =PLAINTEXT://:9092 !port
 log.cleaner.backoff.ms long(0..) =15000
 log.cleaner.dedupe.buffer.size long =134217728
-log.cleaner.delete.retention.ms long(0..) =86400000
 log.cleaner.io.buffer.load.factor double =0.9
 log.cleaner.io.buffer.size int(0..) =524288
 log.cleaner.io.max.bytes.per.second double =1.7976931348623157E308
-log.cleaner.max.compaction.lag.ms long(1..) =9223372036854775807
-log.cleaner.min.cleanable.ratio double(0..1) =0.5
-log.cleaner.min.compaction.lag.ms long(0..) =0
 log.cleaner.threads int(0..) =1
-log.cleanup.policy list(compact|delete) =delete
-log.flush.interval.messages long(1..) =9223372036854775807
 log.flush.interval.ms long
-log.index.interval.bytes int(0..) =4096
-log.index.size.max.bytes int(4..) =10485760
-log.local.retention.bytes long(-2..) =-2
-log.local.retention.ms long(-2..) =-2
-log.message.timestamp.after.max.ms long(0..) =3600000
-log.message.timestamp.before.max.ms long(0..) =9223372036854775807
-log.message.timestamp.type string(CreateTime|LogAppendTime) =CreateTime
-log.preallocate boolean =false
-log.remote.copy.lag.bytes long(-1..) =-1
-log.remote.copy.lag.ms long(-1..) =0
-log.retention.bytes long =-1
 log.retention.ms long
 log.roll.jitter.ms long
 log.roll.ms long
-log.segment.bytes int(1048576..) =1073741824
-log.segment.delete.delay.ms long(0..) =60000
 max.connection.creation.rate int(0..) =2147483647
-max.connections int(0..) =2147483647
-max.connections.per.ip int(0..) =2147483647
-max.connections.per.ip.overrides string =
-max.decompressed.message.bytes int(1..2147483639) =2147483639
-message.max.bytes int(0..) =1048588
+max.connections int(0..) =2147483647 !
+max.connections.per.ip int(0..) =2147483647 !
+max.connections.per.ip.overrides string = !
 metric.reporters list =org.apache.kafka.common.metrics.JmxReporter
-min.insync.replicas int(1..) =1
 num.io.threads int(1..) =8
 num.network.threads int(1..) =3
 num.recovery.threads.per.data.dir int(1..) =2
 num.replica.fetchers int(1..) =1
-principal.builder.class class =org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder
+principal.builder.class class =org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder !
 producer.id.expiration.ms int(1..) =86400000
 remote.fetch.max.wait.ms int(1..) =500
 remote.list.offsets.request.timeout.ms long(1..) =30000
@@ -142,8 +120,8 @@ remote.log.manager.expiration.thread.pool.size int(1..) =10
 remote.log.manager.fetch.max.bytes.per.second long(1..) =9223372036854775807
 remote.log.manager.follower.thread.pool.size int(1..) =2
 remote.log.reader.threads int(1..) =10
-sasl.enabled.mechanisms list =GSSAPI
-sasl.jaas.config password
+sasl.enabled.mechanisms list =GSSAPI !sasl
+sasl.jaas.config password !sasl
 sasl.kerberos.kinit.cmd string =/usr/bin/kinit
 sasl.kerberos.min.time.before.relogin long =60000
 sasl.kerberos.principal.to.local.rules list =DEFAULT
@@ -156,16 +134,16 @@ sasl.login.refresh.window.factor double =0.8
 sasl.login.refresh.window.jitter double =0.05
 sasl.mechanism.inter.broker.protocol string =GSSAPI
 share.coordinator.cached.buffer.max.bytes int(524288..) =1048588
-ssl.cipher.suites list =
-ssl.client.auth string(required|requested|none) =none
-ssl.enabled.protocols list =TLSv1.2,TLSv1.3
+ssl.cipher.suites list = !
+ssl.client.auth string(required|requested|none) =none !
+ssl.enabled.protocols list =TLSv1.2,TLSv1.3 !
 ssl.endpoint.identification.algorithm string =https
 ssl.engine.factory.class class
 ssl.key.password password
 ssl.keymanager.algorithm string =SunX509
 ssl.keystore.certificate.chain password
-ssl.keystore.key password
-ssl.keystore.location string
+ssl.keystore.key password !tls
+ssl.keystore.location string !tls
 ssl.keystore.password password
 ssl.keystore.type string =JKS
 ssl.protocol string =TLSv1.3
@@ -177,22 +155,21 @@ ssl.truststore.location string
 ssl.truststore.password password
 ssl.truststore.type string =JKS
 transaction.partition.verification.enable boolean =true
-unclean.leader.election.enable boolean =false
 `;
 
 export const READ_ONLY_BROKER_CONFIGS = `
 add.partitions.to.txn.retry.backoff.max.ms int(0..) =100
 add.partitions.to.txn.retry.backoff.ms int(1..) =20
-advertised.listeners list
-alter.config.policy.class.name class
+advertised.listeners list !advertised
+alter.config.policy.class.name class !
 alter.log.dirs.replication.quota.window.num int(1..) =11
 alter.log.dirs.replication.quota.window.size.seconds int(1..) =1
 authorizer.class.name string =
 auto.create.topics.enable boolean =true
 auto.leader.rebalance.enable boolean =true
 broker.heartbeat.interval.ms int =2000
-broker.id int =-1
-broker.rack string
+broker.id int =-1 !nodeId
+broker.rack string !rack
 broker.session.timeout.ms int =9000
 client.quota.callback.class class
 connection.failed.authentication.delay.ms int(0..) =100
@@ -214,19 +191,18 @@ controller.quorum.voters list =
 controller.quota.window.num int(1..) =11
 controller.quota.window.size.seconds int(1..) =1
 controller.socket.timeout.ms int =30000
-create.topic.policy.class.name class
+create.topic.policy.class.name class !
 default.replication.factor int =1
 delegation.token.expiry.check.interval.ms long(1..) =3600000
 delegation.token.expiry.time.ms long(1..) =86400000
 delegation.token.max.lifetime.ms long(1..) =604800000
-delegation.token.secret.key password
+delegation.token.secret.key password !
 delete.records.purgatory.purge.interval.requests int =1
 delete.topic.enable boolean =true
 early.start.listeners list
 fetch.max.bytes int(1024..) =57671680
 fetch.purgatory.purge.interval.requests int =1000
 group.consumer.assignors list(uniform|range) =uniform,range
-group.consumer.heartbeat.interval.ms int(1..) =5000
 group.consumer.max.assignment.interval.ms int(0..) =15000
 group.consumer.max.heartbeat.interval.ms int(1..) =15000
 group.consumer.max.session.timeout.ms int(1..) =60000
@@ -235,7 +211,6 @@ group.consumer.migration.policy string(disabled|upgrade|downgrade|bidirectional)
 group.consumer.min.assignment.interval.ms int(0..) =0
 group.consumer.min.heartbeat.interval.ms int(1..) =5000
 group.consumer.min.session.timeout.ms int(1..) =45000
-group.consumer.session.timeout.ms int(1..) =45000
 group.coordinator.append.linger.ms int(-1..) =-1
 group.coordinator.background.threads int(1..) =2
 group.coordinator.rebalance.protocols list(consumer|classic|share|streams) =classic,consumer,streams
@@ -246,7 +221,6 @@ group.max.size int(1..) =2147483647
 group.min.session.timeout.ms int =6000
 group.share.assignors list =simple
 group.share.delivery.count.limit int(2..10) =5
-group.share.heartbeat.interval.ms int(1..) =5000
 group.share.max.assignment.interval.ms int(0..) =15000
 group.share.max.delivery.count.limit int(5..25) =10
 group.share.max.heartbeat.interval.ms int(1..) =15000
@@ -263,10 +237,7 @@ group.share.min.record.lock.duration.ms int(1000..30000) =15000
 group.share.min.session.timeout.ms int(1..) =45000
 group.share.partition.max.record.locks int(100..10000) =2000
 group.share.record.lock.duration.ms int(1000..3600000) =30000
-group.share.session.timeout.ms int(1..) =45000
 group.streams.assignors list =sticky
-group.streams.heartbeat.interval.ms int(1..) =5000
-group.streams.initial.rebalance.delay.ms int(0..) =3000
 group.streams.max.assignment.interval.ms int(0..) =15000
 group.streams.max.heartbeat.interval.ms int(1..) =15000
 group.streams.max.session.timeout.ms int(1..) =60000
@@ -275,9 +246,6 @@ group.streams.max.standby.replicas int(0..) =2
 group.streams.min.assignment.interval.ms int(0..) =0
 group.streams.min.heartbeat.interval.ms int(1..) =5000
 group.streams.min.session.timeout.ms int(1..) =45000
-group.streams.num.standby.replicas int(0..) =0
-group.streams.rack.aware.assignment.tags list =
-group.streams.session.timeout.ms int(1..) =45000
 group.streams.topology.description.plugin.class class
 initial.broker.registration.timeout.ms int =60000
 inter.broker.listener.name string
@@ -309,7 +277,7 @@ metadata.max.retention.ms long =604800000
 metrics.num.samples int(1..) =2
 metrics.recording.level string =INFO
 metrics.sample.window.ms long(1..) =30000
-node.id int(0..)
+node.id int(0..) !nodeId
 num.partitions int(1..) =1
 num.replica.alter.log.dirs.threads int
 offset.metadata.max.bytes int =4096
@@ -321,7 +289,7 @@ offsets.topic.compression.codec int =0
 offsets.topic.num.partitions int(1..) =50
 offsets.topic.replication.factor short(1..) =3
 offsets.topic.segment.bytes int(1..) =104857600
-process.roles list(broker|controller)
+process.roles list(broker|controller) !
 producer.purgatory.purge.interval.requests int =1000
 queued.max.request.bytes long =-1
 queued.max.requests int(1..) =500
@@ -342,7 +310,7 @@ remote.log.reader.max.pending.tasks int(1..) =100
 remote.log.storage.manager.class.name string
 remote.log.storage.manager.class.path string
 remote.log.storage.manager.impl.prefix string =rsm.config.
-remote.log.storage.system.enable boolean =false
+remote.log.storage.system.enable boolean =false !
 replica.fetch.backoff.ms int(0..) =1000
 replica.fetch.max.bytes int(0..) =1048576
 replica.fetch.min.bytes int =1
@@ -380,19 +348,19 @@ sasl.oauthbearer.assertion.template.file string
 sasl.oauthbearer.client.credentials.client.id string
 sasl.oauthbearer.client.credentials.client.secret password
 sasl.oauthbearer.clock.skew.seconds int =30
-sasl.oauthbearer.expected.audience list =
-sasl.oauthbearer.expected.issuer string
+sasl.oauthbearer.expected.audience list = !sasl
+sasl.oauthbearer.expected.issuer string !sasl
 sasl.oauthbearer.jwks.endpoint.refresh.ms long =3600000
 sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms long =10000
 sasl.oauthbearer.jwks.endpoint.retry.backoff.ms long =100
-sasl.oauthbearer.jwks.endpoint.url string
+sasl.oauthbearer.jwks.endpoint.url string !sasl
 sasl.oauthbearer.jwt.retriever.class class =org.apache.kafka.common.security.oauthbearer.DefaultJwtRetriever
 sasl.oauthbearer.jwt.validator.class class =org.apache.kafka.common.security.oauthbearer.DefaultJwtValidator
 sasl.oauthbearer.scope string
 sasl.oauthbearer.scope.claim.name string =scope
 sasl.oauthbearer.sub.claim.name string =sub
 sasl.oauthbearer.token.endpoint.url string
-sasl.server.callback.handler.class class
+sasl.server.callback.handler.class class !sasl
 sasl.server.max.receive.size int =524288
 security.inter.broker.protocol string(PLAINTEXT|SSL|SASL_PLAINTEXT|SASL_SSL) =PLAINTEXT
 security.providers string
@@ -411,7 +379,7 @@ socket.connection.setup.timeout.max.ms long =30000
 socket.connection.setup.timeout.ms long =10000
 socket.listen.backlog.size int(1..) =50
 socket.receive.buffer.bytes int =102400
-socket.request.max.bytes int(1..) =104857600
+socket.request.max.bytes int(1..) =104857600 !socketRequestMaxBytes
 socket.send.buffer.bytes int =102400
 ssl.allow.dn.changes boolean =false
 ssl.allow.san.changes boolean =false
@@ -425,7 +393,7 @@ transaction.state.log.min.isr int(1..) =2
 transaction.state.log.num.partitions int(1..) =50
 transaction.state.log.replication.factor short(1..) =3
 transaction.state.log.segment.bytes int(1..) =104857600
-transaction.two.phase.commit.enable boolean =false
+transaction.two.phase.commit.enable boolean =false !
 transactional.id.expiration.ms int(1..) =604800000
 `;
 
