@@ -433,14 +433,7 @@ export class FakeCluster extends ClusterState {
     const leader = state.isr.find((id) => id !== state.leaderId && !downIds.includes(id)) ??
       state.leaderId;
     state.log.truncate(offset);
-    const controller = this.#findActiveController();
-    if (controller) {
-      controller.write([encodePartitionChange(this.topic(topic)!.topicId, partition, { leader })]);
-    } else {
-      state.leaderId = leader;
-      state.leaderEpoch++;
-      this.changes.notify();
-    }
+    this.changePartition(this.#getTopic(topic), state, { leader });
     return state.log.endOffset;
   }
 

@@ -31,19 +31,15 @@ export function applyRetention(log: PartitionLog, configs: FakeConfigValues, now
  */
 export function compactLog(log: PartitionLog, configs: FakeConfigValues, nowMs: number): void {
   const minLagMs = configs.getNumber("min.compaction.lag.ms");
-  const horizonMs = BigInt.asIntN(
-    64,
-    BigInt(nowMs) + BigInt(configs.getString("delete.retention.ms")!),
-  );
+  const retentionMs = BigInt(configs.getString("delete.retention.ms")!);
+  const horizonMs = BigInt.asIntN(64, BigInt(nowMs) + retentionMs);
   const reader = new BatchDecoder();
   const committed = new Map<Batch, readonly LogRecord[]>();
   const lastOffsets = new Map<string, bigint>();
   for (const batch of readBatches(log.read(log.startOffset, { endOffset: log.lastStableOffset }))) {
     if (minLagMs > 0 && Number(batch.maxTimestamp) > nowMs - minLagMs) break;
     if (batch.isControl) continue;
-    const isAborted = batch.isTransactional &&
-      log.producers.findAborted(batch.baseOffset, batch.baseOffset + 1n)
-        .some(({ producerId }) => producerId === batch.producerId);
+    const isAborted = log.isAborted(batch.baseOffset);
     const records = isAborted ? [] : reader.read(batch).records.filter(({ key }) => key !== null);
     for (const { key, offset } of records) lastOffsets.set(key!.join(), offset);
     committed.set(batch, records);

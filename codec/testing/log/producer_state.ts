@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import type { DescribeProducersResponseProducerState } from "../../protocol/messages/describe-producers.ts";
+import type { DescribeProducersResponseProducerState as DescribedProducer } from "../../protocol/messages/describe-producers.ts";
 import type { Batch } from "../../protocol/records/batch.ts";
 import { ABORT_TYPE, readControlType } from "../../protocol/records/control_record.ts";
 import { readRecords } from "../../protocol/records/read_records.ts";
@@ -17,10 +17,8 @@ interface RetainedBatch {
   readonly maxTimestamp: bigint;
 }
 
-interface Producer {
-  readonly epoch: number;
+interface Producer extends Pick<DescribedProducer, "producerEpoch" | "lastTimestamp"> {
   readonly batches: readonly RetainedBatch[];
-  readonly lastTimestamp: bigint;
   readonly lastUsedMs: number;
   /** The epoch of the coordinator that wrote the last marker, which is always 0, or -1. */
   readonly coordinatorEpoch: number;
@@ -55,15 +53,11 @@ export class ProducerState {
   }
 
   /** Returns the producers as DescribeProducers reports them. */
-  describe(): DescribeProducersResponseProducerState[] {
-    return [...this.#producers].map((
-      [producerId, { epoch, batches, lastTimestamp, coordinatorEpoch }],
-    ) => ({
+  describe(): DescribedProducer[] {
+    return [...this.#producers].map(([producerId, { batches, lastUsedMs: _, ...producer }]) => ({
+      ...producer,
       producerId,
-      producerEpoch: epoch,
       lastSequence: batches.at(-1)?.lastSequence ?? -1,
-      lastTimestamp,
-      coordinatorEpoch,
       currentTxnStartOffset: this.#open.get(producerId) ?? -1n,
     }));
   }
@@ -109,7 +103,7 @@ export class ProducerState {
   validate(batch: Batch): number {
     const producer = this.#producers.get(batch.producerId);
     if (!producer || batch.isControl) return ErrorCode.NONE;
-    if (batch.producerEpoch < producer.epoch) return ErrorCode.INVALID_PRODUCER_EPOCH;
+    if (batch.producerEpoch < producer.producerEpoch) return ErrorCode.INVALID_PRODUCER_EPOCH;
     const last = this.#getRetained(batch).at(-1);
     const next = last ? (last.lastSequence + 1) % SEQUENCE_MODULUS : 0;
     if (batch.baseSequence !== next) return ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER;
@@ -119,18 +113,14 @@ export class ProducerState {
 
   /** Records that a batch was appended at `baseOffset`. */
   update(batch: Batch, baseOffset: bigint): void {
-    const { producerId, producerEpoch: epoch, baseSequence, maxTimestamp } = batch;
+    const { producerId, producerEpoch, baseSequence, maxTimestamp } = batch;
     if (producerId < 0n) return;
     let batches = this.#getRetained(batch);
     if (batch.isControl) {
       this.#endTransaction(batch, baseOffset);
     } else {
-      const appended = {
-        baseSequence,
-        lastSequence: getLastSequence(batch),
-        baseOffset,
-        maxTimestamp,
-      };
+      const lastSequence = getLastSequence(batch);
+      const appended = { baseSequence, lastSequence, baseOffset, maxTimestamp };
       batches = [...batches, appended].slice(-BATCHES_TO_RETAIN);
       const startsTransaction = batch.isTransactional && !this.#open.has(producerId);
       if (startsTransaction) this.#open.set(producerId, baseOffset);
@@ -144,7 +134,7 @@ export class ProducerState {
       if (!this.#open.has(id)) this.#producers.delete(id);
     }
     this.#producers.set(producerId, {
-      epoch,
+      producerEpoch,
       batches,
       lastTimestamp: maxTimestamp,
       lastUsedMs: this.#nowMs,
@@ -164,7 +154,7 @@ export class ProducerState {
   /** Returns the recent batches with the same producer ID and epoch, oldest first. */
   #getRetained({ producerId, producerEpoch }: Batch): readonly RetainedBatch[] {
     const producer = this.#producers.get(producerId);
-    return producer?.epoch === producerEpoch ? producer.batches : [];
+    return producer?.producerEpoch === producerEpoch ? producer.batches : [];
   }
 }
 

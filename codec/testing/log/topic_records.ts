@@ -103,7 +103,7 @@ export function appendRecords(
 /** Returns the committed records of all partitions. */
 export async function readTopic(
   topic: FakeTopic,
-  options: OpenBatchOptions | undefined,
+  options?: OpenBatchOptions,
 ): Promise<FakeRecord[]> {
   const records: FakeRecord[] = [];
   for (const { index, log } of topic.partitions) {

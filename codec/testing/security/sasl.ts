@@ -30,11 +30,7 @@ export class SaslAuthenticator implements SaslState {
   #rawTokens = false;
   #hasSentApiVersions = false;
 
-  constructor(
-    options: FakeNodeOptions["sasl"],
-    configs: FakeConfigValues,
-    onRoundEnd: () => void,
-  ) {
+  constructor(options: FakeNodeOptions["sasl"], configs: FakeConfigValues, onRoundEnd: () => void) {
     this.#onRoundEnd = onRoundEnd;
     const { users, mechanisms } = options ?? {};
     const builtIn = users && {

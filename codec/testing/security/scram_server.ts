@@ -19,9 +19,7 @@ export function startScramServer(
       `mechanism ${mechanism}`,
   };
   const salt = crypto.getRandomValues(new Uint8Array(16));
-  let first:
-    | { username: string; nonce: string; messages: string }
-    | undefined;
+  let first: { username: string; nonce: string; messages: string } | undefined;
 
   function evaluateFirst(message: string): ReturnType<SaslServer> {
     const [, authorizationId, bare, name = "", clientNonce] = CLIENT_FIRST.exec(message) ?? [];
