@@ -12,7 +12,6 @@ import {
 } from "../protocol/options/validate.ts";
 import type { OpenBatchOptions } from "../protocol/records/options.ts";
 import { ClusterState } from "./metadata/cluster_state.ts";
-import { expandIsr, shrinkIsr } from "./metadata/isr.ts";
 import { encodePartitionChange } from "./controller/records.ts";
 import {
   BROKER_CHECKS,
@@ -37,6 +36,7 @@ import {
   type FakeRecordInit,
   readTopic,
 } from "./log/topic_records.ts";
+import { expandIsr, shrinkIsr } from "./metadata/replicas.ts";
 import type { FakePartition, FakeTopic, FakeTopicInit } from "./metadata/topic.ts";
 
 /**

@@ -94,16 +94,15 @@ export function createControllerHandlers(state: ControllerState): ApiHandler[] {
     // For these two, the active controller uses the broker's handler. A standby rejects every topic.
     defineHandler(CreateTopicsServer, (request, { next, node }) => {
       if (quorum.isLeader(node)) return next(request);
-      const error = { topicId: ZERO_UUID, ...NOT_CONTROLLER, configs: [] };
+      const error = { topicId: ZERO_UUID, errorCode: ErrorCode.NOT_CONTROLLER, configs: [] };
       return { topics: request.topics.map(({ name }) => ({ name, ...error })) };
     }),
 
     defineHandler(DeleteTopicsServer, (request, { next, node }) => {
       if (quorum.isLeader(node)) return next(request);
-      const topics = getTopicsToDelete(request);
-      return {
-        responses: topics.map(({ name, topicId }) => ({ name, topicId, ...NOT_CONTROLLER })),
-      };
+      const responses = getTopicsToDelete(request)
+        .map(({ name, topicId }) => ({ name, topicId, errorCode: ErrorCode.NOT_CONTROLLER }));
+      return { responses };
     }),
 
     // Lists the controllers instead of the brokers (KIP-919).

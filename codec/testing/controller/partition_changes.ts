@@ -1,7 +1,6 @@
 // Computes the leader and ISR changes when a broker leaves or returns.
 
-import { expandIsr, shrinkIsr } from "../metadata/isr.ts";
-import { advanceReassignment } from "../metadata/reassignment.ts";
+import { advanceReassignment, expandIsr, shrinkIsr } from "../metadata/replicas.ts";
 import type { FakePartition, PartitionChange } from "../metadata/topic.ts";
 import type { ControllerState } from "./controller_state.ts";
 import { encodeBrokerChange, encodePartitionChange } from "./records.ts";

@@ -11,7 +11,7 @@ import {
   type PlacementFailure,
   validateReplicationFactor,
 } from "../metadata/cluster_state.ts";
-import { validateReplicas } from "../metadata/reassignment.ts";
+import { validateReplicas } from "../metadata/replicas.ts";
 import type { FakeTopicInit } from "../metadata/topic.ts";
 import { isActive, type Registrations } from "./registration.ts";
 

@@ -205,13 +205,14 @@ export abstract class ModernGroup {
     if (this.membersById.size === 0) this.assignmentEpoch = this.epoch;
   }
 
-  protected createResponse(member: Member, caller: Caller, isFull: boolean): HeartbeatResponse {
+  /** @param assigns Whether the response includes the assignment. */
+  protected createResponse(member: Member, caller: Caller, assigns: boolean): HeartbeatResponse {
     return {
       ...createHeartbeatError(ErrorCode.NONE),
       memberId: member.memberId,
       memberEpoch: member.epoch,
       heartbeatIntervalMs: this.#getConfig(caller, "heartbeat.interval.ms"),
-      assignment: isFull ? { topicPartitions: groupByTopic(member.assigned.keys()) } : null,
+      assignment: assigns ? { topicPartitions: groupByTopic(member.assigned.keys()) } : null,
     };
   }
 

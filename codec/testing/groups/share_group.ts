@@ -78,10 +78,9 @@ export class ShareGroup extends ModernGroup {
   #validateMember({ memberId, memberEpoch: epoch }: ShareGroupHeartbeatRequest, caller: Caller) {
     const member = this.membersById.get(memberId);
     if (!member) {
-      return (epoch < 0 ? undefined : this.checkCapacity(caller)) ??
-        (epoch === MemberEpoch.JOIN_GROUP
-          ? undefined
-          : this.createUnknownMemberError(memberId, null));
+      const capacityError = epoch >= 0 && this.checkCapacity(caller);
+      if (capacityError || epoch === MemberEpoch.JOIN_GROUP) return capacityError;
+      return this.createUnknownMemberError(memberId, null);
     }
     // The response that raised the member's epoch may have been lost.
     if (epoch <= 0 || epoch === member.epoch || epoch === member.previousEpoch) return undefined;

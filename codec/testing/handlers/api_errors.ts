@@ -13,8 +13,6 @@ export const TOO_MANY_PARTITIONS: ApiError = {
   errorMessage: "Excessively large number of partitions per request.",
 };
 
-export const DUPLICATE_TOPIC: ApiError = invalidRequest("Duplicate topic name.");
-
 export const INVALID_REQUEST_ERROR: ApiError = {
   errorCode: ErrorCode.INVALID_REQUEST,
   errorMessage:

@@ -76,11 +76,8 @@ export const CLUSTER_HANDLERS: readonly ApiHandler[] = [
       request.topics?.some(({ name, topicId }) => name === null || topicId !== ZERO_UUID)
     ) {
       const error = { errorCode: ErrorCode.INVALID_REQUEST, ...NO_TOPIC };
-      const topics = request.topics.map(({ name, topicId }) => ({
-        name: name ?? "",
-        topicId,
-        ...error,
-      }));
+      const topics = request.topics
+        .map(({ name, topicId }) => ({ topicId, name: name ?? "", ...error }));
       return { brokers: [], topics };
     }
     const getOperations = (name: string) =>
@@ -159,13 +156,13 @@ function getRequestedTopics({ topics }: MetadataRequest, context: RequestContext
   return [...new Map(requested.map((it) => [it.name ?? it.topicId, it])).values()];
 }
 
-function describeTopic(cluster: ClusterState, { name, topicId, isInternal, ...topic }: FakeTopic) {
+function describeTopic(cluster: ClusterState, topic: FakeTopic) {
   const partitions = topic.partitions.map((partition) => {
     const described = describePartition(cluster, partition);
     const errorCode = described.leaderId < 0 ? ErrorCode.LEADER_NOT_AVAILABLE : ErrorCode.NONE;
     return { ...described, errorCode };
   });
-  return { errorCode: ErrorCode.NONE, name, topicId, isInternal, partitions };
+  return { ...topic, errorCode: ErrorCode.NONE, partitions };
 }
 
 /** Returns an error response if the requested endpoint type is not that of this listener. */
@@ -178,7 +175,8 @@ export function validateEndpointType(
   const error = requested === EndpointType[other]
     ? createError(
       ErrorCode.MISMATCHED_ENDPOINT_TYPE,
-      `The request was sent to an endpoint of type ${listener}, but we wanted an endpoint of type ${other}`,
+      `The request was sent to an endpoint of type ${listener}, ` +
+        `but we wanted an endpoint of type ${other}`,
     )
     : createError(ErrorCode.UNSUPPORTED_ENDPOINT_TYPE, `Unsupported endpoint type ${requested}`);
   return { ...error, clusterId: "", controllerId: -1, brokers: [] };

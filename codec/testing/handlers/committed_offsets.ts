@@ -55,8 +55,7 @@ export const COMMITTED_OFFSET_HANDLERS: readonly ApiHandler[] = [
     const validate = () =>
       validateTransactionalWrite(context, request, groupId, TRANSACTION_VERSIONS);
     const usesIds = context.apiVersion >= FIRST_TXN_TOPIC_ID_VERSION;
-    const topics = commitOffsets(request, context, usesIds, { producerId, validate });
-    return { topics };
+    return { topics: commitOffsets(request, context, usesIds, { producerId, validate }) };
   }),
 
   defineHandler(OffsetFetchServer, (request, context) => {
@@ -113,7 +112,7 @@ function commitOffsets(
   usesIds: boolean,
   transaction?: { readonly producerId: bigint; validate(): number },
 ) {
-  const { groupId, memberId, groupInstanceId, generationIdOrMemberEpoch } = request;
+  const { groupId } = request;
   const { access, apiVersion, cluster, configs, nowMs } = context;
   const requestDenial = "transactionalId" in request &&
       access.checkTransaction(AclOperation.WRITE, request.transactionalId) ||
@@ -131,10 +130,8 @@ function commitOffsets(
   });
   const valid = commits.filter(({ errorCode }) => !errorCode);
   const committer = {
-    groupId,
-    memberId,
-    groupInstanceId,
-    generationId: generationIdOrMemberEpoch,
+    ...request,
+    generationId: request.generationIdOrMemberEpoch,
     isTransactional: transaction !== undefined,
     apiVersion,
     partitions: valid.map((it) => toPartitionKey(it.known!.topicId, it.partitionIndex)),
@@ -216,14 +213,8 @@ function listCommittedTopics({ access, cluster }: RequestContext, groupId: strin
 }
 
 function toResult(partitionIndex: number, errorCode: number, committed?: CommittedOffset) {
-  const { offset: committedOffset = -1n, leaderEpoch = -1, metadata = "" } = committed ?? {};
-  return {
-    partitionIndex,
-    committedOffset,
-    committedLeaderEpoch: leaderEpoch,
-    metadata,
-    errorCode,
-  };
+  const { offset = -1n, leaderEpoch: committedLeaderEpoch = -1, metadata = "" } = committed ?? {};
+  return { partitionIndex, committedOffset: offset, committedLeaderEpoch, metadata, errorCode };
 }
 
 /**

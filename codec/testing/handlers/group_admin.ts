@@ -17,7 +17,7 @@ import { toPartitionKey } from "../groups/assignors.ts";
 import { describeAssignment } from "../groups/modern_group.ts";
 import { ShareGroup } from "../groups/share_group.ts";
 import { toAccessError } from "../security/access.ts";
-import { createError, UNKNOWN_PARTITION_ERROR } from "./api_errors.ts";
+import { UNKNOWN_PARTITION_ERROR } from "./api_errors.ts";
 import { createNotFoundMessage, findGroup, isConsumerProtocolEnabled } from "./group_lookup.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 
@@ -100,11 +100,8 @@ export const GROUP_ADMIN_HANDLERS: readonly ApiHandler[] = [
       // Any broker can look up the partitions that a request names.
       const { errorCode } = findGroup(context, groupId, { allowsEmptyId: true });
       if (errorCode && !topics) {
-        return {
-          groupId,
-          ...createError(errorCode, "This is not the correct coordinator."),
-          topics: [],
-        };
+        const errorMessage = "This is not the correct coordinator.";
+        return { groupId, errorCode, errorMessage, topics: [] };
       }
       const states = cluster.groups.getSharePartitions(groupId);
       const requested = topics ?? describeAssignment(states.keys(), cluster).topicPartitions
@@ -126,12 +123,11 @@ export const GROUP_ADMIN_HANDLERS: readonly ApiHandler[] = [
 
   defineHandler(AlterShareGroupOffsetsServer, ({ groupId, topics }, context) => {
     const { access, cluster, nowMs } = context;
-    const fail = (errorCode: number, message?: string) => ({
-      ...createError(errorCode, message),
-      responses: [],
-    });
+    const fail = (errorCode: number, errorMessage: string | null = null) => (
+      { errorCode, errorMessage, responses: [] }
+    );
     const denial = toAccessError(access.checkGroup(AclOperation.READ, groupId));
-    if (denial) return { ...denial, responses: [] };
+    if (denial) return fail(denial.errorCode, denial.errorMessage);
     const { errorCode, group = new ShareGroup(groupId) } = findGroup(context, groupId);
     if (errorCode) return fail(errorCode);
     if (group.type !== "share") {
@@ -171,11 +167,9 @@ function describeGroups(
   const { access } = context;
   // Kafka reports invalid IDs first.
   const groups = [...new Set(groupIds)].sort((a, b) => Number(!b) - Number(!a)).map((groupId) => {
-    const fail = (errorCode: number, message?: string) => ({
-      groupId,
-      ...createError(errorCode, message),
-      ...NO_DETAILS,
-    });
+    const fail = (errorCode: number, errorMessage: string | null = null) => (
+      { groupId, errorCode, errorMessage, ...NO_DETAILS }
+    );
     const denial = access.checkGroup(AclOperation.DESCRIBE, groupId);
     if (denial) return fail(denial);
     if (type === "consumer" && !isConsumerProtocolEnabled(context)) {

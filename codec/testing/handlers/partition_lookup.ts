@@ -4,7 +4,7 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import type { ClusterState, FakeNode } from "../metadata/cluster_state.ts";
 import type { DescribeTopicPartitionsResponsePartitionInit } from "../../protocol/messages/describe-topic-partitions.ts";
-import { isUnderMinIsr } from "../metadata/isr.ts";
+import { isUnderMinIsr } from "../metadata/replicas.ts";
 import type { FakePartition, FakeTopic } from "../metadata/topic.ts";
 import type { RequestContext } from "./handler.ts";
 

@@ -9,7 +9,7 @@ import type { Batch } from "../../protocol/records/batch.ts";
 import { BATCH_LIMITS_MESSAGE, BatchDecoder } from "../log/batch_codec.ts";
 import { validateBatch } from "../log/log_validator.ts";
 import { parseBatch } from "../log/partition_log.ts";
-import { isUnderMinIsr } from "../metadata/isr.ts";
+import { isUnderMinIsr } from "../metadata/replicas.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import {
   findLeaderPartition,

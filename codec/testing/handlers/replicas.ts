@@ -13,14 +13,14 @@ import { ElectLeadersServer } from "../../protocol/messages/elect-leaders.ts";
 import { ListPartitionReassignmentsServer } from "../../protocol/messages/list-partition-reassignments.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { ApiError, ClusterState } from "../metadata/cluster_state.ts";
-import { expandIsr } from "../metadata/isr.ts";
 import {
   advanceReassignment,
   endReassignment,
+  expandIsr,
   getTargetReplicas,
   isReassigning,
   validateReplicas,
-} from "../metadata/reassignment.ts";
+} from "../metadata/replicas.ts";
 import type { FakePartition, FakeTopic } from "../metadata/topic.ts";
 import { toAccessError } from "../security/access.ts";
 import {
@@ -34,11 +34,10 @@ import {
 import { type ApiHandler, defineHandler } from "./handler.ts";
 import { describePartition, mergeTopics, type RequestedTopic } from "./partition_lookup.ts";
 
-/** The first version that has an error code for the whole request. */
+/** The first versions that have an error code for the whole request. */
 const FIRST_LOG_DIRS_ERROR_VERSION = 3;
-const [PREFERRED, UNCLEAN] = [0, 1];
-/** The first version that has an error code for the whole request. */
 const FIRST_ELECTION_ERROR_VERSION = 1;
+const [PREFERRED, UNCLEAN] = [0, 1];
 
 export const REPLICA_HANDLERS: readonly ApiHandler[] = [
   // Describes topics in the order of their names, a page of partitions at a time (KIP-966).
@@ -85,53 +84,40 @@ export const REPLICA_HANDLERS: readonly ApiHandler[] = [
   }),
 
   // Reports every replica in the first of `log.dirs`. Kafka's reassignment tool needs this API.
-  defineHandler(
-    DescribeLogDirsServer,
-    (request, { access, apiVersion, cluster, configs, node }) => {
-      const errorCode = access.checkCluster(AclOperation.DESCRIBE);
-      if (errorCode) return { errorCode, results: [] };
-      const [logDir = ""] = [...configs.getList("log.dirs"), ...configs.getList("log.dir")];
-      const requested = request.topics?.map((it) => ({
-        name: it.topic,
-        partitionIndexes: it.partitions,
-      }));
-      const topics = describePartitions(
-        cluster,
-        requested,
-        ({ index, log, replicas }) =>
-          replicas.includes(node.nodeId) && {
-            partitionIndex: index,
-            partitionSize: BigInt(log.batchBytes),
-            offsetLag: 0n,
-            isFutureKey: false,
-          },
-      );
-      const totalBytes = BigInt(Math.floor(Math.min(cluster.maxLogBytes, Number.MAX_SAFE_INTEGER)));
-      const usableBytes = cluster.topics.flatMap(({ partitions }) => partitions)
-        .reduce((free, { log }) => free - BigInt(log.sizeBytes), totalBytes);
-      return {
-        ...apiVersion >= FIRST_LOG_DIRS_ERROR_VERSION && { errorCode },
-        results: [{ errorCode: ErrorCode.NONE, logDir, topics, totalBytes, usableBytes }],
-      };
-    },
-  ),
+  defineHandler(DescribeLogDirsServer, (request, context) => {
+    const { access, apiVersion, cluster, configs, node } = context;
+    const errorCode = access.checkCluster(AclOperation.DESCRIBE);
+    if (errorCode) return { errorCode, results: [] };
+    const [logDir = ""] = [...configs.getList("log.dirs"), ...configs.getList("log.dir")];
+    const requested = request.topics
+      ?.map(({ topic, partitions }) => ({ name: topic, partitionIndexes: partitions }));
+    const topics = describePartitions(cluster, requested, ({ index, log, replicas }) => {
+      const size = { partitionSize: BigInt(log.batchBytes), offsetLag: 0n, isFutureKey: false };
+      return replicas.includes(node.nodeId) && { partitionIndex: index, ...size };
+    });
+    const totalBytes = BigInt(Math.floor(Math.min(cluster.maxLogBytes, Number.MAX_SAFE_INTEGER)));
+    const usableBytes = cluster.topics.flatMap(({ partitions }) => partitions)
+      .reduce((free, { log }) => free - BigInt(log.sizeBytes), totalBytes);
+    return {
+      ...apiVersion >= FIRST_LOG_DIRS_ERROR_VERSION && { errorCode },
+      results: [{ errorCode: ErrorCode.NONE, logDir, topics, totalBytes, usableBytes }],
+    };
+  }),
 
-  defineHandler(
-    AlterPartitionReassignmentsServer,
-    ({ topics, allowReplicationFactorChange }, { access, cluster }) => {
-      const count = topics.reduce((sum, { partitions }) => sum + partitions.length, 0);
-      const error = toAccessError(access.checkCluster(AclOperation.ALTER)) ??
-        (count > MAX_PARTITIONS_PER_REQUEST ? TOO_MANY_PARTITIONS : undefined);
-      const responses = topics.map(({ name, partitions }) => ({
-        name,
-        partitions: partitions.map((target) => ({
-          partitionIndex: target.partitionIndex,
-          ...error ?? reassign(cluster, name, target, allowReplicationFactorChange) ?? SUCCESS,
-        })),
-      }));
-      return { allowReplicationFactorChange, ...error ?? SUCCESS, responses };
-    },
-  ),
+  defineHandler(AlterPartitionReassignmentsServer, (request, { access, cluster }) => {
+    const { topics, allowReplicationFactorChange } = request;
+    const count = topics.reduce((sum, { partitions }) => sum + partitions.length, 0);
+    const error = toAccessError(access.checkCluster(AclOperation.ALTER)) ??
+      (count > MAX_PARTITIONS_PER_REQUEST ? TOO_MANY_PARTITIONS : undefined);
+    const responses = topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map((target) => ({
+        partitionIndex: target.partitionIndex,
+        ...error ?? reassign(cluster, name, target, allowReplicationFactorChange) ?? SUCCESS,
+      })),
+    }));
+    return { allowReplicationFactorChange, ...error ?? SUCCESS, responses };
+  }),
 
   defineHandler(ListPartitionReassignmentsServer, (request, { access, cluster }) => {
     const denial = toAccessError(access.checkCluster(AclOperation.DESCRIBE));
@@ -227,14 +213,9 @@ function reassign(
   const caughtUp = addingReplicas.filter((id) =>
     partition.leaderId >= 0 && !partition.isr.includes(id) && !cluster.nodes.get(id)!.isFenced
   );
-  const change = {
-    ...started,
-    ...expandIsr(cluster, name, { ...partition, ...started }, caughtUp),
-  };
-  cluster.changePartition(topic, partition, {
-    ...change,
-    ...advanceReassignment({ ...partition, ...change }),
-  });
+  const expanded = expandIsr(cluster, name, { ...partition, ...started }, caughtUp);
+  const completed = advanceReassignment({ ...partition, ...started, ...expanded });
+  cluster.changePartition(topic, partition, { ...started, ...expanded, ...completed });
 }
 
 /** Removes the replicas that were being added, and keeps those that were being removed. */
@@ -262,30 +243,21 @@ function elect(cluster: ClusterState, name: string, index: number, type: number)
     const subject = topic ? `partition as ${name}-${index}` : `topic as ${name}`;
     return createError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, `No such ${subject}`);
   }
-  const { replicas, isr } = partition;
   if (!needsElection(partition, type)) {
-    return createError(
-      ErrorCode.ELECTION_NOT_NEEDED,
-      "Leader election not needed for topic partition.",
-    );
+    const message = "Leader election not needed for topic partition.";
+    return createError(ErrorCode.ELECTION_NOT_NEEDED, message);
   }
+  const { replicas, isr } = partition;
   const live = replicas.filter((id) => cluster.nodes.get(id)?.isFenced === false);
-  const [leader] = live;
-  if (type === PREFERRED) {
-    if (leader === undefined || leader !== replicas[0] || !isr.includes(leader)) {
-      return createError(
-        ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE,
-        "The preferred leader was not available.",
-      );
-    }
-    cluster.changePartition(topic, partition, { leader });
-  } else if (leader === undefined) {
-    return createError(
-      ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
-      "Eligible topic partition leaders are not available.",
-    );
-  } else {
-    const change = { leader, isr: live, eligibleLeaderReplicas: [], lastKnownElr: [] };
-    cluster.changePartition(topic, partition, change);
+  const [leader = -1] = live;
+  if (type === PREFERRED && (leader !== replicas[0] || !isr.includes(leader))) {
+    const message = "The preferred leader was not available.";
+    return createError(ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE, message);
   }
+  if (leader < 0) {
+    const message = "Eligible topic partition leaders are not available.";
+    return createError(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, message);
+  }
+  const unclean = type === UNCLEAN && { isr: live, eligibleLeaderReplicas: [], lastKnownElr: [] };
+  cluster.changePartition(topic, partition, { leader, ...unclean });
 }

@@ -22,7 +22,6 @@ import type { FakeTopicInit } from "../metadata/topic.ts";
 import { toAccessError } from "../security/access.ts";
 import {
   createError,
-  DUPLICATE_TOPIC,
   invalidConfig,
   invalidRequest,
   MAX_PARTITIONS_PER_REQUEST,
@@ -34,31 +33,30 @@ import {
 import { validateDynamicConfigs, validateRequestSize } from "./configs.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 
+const { DELETE, DESCRIBE } = AclOperation;
+
 /** Requests the broker's `num.partitions` or `default.replication.factor`. */
 const USE_DEFAULT = -1;
 const FIRST_CONFIGS_VERSION = 5;
 const MAX_TOPICS_PER_REQUEST = 2000;
 export const METADATA_TOPIC = "__cluster_metadata";
-
-type CreatableTopic = CreateTopicsRequest["topics"][number];
-type NewTopic = FakeTopicInit & { partitions: number; replicationFactor: number };
-const { DELETE, DESCRIBE } = AclOperation;
-
 const FIRST_DELETION_DISABLED_VERSION = 3;
 const UNKNOWN_ID = createError(
   ErrorCode.UNKNOWN_TOPIC_ID,
   "This server does not host this topic ID.",
 );
+const DUPLICATE_TOPIC = invalidRequest("Duplicate topic name.");
 
+type CreatableTopic = CreateTopicsRequest["topics"][number];
 type Topic = DeleteTopicsRequest["topics"][number];
+type NewTopic = FakeTopicInit & { partitions: number; replicationFactor: number };
 
 export const TOPIC_HANDLERS: readonly ApiHandler[] = [
   defineHandler(CreateTopicsServer, (request, context) => {
     const { access, apiVersion, cluster, node } = context;
-    const defaults = getTopicDefaults(context);
     const sizeError = validateRequestSize(request.topics);
     const requested = [...groupBy(request.topics, ({ name }) => name).values()].map((entries) => ({
-      topic: toNewTopic(entries[0]!, defaults),
+      topic: toNewTopic(entries[0]!, context),
       requestError: entries.length > 1
         ? DUPLICATE_TOPIC
         : sizeError ?? validateNewConfigs(context, entries[0]!) ?? validateReplicas(entries[0]!),
@@ -135,14 +133,9 @@ export const TOPIC_HANDLERS: readonly ApiHandler[] = [
         const message = "The provided topic name maps to an ID that was already supplied.";
         return { name: topic!.name, topicId: topic!.topicId, ...invalidRequest(message) };
       }
+      const unknown = name === null ? UNKNOWN_ID : UNKNOWN_PARTITION_ERROR;
       const error = validateEntries(entries);
-      if (error || !topic) {
-        return {
-          name,
-          topicId,
-          ...error ?? (name === null ? UNKNOWN_ID : UNKNOWN_PARTITION_ERROR),
-        };
-      }
+      if (error || !topic) return { name, topicId, ...error ?? unknown };
       cluster.deleteTopic(topic.name);
       return { name: topic.name, topicId: topic.topicId, ...SUCCESS };
     });
@@ -156,21 +149,15 @@ export const TOPIC_HANDLERS: readonly ApiHandler[] = [
  */
 export function autoCreateTopic(context: RequestContext, name: string): number {
   const { cluster } = context;
-  const topic = { name, ...getTopicDefaults(context) };
+  const defaults = { numPartitions: USE_DEFAULT, replicationFactor: USE_DEFAULT };
+  const topic = toNewTopic({ name, ...defaults, assignments: [], configs: [] }, context);
   const error = validateTopic(cluster, topic);
   if (!error) cluster.createTopic(topic);
   return error?.errorCode ?? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
-function getTopicDefaults({ configs }: RequestContext): Omit<NewTopic, "name"> {
-  return {
-    partitions: configs.getNumber("num.partitions"),
-    replicationFactor: configs.getNumber("default.replication.factor"),
-  };
-}
-
-function toNewTopic(requested: CreatableTopic, defaults: Omit<NewTopic, "name">): NewTopic {
-  const { name, numPartitions, replicationFactor } = requested;
+function toNewTopic(requested: CreatableTopic, context: RequestContext): NewTopic {
+  const { name } = requested;
   const configs = Object.fromEntries(requested.configs.map(({ name, value }) => [name, value!]));
   const assignments = [...requested.assignments]
     .sort((a, b) => a.partitionIndex - b.partitionIndex)
@@ -179,13 +166,11 @@ function toNewTopic(requested: CreatableTopic, defaults: Omit<NewTopic, "name">)
     const partitions = assignments.length;
     return { name, configs, assignments, partitions, replicationFactor: assignments[0].length };
   }
-  return {
-    name,
-    configs,
-    ...defaults,
-    ...numPartitions !== USE_DEFAULT && { partitions: numPartitions },
-    ...replicationFactor !== USE_DEFAULT && { replicationFactor },
-  };
+  const resolve = (value: number, config: string) =>
+    value === USE_DEFAULT ? context.configs.getNumber(config) : value;
+  const partitions = resolve(requested.numPartitions, "num.partitions");
+  const replicationFactor = resolve(requested.replicationFactor, "default.replication.factor");
+  return { name, configs, partitions, replicationFactor };
 }
 
 function validateNewConfigs(context: RequestContext, { name, configs }: CreatableTopic) {

@@ -31,6 +31,7 @@ import { createError, SUCCESS, UNKNOWN_PARTITION_ERROR, validateTopicName } from
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { mergeTopics } from "./partition_lookup.ts";
 
+/** The first version of InitProducerId that has PRODUCER_FENCED, and that of the other APIs. */
 const FIRST_INIT_FENCED_VERSION = 4;
 const FIRST_FENCED_VERSION = 2;
 /** The first version with several transactions. Only brokers send it (KIP-890). */
@@ -60,12 +61,7 @@ const NO_TRANSACTION = {
 
 export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
   defineHandler(InitProducerIdServer, (request, context) => {
-    const result = initProducer(request, context);
-    const errorCode = downgradeFenced(
-      result.errorCode,
-      context.apiVersion < FIRST_INIT_FENCED_VERSION,
-    );
-    return { ...result, errorCode };
+    return downgradeFenced(initProducer(request, context), context, FIRST_INIT_FENCED_VERSION);
   }),
 
   defineHandler(AddPartitionsToTxnServer, (request, context) => {
@@ -96,7 +92,7 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
       access.checkGroup(AclOperation.READ, request.groupId) ||
       validateTransactionalId(context, request.transactionalId) ||
       cluster.transactions.add(request, [request.groupId], nowMs);
-    return { errorCode: downgradeFenced(errorCode, context.apiVersion < FIRST_FENCED_VERSION) };
+    return downgradeFenced({ errorCode }, context);
   }),
 
   defineHandler(EndTxnServer, (request, context) => {
@@ -104,49 +100,36 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
     const errorCode = access.checkTransaction(AclOperation.WRITE, request.transactionalId) ||
       validateTransactionalId(context, request.transactionalId);
     if (errorCode) return { errorCode };
-    const result = cluster.transactions.end(
-      request,
-      request.committed,
-      apiVersion >= FIRST_V2_VERSION,
-    );
-    return {
-      ...result,
-      errorCode: downgradeFenced(result.errorCode, apiVersion < FIRST_FENCED_VERSION),
-    };
+    const isV2 = apiVersion >= FIRST_V2_VERSION;
+    return downgradeFenced(cluster.transactions.end(request, request.committed, isV2), context);
   }),
 
-  defineHandler(
-    ListTransactionsServer,
-    ({ stateFilters, producerIdFilters, durationFilter, transactionalIdPattern }, context) => {
-      const budget = new WorkBudget();
-      let regex: TopicRegex | undefined;
-      try {
-        if (transactionalIdPattern) regex = new TopicRegex(transactionalIdPattern);
-      } catch (error) {
-        if (!(error instanceof SyntaxError)) throw error;
-        const errorCode = ErrorCode.INVALID_REGULAR_EXPRESSION;
-        return { errorCode, unknownStateFilters: [], transactionStates: [] };
-      }
-      const [states, producerIds] = [new Set(stateFilters), new Set(producerIdFilters)];
-      const transactionStates = [...context.cluster.transactions.byId]
-        .filter(([id, { state, producer, start }]) =>
-          (states.size === 0 || states.has(state)) &&
-          (producerIds.size === 0 || producerIds.has(producer.producerId)) &&
-          (durationFilter < 0n || context.nowMs - (start?.nowMs ?? -Infinity) > durationFilter) &&
-          !context.access.checkTransaction(AclOperation.DESCRIBE, id) &&
-          !validateTransactionalId(context, id) && (regex?.matches(id, budget) ?? true)
-        )
-        .map(([transactionalId, { state, producer: { producerId } }]) => (
-          { transactionalId, producerId, transactionState: state }
-        ));
-      const unknownStateFilters = [...states].filter((state) => !STATES.includes(state));
-      return {
-        errorCode: ErrorCode.NONE,
-        unknownStateFilters,
-        transactionStates,
-      };
-    },
-  ),
+  defineHandler(ListTransactionsServer, (request, context) => {
+    const { stateFilters, producerIdFilters, durationFilter, transactionalIdPattern } = request;
+    const budget = new WorkBudget();
+    let regex: TopicRegex | undefined;
+    try {
+      if (transactionalIdPattern) regex = new TopicRegex(transactionalIdPattern);
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+      const errorCode = ErrorCode.INVALID_REGULAR_EXPRESSION;
+      return { errorCode, unknownStateFilters: [], transactionStates: [] };
+    }
+    const [states, producerIds] = [new Set(stateFilters), new Set(producerIdFilters)];
+    const transactionStates = [...context.cluster.transactions.byId]
+      .filter(([id, { state, producer, start }]) =>
+        (states.size === 0 || states.has(state)) &&
+        (producerIds.size === 0 || producerIds.has(producer.producerId)) &&
+        (durationFilter < 0n || context.nowMs - (start?.nowMs ?? -Infinity) > durationFilter) &&
+        !context.access.checkTransaction(AclOperation.DESCRIBE, id) &&
+        !validateTransactionalId(context, id) && (regex?.matches(id, budget) ?? true)
+      )
+      .map(([transactionalId, { state, producer: { producerId } }]) => (
+        { transactionalId, producerId, transactionState: state }
+      ));
+    const unknownStateFilters = [...states].filter((state) => !STATES.includes(state));
+    return { errorCode: ErrorCode.NONE, unknownStateFilters, transactionStates };
+  }),
 
   defineHandler(DescribeTransactionsServer, (request, context) => {
     const { access, cluster } = context;
@@ -157,15 +140,10 @@ export const TRANSACTION_HANDLERS: readonly ApiHandler[] = [
     const transactionStates = [...new Set(request.transactionalIds)].map((transactionalId) => {
       const transaction = cluster.transactions.byId.get(transactionalId);
       const errorCode = access.checkTransaction(AclOperation.DESCRIBE, transactionalId) ||
-        validateTransactionalId(context, transactionalId);
-      if (errorCode || !transaction) {
-        return {
-          transactionalId,
-          errorCode: errorCode ?? ErrorCode.TRANSACTIONAL_ID_NOT_FOUND,
-          ...NO_TRANSACTION,
-        };
-      }
-      const { state, settings, start, producer, participants } = transaction;
+        validateTransactionalId(context, transactionalId) ||
+        !transaction && ErrorCode.TRANSACTIONAL_ID_NOT_FOUND;
+      if (errorCode) return { transactionalId, errorCode, ...NO_TRANSACTION };
+      const { state, settings, start, producer, participants } = transaction!;
       const partitions = [...participants].flatMap((it) =>
         typeof it !== "string" && topicNames.has(it) ? it : []
       );
@@ -257,7 +235,7 @@ function addPartitions(
         ? errorCode ?? cluster.transactions.verify(request, partition)
         : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
       const partitionErrorCode = checkAccess(name) ||
-        downgradeFenced(result, apiVersion < FIRST_FENCED_VERSION);
+        downgradeFenced({ errorCode: result }, context).errorCode;
       return { partitionIndex, partitionErrorCode };
     }),
   }));
@@ -285,9 +263,13 @@ function validateTransactionalId({ cluster, node }: RequestContext, transactiona
 }
 
 /** Replaces PRODUCER_FENCED in the versions of an API that are older than that code (KIP-588). */
-function downgradeFenced(errorCode: number, isOldVersion: boolean): number {
-  const isUnknown = isOldVersion && errorCode === ErrorCode.PRODUCER_FENCED;
-  return isUnknown ? ErrorCode.INVALID_PRODUCER_EPOCH : errorCode;
+function downgradeFenced<Result extends { errorCode: number }>(
+  result: Result,
+  { apiVersion }: RequestContext,
+  firstVersion = FIRST_FENCED_VERSION,
+): Result {
+  if (apiVersion >= firstVersion || result.errorCode !== ErrorCode.PRODUCER_FENCED) return result;
+  return { ...result, errorCode: ErrorCode.INVALID_PRODUCER_EPOCH };
 }
 
 /**

@@ -240,9 +240,7 @@ function advertise({ host, port }: Address, advertisedHost = host) {
   return { host, port, advertised: { host: advertisedHost, port } };
 }
 
-function loadCertificate(
-  tls: NonNullable<StartClusterOptions["tls"]>,
-): (socket: AcceptedSocket) => AcceptedSocket {
+function loadCertificate(tls: NonNullable<StartClusterOptions["tls"]>) {
   try {
     return createTlsAcceptor(tls);
   } catch (cause) {
