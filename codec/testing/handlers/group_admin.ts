@@ -158,7 +158,7 @@ function createFilter(values: readonly string[]): (value: string) => boolean {
   return (value) => accepted.size === 0 || accepted.has(value.toLowerCase());
 }
 
-/** Serves ConsumerGroupDescribe and ShareGroupDescribe, which differ only in the fields of a member. */
+/** Serves ConsumerGroupDescribe and ShareGroupDescribe, whose members have fewer fields. */
 function describeGroups(
   { groupIds, includeAuthorizedOperations }: ShareGroupDescribeRequest,
   context: RequestContext,
@@ -182,7 +182,8 @@ function describeGroups(
     }
     const details = group.describe(context);
     const hasHiddenTopic = details.members
-      .flatMap((it) => [...it.assignment.topicPartitions, ...it.targetAssignment.topicPartitions])
+      .flatMap((it) => type === "share" ? it.assignment : [it.assignment, it.targetAssignment])
+      .flatMap(({ topicPartitions }) => topicPartitions)
       .some(({ topicName }) => access.checkTopic(AclOperation.DESCRIBE, topicName));
     if (hasHiddenTopic) return fail(ErrorCode.TOPIC_AUTHORIZATION_FAILED, HIDDEN_TOPIC_MESSAGE);
     const operations = includeAuthorizedOperations &&
