@@ -91,7 +91,7 @@ export function createControllerHandlers(state: ControllerState): ApiHandler[] {
       return { errorCode: ErrorCode.NONE, errorMessage: "" };
     }),
 
-    // For these two, the active controller uses the broker's handler. A standby rejects every topic.
+    // The active controller uses the broker's handlers for topics. A standby rejects every topic.
     defineHandler(CreateTopicsServer, (request, { next, node }) => {
       if (quorum.isLeader(node)) return next(request);
       const error = { topicId: ZERO_UUID, errorCode: ErrorCode.NOT_CONTROLLER, configs: [] };

@@ -1,6 +1,6 @@
 // The consumer rebalance protocol (KIP-848). Each member converges to its target on its own, one
-// heartbeat at a time: it revokes what it must give up, moves to the new epoch, and receives its new
-// partitions once their previous owners have revoked them.
+// heartbeat at a time: it revokes what it must give up, moves to the new epoch, and receives its
+// new partitions once their previous owners have revoked them.
 //
 // While an application migrates, the group can also have classic members. The coordinator assigns
 // their partitions too. Their JoinGroup does the work of a heartbeat, their generation is their
@@ -350,6 +350,7 @@ export class ConsumerGroup extends ModernGroup {
     this.subscribe(member, topicNames);
   }
 
+  /** Finds the topics that the members subscribe to, and assigns them. */
   #updateTargets(caller: Caller): void {
     const { cluster } = caller;
     const budget = new WorkBudget();

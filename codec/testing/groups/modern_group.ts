@@ -30,7 +30,7 @@ export interface TopicAccess {
   checkTopic(operation: number, name: string): number;
 }
 
-/** A member of either type of group. Those of a share group leave most fields at their defaults. */
+/** A member of either type of group. A share group leaves most fields at their defaults. */
 export class Member {
   memberId = "";
   groupInstanceId: string | null = null;

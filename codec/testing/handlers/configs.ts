@@ -1,5 +1,5 @@
-// The APIs that describe and alter configs. AlterConfigs replaces all dynamic configs of a resource,
-// and IncrementalAlterConfigs edits them. Both validate the new configs as a whole.
+// The APIs that describe and alter configs. AlterConfigs replaces all dynamic configs of a
+// resource, and IncrementalAlterConfigs edits them. Both validate the new configs as a whole.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import {

@@ -117,7 +117,7 @@ export interface ApiHandler {
 
 type Unthrottled<Res> = Omit<Res, "throttleTimeMs"> | null;
 
-/** Pairs an API with a built-in handler. That leaves `throttleTimeMs` to the broker and its faults. */
+/** Pairs an API with a built-in handler. It leaves `throttleTimeMs` to the session. */
 export function defineHandler<Req, Res>(
   api: ServerApi<Req, Res>,
   handle: (request: Req, context: RequestContext<Req, Res>) => NoInfer<Unthrottled<Res>>,

@@ -1,4 +1,4 @@
-// The APIs that describe and move replicas, and elect leaders. A live broker catches up immediately,
+// The APIs that describe and move replicas, and elect leaders. A live broker catches up at once,
 // so a reassignment (KIP-455) stays in progress only while it waits for a fenced one.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";

@@ -1,4 +1,4 @@
-// The APIs of a transactional producer (KIP-98), and those that find hanging transactions (KIP-664).
+// The APIs of a transactional producer (KIP-98), and those that inspect transactions (KIP-664).
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { AclOperation, CoordinatorType } from "../../protocol/enums.ts";

@@ -59,6 +59,7 @@ export interface MetadataWriter {
   deleteTopic(topic: FakeTopic): void;
 }
 
+/** Why replicas cannot be placed. */
 export type PlacementFailure = ApiError & { readonly errorMessage: string };
 
 /** An error as a response reports it. */

@@ -90,7 +90,6 @@ export interface SessionHost {
     throttleTimeMs: number;
     fetchSessions: FetchSessionCache | undefined;
   };
-
   readonly sasl: FakeNodeOptions["sasl"];
   readonly maxRequestBytes: number;
   /** The open connections, each with the callback that performs its actions. */
