@@ -95,7 +95,8 @@ export class SharePartition {
   advance(nowMs: number): void {
     this.#checkLeader();
     this.#release(this.#acquired.filter(({ lock }) => lock!.deadlineMs <= nowMs));
-    // No acknowledgement follows for records that a fetch has skipped, but they must stop counting.
+    if (this.#freeLockCount > 0) return;
+    // No acknowledgement follows for records that a fetch has skipped, but they must make room.
     this.#moveStart(this.#records.find((it) => !isFinished(it))?.offset ?? this.#endOffset);
   }
 
