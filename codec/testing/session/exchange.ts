@@ -37,15 +37,24 @@ interface Wait {
 const INTERRUPTION = new Error("The previous handler is waiting. Do not catch this error.");
 
 /** Runs the handlers for one request and turns their response into actions. */
-export class Exchange {
+export class Exchange implements RequestContext<unknown, unknown> {
+  readonly apiVersion: number;
+  readonly correlationId: number;
+  readonly clientId: string | null;
+  readonly clientHost: string;
+  readonly node: RequestContext["node"];
+  readonly cluster: ClusterState;
+  readonly sasl: RequestContext["sasl"];
+  readonly connection: RequestContext["connection"];
   readonly request: ReceivedRequest;
-  readonly context: RequestContext<unknown, unknown> & { nowMs: number };
+  nowMs = 0;
   /** Set if the last attempt ended with `wait()`. */
   waiting: Wait | undefined;
   readonly #origin: Origin;
   /** The responses of the handlers that have finished waiting, until `next()` returns them. */
   readonly #responses = new Map<ApiHandler, unknown>();
   #current: ApiHandler;
+  #access: Access | undefined;
   #closeAfterMs: number | undefined;
 
   /** @param cluster What the handlers see of the broker's cluster. */
@@ -58,50 +67,58 @@ export class Exchange {
     this.#origin = origin;
     this.request = request;
     this.#current = handler;
-    const { broker, logClose, ...connection } = origin;
-    const { apiVersion, correlationId, clientId } = request;
-    const { nodeId } = broker.node;
-    let access: Access | undefined;
-    this.context = {
-      ...connection,
-      apiVersion,
-      correlationId,
-      clientId,
-      cluster,
-      node: broker.node,
-      configs: cluster.configs.broker(nodeId),
-      transactionVersion: broker.transactionVersion,
-      nowMs: 0,
-      get access() {
-        return access ??= new Access(cluster, nodeId, origin.sasl.principal, origin.clientHost);
-      },
-      get supportedApis() {
-        return broker.supportedApis;
-      },
-      next: (request) => {
-        const { previous } = this.#current;
-        if (!previous) throw this.#error("called next(), but there is no previous handler");
-        const response = this.#call(previous, request);
-        if (this.waiting) throw INTERRUPTION;
-        return response;
-      },
-      wait: (retry, deadlineMs = Infinity, logs) => {
-        this.waiting = { handler: this.#current, retry, deadlineMs, logs };
-        return null;
-      },
-      close: (reason, delayMs = 0) => {
-        this.#closeAfterMs = delayMs;
-        logClose(reason);
-      },
-    };
+    this.apiVersion = request.apiVersion;
+    this.correlationId = request.correlationId;
+    this.clientId = request.clientId;
+    this.clientHost = origin.clientHost;
+    this.node = origin.broker.node;
+    this.cluster = cluster;
+    this.sasl = origin.sasl;
+    this.connection = origin.connection;
   }
+
+  get access(): Access {
+    const { cluster, node, sasl, clientHost } = this;
+    return this.#access ??= new Access(cluster, node.nodeId, sasl.principal, clientHost);
+  }
+
+  get configs(): RequestContext["configs"] {
+    return this.cluster.configs.broker(this.node.nodeId);
+  }
+
+  get supportedApis(): RequestContext["supportedApis"] {
+    return this.#origin.broker.supportedApis;
+  }
+
+  get transactionVersion(): number {
+    return this.#origin.broker.transactionVersion;
+  }
+
+  // A handler may destructure its context, so these three do not depend on `this`.
+  readonly next = (request: unknown): unknown => {
+    const { previous } = this.#current;
+    if (!previous) throw this.#error("called next(), but there is no previous handler");
+    const response = this.#call(previous, request);
+    if (this.waiting) throw INTERRUPTION;
+    return response;
+  };
+
+  readonly wait: RequestContext["wait"] = (retry, deadlineMs = Infinity, logs) => {
+    this.waiting = { handler: this.#current, retry, deadlineMs, logs };
+    return null;
+  };
+
+  readonly close = (reason: string, delayMs = 0): void => {
+    this.#closeAfterMs = delayMs;
+    this.#origin.logClose(reason);
+  };
 
   /** Runs the handler once. Afterwards, `waiting` shows whether it must be retried. */
   attempt(nowMs: number): { readonly throttleTimeMs?: number } | null {
     const retried = this.waiting;
     this.waiting = undefined;
-    this.context.nowMs = nowMs;
-    this.context.cluster.transactions.expire(nowMs);
+    this.nowMs = nowMs;
+    this.cluster.transactions.expire(nowMs);
     let response: unknown;
     try {
       if (retried) {
@@ -124,8 +141,7 @@ export class Exchange {
 
   /** Returns a response that rejects the request with `errorCode`, without applying it. */
   reject(errorCode: number, nowMs: number): ReturnType<Exchange["attempt"]> {
-    const { cluster } = this.context;
-    return createErrorResponse(this.request, cluster, errorCode, (request, cluster) => {
+    return createErrorResponse(this.request, this.cluster, errorCode, (request, cluster) => {
       const origin = { ...this.#origin, connection: {} };
       const exchange = new Exchange(origin, cluster, this.#current, request);
       const response = exchange.attempt(nowMs);
@@ -135,12 +151,12 @@ export class Exchange {
   }
 
   /** Returns the actions that send `response`, and close the connection if that was requested. */
-  send(response: object | null, version: number = this.request.apiVersion): FakeAction[] {
+  send(response: object | null, version: number = this.apiVersion): FakeAction[] {
     const shouldClose = this.#closeAfterMs !== undefined;
     const afterMs = this.#closeAfterMs ?? 0;
     if (response === null) return shouldClose ? [{ type: "close", afterMs }] : [];
     try {
-      const header = { correlationId: this.request.correlationId };
+      const header = { correlationId: this.correlationId };
       const bytes = encodeResponseFrame(this.#current.api, header, response, version);
       const send = { type: "send", bytes, afterMs } as const;
       return shouldClose ? [send, { type: "close", afterMs: 0 }] : [send];
@@ -153,7 +169,7 @@ export class Exchange {
   #call(handler: ApiHandler, request: unknown): unknown {
     const response = this.#responses.get(handler);
     if (this.#responses.delete(handler)) return response;
-    return this.#runAs(handler, () => handler.handle(request, this.context));
+    return this.#runAs(handler, () => handler.handle(request, this));
   }
 
   #runAs(handler: ApiHandler, run: () => unknown): unknown {
@@ -167,7 +183,7 @@ export class Exchange {
   }
 
   #error(problem: string, cause?: unknown): FakeBrokerError {
-    const request = `${this.#current.api.name} v${this.request.apiVersion}`;
+    const request = `${this.#current.api.name} v${this.apiVersion}`;
     return new FakeBrokerError(`The handler for ${request} ${problem}`, { cause });
   }
 }

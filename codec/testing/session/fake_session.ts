@@ -272,7 +272,7 @@ export class BrokerSession implements FakeSession {
     const view = hidesTarget ? hideTarget(cluster, apiName, fault) : cluster;
     const exchange = new Exchange(this.#origin, view, handler, request);
     if (violation) {
-      exchange.context.close(violation.reason, FAILED_AUTHENTICATION_DELAY_MS);
+      exchange.close(violation.reason, FAILED_AUTHENTICATION_DELAY_MS);
       // These fields make a valid response for both SaslHandshake and ApiVersions.
       const errorCode = ErrorCode.ILLEGAL_SASL_STATE;
       return exchange.send({ errorCode, mechanisms: [], apiKeys: [] });
@@ -302,7 +302,7 @@ export class BrokerSession implements FakeSession {
     }
     if (fault?.kind === "error") {
       response = isPartialError(fault, body)
-        ? addPartialError(response, exchange.context.cluster, apiName, fault)
+        ? addPartialError(response, exchange.cluster, apiName, fault)
         : exchange.reject(fault.errorCode, nowMs);
     }
     const { throttleTimeMs } = fault?.kind === "throttle" ? fault : this.#host.broker;
