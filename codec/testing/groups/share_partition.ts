@@ -96,7 +96,7 @@ export class SharePartition {
     this.#checkLeader();
     this.#release(this.#acquired.filter(({ lock }) => lock!.deadlineMs <= nowMs));
     if (this.#freeLockCount > 0) return;
-    // No acknowledgement follows for records that a fetch has skipped, but they must make room.
+    // No acknowledgement follows for records that a fetch has skipped, but they must stop counting.
     this.#moveStart(this.#records.find((it) => !isFinished(it))?.offset ?? this.#endOffset);
   }
 
