@@ -81,6 +81,11 @@ describe("checkQueue", () => {
     expect(check(failed)).toEqual([]);
   });
 
+  it("does not count a loss that was reported well before the delivery", () => {
+    const closed = { type: "closed", client: "a" } as const;
+    expect(check([fetch(), LOST, deliver(), settle("accept"), closed])).toContain("unreported");
+  });
+
   it("bounds the handlers and the waiting records", () => {
     const loop = { type: "loopStarted", client: "a" } as const;
     expect(check([{ ...loop, concurrency: 1 }, RELEASED, fetch(2), deliver(2)]))

@@ -32,6 +32,8 @@ interface Holding {
   readonly undelivered: { deliveryCount: number; requestedMs: number; expiresMs: number }[];
   /** By when its last lock has certainly expired. */
   expiresMs: number;
+  /** When the client reported the loss of its last lock. */
+  lostMs?: number | undefined;
   readonly deliveries: Delivery[];
 }
 
@@ -129,7 +131,8 @@ class QueueChecker {
   #deliver(client: Client, event: EventOf<"delivered">): void {
     const item = this.#getItem(event);
     const holding = client.getHolding(item);
-    const delivery = { holding };
+    // A lock can be lost between the resolution of `next()` and the body of a `for await` loop.
+    const delivery = { holding, isResolved: holding.lostMs === event.atMs };
     const what = `${event.client} has delivered ${item.name} at ${event.atMs} ms`;
     client.deliveries.set(event.delivery, delivery);
     client.waiting.delete(holding);
@@ -158,6 +161,7 @@ class QueueChecker {
     for (const offset of offsets) {
       const holding = client.getHolding(this.#getItem({ partition, offset }));
       client.waiting.delete(holding);
+      holding.lostMs = atMs;
       for (const delivery of holding.deliveries) delivery.isResolved = true;
       if (!this.#history.isUndisturbed) continue;
       this.#report("wastedDelivery", `${name} has lost ${holding.item.name} at ${atMs} ms`);
@@ -205,6 +209,7 @@ class QueueChecker {
       for (const item of this.#listItems(range)) {
         const holding = client.getHolding(item);
         holding.expiresMs = expiresMs;
+        holding.lostMs = undefined;
         holding.undelivered.push({ deliveryCount, requestedMs, expiresMs });
         item.deliveryCount = Math.max(item.deliveryCount, deliveryCount);
         if (this.#isVisible(item)) client.waiting.add(holding);
