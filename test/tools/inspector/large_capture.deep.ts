@@ -21,8 +21,8 @@ browserTest(
     expect(await measureHeap(inspector)).toBeLessThan(300e6);
 
     await page.locator("#events").press("End");
+    await inspector.waitForText("#events [aria-selected=true]", "connection closed");
     await inspector.waitForDetails();
-    expect(await inspector.getText("#events [aria-selected=true]")).toContain("connection closed");
     await page.locator("#events").press("PageUp");
     await inspector.waitForDetails();
     await inspector.applyFilter("describeconfigs 10.0.");

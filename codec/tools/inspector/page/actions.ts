@@ -125,6 +125,12 @@ export class Actions {
     }
   }
 
+  /** Whether the event list is filtered or sorted, or is about to be. */
+  get hasQuery(): boolean {
+    const query = getCurrentSource(this.state)?.query ?? ALL_EVENTS;
+    return this.state.isFilterPending || Object.values(query).some(Boolean);
+  }
+
   /** Changes the query, and selects the row nearest to an event, or with `null` the first row. */
   async updateQuery(
     changes: Partial<Query>,
@@ -167,7 +173,8 @@ export class Actions {
     const error = evidence.find(({ severity }) => severity === "error" || severity === "retriable");
     const id = record?.event ?? (error ?? evidence[0])?.id;
     this.store.update({ finding });
-    if (id !== undefined) await this.updateQuery(ALL_EVENTS, id);
+    if (id === undefined) return;
+    await (this.hasQuery ? this.updateQuery(ALL_EVENTS, id) : this.#selectNearest(id));
     if (record) this.store.update({ isDetailsOpen: true });
   }
 
@@ -272,7 +279,9 @@ export class Actions {
 
   /** Selects the row nearest to an event, or else the first row. */
   async #selectNearest(id: number | null): Promise<void> {
+    const before = this.state.position;
     const position = id === null ? -1 : await this.call("findPosition", id);
+    if (this.state.position !== before) return; // The user has chosen a row in the meantime.
     if (position >= 0) return await this.selectPosition(position);
     this.store.update(NO_SELECTION);
     if (getCurrentSource(this.state)?.progress.rowCount) await this.selectPosition(0);

@@ -51,14 +51,11 @@ export class FindingList {
     this.#elements = new Map(findings.map((finding) => [finding, this.#createFinding(finding)]));
     byId("findings").replaceChildren(...this.#elements.values());
 
-    const { state, store } = this.#actions;
+    const { state, store, hasQuery } = this.#actions;
     const [first = null] = findings;
     store.update({ finding: first });
     // The user may already have chosen other events, while the file was being read.
-    const { filter, period, isErrorsOnly } = getCurrentSource(state)?.query ?? ALL_EVENTS;
-    const isUntouched = !(filter || period || isErrorsOnly || state.isFilterPending) &&
-      state.position <= 0;
-    if (first && isUntouched) void this.#actions.showFinding(first);
+    if (first && !hasQuery && state.position <= 0) void this.#actions.showFinding(first);
   }
 
   #createFinding(finding: ShownFinding): HTMLElement {
