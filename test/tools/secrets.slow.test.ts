@@ -130,7 +130,6 @@ const INSPECTOR_DEFAULTS: ReadOptions = {
   showRecords: false,
   ports: [],
   decode: "all",
-  orphans: "infer",
 };
 
 function listLeaks(outputs: ReadonlyMap<string, string>): string[] {

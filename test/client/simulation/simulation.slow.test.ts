@@ -42,7 +42,7 @@ describe(`Producers and consumers in ${LAST_CI_SEED} simulated runs`, () => {
 
   it("keep their guarantees, recover, and leave nothing behind", async () => {
     expect((await getReport()).failures).toEqual([]);
-  }, 900_000);
+  });
 
   it("meet every incident, change, retriable error code and outcome", async () => {
     const { seen } = await getReport();
