@@ -12,7 +12,7 @@ export interface NodeFailure {
 
 /** Remembers how the nodes have behaved recently, by node ID. */
 export class NodeHealth {
-  /** The nodes whose last metadata was unusable or out of date. Others are asked first. */
+  /** The nodes whose last metadata was unusable or out of date. Others are tried first. */
   readonly withBadMetadata: Set<number> = new Set();
   /** The nodes for which a call has waited in vain, and from which nothing has arrived since. */
   readonly unresponsive: Set<number> = new Set();

@@ -43,7 +43,7 @@ type Change = MembershipChange & { readonly at: Moment; readonly activity: Activ
 
 export class RebalanceStorm extends Rule {
   readonly check = "rebalances";
-  /** The groups whose coordinator has told a member to rejoin. */
+  /** The groups whose coordinator has required a member to rejoin. */
   readonly #rebalancing = this.createTable<string, true>(10_000);
 
   onResponse(_connection: Connection, { request, errors: [error] }: Response): void {
