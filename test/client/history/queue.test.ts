@@ -6,13 +6,13 @@ const PLACE = { partition: 0, offset: 0 };
 const RANGE = { partition: 0, firstOffset: 0, lastOffset: 0 };
 const LOCK_MS = 100;
 
-type Step = QueueObservation | readonly Step[];
+type Step = QueueObservation & { readonly atMs?: number } | readonly Step[];
 
 /** Checks a log of one record. Each step takes a millisecond. */
 function check(steps: Step[], more: Partial<QueueHistory> = {}): string[] {
   const flatten = (step: Step): QueueObservation[] =>
     "type" in step ? [step] : step.flatMap(flatten);
-  const events = flatten(steps).map((step, atMs) => ({ ...step, atMs }));
+  const events = flatten(steps).map((step, atMs) => ({ atMs, ...step }));
   const records = [{ offset: 0, id: "r", isCommitted: true }];
   const logs = [{ topic: "in", partition: 0, records }];
   return checkQueue({ events, logs, deliveryLimit: 2, ...more }).map(({ kind }) => kind);
@@ -45,6 +45,7 @@ function send(type: Outcome | "gap", confirmed = [0]): Step {
 const ACCEPTED = [fetch(), deliver(), settle("accept"), send("accept")];
 const RELEASED = [fetch(), deliver(), settle("release"), send("release")];
 const LOST: Step = { type: "lockLost", client: "a", partition: 0, offsets: [0] };
+const CLOSED: Step = { type: "closed", client: "a" };
 
 describe("checkQueue", () => {
   it("wants each record accepted, rejected or out of deliveries", () => {
@@ -76,14 +77,16 @@ describe("checkQueue", () => {
 
   it("wants a failed acknowledgement reported by a client that has closed", () => {
     const failed = [fetch(), deliver(), settle("accept"), send("accept", [])];
-    expect(check([failed, { type: "closed", client: "a" }])).toEqual(["unreported"]);
-    expect(check([failed, LOST, { type: "closed", client: "a" }])).toEqual([]);
+    expect(check([failed, CLOSED])).toEqual(["unreported"]);
+    expect(check([failed, LOST, CLOSED])).toEqual([]);
     expect(check(failed)).toEqual([]);
   });
 
-  it("does not count a loss that was reported well before the delivery", () => {
-    const closed = { type: "closed", client: "a" } as const;
-    expect(check([fetch(), LOST, deliver(), settle("accept"), closed])).toContain("unreported");
+  it("counts a loss that was reported just before the delivery, but not an earlier one", () => {
+    const lose = (atMs: number) =>
+      check([fetch(), { ...LOST, atMs }, deliver(), settle("accept"), CLOSED]);
+    expect(lose(3)).not.toContain("unreported");
+    expect(lose(2)).toContain("unreported");
   });
 
   it("bounds the handlers and the waiting records", () => {

@@ -292,6 +292,22 @@ describe("a share consumer's fetching", () => {
       .toEqual(["accepted", "skipped"]);
   }, ONE_PARTITION);
 
+  scenario("reads past more aborted records than can be in flight", async (site) => {
+    await configure(site, {
+      "share.isolation.level": "read_committed",
+      "share.partition.max.record.locks": "100",
+    });
+    const producer = await site.connectProducer({ transactionalId: "t" });
+    const aborted = producer.transaction(async (transaction) => {
+      const send = () => transaction.send({ topic: "orders", value: "a" });
+      await Promise.all(Array.from({ length: 150 }, send));
+      throw new Error("out of stock");
+    });
+    await expect(aborted).rejects.toThrow("out of stock");
+    site.append(1);
+    expect(await readRest(site)).toEqual(["151#1"]);
+  }, ONE_PARTITION);
+
   scenario("serves every broker, and is not held up by an idle or a silent one", async (site) => {
     await configure(site);
     for (const partition of [0, 1]) site.append(200, partition);

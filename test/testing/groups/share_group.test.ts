@@ -2,7 +2,7 @@
 // virtual clock, the methods of the fake, and brokers without an authorizer.
 
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "kafka-wire";
+import { connectBroker, connectProducer } from "kafka-wire";
 import {
   ConfigResourceType,
   DescribeShareGroupOffsets,
@@ -111,6 +111,27 @@ describe("A share group of the fake", () => {
     expect(await a.fetch()).toBe("");
     await a.acknowledge(0, ACCEPT);
     expect(await a.fetch()).toBe("100-100#1");
+  });
+
+  it("keeps its start offset at aborted records until a delivery ends, as Kafka does", async () => {
+    const configs = { "share.isolation.level": "read_committed" };
+    const { cluster, clock, coordinator, connect } = createQueue(0, configs);
+    const { bootstrapServers, brokers } = cluster;
+    const options = { bootstrapServers, dialer: memoryDial(brokers, { clock }), clock };
+    const producer = await clock.run(connectProducer({ ...options, transactionalId: "t" }));
+    const aborted = producer.transaction(async (transaction) => {
+      await transaction.send({ topic: "orders", value: "a" });
+      throw new Error("out of stock");
+    });
+    await expect(clock.run(aborted)).rejects.toThrow("out of stock");
+    await clock.run(producer.close());
+    cluster.appendRecords("orders", ["job"]);
+    const a = await connect("a");
+    expect(await a.fetch()).toBe("1-2#1");
+    await a.acknowledge(1, GAP, ACCEPT);
+    const request = { groups: [{ groupId, topics: null }] };
+    expect(coordinator.call(DescribeShareGroupOffsets, request).groups[0]!.topics[0]!.partitions)
+      .toMatchObject([{ startOffset: 0n, lag: 0n }]);
   });
 
   it("counts a delivery that ends with its connection", async () => {
