@@ -23,7 +23,7 @@ export interface Packet {
   readonly kind: "packet";
   /** The packet's position in the file, starting at 1. */
   readonly number: number;
-  readonly t?: CaptureTime;
+  readonly t?: CaptureTime | undefined;
   /** The interface's link type, such as 1 for Ethernet. */
   readonly linkType: number;
   /** A view of the captured bytes. */

@@ -1,16 +1,32 @@
-// The interface and the problem reports that the pcap and pcapng parsers share.
+// The input and the problem reports that the pcap and pcapng parsers share.
 
+import { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import { formatByteCount } from "../../protocol/wire/mod.ts";
 import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";
 
 export type PacketItem = Packet | CaptureNote | CaptureProblem;
 
-/** Parses a capture file from a queue of chunks. */
-export interface PacketParser {
-  /** Returns the next item, or `undefined` if it needs more input or cannot continue. */
-  next(): PacketItem | undefined;
-  /** Returns the remaining problems. Call it at the end of the file, once `next` is drained. */
-  end(): readonly CaptureProblem[];
+/** Yields the items of a capture file, and `undefined` whenever it needs more input. */
+export type PacketParser<Result = void> = Generator<PacketItem | undefined, Result, void>;
+
+/** The bytes of a file that have arrived, but have not been parsed yet. */
+export class FileInput extends ChunkQueue {
+  /** Whether the whole file has been pushed. */
+  isEnded: boolean = false;
+
+  /** Pauses the parser until `has(n)` is true. Returns `false` if the file ends first. */
+  *waitFor(n: number): PacketParser<boolean> {
+    while (!this.has(n)) {
+      if (this.isEnded) return false;
+      yield;
+    }
+    return true;
+  }
+
+  /** Skips the next `n` bytes as they arrive, without buffering them, or the rest of the file. */
+  *discard(n: number): PacketParser {
+    while (n > 0 && (yield* this.waitFor(1))) n -= this.skip(n);
+  }
 }
 
 /** Returns a problem that concerns the file rather than one packet. */

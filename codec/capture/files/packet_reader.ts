@@ -1,17 +1,20 @@
 // Reads a pcap or pcapng file.
 
-import { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import { captureLimits, type DecoderLimits } from "../options.ts";
-import type { CaptureProblem } from "../packet.ts";
 import {
   detectCaptureFormat,
   MAGIC_BYTES,
   mayBeCapture,
   unknownFormatError,
 } from "./capture_format.ts";
-import { type PacketItem, type PacketParser, truncationProblem } from "./packet_parser.ts";
-import { PcapParser } from "./pcap.ts";
-import { PcapngParser } from "./pcapng.ts";
+import {
+  FileInput,
+  type PacketItem,
+  type PacketParser,
+  truncationProblem,
+} from "./packet_parser.ts";
+import { parsePcap } from "./pcap.ts";
+import { parsePcapng } from "./pcapng.ts";
 
 /**
  * A push parser for capture files. After `push` or `end`, call `next` until it returns nothing.
@@ -21,15 +24,12 @@ import { PcapngParser } from "./pcapng.ts";
  * length field. Corrupt data is reported as a problem and does not affect earlier packets.
  */
 export class PacketReader {
-  readonly #limits: DecoderLimits;
-  readonly #queue = new ChunkQueue();
-  #parser: PacketParser | undefined;
-  #isEnded = false;
-  #finalProblems: CaptureProblem[] | undefined;
+  readonly #input = new FileInput();
+  readonly #parser: PacketParser;
 
   /** Uses the limits `packetBytes` and `eventsPerError`. */
   constructor(options: { readonly limits?: Partial<DecoderLimits> } = {}) {
-    this.#limits = captureLimits(options.limits);
+    this.#parser = parseFile(this.#input, captureLimits(options.limits));
   }
 
   /**
@@ -38,13 +38,13 @@ export class PacketReader {
    * @throws {TypeError} If `chunk` is not a `Uint8Array`, or `end` has been called.
    */
   push(chunk: Uint8Array): void {
-    if (this.#isEnded) throw new TypeError("Cannot push a chunk after end()");
-    this.#queue.push(chunk);
+    if (this.#input.isEnded) throw new TypeError("Cannot push a chunk after end()");
+    this.#input.push(chunk);
   }
 
   /** Signals that the whole file has been pushed. */
   end(): void {
-    this.#isEnded = true;
+    this.#input.isEnded = true;
   }
 
   /**
@@ -53,37 +53,20 @@ export class PacketReader {
    * @throws {DecodeError} `unknown-format` if the file is not in a supported format.
    */
   next(): PacketItem | undefined {
-    const item = (this.#parser ??= this.#createParser())?.next();
-    if (item !== undefined || !this.#isEnded) return item;
-    return (this.#finalProblems ??= this.#getFinalProblems()).shift();
-  }
-
-  /** Creates the parser for the file's format, once enough bytes have arrived. */
-  #createParser(): PacketParser | undefined {
-    const first = this.#peekMagic();
-    const found = detectCaptureFormat(first);
-    switch (found.format) {
-      case "pcap":
-        return new PcapParser(this.#queue, found, this.#limits);
-      case "pcapng":
-        return new PcapngParser(this.#queue, this.#limits);
-    }
-    if (found.format || first.length === MAGIC_BYTES) throw unknownFormatError(first);
+    const { done, value } = this.#parser.next();
+    if (!done) return value;
+    this.#input.skip(this.#input.length); // The parser stops early if the file is corrupt.
     return undefined;
   }
+}
 
-  #peekMagic(): Uint8Array {
-    const queue = this.#queue;
-    const n = Math.min(queue.length, MAGIC_BYTES);
-    queue.has(n);
-    return queue.bytes.subarray(queue.at, queue.at + n);
-  }
-
-  /** Returns the problems that can only be detected at the end of the file. */
-  #getFinalProblems(): CaptureProblem[] {
-    if (this.#parser) return [...this.#parser.end()];
-    const first = this.#peekMagic();
-    if (mayBeCapture(first)) return [truncationProblem("its header", 0, first.length)];
-    throw unknownFormatError(first);
-  }
+function* parseFile(input: FileInput, limits: DecoderLimits): PacketParser {
+  // A shorter file can still have a magic number, so make the bytes that it has contiguous.
+  if (!(yield* input.waitFor(MAGIC_BYTES))) input.has(input.length);
+  const first = input.bytes.subarray(input.at, input.at + MAGIC_BYTES);
+  const found = detectCaptureFormat(first);
+  if (found.format === "pcap") yield* parsePcap(input, found, limits);
+  else if (found.format === "pcapng") yield* parsePcapng(input, limits);
+  else if (mayBeCapture(first)) yield truncationProblem("its header", 0, first.length);
+  else throw unknownFormatError(first);
 }

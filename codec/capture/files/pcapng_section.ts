@@ -1,6 +1,5 @@
 // Decodes the blocks of one pcapng section. Each section has its own byte order and interfaces.
 
-import type { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import type { CaptureNote, CaptureTime, Packet } from "../packet.ts";
 import type { PacketItem } from "./packet_parser.ts";
 import type { Fault } from "./problem_limiter.ts";
@@ -18,8 +17,11 @@ const SIMPLE_PACKET_FIELDS = 12;
 const INTERFACE_FIELDS = 16;
 const STATISTICS_FIELDS = 20;
 const SECRETS_FIELDS = 16;
-const TRAILER = 4;
+export const TRAILER = 4;
 
+// Block options consist of a code, a length, and a value that is padded to a multiple of 4 bytes.
+const OPTION_HEADER_SIZE = 4;
+const END_OF_OPTIONS = 0;
 const IF_TSRESOL = 9;
 const IF_TSOFFSET = 14;
 const EPB_DROPCOUNT = 4;
@@ -73,26 +75,30 @@ export class PcapngSection {
     this.#maxPacket = maxPacket;
   }
 
-  /** Decodes the block at the start of the queue, whose `length` bytes must be contiguous. */
+  /**
+   * Decodes a block, which starts at `fileOffset`.
+   *
+   * @param number The number of the packet, if the block contains one.
+   */
   read(
     type: number,
-    queue: ChunkQueue,
-    length: number,
+    block: DataView,
+    fileOffset: number,
     number: number,
   ): PacketItem | Fault | undefined {
     switch (type) {
       case ENHANCED_PACKET:
-        return this.#readEnhancedPacket(queue, length, number);
+        return this.#readEnhancedPacket(block, fileOffset + PACKET_FIELDS, number);
       case OBSOLETE_PACKET:
         return OBSOLETE;
       case SIMPLE_PACKET:
-        return this.#readSimplePacket(queue, length, number);
+        return this.#readSimplePacket(block, fileOffset + SIMPLE_PACKET_FIELDS, number);
       case INTERFACE:
-        return this.#addInterface(queue, length);
+        return this.#addInterface(block);
       case STATISTICS:
-        return this.#readStatistics(queue, length);
+        return this.#readStatistics(block);
       default:
-        return this.#readSecrets(queue, length);
+        return this.#readSecrets(block);
     }
   }
 
@@ -101,60 +107,53 @@ export class PcapngSection {
     if (type === INTERFACE) this.#pushInterface(undefined);
   }
 
-  #readEnhancedPacket(queue: ChunkQueue, length: number, number: number): Packet | Fault {
-    if (length < PACKET_FIELDS + TRAILER) return TOO_SHORT;
-    const { view, at } = queue;
+  #readEnhancedPacket(block: DataView, fileOffset: number, number: number): Packet | Fault {
+    if (!fits(block, PACKET_FIELDS)) return TOO_SHORT;
     const le = this.#littleEndian;
-    const iface = this.#interfaces[view.getUint32(at + 8, le)];
+    const iface = this.#interfaces[block.getUint32(8, le)];
     if (iface === undefined) return NO_INTERFACE;
-    const captured = view.getUint32(at + 20, le);
-    if (captured > length - PACKET_FIELDS - TRAILER) return OVERFLOW;
+    const captured = block.getUint32(20, le);
+    if (!fits(block, PACKET_FIELDS + captured)) return OVERFLOW;
     if (captured > this.#maxPacket) return TOO_LARGE;
-    const origLen = view.getUint32(at + 24, le);
-    const ticks = BigInt(view.getUint32(at + 12, le)) << 32n | BigInt(view.getUint32(at + 16, le));
-    const options = at + PACKET_FIELDS + captured + (-captured & 3);
-    const lost = this.#readCounter(view, EPB_DROPCOUNT, options, at + length - TRAILER);
-    queue.at = at + PACKET_FIELDS;
-    const packet = takePacket(
-      queue,
-      number,
-      iface.linkType,
-      captured,
-      origLen,
-      toTime(ticks, iface),
-    );
+    const origLen = Math.max(block.getUint32(24, le), captured);
+    const ticks = BigInt(block.getUint32(12, le)) << 32n | BigInt(block.getUint32(16, le));
+    const t = toTime(ticks, iface);
+    const data = getBytes(block, PACKET_FIELDS, captured);
+    const { linkType } = iface;
+    const packet: Packet = { kind: "packet", number, t, linkType, data, origLen, fileOffset };
+    const options = PACKET_FIELDS + captured + (-captured & 3);
+    const lost = this.#readCounter(block, options, EPB_DROPCOUNT);
     return lost > 0 ? { ...packet, lost } : packet;
   }
 
   /** A simple packet block belongs to interface 0, whose snap length limits the captured length. */
-  #readSimplePacket(queue: ChunkQueue, length: number, number: number): Packet | Fault {
-    if (length < SIMPLE_PACKET_FIELDS + TRAILER) return TOO_SHORT;
+  #readSimplePacket(block: DataView, fileOffset: number, number: number): Packet | Fault {
+    if (!fits(block, SIMPLE_PACKET_FIELDS)) return TOO_SHORT;
     const iface = this.#interfaces[0];
     if (iface === undefined) return NO_INTERFACE;
-    const origLen = queue.view.getUint32(queue.at + 8, this.#littleEndian);
+    const origLen = block.getUint32(8, this.#littleEndian);
     const captured = Math.min(origLen, iface.snaplen);
-    if (captured > length - SIMPLE_PACKET_FIELDS - TRAILER) return OVERFLOW;
+    if (!fits(block, SIMPLE_PACKET_FIELDS + captured)) return OVERFLOW;
     if (captured > this.#maxPacket) return TOO_LARGE;
-    queue.at += SIMPLE_PACKET_FIELDS;
-    return takePacket(queue, number, iface.linkType, captured, origLen, undefined);
+    const data = getBytes(block, SIMPLE_PACKET_FIELDS, captured);
+    return { kind: "packet", number, linkType: iface.linkType, data, origLen, fileOffset };
   }
 
-  #addInterface({ view, at }: ChunkQueue, length: number): Fault | undefined {
-    if (length < INTERFACE_FIELDS + TRAILER) {
+  #addInterface(block: DataView): Fault | undefined {
+    if (!fits(block, INTERFACE_FIELDS)) {
       this.#pushInterface(undefined);
       return TOO_SHORT;
     }
     const le = this.#littleEndian;
-    const [from, end] = [at + INTERFACE_FIELDS, at + length - TRAILER];
-    const resolution = findOption(view, IF_TSRESOL, 1, from, end, le);
-    const offset = findOption(view, IF_TSOFFSET, 8, from, end, le);
+    const resolution = this.#findOption(block, INTERFACE_FIELDS, IF_TSRESOL, 1);
+    const offset = this.#findOption(block, INTERFACE_FIELDS, IF_TSOFFSET, 8);
     // A negative power of 10 or, if bit 7 is set, of 2.
-    const exponent = resolution < 0 ? MICROSECONDS : view.getUint8(resolution);
+    const exponent = resolution < 0 ? MICROSECONDS : block.getUint8(resolution);
     return this.#pushInterface({
-      linkType: view.getUint16(at + 8, le),
-      snaplen: view.getUint32(at + 12, le) || Infinity,
+      linkType: block.getUint16(8, le),
+      snaplen: block.getUint32(12, le) || Infinity,
       ticksPerSecond: (exponent > 127 ? 2n : 10n) ** BigInt(exponent & 127),
-      offsetSeconds: offset < 0 ? 0 : Number(view.getBigInt64(offset, le)),
+      offsetSeconds: offset < 0 ? 0 : Number(block.getBigInt64(offset, le)),
       lost: 0,
     });
   }
@@ -166,33 +165,53 @@ export class PcapngSection {
   }
 
   /** The drop counters are cumulative, so only the increase is reported. */
-  #readStatistics({ view, at }: ChunkQueue, length: number): CaptureNote | Fault | undefined {
-    if (length < STATISTICS_FIELDS + TRAILER) return TOO_SHORT;
-    const iface = this.#interfaces[view.getUint32(at + 8, this.#littleEndian)];
+  #readStatistics(block: DataView): CaptureNote | Fault | undefined {
+    if (!fits(block, STATISTICS_FIELDS)) return TOO_SHORT;
+    const iface = this.#interfaces[block.getUint32(8, this.#littleEndian)];
     if (iface === undefined) return NO_INTERFACE;
-    const [from, end] = [at + STATISTICS_FIELDS, at + length - TRAILER];
-    const lost = this.#readCounter(view, ISB_IFDROP, from, end) +
-      this.#readCounter(view, ISB_OSDROP, from, end);
+    const lost = this.#readCounter(block, STATISTICS_FIELDS, ISB_IFDROP) +
+      this.#readCounter(block, STATISTICS_FIELDS, ISB_OSDROP);
     const count = lost - iface.lost;
     if (count <= 0) return undefined;
     iface.lost = lost;
     return { kind: "note", note: "lost", count };
   }
 
-  /** Returns the value of a uint64 option, or 0 if it is absent. */
-  #readCounter(view: DataView, code: number, from: number, end: number): number {
-    const at = findOption(view, code, 8, from, end, this.#littleEndian);
-    return at < 0 ? 0 : Number(view.getBigUint64(at, this.#littleEndian));
+  #readSecrets(block: DataView): CaptureNote | Fault | undefined {
+    if (!fits(block, SECRETS_FIELDS)) return TOO_SHORT;
+    if (block.getUint32(8, this.#littleEndian) !== TLS_KEY_LOG) return undefined;
+    const size = block.getUint32(12, this.#littleEndian);
+    if (!fits(block, SECRETS_FIELDS + size)) return TOO_SHORT;
+    return { kind: "note", note: "tls-keys", keyLog: getBytes(block, SECRETS_FIELDS, size) };
   }
 
-  #readSecrets({ bytes, view, at }: ChunkQueue, length: number): CaptureNote | Fault | undefined {
-    if (length < SECRETS_FIELDS + TRAILER) return TOO_SHORT;
-    if (view.getUint32(at + 8, this.#littleEndian) !== TLS_KEY_LOG) return undefined;
-    const size = view.getUint32(at + 12, this.#littleEndian);
-    if (size > length - SECRETS_FIELDS - TRAILER) return TOO_SHORT;
-    const start = at + SECRETS_FIELDS;
-    return { kind: "note", note: "tls-keys", keyLog: bytes.subarray(start, start + size) };
+  /** Returns the value of a uint64 option, or 0 if it is absent. */
+  #readCounter(block: DataView, start: number, code: number): number {
+    const at = this.#findOption(block, start, code, 8);
+    return at < 0 ? 0 : Number(block.getBigUint64(at, this.#littleEndian));
   }
+
+  /** Returns the position of an option's value if it has at least `size` bytes, or -1. */
+  #findOption(block: DataView, start: number, code: number, size: number): number {
+    for (let at = start; fits(block, at + OPTION_HEADER_SIZE);) {
+      const found = block.getUint16(at, this.#littleEndian);
+      const length = block.getUint16(at + 2, this.#littleEndian);
+      const value = at + OPTION_HEADER_SIZE;
+      if (found === END_OF_OPTIONS || !fits(block, value + length)) return -1;
+      if (found === code && length >= size) return value;
+      at = value + length + (-length & 3);
+    }
+    return -1;
+  }
+}
+
+/** Returns whether a block has this many bytes before its trailer. */
+function fits(block: DataView, length: number): boolean {
+  return length <= block.byteLength - TRAILER;
+}
+
+function getBytes(block: DataView, at: number, length: number): Uint8Array {
+  return new Uint8Array(block.buffer, block.byteOffset + at, length);
 }
 
 /** Converts a timestamp. Returns `undefined` if the seconds are not a safe integer. */
@@ -203,46 +222,4 @@ function toTime(
   const seconds = Number(ticks / ticksPerSecond) + offsetSeconds;
   const nanoseconds = Number(ticks % ticksPerSecond * 1_000_000_000n / ticksPerSecond);
   return Number.isSafeInteger(seconds) ? { seconds, nanoseconds } : undefined;
-}
-
-/** Takes the packet data from the queue. */
-function takePacket(
-  queue: ChunkQueue,
-  number: number,
-  linkType: number,
-  captured: number,
-  orig: number,
-  t: CaptureTime | undefined,
-): Packet {
-  const fileOffset = queue.offset;
-  const data = queue.take(captured);
-  const origLen = orig < captured ? captured : orig;
-  return t
-    ? { kind: "packet", number, t, linkType, data, origLen, fileOffset }
-    : { kind: "packet", number, linkType, data, origLen, fileOffset };
-}
-
-// Block options consist of a code, a length, and a value that is padded to a multiple of 4 bytes.
-
-const END_OF_OPTIONS = 0;
-const OPTION_HEADER_SIZE = 4;
-
-/** Returns the position of an option's value if it has at least `size` bytes, or -1. */
-function findOption(
-  view: DataView,
-  code: number,
-  size: number,
-  start: number,
-  end: number,
-  littleEndian: boolean,
-): number {
-  for (let at = start; end - at >= OPTION_HEADER_SIZE;) {
-    const found = view.getUint16(at, littleEndian);
-    const length = view.getUint16(at + 2, littleEndian);
-    const value = at + OPTION_HEADER_SIZE;
-    if (found === END_OF_OPTIONS || length > end - value) return -1;
-    if (found === code && length >= size) return value;
-    at = value + length + (-length & 3);
-  }
-  return -1;
 }

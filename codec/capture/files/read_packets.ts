@@ -90,16 +90,12 @@ class PacketFile {
 
   /** Returns the next item, or `undefined` if more input is needed or the file is finished. */
   peek(): PacketItem | undefined {
-    if (this.#label === undefined) return this.#next ??= this.#reader?.next();
     try {
       return this.#next ??= this.#addLabel(this.#reader?.next());
     } catch (error) {
-      if (!(error instanceof DecodeError)) throw error;
-      throw new DecodeError({
-        ...error,
-        subject: "capture",
-        problem: `${this.#label}: ${error.problem}`,
-      });
+      if (!(error instanceof DecodeError) || this.#label === undefined) throw error;
+      const problem = `${this.#label}: ${error.problem}`;
+      throw new DecodeError({ ...error, subject: "capture", problem });
     }
   }
 
