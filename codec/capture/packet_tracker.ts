@@ -35,10 +35,8 @@ export class PacketTracker {
     statistics.bytes += item.data.length;
     statistics.lostPackets += item.lost ?? 0;
     if (item.t) recordTime(statistics, item.t);
-    const parts = this.#segments.push(item);
-    // Nearly every packet has exactly one part, so avoid the cost of flatMap().
-    if (parts.length === 1) return this.#dispatch(parts[0]!, item.t);
-    return parts.flatMap((part) => this.#dispatch(part, item.t));
+    const part = this.#segments.push(item);
+    return part ? this.#dispatch(part, item.t) : [];
   }
 
   /** Ends the capture, and yields the remaining events as each connection is closed. */

@@ -134,12 +134,10 @@ if (samples !== undefined) {
 
     it("finds all responses when the requests are removed", () => {
       const segments = new SegmentReader();
-      const replies = readPackets(file).filter((item) =>
-        item.kind === "packet" &&
-        segments.push(item).some((part) =>
-          part.kind === "segment" && part.flow.source.port === 9092
-        )
-      );
+      const replies = readPackets(file).filter((item) => {
+        const part = item.kind === "packet" ? segments.push(item) : undefined;
+        return part?.kind === "segment" && part.flow.source.port === 9092;
+      });
       const frames = selectFrames(decodePackets(replies));
       expect(frames.map(({ direction }) => direction)).toEqual(Array(14).fill("response"));
       expect(frames.map(({ header }) => header.correlationId).sort((a, b) => a! - b!)).toEqual(

@@ -3,14 +3,15 @@
 import type { Fault } from "../files/problem_limiter.ts";
 import { type PacketCursor, packetFault, readUint16, readUint32 } from "./packet_cursor.ts";
 
-const NULL = 0;
-const ETHERNET = 1;
+export const NULL = 0;
+export const ETHERNET = 1;
+export const RAW = 101;
 const LOOP = 108;
-const LINUX_SLL = 113;
+export const LINUX_SLL = 113;
 const NFLOG = 239;
 const PKTAP = 258;
-const LINUX_SLL2 = 276;
-const RAW: readonly number[] = [101, 12, 14, 228, 229]; // Older files use 12 and 14.
+export const LINUX_SLL2 = 276;
+const RAW_TYPES: readonly number[] = [RAW, 12, 14, 228, 229]; // Older files use 12 and 14.
 
 const IPV4 = 0x0800;
 const IPV6 = 0x86dd;
@@ -36,9 +37,9 @@ export function enterLink(cursor: PacketCursor, linkType: number): Fault | undef
     case ETHERNET:
       return enterEthernet(cursor);
     case LINUX_SLL:
-      return enterCooked(cursor, 16, 14);
+      return enterTyped(cursor, 16, 14);
     case LINUX_SLL2:
-      return enterCooked(cursor, 20, 0);
+      return enterTyped(cursor, 20, 0);
     case NFLOG:
       return enterNflog(cursor);
     case PKTAP:
@@ -47,21 +48,18 @@ export function enterLink(cursor: PacketCursor, linkType: number): Fault | undef
     case LOOP:
       return enterLoopback(cursor, linkType);
     default:
-      cursor.isIp = RAW.includes(linkType);
+      cursor.isIp = RAW_TYPES.includes(linkType);
       return cursor.isIp ? undefined : UNSUPPORTED_LINK;
   }
 }
 
 /** Advances past an Ethernet header and any VLAN tags after it. */
 export function enterEthernet(cursor: PacketCursor): Fault | undefined {
-  if (!cursor.has(14)) return TRUNCATED;
-  const etherType = readUint16(cursor.data, cursor.at + 12);
-  cursor.at += 14;
-  return enterEtherType(cursor, etherType);
+  return enterTyped(cursor, 14, 12);
 }
 
-/** Reads a Linux cooked capture header of `size` bytes, which has its EtherType at `typeAt`. */
-function enterCooked(cursor: PacketCursor, size: number, typeAt: number): Fault | undefined {
+/** Advances past a header of `size` bytes that has an EtherType at `typeAt`. */
+function enterTyped(cursor: PacketCursor, size: number, typeAt: number): Fault | undefined {
   if (!cursor.has(size)) return TRUNCATED;
   const etherType = readUint16(cursor.data, cursor.at + typeAt);
   cursor.at += size;
@@ -118,5 +116,3 @@ function enterLoopback(cursor: PacketCursor, linkType: number): Fault | undefine
   cursor.isIp = IP_FAMILIES.includes(family);
   return undefined;
 }
-
-// The names of common unsupported link types, for the warning about skipped packets.

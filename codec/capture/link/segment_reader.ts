@@ -5,6 +5,7 @@ import { formatCount } from "../format.ts";
 import { captureLimits, type DecoderLimits } from "../options.ts";
 import type { CaptureProblem, Packet, Segment, Unreachable } from "../packet.ts";
 import { createSkipCounters, type SkipCounters } from "../statistics.ts";
+import { ACK } from "../tcp/sequence.ts";
 import { FlowTable } from "./flow_table.ts";
 import { enterUnreachable } from "./icmp.ts";
 import { enterIp } from "./ip.ts";
@@ -14,7 +15,6 @@ import { enterTunnel, findUdpTunnel, mayCarryTunnel, UDP } from "./tunnels.ts";
 
 const TCP = 6;
 const TCP_HEADER = 20;
-const ACK = 16;
 const MAX_IP_LAYERS = 8; // The maximum number of nested IP headers.
 
 const TRUNCATED = packetFault("the TCP header is truncated");
@@ -22,7 +22,6 @@ const INVALID_HEADER_LENGTH = packetFault("the TCP header length is invalid");
 const TOO_DEEP = packetFault(`it has more than ${MAX_IP_LAYERS} nested IP headers`);
 
 const FRAGMENT = packetFault("it is an IP fragment, and those are not reassembled");
-const NONE: readonly never[] = [];
 const NO_BYTES = /* @__PURE__ */ new Uint8Array(0);
 
 type SegmentItem = Segment | Unreachable | CaptureProblem;
@@ -49,15 +48,10 @@ export class SegmentReader {
   }
 
   /** Returns the packet's segment, if any, or the problem with it. */
-  push(packet: Packet): readonly SegmentItem[] {
-    const item = this.#read(packet);
-    if (item === undefined) return NONE;
-    return "noun" in item ? this.#reject(item, packet) : [item];
-  }
-
-  #read(packet: Packet): Segment | Unreachable | Fault | undefined {
+  push(packet: Packet): SegmentItem | undefined {
     this.#cursor.start(packet.data, packet.origLen);
-    return enterLink(this.#cursor, packet.linkType) ?? this.#readIp(packet);
+    const item = enterLink(this.#cursor, packet.linkType) ?? this.#readIp(packet);
+    return item && "noun" in item ? this.#reject(item, packet) : item;
   }
 
   /** Finds the TCP segment in an IP packet, entering any tunnels. */
@@ -111,27 +105,24 @@ export class SegmentReader {
     return { kind: "segment", flow, seq, ack, flags, payload, hole, t, packet: number, fileOffset };
   }
 
-  #reject(fault: Fault, { linkType, number, fileOffset }: Packet): readonly SegmentItem[] {
+  #reject(fault: Fault, { linkType, number, fileOffset }: Packet): CaptureProblem | undefined {
     if (fault === UNSUPPORTED_LINK) {
       this.#skipped.unsupportedLinkPackets++;
       this.#unsupportedLinks.set(linkType, (this.#unsupportedLinks.get(linkType) ?? 0) + 1);
-      return NONE;
+      return undefined;
     }
     this.#skipped.unreadablePackets++;
-    const problem = this.#faults.add(fault, `packet ${number}`, fileOffset);
-    return problem ? [problem] : NONE;
+    return this.#faults.add(fault, `packet ${number}`, fileOffset);
   }
 
   /** Returns the remaining problems at the end of the capture. */
   end(): readonly CaptureProblem[] {
-    return [...this.#faults.end(), ...this.#summarizeSkipped()];
-  }
-
-  #summarizeSkipped(): CaptureProblem[] {
-    return [...this.#unsupportedLinks].map(([linkType, count]) => {
+    const problems = this.#faults.end();
+    for (const [linkType, count] of this.#unsupportedLinks) {
       const text = `Skipped ${formatCount(count, "packet")} of unsupported link type ${linkType}`;
-      return { kind: "problem", code: "link-type", text, count, linkType };
-    });
+      problems.push({ kind: "problem", code: "link-type", text, count, linkType });
+    }
+    return problems;
   }
 }
 

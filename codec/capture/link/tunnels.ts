@@ -61,9 +61,7 @@ export function findUdpTunnel(cursor: PacketCursor): typeof enterVxlan | undefin
 }
 
 function enterVxlan(cursor: PacketCursor): Fault | undefined {
-  if (!cursor.has(VXLAN_HEADER)) return TRUNCATED;
-  cursor.at += VXLAN_HEADER;
-  return enterEthernet(cursor);
+  return enterBridged(cursor, VXLAN_HEADER);
 }
 
 /** The length of the Geneve options is in units of 4 bytes. */
@@ -83,12 +81,13 @@ function enterGre(cursor: PacketCursor): Fault | undefined {
   const hasSequence = (flags & GRE_SEQUENCE) > 0;
   cursor.at += 4 + ((flags & GRE_CHECKSUM) > 0 ? 4 : 0) + ((flags & GRE_KEY) > 0 ? 4 : 0) +
     (hasSequence ? 4 : 0);
-  if (protocol === ERSPAN) return enterErspan(cursor, hasSequence ? 8 : 0);
+  if (protocol === ERSPAN) return enterBridged(cursor, hasSequence ? 8 : 0);
   if (protocol === ERSPAN_3) return enterErspan3(cursor);
   return protocol === BRIDGED ? enterEthernet(cursor) : enterEtherType(cursor, protocol);
 }
 
-function enterErspan(cursor: PacketCursor, header: number): Fault | undefined {
+/** Advances past a tunnel header of `header` bytes, and the Ethernet header after it. */
+function enterBridged(cursor: PacketCursor, header: number): Fault | undefined {
   if (!cursor.has(header)) return TRUNCATED;
   cursor.at += header;
   return enterEthernet(cursor);
@@ -98,5 +97,5 @@ function enterErspan(cursor: PacketCursor, header: number): Fault | undefined {
 function enterErspan3(cursor: PacketCursor): Fault | undefined {
   if (!cursor.has(12)) return TRUNCATED;
   const hasMore = (cursor.data[cursor.at + 11]! & 1) === 1;
-  return enterErspan(cursor, hasMore ? 20 : 12);
+  return enterBridged(cursor, hasMore ? 20 : 12);
 }

@@ -58,7 +58,8 @@ export function readSegmentItems(
   const reader = new SegmentReader(options);
   const items: (Segment | CaptureProblem)[] = [];
   for (const packet of selectPackets(readItems(file))) {
-    for (const item of reader.push(packet)) if (item.kind !== "unreachable") items.push(item);
+    const item = reader.push(packet);
+    if (item && item.kind !== "unreachable") items.push(item);
   }
   return [...items, ...reader.end()];
 }

@@ -184,7 +184,7 @@ describe("FlowTable", () => {
   const reader = new SegmentReader();
   const findFlow = (src: string, dst: string, sport = 1, dport = 2) => {
     const file = pcapFile([{ data: ip(src, dst, tcp(sport, dport)) }], { linkType: LINK.raw });
-    const [item] = reader.push(selectPackets(readItems(file))[0]!);
+    const item = reader.push(selectPackets(readItems(file))[0]!);
     if (item?.kind !== "segment") throw new Error("Expected the packet to contain a TCP segment");
     return item.flow;
   };

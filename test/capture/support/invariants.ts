@@ -39,7 +39,7 @@ function countCapturedBytes(items: readonly Item[]): Map<number, number> {
   const bytes = new Map<number, number>();
   const segments = new SegmentReader();
   const tcp = new TcpTracker();
-  const chunks = items.flatMap((item) => item.kind === "packet" ? segments.push(item) : [])
+  const chunks = items.flatMap((item) => item.kind === "packet" ? segments.push(item) ?? [] : [])
     .flatMap((part) => part.kind === "segment" ? tcp.push(part) : []);
   for (const chunk of [...chunks, ...tcp.end()]) {
     if (chunk.kind !== "bytes") continue;

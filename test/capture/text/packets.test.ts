@@ -95,23 +95,22 @@ describe("readText with tcpdump output", () => {
     expect(readText(XX).linkType).toBe(LINK.ethernet);
     expect(payloads(XX, 54)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
   });
-  it("removes the Linux cooked header of -xx -i any, and adds a note", () => {
-    for (const [text, size] of [[COOKED, 16], [COOKED_2, 20]] as const) {
-      expect(readText(text)).toMatchObject({
-        linkType: LINK.raw,
-        notes: [`Removed a link-layer header of ${size} bytes from each packet`],
-      });
-      expect(payloads(text, 40)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
+  it("reads -xx -i any as Linux cooked captures", () => {
+    for (
+      const [text, linkType, size] of [[COOKED, LINK.sll, 16], [COOKED_2, LINK.sll2, 20]] as const
+    ) {
+      expect(readText(text)).toMatchObject({ linkType, notes: [] });
+      expect(payloads(text, size + 40)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
     }
   });
-  it("removes the BSD loopback header of -xx", () => {
+  it("recognises the BSD loopback header of -xx", () => {
     expect(payloads(
       XX.replace(/0200 0000 000[12] 0200 0000 000[12] 0800 4500/g, "0200 0000 4500")
         .replace(
           /0x00([1-6]0)/g,
           (_, low) => `0x00${(Number.parseInt(low, 16) - 10).toString(16).padStart(2, "0")}`,
         ),
-      40,
+      44,
     ))
       .toEqual([toHex(REQUEST), toHex(RESPONSE)]);
   });
