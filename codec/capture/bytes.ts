@@ -6,3 +6,8 @@
 export function readInt32(bytes: Uint8Array, at: number): number {
   return bytes[at]! << 24 | bytes[at + 1]! << 16 | bytes[at + 2]! << 8 | bytes[at + 3]!;
 }
+
+/** Copies bytes that are a view of a much larger buffer, so that they do not keep it alive. */
+export function detachBytes(bytes: Uint8Array): Uint8Array {
+  return bytes.buffer.byteLength <= 2 * bytes.length ? bytes : new Uint8Array(bytes);
+}

@@ -8,7 +8,6 @@ import type {
   Mutable,
   Segment,
   Side,
-  TcpChunk,
   TcpConnection,
   Unreachable,
 } from "../packet.ts";
@@ -61,23 +60,10 @@ export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOw
     this.streams = [new TcpStream(context, this, 0, key), new TcpStream(context, this, 1, reverse)];
   }
 
-  /** Whether either direction has buffered data after a gap. */
-  get isWaiting(): boolean {
-    return this.streams[0].isWaiting || this.streams[1].isWaiting;
-  }
-
   /** Returns whether the last packet was more than `ms` milliseconds ago. */
   isIdle(now: CaptureTime, ms: number): boolean {
     this.last ??= now; // Packets without a timestamp count from the first known time.
     return elapsedMs(this.last, now) > ms;
-  }
-
-  /** The fast path of `take`, for a segment that passed `stream.isNext`. */
-  takeNext(segment: Segment, stream: TcpStream): TcpChunk {
-    this.packets++;
-    this.#trackHandshake(segment, stream.side);
-    if ((segment.flags & ACK) !== 0) this.#opposite(stream.side).acknowledge(segment.ack);
-    return stream.takeNext(segment);
   }
 
   /**
@@ -94,7 +80,7 @@ export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOw
   take(segment: Segment, side: Side): void {
     this.packets++;
     this.#trackHandshake(segment, side);
-    this.#skipOverdueGaps();
+    for (const stream of this.streams) stream.skipOverdueGaps();
     if ((segment.flags & RST) !== 0) this.#takeReset(segment, side);
     else if (this.isClosed) this.streams[side].takeLate(segment);
     else this.#takeOpen(segment, side);
@@ -178,22 +164,18 @@ export class TcpConnectionState implements LruNode<TcpConnectionState>, StreamOw
     this.#firstClose ??= { how, by, t: this.#context.now };
   }
 
-  #skipOverdueGaps(): void {
-    for (const stream of this.streams) if (stream.isWaiting) stream.skipOverdueGaps();
-  }
-
   #takeOpen(segment: Segment, side: Side): void {
     const { flags, ack } = segment;
     const stream = this.streams[side];
     const other = this.#opposite(side);
     if ((flags & SYN) !== 0) this.#takeSyn(segment, side);
     if ((flags & ACK) !== 0) other.acknowledge(ack);
-    if (other.isWaiting) other.skipAcknowledgedGaps();
+    other.skipAcknowledgedGaps();
     stream.take(segment);
     // Later data can show that a FIN belonged to an earlier connection.
     if (this.#firstClose?.by === side && !stream.hasEnd) this.#firstClose = undefined;
     if ((flags & FIN) !== 0 && stream.hasEnd) this.#noteClose("fin", side);
-    if (stream.isWaiting) stream.skipAcknowledgedGaps();
+    stream.skipAcknowledgedGaps();
   }
 
   #takeSyn({ seq, flags }: Segment, side: Side): void {

@@ -1,3 +1,4 @@
+import { detachBytes } from "../bytes.ts";
 import type { CaptureTime } from "../packet.ts";
 import { elapsedMs } from "../time.ts";
 import { getSpanEnd, sliceSpan, type Span } from "./sequence.ts";
@@ -77,7 +78,8 @@ export class ReorderBuffer {
     if (isAcknowledged) this.#marked = Math.max(this.#marked, index) + 1;
     if (this.size === 0) this.#since = now.t;
     const acknowledged = next ?? (isAcknowledged ? now : undefined);
-    this.#list.splice(index, 0, { span: detach(span), since: now.t, acknowledged });
+    const kept = { ...span, bytes: detachBytes(span.bytes) };
+    this.#list.splice(index, 0, { span: kept, since: now.t, acknowledged });
     this.bytes += span.bytes.length;
   }
 
@@ -141,12 +143,4 @@ export class ReorderBuffer {
     }
     return earliest;
   }
-}
-
-/** Copies a span that is much smaller than its buffer, so that it does not retain the buffer. */
-function detach(span: Span): Span {
-  const { bytes } = span;
-  return bytes.buffer.byteLength <= 2 * bytes.length
-    ? span
-    : { ...span, bytes: new Uint8Array(bytes) };
 }

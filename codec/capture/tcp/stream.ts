@@ -10,7 +10,6 @@ import {
   createSpan,
   FIN,
   getSpanEnd,
-  RST,
   seqDistance,
   sliceSpan,
   type Span,
@@ -31,7 +30,6 @@ export interface StreamOwner {
   readonly packets: number;
   readonly last: CaptureTime | undefined;
   readonly isClosed: boolean;
-  readonly isWaiting: boolean;
   onStreamEnd(): void;
   reportDropped(packet: number, why: "before" | "after"): void;
 }
@@ -81,22 +79,6 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
   /** Whether a FIN or RST has fixed the end of the stream. */
   get hasEnd(): boolean {
     return this.#end !== undefined;
-  }
-
-  /** Returns whether a segment can take the fast path: in-order, fully captured, plain data. */
-  isNext({ seq, flags, payload, hole }: Segment): boolean {
-    return seqDistance(seq, this.#next) === 0 && hole === 0 && payload.length > 0 &&
-      (flags & (SYN | FIN | RST)) === 0 && this.#isStarted && this.#end === undefined &&
-      !this.owner.isClosed && !this.owner.isWaiting;
-  }
-
-  /** Processes a segment that passed `isNext`. */
-  takeNext(segment: Segment): TcpChunk {
-    const { t, payload: bytes, packet, fileOffset } = segment;
-    this.#next += bytes.length;
-    this.#lastDataAt = this.#context.now;
-    const { owner: { info: connection }, side } = this;
-    return { kind: "bytes", connection, side, t, bytes, packet, fileOffset };
   }
 
   /** Processes a segment of an open connection. */
@@ -276,11 +258,7 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
 
   /** Emits or buffers a span that does not start before `#next`. */
   #add(span: Span): void {
-    if (!this.#pending && span.position === this.#next) this.#emit(span);
-    else this.#addParts(span);
-  }
-
-  #addParts(span: Span): void {
+    if (!this.#pending && span.position === this.#next) return this.#emit(span);
     const { skipped } = this.#context;
     skipped.duplicateBytes += span.bytes.length + span.hole;
     for (const part of this.#pending?.findUnseenParts(span) ?? [span]) {
@@ -316,14 +294,12 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
       const span = pending.shift();
       context.pendingBytes -= span.bytes.length;
       context.pendingSpans--;
-      if (pending.size === 0) this.#releaseBuffer();
+      if (pending.size === 0) {
+        this.#pending = undefined;
+        context.waiting.delete(this);
+      }
       this.#emit(span);
     }
-  }
-
-  #releaseBuffer(): void {
-    this.#pending = undefined;
-    this.#context.waiting.delete(this);
   }
 
   /** Skips gaps until the buffered data is within the per-stream and total limits. */
@@ -347,8 +323,8 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
     const { owner: { info: connection }, side } = this;
     this.#next = getSpanEnd(span);
     if (bytes.length > 0) {
-      const origin = { packet, fileOffset, ...(retransmitted && { retransmitted }) };
-      this.#context.chunks.push({ kind: "bytes", connection, side, t, bytes, ...origin });
+      const chunk = { kind: "bytes", connection, side, t, bytes, packet, fileOffset } as const;
+      this.#context.chunks.push(retransmitted ? { ...chunk, retransmitted } : chunk);
     }
     if (hole > 0) this.#emitHole(hole, "snaplen", t);
     if (!span.isFin) return;
@@ -391,7 +367,7 @@ const SPAN_COST = 256;
 export class ReassemblyContext {
   readonly limits: DecoderLimits;
   /** The output that has not been returned yet. */
-  chunks: TcpChunk[] = [];
+  readonly chunks: TcpChunk[] = [];
   /** The timestamp of the last packet that had one. */
   now: CaptureTime | undefined;
 

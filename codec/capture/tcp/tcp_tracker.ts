@@ -13,7 +13,6 @@ type Stream = TcpStream<TcpConnectionState>;
  * The number of closed connections that are remembered so that their late packets are recognised.
  */
 const MAX_CLOSED = 10_000;
-const NO_CHUNKS: readonly TcpChunk[] = Object.freeze([]);
 
 /**
  * Takes segments in capture order and returns what each side sent: in order, each byte once, and
@@ -66,20 +65,17 @@ export class TcpTracker {
       (known.owner.isClosed ? this.#closed : this.#open).touch(known.owner);
     }
     this.#expire(known?.owner);
-    if (known?.isNext(segment) && context.chunks.length === 0) {
-      return [known.owner.takeNext(segment, known)];
-    }
     const { owner, side } = known ?? this.#openConnection(segment);
     owner.take(segment, side);
     if (owner.attempt) this.#attempts.add(owner);
-    return this.#takeChunks();
+    return this.#context.chunks.splice(0);
   }
 
   /** Processes an ICMP error, which may end a connection attempt. */
   pushUnreachable(error: Unreachable, t: CaptureTime | undefined): readonly TcpChunk[] {
     if (t) this.#context.now = t;
     this.#byKey.get(error.flow.key)?.owner.takeUnreachable(error);
-    return this.#takeChunks();
+    return this.#context.chunks.splice(0);
   }
 
   /** Flushes the buffered data and closes all connections at the end of the capture. */
@@ -87,7 +83,7 @@ export class TcpTracker {
     if (t) this.#context.now = t;
     for (let next; (next = this.#open.oldest);) {
       this.#closeAndForget(next, "end");
-      yield* this.#takeChunks();
+      yield* this.#context.chunks.splice(0);
     }
     for (let next; (next = this.#closed.oldest);) this.#forget(next);
   }
@@ -150,12 +146,5 @@ export class TcpTracker {
   #forget(tracked: TcpConnectionState): void {
     this.#closed.remove(tracked);
     for (const { key } of tracked.streams) this.#byKey.delete(key);
-  }
-
-  #takeChunks(): readonly TcpChunk[] {
-    const { chunks } = this.#context;
-    if (chunks.length === 0) return NO_CHUNKS;
-    this.#context.chunks = [];
-    return chunks;
   }
 }
