@@ -4,7 +4,7 @@ import type { CaptureTime } from "../packet.ts";
 import { CHUNK_OVERHEAD } from "./chunk.ts";
 
 /** The memory that one direction of a connection uses. */
-export interface Usage {
+interface Usage {
   /** The captured bytes that are buffered. */
   readonly bytes: number;
   /** The approximate size of the objects that describe them, in bytes. */
@@ -13,8 +13,6 @@ export interface Usage {
 
 /** One direction of a connection that may be waiting for the rest of a frame. */
 export interface Buffering {
-  /** The usage that the budget last recorded, if any. Only the budget writes this field. */
-  recorded: Usage | undefined;
   /** Copies the buffered data out of any larger buffers that it refers to. */
   detach(): void;
   /** Discards buffered data. Repeated calls eventually discard all of it. */
@@ -36,7 +34,7 @@ function maxOverhead(maxBytes: number): number {
 export class BufferBudget {
   readonly #maxBytes: number;
   /** Ordered by how long each has been waiting for its current frame, longest first. */
-  readonly #streams = new Set<Buffering>();
+  readonly #streams = new Map<Buffering, Usage>();
   /** The streams that may still refer to `#currentBuffer`. */
   readonly #attached = new Set<Buffering>();
   #currentBuffer: ArrayBufferLike | undefined;
@@ -55,15 +53,19 @@ export class BufferBudget {
   }
 
   /** Records a stream's usage. A stream that made progress moves to the back of the eviction order. */
-  record(stream: Buffering, usage: Usage | undefined, madeProgress: boolean): void {
-    const previous = stream.recorded;
-    const { bytes, overhead } = usage ?? NO_USAGE;
-    this.#bytes += bytes - (previous ?? NO_USAGE).bytes;
-    this.#overhead += overhead - (previous ?? NO_USAGE).overhead;
-    if (madeProgress || !usage) this.#streams.delete(stream);
-    if (usage && (madeProgress || !previous)) this.#streams.add(stream);
-    stream.recorded = usage;
-    if (usage && bytes >= (this.#largest?.recorded?.bytes ?? 0)) this.#largest = stream;
+  record(stream: Buffering, usage: Usage, madeProgress: boolean): void {
+    const previous = this.#getUsage(stream);
+    const { bytes, overhead } = usage.bytes === 0 ? NO_USAGE : usage;
+    this.#bytes += bytes - previous.bytes;
+    this.#overhead += overhead - previous.overhead;
+    if (madeProgress || bytes === 0) this.#streams.delete(stream);
+    if (bytes === 0) return;
+    this.#streams.set(stream, usage);
+    if (bytes >= this.#getUsage(this.#largest).bytes) this.#largest = stream;
+  }
+
+  #getUsage(stream: Buffering | undefined): Usage {
+    return (stream && this.#streams.get(stream)) ?? NO_USAGE;
   }
 
   /** Whether the undetected connections alone exhaust the budget, so that they must be decided. */
@@ -85,10 +87,10 @@ export class BufferBudget {
 
   #findVictim(): Buffering | undefined {
     if (this.#streams.size === 0) return undefined;
-    const bytes = this.#bytes - (this.#largest?.recorded?.bytes ?? 0);
+    const bytes = this.#bytes - this.#getUsage(this.#largest).bytes;
     const hasExcessOverhead = this.#overhead > maxOverhead(this.#maxBytes);
     if (!hasExcessOverhead && bytes + this.#undetectedBytes <= this.#maxBytes) return undefined;
-    for (const stream of this.#streams) {
+    for (const stream of this.#streams.keys()) {
       if (hasExcessOverhead || stream !== this.#largest) return stream;
     }
     return undefined;

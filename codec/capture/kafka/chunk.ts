@@ -5,14 +5,14 @@ import type { CaptureTime } from "../packet.ts";
 /** Consecutive bytes of a stream, or a hole: a run of bytes that were not captured. */
 export interface Chunk {
   /** Absent for a hole. */
-  readonly bytes?: Uint8Array;
+  readonly bytes?: Uint8Array | undefined;
   readonly length: number;
-  readonly t?: CaptureTime;
+  readonly t?: CaptureTime | undefined;
   readonly packet?: number;
-  /** For a decrypted TLS record that spans packets, all of them. */
+  /** Replaces `packet` for a decrypted TLS record, which may span packets. */
   readonly packets?: readonly number[];
-  readonly fileOffset?: number;
-  readonly retransmitted?: boolean;
+  readonly fileOffset?: number | undefined;
+  readonly retransmitted?: boolean | undefined;
   /** Present only for a hole. */
   readonly cause?: HoleCause;
   /** The hole stands for TLS records, whose plaintext is shorter by an unknown amount. */
@@ -28,8 +28,8 @@ export function skipBytes(chunk: Chunk, count: number): Chunk {
   return {
     ...chunk,
     length: chunk.length - count,
-    ...(bytes && { bytes: bytes.subarray(count) }),
-    ...(fileOffset !== undefined && { fileOffset: fileOffset + count }),
+    bytes: bytes?.subarray(count),
+    fileOffset: fileOffset === undefined ? undefined : fileOffset + count,
   };
 }
 

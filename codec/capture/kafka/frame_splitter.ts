@@ -4,7 +4,7 @@
 import { readInt32 } from "../bytes.ts";
 import type { GapEvent } from "../event.ts";
 import type { CaptureTime } from "../packet.ts";
-import type { BufferBudget, Buffering, Usage } from "./buffer_budget.ts";
+import type { BufferBudget, Buffering } from "./buffer_budget.ts";
 import { ByteQueue, type StreamSlice } from "./byte_queue.ts";
 import { type Chunk, skipBytes } from "./chunk.ts";
 import { SIZE_BYTES } from "./header.ts";
@@ -37,7 +37,6 @@ export class FrameSplitter implements Buffering {
   evictedFrames: number = 0;
   /** The captured bytes of those frames that arrived afterwards. */
   discardedBytes: number = 0;
-  recorded: Usage | undefined;
   readonly #options: SplitterOptions;
   readonly #queue = new ByteQueue();
   /** Present while the position of the next frame is unknown. */
@@ -88,7 +87,7 @@ export class FrameSplitter implements Buffering {
     if (this.#search) part = this.#continueSearch(this.#search, false, true);
     else {
       this.#bytesToSkip = SIZE_BYTES + this.#peekSize()! - this.#queue.length;
-      this.#queue.push({ length: this.#bytesToSkip, cause: "discarded", ...(t && { t }) });
+      this.#queue.push({ length: this.#bytesToSkip, cause: "discarded", t });
       part = this.#nextPart(false);
     }
     if (part) this.#options.onPart(part, seq);
@@ -110,9 +109,8 @@ export class FrameSplitter implements Buffering {
     const queue = this.#queue;
     // An incomplete size prefix cannot be evicted, so it is not counted.
     const bytes = queue.length < SIZE_BYTES ? 0 : queue.captured;
-    if (bytes === 0 && !this.recorded) return;
     const overhead = queue.overhead + (this.#search?.memory ?? 0);
-    this.#options.budget.record(this, bytes === 0 ? undefined : { bytes, overhead }, madeProgress);
+    this.#options.budget.record(this, { bytes, overhead }, madeProgress);
   }
 
   #nextPart(atEnd: boolean): StreamPart | undefined {
@@ -124,7 +122,7 @@ export class FrameSplitter implements Buffering {
     }
     const size = this.#peekSize();
     const hasLostSync = size === undefined
-      ? queue.hasHoleWithin(SIZE_BYTES)
+      ? queue.holeCause !== undefined
       : size < 0 || size > matcher.maxFrameBytes;
     if (hasLostSync) {
       this.#startSearch(size === undefined ? toGapCause(queue.holeCause) : "bad-length");
@@ -139,8 +137,7 @@ export class FrameSplitter implements Buffering {
   }
 
   #peekSize(): number | undefined {
-    let bytes = this.#queue.front;
-    if (bytes.length < SIZE_BYTES) bytes = this.#queue.peek(SIZE_BYTES);
+    const bytes = this.#queue.peek(SIZE_BYTES);
     return bytes.length < SIZE_BYTES ? undefined : readInt32(bytes, 0);
   }
 
@@ -178,7 +175,7 @@ class Search {
   /** The stream offset of the region that is being scanned. */
   regionStart = 0;
   /** The part of the gap that was discarded to save memory. */
-  dropped: StreamSlice | undefined;
+  dropped: Pick<StreamSlice, "start" | "length" | "missing" | "t"> | undefined;
   readonly #matcher: FrameMatcher;
   #scanner: FrameScanner | undefined;
   /** The stream offset after the last chunk that was added. */
@@ -188,9 +185,7 @@ class Search {
     this.#matcher = matcher;
     this.cause = cause;
     this.#end = queue.position;
-    for (const [start, chunk] of queue.entries()) {
-      this.add(start < queue.position ? skipBytes(chunk, queue.position - start) : chunk);
-    }
+    for (const chunk of queue.chunks) this.add(chunk);
   }
 
   /** The bytes used by the scanner, which keeps its own copy of the region. */
@@ -216,7 +211,8 @@ class Search {
 
   /** Discards the queued bytes, and remembers only their size and time. */
   drop(queue: ByteQueue): void {
-    this.dropped = this.prependDropped(queue.drop());
+    const { start, length, missing, t } = this.prependDropped(queue.take(queue.length));
+    this.dropped = { start, length, missing, t };
     this.#scanner = undefined;
   }
 
@@ -227,7 +223,6 @@ class Search {
     return {
       ...slice,
       t: slice.t ?? dropped.t,
-      holeCause: slice.holeCause ?? dropped.holeCause,
       start: dropped.start,
       length: dropped.length + slice.length,
       missing: dropped.missing + slice.missing,

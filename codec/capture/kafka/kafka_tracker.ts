@@ -2,7 +2,7 @@ import { invalidOption, throwOnErrors } from "../../protocol/options/validate.ts
 import type { Registry } from "../../protocol/wire/mod.ts";
 import type { CaptureEvent, CaptureStatistics, Direction, WarningEvent } from "../event.ts";
 import { captureLimits, type CaptureOptions, validateCaptureOptions } from "../options.ts";
-import type { CaptureTime, Mutable, Side, TcpChunk, TcpEndpoint } from "../packet.ts";
+import type { CaptureTime, Side, TcpChunk, TcpEndpoint } from "../packet.ts";
 import { createStatistics, type StatisticsCounters } from "../statistics.ts";
 import { KeyStore } from "../tls/key_store.ts";
 import { BrokerPorts } from "./broker_ports.ts";
@@ -141,8 +141,7 @@ export class KafkaTracker {
     if (t !== undefined && !(Number.isFinite(t?.seconds) && Number.isFinite(t?.nanoseconds))) {
       throw new TypeError("Invalid timestamp. Pass { seconds, nanoseconds } or undefined.");
     }
-    const chunk = { bytes, length: bytes.length, ...(t && { t }), ...origin };
-    return this.#pushChunk(connection, direction, chunk);
+    return this.#pushChunk(connection, direction, { bytes, length: bytes.length, t, ...origin });
   }
 
   /** Reports that the next `length` bytes of one direction were not captured. */
@@ -153,7 +152,7 @@ export class KafkaTracker {
     length: number,
     cause: "lost-segment" | "snaplen",
   ): readonly CaptureEvent[] {
-    return this.#pushChunk(connection, direction, { length, ...(t && { t }), cause });
+    return this.#pushChunk(connection, direction, { length, t, cause });
   }
 
   /**
@@ -218,10 +217,7 @@ export class KafkaTracker {
     }
     if (input.kind === "hole") return this.hole(number, input.side, t, input.bytes, input.cause);
     const { bytes, packet, fileOffset, retransmitted } = input;
-    const chunk: Mutable<Chunk> = { bytes, length: bytes.length, packet };
-    if (t) chunk.t = t;
-    if (fileOffset !== undefined) chunk.fileOffset = fileOffset;
-    if (retransmitted) chunk.retransmitted = true;
+    const chunk = { bytes, length: bytes.length, t, packet, fileOffset, retransmitted };
     return this.#pushChunk(number, input.side, chunk);
   }
 

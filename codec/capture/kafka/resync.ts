@@ -29,6 +29,8 @@ const MAX_CANDIDATES = 64;
 const MIN_FRAME_SIZE = 4;
 /** Enough for a request header with a client ID of 255 bytes. */
 const LOOKAHEAD_BYTES = 270;
+/** The approximate memory of a number in a `Set`. */
+const SET_ENTRY_BYTES = 32;
 
 /**
  * Scans a region without holes for its first frame, as the segments arrive. A candidate is
@@ -44,7 +46,7 @@ export class FrameScanner {
   readonly #aligned: number[] = [];
   /** The offsets of the candidates within a segment. */
   readonly #unaligned: number[] = [];
-  readonly #segmentEnds = new SortedOffsets();
+  readonly #segmentEnds = new Set<number>();
 
   constructor(matcher: FrameMatcher) {
     this.#matcher = matcher;
@@ -52,7 +54,7 @@ export class FrameScanner {
 
   /** The approximate memory in use, in bytes. */
   get memory(): number {
-    return this.#length + this.#segmentEnds.memory;
+    return this.#length + SET_ENTRY_BYTES * this.#segmentEnds.size;
   }
 
   /** Appends a segment. */
@@ -140,35 +142,5 @@ export class FrameScanner {
 
   #peek(at: number): Uint8Array {
     return this.#bytes.subarray(at, Math.min(at + LOOKAHEAD_BYTES, this.#length));
-  }
-}
-
-/** A set of offsets that are added in ascending order. It uses 4 bytes for each. */
-class SortedOffsets {
-  #offsets = new Uint32Array(16);
-  #count = 0;
-
-  get memory(): number {
-    return this.#offsets.byteLength;
-  }
-
-  add(offset: number): void {
-    if (this.#count === this.#offsets.length) {
-      const grown = new Uint32Array(2 * this.#count);
-      grown.set(this.#offsets);
-      this.#offsets = grown;
-    }
-    this.#offsets[this.#count++] = offset;
-  }
-
-  has(offset: number): boolean {
-    let low = 0;
-    let high = this.#count;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.#offsets[middle]! < offset) low = middle + 1;
-      else high = middle;
-    }
-    return low < this.#count && this.#offsets[low] === offset;
   }
 }

@@ -17,9 +17,7 @@ export class RecordSplitter extends ByteQueue {
   /** Removes and returns the next part, or returns `undefined` if it is not complete yet. */
   next(): RecordPart | undefined {
     if (this.length < RECORD_HEADER_BYTES) return undefined;
-    const { front } = this;
-    const header = front.length >= RECORD_HEADER_BYTES ? front : this.peek(RECORD_HEADER_BYTES);
-    const length = readRecordLength(header);
+    const length = readRecordLength(this.peek(RECORD_HEADER_BYTES));
     if (length === undefined) return { isRecord: false, slice: this.take(this.#findHeader()) };
     return length <= this.length ? { isRecord: true, slice: this.take(length) } : undefined;
   }
@@ -29,10 +27,7 @@ export class RecordSplitter extends ByteQueue {
    * a header about once in 3 MB, and such a false match causes a few more records to be skipped.
    */
   #findHeader(): number {
-    if (this.holeCause) {
-      const [first] = this.entries();
-      return first![0] + first![1].length - this.position;
-    }
+    if (this.holeCause) return this.chunks[0]!.length;
     const bytes = this.peek(SEARCH_BYTES);
     let at = 1;
     while (at + RECORD_HEADER_BYTES <= bytes.length && !readRecordLength(bytes, at)) at++;

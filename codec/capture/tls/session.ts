@@ -2,7 +2,7 @@
 // Encrypted records are never kept for keys that may come later.
 
 import type { OtherProtocol, TlsAlert, TlsFailure, TlsInfo } from "../event.ts";
-import type { BufferBudget, Buffering, Usage } from "../kafka/buffer_budget.ts";
+import type { BufferBudget, Buffering } from "../kafka/buffer_budget.ts";
 import type { StreamSlice } from "../kafka/byte_queue.ts";
 import type { Chunk } from "../kafka/chunk.ts";
 import { identifyOtherProtocol } from "../kafka/other_protocols.ts";
@@ -73,7 +73,6 @@ class Stream {
 }
 
 export class TlsSession implements Buffering {
-  recorded: Usage | undefined;
   readonly #keys: KeyStore;
   readonly #budget: BufferBudget;
   readonly #listener: TlsListener;
@@ -143,7 +142,8 @@ export class TlsSession implements Buffering {
   /** Discards the incomplete records. */
   evict(): void {
     for (const stream of [this.#client, this.#server]) {
-      if (stream.records.length > 0) this.#skipBytes(stream, stream.records.drop());
+      const { records } = stream;
+      if (records.length > 0) this.#skipBytes(stream, records.take(records.length));
       if (stream.handshake.memory > 0) stream.handshake = new HandshakeReader();
     }
     this.#recordUsage(true);
@@ -154,9 +154,8 @@ export class TlsSession implements Buffering {
     const server = this.#server;
     const bytes = client.records.captured + client.handshake.memory + server.records.captured +
       server.handshake.memory;
-    if (bytes === 0 && !this.recorded) return;
     const overhead = client.records.overhead + server.records.overhead;
-    this.#budget.record(this, bytes === 0 ? undefined : { bytes, overhead }, madeProgress);
+    this.#budget.record(this, { bytes, overhead }, madeProgress);
   }
 
   #handleRecord(stream: Stream, slice: StreamSlice, seq: number): void {
@@ -252,10 +251,7 @@ export class TlsSession implements Buffering {
     if (type === ContentType.APPLICATION_DATA) {
       this.#reportDecrypted(seq);
       const { t, packets, retransmitted } = slice;
-      const chunk: Mutable<Chunk> = { bytes, length: bytes.length, retransmitted };
-      if (t) chunk.t = t;
-      if (packets.length > 0) chunk.packet = packets.at(-1)!;
-      if (packets.length > 1) chunk.packets = packets;
+      const chunk = { bytes, length: bytes.length, t, packets, retransmitted };
       if (bytes.length > 0) this.#listener.onPlaintext(stream.sender, chunk, seq);
     } else if (type === ContentType.ALERT) {
       const alert = readAlert(bytes, stream.sender);

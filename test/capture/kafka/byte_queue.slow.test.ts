@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ByteQueue, type StreamSlice } from "../../../codec/capture/kafka/byte_queue.ts";
 import type { Chunk } from "../../../codec/capture/kafka/chunk.ts";
-import { concat, timeAt } from "../../support/capture_writer.ts";
+import { timeAt } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
 
 /** One byte of the reference model. It has no value if it is in a hole. */
@@ -94,20 +94,15 @@ function compareWithModel(seed: number): void {
     const n = random.chance(30) ? model.length : random.below(model.length + 1);
     if (n === 0) continue;
     const all = expectedSlice(position, model.slice(0, n));
-    const nothing = { bytes: concat(), packets: [], file: [], retransmitted: false };
     const taken = { ...all, ...(all.missing > 0 && { holeCause: "snaplen" }) };
-    if (n < model.length || random.chance(50)) expect(queue.take(n)).toEqual(taken);
-    else expect(queue.drop()).toEqual({ ...all, ...nothing });
+    expect(queue.take(n)).toEqual(taken);
     model = model.slice(n);
     position += n;
   }
 }
 
 function describeQueue(queue: ByteQueue): unknown[] {
-  return [...queue.entries()].map(([start, { bytes, length, ...origin }]) => {
-    const used = Math.max(0, queue.position - start);
-    return { bytes: bytes && [...bytes.subarray(used)], length: length - used, t: origin.t };
-  });
+  return queue.chunks.map(({ bytes, length, t }) => ({ bytes: bytes && [...bytes], length, t }));
 }
 
 function describeModel(all: readonly ModelByte[]): unknown[] {
