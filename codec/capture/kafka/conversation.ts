@@ -85,7 +85,7 @@ export class Conversation {
     this.#context = context;
     this.#connection = connection;
     this.#throttle = new ErrorThrottle(limits.eventsPerError);
-    this.#listener = new ListenerCheck(connection, start.midstream);
+    this.#listener = new ListenerCheck(start.midstream);
     const createSplitter = (direction: Direction, match: FrameMatcher["match"]) =>
       new FrameSplitter({
         matcher: { maxFrameBytes: limits.frameBytes, match },
@@ -135,18 +135,17 @@ export class Conversation {
     this.#isEndOfCapture = reason === undefined && this.endpoints.server !== undefined;
     request.end(seq);
     response.end(seq);
-    const mismatch = this.#listener.end(t);
-    if (mismatch) events.add({ seq, event: mismatch });
+    const mismatch = this.#listener.end();
+    if (mismatch) events.warn(seq, connection, t, mismatch);
     for (const early of this.#earlyResponses.splice(0)) this.#resolveOrphan(early);
-    for (const event of this.#throttle.createWarnings(connection)) events.add({ seq, event });
+    this.#throttle.report(events, seq, connection);
 
     const count = request.evictedFrames + response.evictedFrames;
     if (count > 0) {
       const text = "An incomplete frame was truncated because the data buffered for all " +
         "connections exceeded limits.totalPendingBytes";
       const bytes = request.discardedBytes + response.discardedBytes;
-      const event = { kind: "warning", connection, code: "given-up", text, count, bytes } as const;
-      events.add({ seq, event });
+      events.warn(seq, connection, undefined, { code: "given-up", text, count, bytes });
     }
 
     const pending: InFlightRequest[] = [];
@@ -161,17 +160,11 @@ export class Conversation {
     const api = findKnownApi(apiKey, this.#context.registry)?.name ?? `API ${apiKey}`;
     const waitedMs = elapsedMsIfKnown(oldest.t, t);
     const waited = waitedMs === undefined ? "" : ` after ${formatSeconds(Math.max(0, waitedMs))}`;
-    events.add({
-      seq,
-      event: {
-        kind: "warning",
-        ...(t && { time: t }),
-        connection,
-        code: "unanswered",
-        text: `No response${waited} to ${api} v${apiVersion} (correlation ID ${correlationId}). ` +
-          `The connection ${reason}`,
-        count: pending.length,
-      },
+    events.warn(seq, connection, t, {
+      code: "unanswered",
+      text: `No response${waited} to ${api} v${apiVersion} (correlation ID ${correlationId}). ` +
+        `The connection ${reason}`,
+      count: pending.length,
     });
   }
 
@@ -182,11 +175,11 @@ export class Conversation {
   }
 
   #checkListener(chunk: Chunk, seq: number): void {
-    const event = this.#listener.push(chunk, {
+    const warning = this.#listener.push(chunk, {
       hasRequests: this.#requestCount > 0,
       isInFlight: (correlationId) => this.#inFlight.has(correlationId),
     });
-    if (event) this.#context.events.add({ seq, event });
+    if (warning) this.#context.events.warn(seq, this.#connection, chunk.t, warning);
   }
 
   #countMissingResponse({ header: { apiKey, apiVersion: version } }: InFlightRequest): void {
@@ -199,19 +192,13 @@ export class Conversation {
   #reportMissingResponses(t: CaptureTime | undefined, seq: number, isEvicted: boolean): void {
     if (!this.#missingResponses) return;
     const requests = [...this.#missingResponses.values()];
-    this.#context.events.add({
-      seq,
-      event: {
-        kind: "warning",
-        ...(t && { time: t }),
-        connection: this.#connection,
-        code: "responses-missing",
-        text: isEvicted
-          ? "Stopped waiting for a response, because too many connections are open (limits.connections)"
-          : "The response to a request is missing from the capture. The broker may have sent it",
-        count: requests.reduce((sum, { count }) => sum + count, 0),
-        requests,
-      },
+    this.#context.events.warn(seq, this.#connection, t, {
+      code: "responses-missing",
+      text: isEvicted
+        ? "Stopped waiting for a response, because too many connections are open (limits.connections)"
+        : "The response to a request is missing from the capture. The broker may have sent it",
+      count: requests.reduce((sum, { count }) => sum + count, 0),
+      requests,
     });
   }
 

@@ -1,8 +1,7 @@
 // Suppresses repeated decode errors on one connection (`limits.eventsPerError`).
 
-import type { WarningEvent } from "../event.ts";
 import type { CaptureTime } from "../packet.ts";
-import type { Draft, FrameDraft } from "./event_queue.ts";
+import type { EventQueue, FrameDraft } from "./event_queue.ts";
 
 interface ErrorCount {
   emitted: number;
@@ -46,19 +45,14 @@ export class ErrorThrottle {
     return true;
   }
 
-  /** Returns one warning for each distinct error that was suppressed. */
-  createWarnings(connection: number): Draft<WarningEvent>[] {
-    if (!this.#counts) return [];
-    return [...this.#counts].filter(([, count]) => count.suppressed > 0).map((
-      [key, count],
-    ) => ({
-      kind: "warning",
-      ...(count.lastTime && { time: count.lastTime }),
-      connection,
-      code: "folded",
-      text: `Suppressed ${count.suppressed} more undecodable frame(s) with the same error: ${key}`,
-      count: count.suppressed,
-      bytes: count.suppressedBytes,
-    }));
+  /** Emits one warning for each distinct error that was suppressed. */
+  report(events: EventQueue, seq: number, connection: number): void {
+    for (
+      const [key, { suppressed: count, suppressedBytes: bytes, lastTime }] of this.#counts ?? []
+    ) {
+      if (count === 0) continue;
+      const text = `Suppressed ${count} more undecodable frame(s) with the same error: ${key}`;
+      events.warn(seq, connection, lastTime, { code: "folded", text, count, bytes });
+    }
   }
 }

@@ -1,12 +1,17 @@
 // Emits events in capture order, even if an event cannot be completed until later packets arrive.
 
-import type { CaptureEvent, MessageEvent, UndecodableEvent } from "../event.ts";
+import type { CaptureEvent, MessageEvent, UndecodableEvent, WarningEvent } from "../event.ts";
 import type { CaptureTime } from "../packet.ts";
 
 /** An event that does not have its ID yet. */
 export type Draft<E = CaptureEvent> = E extends CaptureEvent ? Omit<E, "id"> : never;
 
 export type FrameDraft = Draft<MessageEvent | UndecodableEvent>;
+
+/** A warning without its time and connection. `count` defaults to 1. */
+export type Warning =
+  & Pick<WarningEvent, "code" | "text">
+  & Partial<Omit<WarningEvent, "kind" | "id" | "time" | "connection">>;
 
 /** A position in the output. Until it has an event, everything after it is delayed. */
 export interface Slot {
@@ -38,13 +43,12 @@ export class EventQueue {
   readonly observers: ((event: CaptureEvent) => void)[] = [];
   /** The approximate memory held by the slots that have not been emitted. */
   bytes = 0;
-  #slots: Slot[] = [];
-  #head = 0;
+  readonly #slots: Slot[] = [];
   #lastId = 0;
 
   /** The number of slots that have not been emitted. */
   get length(): number {
-    return this.#slots.length - this.#head;
+    return this.#slots.length;
   }
 
   /** Inserts a slot after all slots with the same or a lower sequence number, and returns it. */
@@ -52,10 +56,21 @@ export class EventQueue {
     this.bytes += slot.bytes ??= estimateBytes(slot.event);
     const slots = this.#slots;
     let index = slots.length;
-    while (index > this.#head && slots[index - 1]!.seq > slot.seq) index--;
+    while (index > 0 && slots[index - 1]!.seq > slot.seq) index--;
     if (index === slots.length) slots.push(slot);
     else slots.splice(index, 0, slot);
     return slot;
+  }
+
+  /** Inserts a warning, as {@linkcode add} does. */
+  warn(
+    seq: number,
+    connection: number | undefined,
+    time: CaptureTime | undefined,
+    { code, text, count = 1, ...details }: Warning,
+  ): void {
+    const origin = { ...(time && { time }), ...(connection !== undefined && { connection }) };
+    this.add({ seq, event: { kind: "warning", ...origin, code, text, count, ...details } });
   }
 
   /** Removes the events that are no longer delayed, assigns their IDs and returns them. */
@@ -63,11 +78,13 @@ export class EventQueue {
     const events: CaptureEvent[] = [];
     if (this.#slots.length === 0) return events;
     const barrier = this.barriers.size > 0 ? this.barriers.values().next().value : undefined;
-    for (; this.#head < this.#slots.length; this.#head++) {
-      const slot = this.#slots[this.#head]!;
+    let count = 0;
+    for (const slot of this.#slots) {
       if (slot.event === undefined || barrier && slot.seq >= barrier.seq) break;
       this.bytes -= slot.bytes!;
-      if (slot.event === null) continue;
+      count++;
+    }
+    for (const slot of this.#slots.splice(0, count)) {
       const event = slot.event as Draft & { id: number; pairedWith?: number; enclosedBy?: number };
       event.id = slot.id = ++this.#lastId;
       if (slot.pairedWith?.id !== undefined) event.pairedWith = slot.pairedWith.id;
@@ -76,13 +93,6 @@ export class EventQueue {
       slot.event = null;
       for (const observer of this.observers) observer(event as CaptureEvent);
       if (!slot.isSuppressed) events.push(event as CaptureEvent);
-    }
-    if (this.#head === this.#slots.length) {
-      // There is usually one slot, and pop() is much faster than assigning to length.
-      for (; this.#head > 0; this.#head--) this.#slots.pop();
-    } else if (this.#head > 1_024 && 2 * this.#head > this.#slots.length) {
-      this.#slots = this.#slots.slice(this.#head);
-      this.#head = 0;
     }
     return events;
   }

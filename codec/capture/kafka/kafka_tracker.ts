@@ -1,6 +1,6 @@
 import { invalidOption, throwOnErrors } from "../../protocol/options/validate.ts";
 import type { Registry } from "../../protocol/wire/mod.ts";
-import type { CaptureEvent, CaptureStatistics, Direction, WarningEvent } from "../event.ts";
+import type { CaptureEvent, CaptureStatistics, Direction } from "../event.ts";
 import { captureLimits, type CaptureOptions, validateCaptureOptions } from "../options.ts";
 import type { CaptureTime, Side, TcpChunk, TcpEndpoint } from "../packet.ts";
 import { createStatistics, type StatisticsCounters } from "../statistics.ts";
@@ -9,7 +9,7 @@ import { BrokerPorts } from "./broker_ports.ts";
 import { BufferBudget } from "./buffer_budget.ts";
 import type { Chunk } from "./chunk.ts";
 import type { CaptureContext } from "./context.ts";
-import { EventQueue } from "./event_queue.ts";
+import { EventQueue, type Warning } from "./event_queue.ts";
 import { FrameDecoder } from "./frame_decoder.ts";
 import { RequestHistory } from "./inference.ts";
 import { Timeline } from "./timeline.ts";
@@ -197,10 +197,7 @@ export class KafkaTracker {
    */
   pushTcp(input: TcpChunk): readonly CaptureEvent[] {
     const { number, ends, opener } = input.connection;
-    if (input.kind === "problem") {
-      const { kind: _, ...warning } = input;
-      return this.warn({ ...warning, connection: number });
-    }
+    if (input.kind === "problem") return this.warn({ code: input.code, text: input.text }, number);
     const { t } = input;
     if (input.kind === "open") {
       this.#addUndetected(number, ends, opener, t);
@@ -235,20 +232,9 @@ export class KafkaTracker {
    *
    * @internal
    */
-  warn(
-    warning: Pick<WarningEvent, "code" | "text"> & Partial<Omit<WarningEvent, "kind" | "id">>,
-  ): readonly CaptureEvent[] {
-    const { connection, code, text, count = 1, ...details } = warning;
-    const { timeline } = this.#context;
-    timeline.append({
-      kind: "warning",
-      ...(timeline.now && { time: timeline.now }),
-      ...(connection !== undefined && { connection }),
-      code,
-      text,
-      count,
-      ...details,
-    });
+  warn(warning: Warning, connection?: number): readonly CaptureEvent[] {
+    const { events, timeline } = this.#context;
+    events.warn(timeline.nextSeq(), connection, timeline.now, warning);
     return this.#flush(undefined);
   }
 
@@ -309,13 +295,8 @@ export class KafkaTracker {
     opener?: Side,
     t?: CaptureTime,
   ): TrackedConnection {
-    return this.#add(number, {
-      endpoints,
-      opener,
-      midstream: opener === undefined,
-      isKafka: false,
-      t,
-    });
+    const midstream = opener === undefined;
+    return this.#add(number, { endpoints, opener, midstream, isKafka: false, t });
   }
 
   /** An explicit direction implies that the connection carries Kafka, so detection is skipped. */

@@ -2,11 +2,10 @@
 
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import { readInt32 } from "../bytes.ts";
-import type { OtherProtocol, WarningEvent } from "../event.ts";
-import type { CaptureTime } from "../packet.ts";
+import type { OtherProtocol } from "../event.ts";
 import { readLeadingAlert } from "../tls/record.ts";
 import type { Chunk } from "./chunk.ts";
-import type { Draft } from "./event_queue.ts";
+import type { Warning } from "./event_queue.ts";
 import { readResponseCorrelationId, RESPONSE_HEADER_END } from "./header.ts";
 import { createOtherProtocolWarning, identifyOtherProtocol } from "./other_protocols.ts";
 
@@ -24,14 +23,12 @@ interface ClientState {
 }
 
 export class ListenerCheck {
-  readonly #connection: number;
   readonly #midstream: boolean;
   /** `suspect` means that the first bytes are no frame, but may be corrupt data from a broker. */
   #state: "open" | "passed" | "suspect" | "failed" = "open";
   #prefix: Uint8Array = new Uint8Array(0);
 
-  constructor(connection: number, midstream: boolean) {
-    this.#connection = connection;
+  constructor(midstream: boolean) {
     this.#midstream = midstream;
   }
 
@@ -51,13 +48,12 @@ export class ListenerCheck {
   }
 
   /** Returns a warning if the server's protocol was not recognised, and no frame followed. */
-  end(t: CaptureTime | undefined): Draft<WarningEvent> | undefined {
-    if (this.#state !== "suspect") return undefined;
-    return createOtherProtocolWarning(this.#connection, t, "unknown");
+  end(): Warning | undefined {
+    return this.#state === "suspect" ? createOtherProtocolWarning("unknown") : undefined;
   }
 
   /** Adds the server's next chunk. Returns a warning if it shows TLS, HTTP or SSH. */
-  push({ bytes, t }: Chunk, client: ClientState): Draft<WarningEvent> | undefined {
+  push({ bytes }: Chunk, client: ClientState): Warning | undefined {
     if (!bytes) return void (this.#state = "passed");
     const prefix = this.#prefix = concatBytes([this.#prefix, bytes.subarray(0, PREFIX_BYTES)]);
     const alert = readLeadingAlert(prefix);
@@ -65,18 +61,13 @@ export class ListenerCheck {
       const protocol = this.#identify(prefix, client);
       if (protocol) this.#state = protocol === "unknown" ? "suspect" : "failed";
       else if (prefix.length >= PREFIX_BYTES) this.#state = "passed";
-      if (this.#state !== "failed") return undefined;
-      return createOtherProtocolWarning(this.#connection, t, protocol!);
+      return this.#state === "failed" ? createOtherProtocolWarning(protocol!) : undefined;
     }
     this.#state = "failed";
     return {
-      kind: "warning",
-      ...(t && { time: t }),
-      connection: this.#connection,
       code: "tls-required",
       text: `The broker responded to a plaintext request with the TLS alert ${alert.name}, so ` +
         "this port is a TLS listener. Check the port and the client's security.protocol",
-      count: 1,
       alert,
     };
   }

@@ -1,9 +1,8 @@
 // Recognises other protocols, and the PROXY protocol, from the first bytes of a connection.
 
-import type { OtherProtocol, WarningEvent } from "../event.ts";
+import type { OtherProtocol } from "../event.ts";
 import { formatEndpoint, formatIPv4, formatIPv6 } from "../format.ts";
-import type { CaptureTime } from "../packet.ts";
-import type { Draft } from "./event_queue.ts";
+import type { Warning } from "./event_queue.ts";
 
 const HTTP_START = /^(?:(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|CONNECT) |HTTP\/|PRI \* HT)/;
 
@@ -17,19 +16,11 @@ export function identifyOtherProtocol(bytes: Uint8Array): "http" | "ssh" | undef
 }
 
 /** Returns the warning for a server that is not a broker. */
-export function createOtherProtocolWarning(
-  connection: number,
-  t: CaptureTime | undefined,
-  protocol: OtherProtocol,
-): Draft<WarningEvent> {
+export function createOtherProtocolWarning(protocol: OtherProtocol): Warning {
   const name = protocol === "unknown" ? "another protocol" : protocol.toUpperCase();
   return {
-    kind: "warning",
-    ...(t && { time: t }),
-    connection,
     code: "other-protocol",
     text: `The server responded with ${name}, so it is not a Kafka broker. Check the host and port`,
-    count: 1,
     protocol,
   };
 }

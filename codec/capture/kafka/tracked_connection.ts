@@ -13,7 +13,7 @@ import type {
   TcpEndpoint,
 } from "../packet.ts";
 import { elapsedMsIfKnown } from "../time.ts";
-import { describeAlert, describeTls, findTlsAdvice } from "../tls/description.ts";
+import { describeTls, findTlsAdvice } from "../tls/description.ts";
 import { TlsSession } from "../tls/session.ts";
 import { type Chunk, skipBytes } from "./chunk.ts";
 import { describeAttempt, describeClose } from "./connection_texts.ts";
@@ -21,7 +21,6 @@ import type { CaptureContext } from "./context.ts";
 import { Conversation } from "./conversation.ts";
 import { type KafkaDetection, ProtocolDetector, type TlsDetection } from "./detector.ts";
 import type { Barrier, Draft } from "./event_queue.ts";
-import { createOtherProtocolWarning } from "./other_protocols.ts";
 
 /** Indexed by side. */
 export type Endpoints = readonly [TcpEndpoint | undefined, TcpEndpoint | undefined];
@@ -200,7 +199,6 @@ export class TrackedConnection {
 
   #startTls({ client = this.#guessClientSide(), proxy }: TlsDetection): TlsSession {
     const { options: { storePlaintext }, events, budget, keys, timeline } = this.#context;
-    const connection = this.#number;
     const sides = { client, server: client === 0 ? 1 : 0 } as const;
     this.#receiver = "none";
     this.#clientSide = this.#opener = client;
@@ -217,13 +215,7 @@ export class TrackedConnection {
         if (advice) event.advice = advice;
         events.add({ seq, event });
       },
-      onAlert: (alert, t, seq) => {
-        const warning = { connection, code: "tls-alert", text: describeAlert(alert), count: 1 };
-        events.add({ seq, event: { kind: "warning", ...(t && { time: t }), ...warning, alert } });
-      },
-      onOtherProtocol: (protocol, t, seq) => {
-        events.add({ seq, event: createOtherProtocolWarning(connection, t, protocol) });
-      },
+      onWarning: (warning, t, seq) => events.warn(seq, this.#number, t, warning),
       onPlaintext: (sender, chunk, seq) => {
         if (this.#receiver === "other") return;
         // After a hole, the plaintext may start in the middle of a frame.

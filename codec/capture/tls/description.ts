@@ -1,6 +1,7 @@
 // The texts that describe TLS connections.
 
 import type { TlsAlert, TlsFailure, TlsInfo } from "../event.ts";
+import type { Warning } from "../kafka/event_queue.ts";
 
 const VERSION_NAMES = ["SSL 3.0", "1.0", "1.1", "1.2", "1.3"];
 
@@ -69,8 +70,11 @@ export function findTlsAdvice({ reason }: TlsInfo): string | undefined {
   return reason && FAILURES[reason].advice;
 }
 
-/** Returns the text of a `tls-alert` warning. */
-export function describeAlert({ sender, name, fatal }: TlsAlert): string {
-  if (name === "encrypted") return `The ${sender} ended the TLS handshake with an encrypted alert`;
-  return `The ${sender} sent the ${fatal ? "fatal " : ""}TLS alert ${name}`;
+/** Returns the warning for an alert. */
+export function createAlertWarning(alert: TlsAlert): Warning {
+  const { sender, name, fatal } = alert;
+  const text = name === "encrypted"
+    ? `The ${sender} ended the TLS handshake with an encrypted alert`
+    : `The ${sender} sent the ${fatal ? "fatal " : ""}TLS alert ${name}`;
+  return { code: "tls-alert", text, alert };
 }

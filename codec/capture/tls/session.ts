@@ -1,15 +1,16 @@
 // Follows one TLS connection: reads its handshake, decrypts its records and reports the outcome.
 // Encrypted records are never kept for keys that may come later.
 
-import type { OtherProtocol, TlsAlert, TlsFailure, TlsInfo } from "../event.ts";
+import type { TlsAlert, TlsFailure, TlsInfo } from "../event.ts";
 import type { BufferBudget, Buffering } from "../kafka/buffer_budget.ts";
 import type { StreamSlice } from "../kafka/byte_queue.ts";
 import type { Chunk } from "../kafka/chunk.ts";
-import { identifyOtherProtocol } from "../kafka/other_protocols.ts";
+import type { Warning } from "../kafka/event_queue.ts";
+import { createOtherProtocolWarning, identifyOtherProtocol } from "../kafka/other_protocols.ts";
 import type { CaptureTime, Mutable } from "../packet.ts";
 import { findCipherSuite, formatCipherSuite } from "./cipher_suites.ts";
 import { Decryptor } from "./decryptor.ts";
-import { formatVersion } from "./description.ts";
+import { createAlertWarning, formatVersion } from "./description.ts";
 import {
   HandshakeReader,
   HandshakeType,
@@ -35,8 +36,7 @@ type Sender = TlsAlert["sender"];
 interface TlsListener {
   /** Called once the outcome is known, and again if keys that arrive late change it. */
   onOutcome(info: TlsInfo, seq: number): void;
-  onAlert(alert: TlsAlert, t: CaptureTime | undefined, seq: number): void;
-  onOtherProtocol(protocol: OtherProtocol, t: CaptureTime | undefined, seq: number): void;
+  onWarning(warning: Warning, t: CaptureTime | undefined, seq: number): void;
   /** Called with application data, or with a hole for the records that were not decrypted. */
   onPlaintext(sender: Sender, chunk: Chunk, seq: number): void;
 }
@@ -106,7 +106,7 @@ export class TlsSession implements Buffering {
     const protocol = isFirstResponse && chunk.bytes && identifyOtherProtocol(chunk.bytes);
     if (protocol) {
       this.#report("other-protocol", seq);
-      this.#listener.onOtherProtocol(protocol, chunk.t, seq);
+      this.#listener.onWarning(createOtherProtocolWarning(protocol), chunk.t, seq);
     }
     if (chunk.bytes) this.#budget.beginInput(chunk.bytes);
     else stream.holeCause = chunk.cause;
@@ -294,7 +294,7 @@ export class TlsSession implements Buffering {
 
   #reportAlert(alert: TlsAlert, t: CaptureTime | undefined, seq: number): void {
     if (alert.fatal && !this.#outcome) this.#report("handshake-failed", seq);
-    this.#listener.onAlert(alert, t, seq);
+    this.#listener.onWarning(createAlertWarning(alert), t, seq);
   }
 
   /** Skips bytes that are not a record. */
