@@ -3,15 +3,14 @@ import { type ByteSource, readSegment } from "../protocol/records/mod.ts";
 import type { Registry } from "../protocol/wire/mod.ts";
 import type { CaptureEvent, CaptureStatistics, MessageEvent } from "./event.ts";
 import { type EventBatches, EventIterator } from "./event_iterator.ts";
-import { detectCaptureFormat } from "./files/capture_format.ts";
 import { labelFile, readPackets } from "./files/read_packets.ts";
 import { KafkaTracker } from "./kafka/kafka_tracker.ts";
 import { fromSegmentEvent, openBatches } from "./kafka/record_sets.ts";
 import { captureLimits, type CaptureOptions } from "./options.ts";
 import type { Mutable } from "./packet.ts";
 import { PacketTracker } from "./packet_tracker.ts";
-import { detectSourceKind, isKindEvident, isLogFile, peekBytes, SNIFF_BYTES } from "./source.ts";
-import { StreamInterleaver } from "./stream_pair.ts";
+import { detectCommonKind, isKindEvident, peekBytes, SNIFF_BYTES } from "./source.ts";
+import { interleaveStreams } from "./stream_pair.ts";
 import { readText } from "./text/read_text.ts";
 
 /** The events of one source. It can be iterated once, and reads the source as it goes. */
@@ -64,10 +63,8 @@ export function decodeCapture(
   options: CaptureOptions = {},
 ): CaptureReading {
   const decoder = new SourceDecoder(registry, options);
-  if (typeof source === "string") return decoder.createReading(decoder.decodeText(source));
-  const files = [source].flat();
   return decoder.createReading(
-    files.length === 1 ? decoder.decodeBytes(files[0]!) : decoder.decodeFiles(files),
+    typeof source === "string" ? decoder.decodeText(source) : decoder.decodeFiles([source].flat()),
   );
 }
 
@@ -154,24 +151,11 @@ class SourceDecoder {
 
   async *decodePair(requests: ByteSource, responses: ByteSource): EventBatches {
     const tracker = this.#tracker;
-    const streams = new StreamInterleaver(readChunks(requests), readChunks(responses));
-    try {
-      for (let next; (next = await streams.next(tracker.getRequestLead(0))) !== undefined;) {
-        yield tracker.push(0, next.direction, undefined, next.bytes);
-      }
-      yield tracker.end();
-    } finally {
-      await streams.close();
+    const parts = interleaveStreams(requests, responses, () => tracker.getRequestLead(0));
+    for await (const { direction, bytes } of parts) {
+      yield tracker.push(0, direction, undefined, bytes);
     }
-  }
-
-  async *decodeBytes(source: ByteSource): EventBatches {
-    const { first, all: chunks } = await peekBytes(readChunks(source), SNIFF_BYTES, isKindEvident);
-    try {
-      yield* this.#decodeChunks(first, chunks);
-    } finally {
-      await chunks.return!();
-    }
+    yield tracker.end();
   }
 
   async *decodeFiles(sources: readonly ByteSource[]): EventBatches {
@@ -181,30 +165,26 @@ class SourceDecoder {
         files.push(await peekBytes(readChunks(source), SNIFF_BYTES, isKindEvident));
       }
       const chunks = files.map(({ all }) => all);
-      const areLogs = files.some(({ first }) => isLogFile(first)) &&
-        files.every(({ first }) => detectCaptureFormat(first).format === undefined);
-      yield* areLogs ? this.#decodeLogs(chunks) : this.#decodePackets(chunks);
+      switch (detectCommonKind(files.map(({ first }) => first), this.#registry)) {
+        case "packets":
+          return yield* this.#decodePackets(chunks);
+        case "log":
+          return yield* this.#decodeLogs(chunks);
+        case "text": {
+          const decoder = new TextDecoder();
+          let text = "";
+          // Browsers cannot decode a view of a SharedArrayBuffer, so decode a copy.
+          for await (const chunk of chunks[0]!) {
+            text += decoder.decode(chunk.slice(), { stream: true });
+          }
+          return yield* this.decodeText(text + decoder.decode());
+        }
+        case "stream":
+          for await (const chunk of chunks[0]!) yield this.#tracker.pushWholeInput(0, chunk);
+          yield this.#tracker.end();
+      }
     } finally {
       await Promise.all(files.map(({ all }) => all.return!()));
-    }
-  }
-
-  async *#decodeChunks(first: Uint8Array, chunks: AsyncIterable<Uint8Array>): EventBatches {
-    switch (detectSourceKind(first, this.#registry)) {
-      case "packets":
-        return yield* this.#decodePackets([chunks]);
-      case "log":
-        return yield* this.#decodeLogs([chunks]);
-      case "text": {
-        const decoder = new TextDecoder();
-        let text = "";
-        // Browsers cannot decode a view of a SharedArrayBuffer, so decode a copy.
-        for await (const chunk of chunks) text += decoder.decode(chunk.slice(), { stream: true });
-        return yield* this.decodeText(text + decoder.decode());
-      }
-      case "stream":
-        for await (const chunk of chunks) yield this.#tracker.pushWholeInput(0, chunk);
-        yield this.#tracker.end();
     }
   }
 

@@ -15,15 +15,14 @@ const MAX_FRAME_BYTES = 104_857_600;
 const MIN_BATCH_BYTES = 14;
 const MAGIC_OFFSET = 16;
 
+type SourceKind = "packets" | "log" | "text" | "stream";
+
 /**
  * Returns whether an input is a capture file, a log segment, text or a raw Kafka stream.
  *
  * @throws {DecodeError} If the format is not recognised.
  */
-export function detectSourceKind(
-  first: Uint8Array,
-  registry?: Registry,
-): "packets" | "log" | "text" | "stream" {
+function detectSourceKind(first: Uint8Array, registry?: Registry): SourceKind {
   // Unsupported file formats also go to the packet reader, which reports them by name.
   if (detectCaptureFormat(first).format !== undefined) return "packets";
   const request = classifyRequest(first, MAX_FRAME_BYTES, registry);
@@ -31,6 +30,13 @@ export function detectSourceKind(
   if (looksLikeText(first)) return "text";
   if (request === "known" || request === "plausible" || startsWithResponse(first)) return "stream";
   throw unknownFormatError(first, "a packet capture, Kafka frames, a log segment or text");
+}
+
+/** Like `detectSourceKind`, for the starts of any number of files. Only captures and logs combine. */
+export function detectCommonKind(starts: readonly Uint8Array[], registry: Registry): SourceKind {
+  if (starts.length === 1) return detectSourceKind(starts[0]!, registry);
+  const hasCapture = starts.some((first) => detectCaptureFormat(first).format !== undefined);
+  return !hasCapture && starts.some(isLogFile) ? "log" : "packets";
 }
 
 /** Returns whether a file that starts with these bytes is a log segment or snapshot. */

@@ -23,7 +23,7 @@ import {
   SIZE_BYTES,
 } from "./header.ts";
 import { type InFlightRequest, PendingRequests } from "./in_flight.ts";
-import { inferResponseApi, VersionSet } from "./inference.ts";
+import { inferResponseApi, toVersionKey } from "./inference.ts";
 import { findKnownApi } from "./known_apis.ts";
 import { ListenerCheck } from "./listener_check.ts";
 import { redactName } from "./redaction.ts";
@@ -61,7 +61,7 @@ export class Conversation {
   readonly #inFlight = new PendingRequests();
   readonly #sasl = new SaslTokenExchange();
   readonly #earlyResponses: EarlyResponse[] = [];
-  readonly #requestedVersions = new VersionSet();
+  readonly #requestedVersions = new Set<number>();
   #frameCount = 0;
   // These counts exclude Produce with acks=0.
   #requestCount = 0;
@@ -184,7 +184,7 @@ export class Conversation {
 
   #countMissingResponse({ header: { apiKey, apiVersion: version } }: InFlightRequest): void {
     const counts = this.#missingResponses ??= new Map();
-    const key = apiKey * 65_536 + version;
+    const key = toVersionKey(apiKey, version);
     if (!counts.has(key) && counts.size >= MAX_MISSING_VERSIONS) return;
     counts.set(key, { apiKey, version, count: (counts.get(key)?.count ?? 0) + 1 });
   }
@@ -341,7 +341,7 @@ export class Conversation {
       frame.bytes.length >= RESPONSE_HEADER_END;
     const inferred = canInfer && inferResponseApi(
       frame.bytes,
-      [this.#requestedVersions.toArray(), history.find(this.#peerKeys())],
+      [this.#requestedVersions, history.find(this.#peerKeys())],
       registry,
     );
     if (!inferred) return void this.#fillSlot(slot, decoder.describeOrphan(frame));
@@ -353,8 +353,10 @@ export class Conversation {
   /** Remembers a request's client ID and version, for resynchronising and for inferring orphans. */
   #recordRequest({ apiKey, apiVersion, clientId }: ApiHeader): void {
     if (clientId !== undefined) this.#clientId = clientId;
-    if (!this.#requestedVersions.add(apiKey, apiVersion)) return;
-    for (const peer of this.#peerKeys()) this.#context.history.add(peer, apiKey, apiVersion);
+    const key = toVersionKey(apiKey, apiVersion);
+    if (this.#requestedVersions.has(key)) return;
+    this.#requestedVersions.add(key);
+    for (const peer of this.#peerKeys()) this.#context.history.add(peer, key);
   }
 
   /** Returns the keys of this connection's broker and client in the request history. */

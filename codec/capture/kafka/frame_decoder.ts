@@ -26,7 +26,7 @@ import { findKnownApi } from "./known_apis.ts";
 import { readRecordSets } from "./record_sets.ts";
 import { chooseMasking, redactEvent } from "./redaction.ts";
 import { RequestSubjects } from "./request_subjects.ts";
-import { SecretResponses } from "./secret_responses.ts";
+import { mayBeSecretResponse } from "./secret_responses.ts";
 import { TopicNames } from "./topic_names.ts";
 
 /** A frame and its origin in the capture. */
@@ -72,7 +72,6 @@ export class FrameDecoder {
   readonly #topics: TopicNames;
   readonly #subjects = new RequestSubjects();
   readonly #codecCache = new Map<number, ReturnType<Registry["api"]>>();
-  #secretResponses: SecretResponses | undefined;
 
   constructor(registry: Registry, options: CaptureOptions) {
     this.#registry = registry;
@@ -243,18 +242,8 @@ export class FrameDecoder {
     const failedAt = { reason, path, offset, expected, found, ...wording };
     if (!frame.holeCause) event.failedAt = failedAt;
     if (!this.#redact) return event;
-    redactEvent(
-      event,
-      codec,
-      isAmbiguous ? "body" : chooseMasking({
-        codec,
-        version: info.version,
-        bytes,
-        missing,
-        fields: partial ?? {},
-        fit,
-      }),
-    );
+    const decoding = { codec, version: info.version, bytes, missing, fields: partial ?? {} };
+    redactEvent(event, codec, isAmbiguous ? "body" : chooseMasking({ ...decoding, fit }));
     return event;
   }
 
@@ -266,10 +255,7 @@ export class FrameDecoder {
     if (info.direction === "request" || info.isPairingCertain && fitsSchema) return false;
     const isAmbiguous = range.missing > 0
       ? !info.isPairingCertain
-      : (this.#secretResponses ??= new SecretResponses(this.#registry)).matches(
-        bytes,
-        info.header.apiKey,
-      );
+      : mayBeSecretResponse(bytes, info.header.apiKey, this.#registry);
     if (isAmbiguous) info.flags.push("ambiguous");
     return isAmbiguous;
   }

@@ -6,25 +6,9 @@ import { readResponseHeader, tryDecode } from "./header.ts";
 
 type ApiAndVersion = readonly [apiKey: number, version: number];
 
-/** A set of APIs and versions, in insertion order. */
-export class VersionSet {
-  readonly #entries = new Map<number, ApiAndVersion>();
-
-  get size(): number {
-    return this.#entries.size;
-  }
-
-  /** Adds an entry, and returns whether it is new. */
-  add(apiKey: number, version: number): boolean {
-    const key = apiKey * 65_536 + version;
-    if (this.#entries.has(key)) return false;
-    this.#entries.set(key, [apiKey, version]);
-    return true;
-  }
-
-  toArray(): ApiAndVersion[] {
-    return [...this.#entries.values()];
-  }
+/** Combines an API key and a version into one number, which can be a key of a set or map. */
+export function toVersionKey(apiKey: number, version: number): number {
+  return apiKey << 16 | version & 0xffff;
 }
 
 const MAX_PEERS = 10_000;
@@ -32,24 +16,20 @@ const MAX_VERSIONS_PER_PEER = 512;
 
 /** The APIs and versions requested anywhere in the capture, by broker address and by client ID. */
 export class RequestHistory {
-  readonly #byPeer = new Map<string, VersionSet>();
+  readonly #byPeer = new Map<string, Set<number>>();
 
-  add(peer: string, apiKey: number, version: number): void {
+  add(peer: string, versionKey: number): void {
     let versions = this.#byPeer.get(peer);
     if (!versions) {
       if (this.#byPeer.size >= MAX_PEERS) return;
-      this.#byPeer.set(peer, versions = new VersionSet());
+      this.#byPeer.set(peer, versions = new Set());
     }
-    if (versions.size < MAX_VERSIONS_PER_PEER) versions.add(apiKey, version);
+    if (versions.size < MAX_VERSIONS_PER_PEER) versions.add(versionKey);
   }
 
-  /** Returns the APIs and versions seen with any of these peers. */
-  find(peers: readonly string[]): ApiAndVersion[] {
-    const union = new VersionSet();
-    for (const peer of peers) {
-      for (const entry of this.#byPeer.get(peer)?.toArray() ?? []) union.add(...entry);
-    }
-    return union.toArray();
+  /** Returns the version keys seen with any of these peers. */
+  find(peers: readonly string[]): Set<number> {
+    return new Set(peers.flatMap((peer) => [...this.#byPeer.get(peer) ?? []]));
   }
 }
 
@@ -60,22 +40,25 @@ const MAX_ERROR_CODE = 999;
  * Returns the only API and version that decodes the whole frame to plausible values. The groups of
  * candidates are tried in order, followed by every version of ApiVersions.
  *
+ * @param candidateGroups Results of {@linkcode toVersionKey}.
  * @returns `undefined` if nothing matches, or if the first group with a match has more than one.
  */
 export function inferResponseApi(
   frame: Uint8Array,
-  candidateGroups: readonly (readonly ApiAndVersion[])[],
+  candidateGroups: readonly Iterable<number>[],
   registry: Registry,
 ): ApiAndVersion | undefined {
-  const apiVersions: ApiAndVersion[] = [];
+  const apiVersions: number[] = [];
   const codec = registry.api(ApiKey.ApiVersions)?.response;
   if (codec && resemblesApiVersions(frame)) {
     for (let version = codec.minVersion; version <= codec.maxVersion; version++) {
-      apiVersions.push([ApiKey.ApiVersions, version]);
+      apiVersions.push(toVersionKey(ApiKey.ApiVersions, version));
     }
   }
   for (const group of [...candidateGroups, apiVersions]) {
-    const matches = group.slice(0, MAX_CANDIDATES).filter(([apiKey, version]) => {
+    const candidates = [...group].slice(0, MAX_CANDIDATES)
+      .map((key): ApiAndVersion => [key >> 16, key & 0xffff]);
+    const matches = candidates.filter(([apiKey, version]) => {
       const codec = registry.api(apiKey)?.response;
       if (!codec || version < codec.minVersion || version > codec.maxVersion) return false;
       const body = frame.subarray(readResponseHeader(frame, apiKey, version, registry).bodyStart);

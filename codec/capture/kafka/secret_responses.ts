@@ -7,30 +7,21 @@ import { visitFieldsAt } from "./fields.ts";
 import { readResponseHeader } from "./header.ts";
 import { findSecrets } from "./redaction.ts";
 
-/** The responses that have secret fields. */
-export class SecretResponses {
-  readonly #registry: Registry;
-  readonly #codecs: readonly MessageCodec[];
-
-  constructor(registry: Registry) {
-    this.#registry = registry;
-    this.#codecs = registry.codecs.filter((codec) =>
-      codec.type === "response" && findSecrets(codec)
-    );
-  }
-
-  /** Returns whether a frame is valid as a response with a secret, of an API other than `apiKey`. */
-  matches(frame: Uint8Array, apiKey: number): boolean {
-    for (const codec of this.#codecs) {
-      if (codec.apiKey === apiKey) continue;
-      for (let version = codec.minVersion; version <= codec.maxVersion; version++) {
-        const { bodyStart } = readResponseHeader(frame, codec.apiKey!, version, this.#registry);
-        const message = probe(codec, frame.subarray(bodyStart), version);
-        if (message && hasSecret(codec, message)) return true;
-      }
+/** Returns whether a frame is valid as a response with a secret, of an API other than `apiKey`. */
+export function mayBeSecretResponse(
+  frame: Uint8Array,
+  apiKey: number,
+  registry: Registry,
+): boolean {
+  for (const codec of registry.codecs) {
+    if (codec.type !== "response" || codec.apiKey === apiKey || !findSecrets(codec)) continue;
+    for (let version = codec.minVersion; version <= codec.maxVersion; version++) {
+      const { bodyStart } = readResponseHeader(frame, codec.apiKey!, version, registry);
+      const message = probe(codec, frame.subarray(bodyStart), version);
+      if (message && hasSecret(codec, message)) return true;
     }
-    return false;
   }
+  return false;
 }
 
 function hasSecret(codec: MessageCodec, message: object): boolean {

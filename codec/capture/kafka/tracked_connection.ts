@@ -209,7 +209,7 @@ export class TrackedConnection {
         this.#barrier = undefined;
         if (tls.decrypted) this.#receiver = this.#createDetector();
         const advice = findTlsAdvice(tls);
-        const event = this.#createEvent("tls", t, client);
+        const event = this.#createEvent("tls", t);
         event.detail = describeTls(tls) + (proxy ? `, ${proxy.detail}` : "");
         event.tls = tls;
         if (advice) event.advice = advice;
@@ -272,14 +272,13 @@ export class TrackedConnection {
   #createEvent(
     state: TcpConnectionEvent["state"],
     t: CaptureTime | undefined,
-    clientSide: Side = this.#clientSide,
   ): Mutable<Draft<TcpConnectionEvent>> {
     const connection = this.#number;
     const event: Mutable<Draft<TcpConnectionEvent>> = t
       ? { kind: "connection", connection, time: t, state }
       : { kind: "connection", connection, state };
-    const client = this.#start.endpoints[clientSide];
-    const server = this.#start.endpoints[1 - clientSide];
+    const client = this.#start.endpoints[this.#clientSide];
+    const server = this.#start.endpoints[1 - this.#clientSide];
     if (client) event.client = client;
     if (server) event.server = server;
     return event;
