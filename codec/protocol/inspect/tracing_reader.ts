@@ -220,20 +220,10 @@ export class TracingReader extends Reader {
   #recordLength(pending: PendingLength, failed: boolean): void {
     const length = this.#peekLength(pending);
     if (!length) return;
-    const field = this.#openField(
-      pending.path,
-      getSpanType(pending),
-      pending.start,
-      CONTENTS[pending.kind]!,
-    );
+    const { contents, role } = PREFIXED_KINDS[pending.kind]!;
+    const field = this.#openField(pending.path, getSpanType(pending), pending.start, contents);
     const value = interpretLength(pending, length);
-    this.#addPart(
-      pending.start,
-      length.end,
-      pending.fixed ?? "uvarint",
-      ROLES[pending.kind]!,
-      value,
-    );
+    this.#addLeaf(pending.start, length.end, pending.fixed ?? "uvarint", role, value);
     field.awaitsEntry = pending.kind === "struct";
     if (failed) return;
     if (value === null || value === false) field.span.value = null;
@@ -267,8 +257,8 @@ export class TracingReader extends Reader {
 
   #recordTag({ start, tag, size }: PendingTag): void {
     this.#pendingTag = undefined;
-    this.#addPart(start, tag.end, "uvarint", "tag", tag.n);
-    if (size) this.#addPart(tag.end, size.end, "uvarint", "size", size.n);
+    this.#addLeaf(start, tag.end, "uvarint", "tag", tag.n);
+    if (size) this.#addLeaf(tag.end, size.end, "uvarint", "size", size.n);
   }
 
   /** Opens a field's span, which includes a preceding tag and size. */
@@ -291,25 +281,14 @@ export class TracingReader extends Reader {
     this.#openFields.pop()!.span.end = this.#base + this.#tracedEnd;
   }
 
-  /** Adds a part, such as a length, to the current field. */
-  #addPart(
-    start: number,
-    end: number,
-    type: Span["type"],
-    role: Span["role"],
-    value?: Span["value"],
-  ): void {
-    const { path } = this.#current.span;
-    this.#addLeaf(start, end, path, type, role, value);
-  }
-
+  /** Adds a span to the current field: a part such as its length or, with a `path`, a whole value. */
   #addLeaf(
     start: number,
     end: number,
-    path: Path,
     type: Span["type"],
     role: Span["role"],
     value?: Span["value"],
+    path: Path = this.#current.span.path,
   ): void {
     const { span } = this.list.add(this.#base + start, path, type, role, this.#current);
     span.end = this.#base + end;
@@ -320,7 +299,7 @@ export class TracingReader extends Reader {
   /** Records a number, boolean or UUID. */
   #recordFixedValue(p: number, n: number, type: Span["type"]): void {
     const value = FIXED_READERS[type]!(this, p);
-    if (!this.#pendingTag) return this.#addLeaf(p, p + n, this.#copyPath(), type, "field", value);
+    if (!this.#pendingTag) return this.#addLeaf(p, p + n, type, "field", value, this.#copyPath());
     this.#openField(this.#copyPath(), type, p, "data");
     this.#recordData(p, n, value);
   }
@@ -328,7 +307,7 @@ export class TracingReader extends Reader {
   /** Records the data of the current field and closes it. */
   #recordData(p: number, n: number, value?: Span["value"]): void {
     const { span } = this.#current;
-    this.#addPart(p, p + n, span.type, "data");
+    this.#addLeaf(p, p + n, span.type, "data");
     if (value !== undefined) span.value = value;
     this.#closeField();
   }
@@ -347,14 +326,8 @@ export class TracingReader extends Reader {
     for (let i = 0; i * 4 < n; i++) {
       const start = p + i * 4;
       const value = this.view.getInt32(start);
-      this.#addLeaf(
-        start,
-        start + 4,
-        this.list.isFull ? [] : [...path, i],
-        "int32",
-        "field",
-        value,
-      );
+      const elementPath = this.list.isFull ? [] : [...path, i];
+      this.#addLeaf(start, start + 4, "int32", "field", value, elementPath);
     }
   }
 
@@ -369,27 +342,21 @@ export class TracingReader extends Reader {
   #recordEmptyTags(): void {
     const path = this.list.isFull ? [] : [...this.#current.span.path, TAGGED_FIELDS];
     this.#openField(path, "tagged fields", this.#tracedEnd, "tags");
-    this.#addPart(this.#tracedEnd, this.position, "uvarint", "count", 0);
+    this.#addLeaf(this.#tracedEnd, this.position, "uvarint", "count", 0);
     this.#closeField();
   }
 }
 
-const CONTENTS: Readonly<Record<string, OpenField["contents"]>> = {
-  string: "data",
-  bytes: "data",
-  records: "data",
-  array: "elements",
-  struct: "fields",
-  "tagged fields": "tags",
-};
-
-const ROLES: Readonly<Record<string, Span["role"]>> = {
-  string: "length",
-  bytes: "length",
-  records: "length",
-  array: "count",
-  struct: "presence",
-  "tagged fields": "count",
+/** For each kind of field that starts with a number, what follows the number and what it means. */
+const PREFIXED_KINDS: Readonly<
+  Record<string, { contents: OpenField["contents"]; role: Span["role"] }>
+> = {
+  string: { contents: "data", role: "length" },
+  bytes: { contents: "data", role: "length" },
+  records: { contents: "data", role: "length" },
+  array: { contents: "elements", role: "count" },
+  struct: { contents: "fields", role: "presence" },
+  "tagged fields": { contents: "tags", role: "count" },
 };
 
 const WIDTHS = { int8: 1, int16: 2, int32: 4 };
