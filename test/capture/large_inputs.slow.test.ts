@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { KafkaTracker, type MessageEvent } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
-import { concat, conversation, pcapFile } from "../support/capture_writer.ts";
+import { concat, conversation, pcapFile, timeAt } from "../support/capture_writer.ts";
 import { Random } from "../support/random.ts";
 import { createCapture, decodeAll, describeCapture, describeEvent } from "./support/events.ts";
 import {
@@ -59,6 +59,18 @@ describe("decodeCapture with large inputs", () => {
       "3 0 < Fetch 12 #7 of 2",
       "4 0 > Fetch 12 #8",
       "5 0 < Fetch 12 #8 of 4",
+    ]);
+  });
+});
+
+describe("KafkaTracker with a gap that is too large to buffer", () => {
+  it("gives the gap the time of its last byte", () => {
+    const tracker = new KafkaTracker(registry);
+    tracker.open(0, timeAt(0), { midstream: true });
+    tracker.push(0, "request", timeAt(1_000), new Uint8Array(5_000_000).fill(255));
+    expect(tracker.push(0, "request", timeAt(2_000), metadataRequest(1))).toMatchObject([
+      { kind: "gap", bytes: 5_000_000, time: timeAt(1_000) },
+      { kind: "message", time: timeAt(2_000) },
     ]);
   });
 });
