@@ -47,9 +47,9 @@ export class GroupHistory {
     if (!type || !track || !request) return;
     if (event.direction === "response") return this.#handlers.get(request)?.(event);
     const { groupId } = event.message as { groupId: string };
-    if (!this.#budget.admit(this.#groups, groupId, MAX_GROUPS)) return;
-    const group = this.#groups.get(groupId) ?? new Group(groupId, this.#budget);
-    this.#groups.set(groupId, group);
+    const create = () => new Group(groupId, this.#budget);
+    const group = this.#budget.getOrAdd(this.#groups, groupId, create, MAX_GROUPS);
+    if (group === undefined) return;
     group.type = type;
     this.#handlers.set(request, track(group, event));
   }

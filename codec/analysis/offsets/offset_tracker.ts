@@ -513,9 +513,8 @@ export class OffsetTracker {
   #getConsumer(log: Log, connection: Connection, groupId?: string): Consumer | undefined {
     const group = groupId && limitName(groupId);
     const key = group === undefined ? getClientKey(connection) : `group ${group}`;
-    if (!this.#budget.admit(log.consumers, key, MAX_CONSUMERS_PER_PARTITION)) return undefined;
-    if (!log.consumers.has(key)) log.consumers.set(key, { log, group });
-    return log.consumers.get(key);
+    const create = () => ({ log, group });
+    return this.#budget.getOrAdd(log.consumers, key, create, MAX_CONSUMERS_PER_PARTITION);
   }
 
   /** Attributes a client's fetches to a group, or to the client itself. */

@@ -1,8 +1,7 @@
 import { type FrameEvent, getClientSoftware, getRequestVersion } from "../event_fields.ts";
 import type { Server, VersionRange } from "../traffic/evidence.ts";
-import { isRemovedVersion } from "./api_statistics.ts";
 import type { MemoryBudget } from "./counting.ts";
-import type { TrafficStatistics } from "./traffic_statistics.ts";
+import { isRemovedVersion, TrafficStatistics } from "./traffic_statistics.ts";
 import type { ClientApiUsage, ClientSummary } from "./types.ts";
 
 const MAX_ADDRESSES = 20;
@@ -14,22 +13,18 @@ interface ApiUsage {
   readonly versions: Set<number>;
   readonly unsupported: Set<number>;
   readonly brokerRanges: Map<string, VersionRange>;
-  /** The most recently added range, cached to avoid building a map key for every request. */
-  lastRange?: VersionRange;
 }
 
-/** Accumulates the addresses, software and API versions of one client ID. */
-export class ClientStatistics {
-  /** The client's requests and responses. The caller adds them. */
-  readonly traffic: TrafficStatistics;
+/** Accumulates the traffic, addresses, software and API versions of one client ID. */
+export class ClientStatistics extends TrafficStatistics {
   readonly #budget: MemoryBudget;
   readonly #addresses = new Set<string>();
   readonly #software = new Map<string, ClientSummary["software"][number]>();
   readonly #apis = new Map<number, ApiUsage>();
 
-  constructor(budget: MemoryBudget, traffic: TrafficStatistics) {
+  constructor(budget: MemoryBudget, trafficBudget: MemoryBudget) {
+    super(trafficBudget);
     this.#budget = budget;
-    this.traffic = traffic;
   }
 
   /**
@@ -38,31 +33,24 @@ export class ClientStatistics {
    */
   addRequest(request: FrameEvent, address?: string, brokerVersions?: Server["versions"]): void {
     const budget = this.#budget;
-    if (address !== undefined && budget.admit(this.#addresses, address, MAX_ADDRESSES)) {
-      this.#addresses.add(address);
-    }
+    if (address !== undefined) budget.add(this.#addresses, address, MAX_ADDRESSES);
     const software = getClientSoftware(request);
     if (software) {
       const key = JSON.stringify([software.name, software.version]);
-      if (budget.admit(this.#software, key, MAX_SOFTWARE_VERSIONS)) {
-        this.#software.set(key, software);
-      }
+      budget.getOrAdd(this.#software, key, () => software, MAX_SOFTWARE_VERSIONS);
     }
 
     const { apiKey, apiName } = request;
     const version = getRequestVersion(request);
-    if (apiKey === undefined || version === undefined || !budget.admit(this.#apis, apiKey)) return;
-    let usage = this.#apis.get(apiKey);
-    if (usage === undefined) {
-      usage = { apiName, versions: new Set(), unsupported: new Set(), brokerRanges: new Map() };
-      this.#apis.set(apiKey, usage);
-    }
-    if (budget.admit(usage.versions, version)) usage.versions.add(version);
+    if (apiKey === undefined || version === undefined) return;
+    const usage = budget.getOrAdd(this.#apis, apiKey, () => createUsage(apiName));
+    if (usage === undefined) return;
+    budget.add(usage.versions, version);
     if (brokerVersions === undefined) return;
     const range = brokerVersions.get(apiKey);
     this.#addRange(usage, range);
     const isSupported = range !== undefined && range[0] <= version && version <= range[1];
-    if (!isSupported && budget.admit(usage.unsupported, version)) usage.unsupported.add(version);
+    if (!isSupported) budget.add(usage.unsupported, version);
   }
 
   /** Records a broker's ranges for the APIs that the client used before it got the response. */
@@ -71,22 +59,22 @@ export class ClientStatistics {
   }
 
   #addRange(usage: ApiUsage, range: VersionRange | undefined): void {
-    if (range === undefined || range === usage.lastRange) return;
-    usage.lastRange = range;
-    const key = range.join();
-    if (this.#budget.admit(usage.brokerRanges, key, MAX_RANGES)) usage.brokerRanges.set(key, range);
+    if (range) this.#budget.getOrAdd(usage.brokerRanges, range.join(), () => range, MAX_RANGES);
   }
 
-  /** Returns the statistics so far. */
-  read(): Omit<ClientSummary, "clientId"> {
+  override read(): Omit<ClientSummary, "clientId"> {
     const apis = [...this.#apis].sort(([a], [b]) => a - b);
     return {
-      ...this.traffic.read(),
+      ...super.read(),
       addresses: [...this.#addresses],
       software: [...this.#software.values()],
       apis: apis.map(([apiKey, usage]) => summarizeUsage(apiKey, usage)),
     };
   }
+}
+
+function createUsage(apiName: string | undefined): ApiUsage {
+  return { apiName, versions: new Set(), unsupported: new Set(), brokerRanges: new Map() };
 }
 
 function summarizeUsage(apiKey: number, usage: ApiUsage): ClientApiUsage {

@@ -33,6 +33,22 @@ export class MemoryBudget {
     return false;
   }
 
+  /** Adds `key` to `set`, if it is admitted. */
+  add<Key>(set: Set<Key>, key: Key, maxSize?: number): void {
+    if (this.admit(set, key, maxSize)) set.add(key);
+  }
+
+  /** Returns the value of `key`, adding it if necessary, or `undefined` if it is not admitted. */
+  getOrAdd<Key, Value>(
+    map: Map<Key, Value>,
+    key: Key,
+    create: () => NoInfer<Value>,
+    maxSize?: number,
+  ): Value | undefined {
+    if (!map.has(key) && this.admit(map, key, maxSize)) map.set(key, create());
+    return map.get(key);
+  }
+
   /** Returns whether `entries` more entries and `text` may be retained, and charges them if so. */
   charge(entries: number, text = ""): boolean {
     if (entries > this.#entries || text.length > this.#characters) {

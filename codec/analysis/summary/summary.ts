@@ -24,17 +24,16 @@ import { parseFilter } from "../filter/filter.ts";
 import type { Response } from "../traffic/connections.ts";
 import type { Connection, Request } from "../traffic/evidence.ts";
 import { Traffic } from "../traffic/traffic.ts";
-import { ApiStatistics } from "./api_statistics.ts";
-import { BrokerStatistics } from "./broker_statistics.ts";
 import { ClientStatistics } from "./client_statistics.ts";
 import { ConnectionStatistics } from "./connection_statistics.ts";
 import { increment, MemoryBudget, sortByCount } from "./counting.ts";
 import { TopicStatistics } from "./topic_statistics.ts";
-import { TrafficStatistics } from "./traffic_statistics.ts";
+import { ApiStatistics, BrokerStatistics } from "./traffic_statistics.ts";
 import type { CaptureSummary } from "./types.ts";
 
 /** Kafka 4.4 has 368 combinations of API and version. */
 const MAX_API_VERSIONS = 500;
+const MAX_BROKERS = 1_000;
 const MAX_CLIENTS = 10_000;
 const MAX_TRAFFIC_ENTRIES = 1_000_000;
 const MAX_MATCHED_REQUESTS = 100_000;
@@ -70,14 +69,14 @@ export class Summary {
   readonly #budget = new MemoryBudget();
   /** Latency histograms have their own budget, so that they cannot crowd out clients and topics. */
   readonly #trafficBudget = new MemoryBudget(MAX_TRAFFIC_ENTRIES);
-  readonly #brokers = new BrokerStatistics(this.#trafficBudget);
+  readonly #brokers = new Map<string, BrokerStatistics>();
   readonly #topics = new TopicStatistics(this.#budget);
   readonly #connections = new ConnectionStatistics(this.#budget);
   readonly #apis = new Map<number, ApiStatistics>();
   readonly #clients = new Map<string | null, ClientStatistics>();
   readonly #skippedLinkTypes = new Map<number, number>();
   readonly #warnings = new Map<string, number>();
-  #gaps: CaptureSummary["gaps"] = { count: 0, bytes: 0, missing: 0 };
+  readonly #gaps = { count: 0, bytes: 0, missing: 0 };
   #otherClients: ClientStatistics | undefined;
   /** Whether the current event matches the filter. */
   #matches = true;
@@ -129,7 +128,8 @@ export class Summary {
       const failed = event.code === "unanswered" ? connection?.pending : undefined;
       for (const request of failed ?? []) this.#topics.completeProduce(request);
       for (const { apiKey, version, count } of "requests" in event && event.requests || []) {
-        this.#apis.get(apiKey * 65_536 + version)?.addMissingResponses(count);
+        const api = this.#apis.get(apiKey * 65_536 + version);
+        if (api) api.unanswered -= count; // The capture lacks their responses.
       }
       if ("linkType" in event) increment(this.#skippedLinkTypes, event.linkType!, event.count);
       return;
@@ -145,7 +145,7 @@ export class Summary {
 
   /** Returns the statistics for the events so far. It can be called at any time. */
   read(): CaptureSummary {
-    const { statistics, connections: { servers }, cluster, groups } = this.#traffic;
+    const { statistics, groups } = this.#traffic;
     const { packets = 0, bytes = 0, lostPackets = 0, connections = 0 } = statistics ?? {};
     const { start = this.#start, end = this.#end } = statistics ?? {};
     const apis = [...this.#apis].sort(([a], [b]) => a - b).map(([, api]) => api.read());
@@ -163,7 +163,7 @@ export class Summary {
       apis,
       otherFrames: this.#otherFrames,
       unanswered: { requests: apis.reduce((sum, { unanswered }) => sum + unanswered, 0) },
-      brokers: this.#brokers.read((name) => cluster.findNodeId(servers.get(name) ?? { name })),
+      brokers: this.#readBrokers(),
       topics: this.#topics.read(),
       groups: groups.read().filter(({ groupId }) =>
         !this.#filter || this.#matchedGroups.has(groupId)
@@ -172,13 +172,22 @@ export class Summary {
       clients: [...this.#clients].map(([clientId, client]) => ({ clientId, ...client.read() }))
         .sort((a, b) => b.requests - a.requests),
       ...(this.#otherClients && { otherClients: this.#otherClients.read() }),
-      gaps: this.#gaps,
+      gaps: { ...this.#gaps },
       batches: this.#batches,
       records: this.#records,
       ...(this.#hasUncountedRecords && { hasUncountedRecords: true }),
       warnings: sortByCount(this.#warnings).map(([code, count]) => ({ code, count })),
       cut: this.#budget.hasOmitted || this.#trafficBudget.hasOmitted || this.#traffic.isIncomplete,
     };
+  }
+
+  #readBrokers(): CaptureSummary["brokers"] {
+    const { cluster, connections: { servers } } = this.#traffic;
+    return [...this.#brokers].map(([address, broker]) => {
+      const nodeId = cluster.findNodeId(servers.get(address) ?? { name: address });
+      const name = { address, ...(nodeId !== undefined && { nodeId }) };
+      return { ...name, ...broker.read(), failedConnections: broker.failedConnections };
+    }).sort((a, b) => b.requests - a.requests);
   }
 
   /** With a filter, only the lag of the clients that it matches is listed. */
@@ -192,7 +201,8 @@ export class Summary {
     const { state, server } = event;
     this.#connections.update(event, connection);
     if ((state === "refused" || state === "unanswered") && this.#matches && server) {
-      this.#brokers.addFailedConnection(formatEndpoint(server));
+      const broker = this.#getBroker(formatEndpoint(server));
+      if (broker) broker.failedConnections++;
     }
   }
 
@@ -233,20 +243,19 @@ export class Summary {
     request?: Request,
   ): void {
     if (connection) this.#connections.markAsKafka(connection);
-    if (this.#completesPair(frame)) this.#getApi(frame)?.addPair();
+    const completesPair = this.#completesPair(frame);
+    const api = completesPair || this.#matches ? this.#getApi(frame) : undefined;
+    if (api && completesPair) api.unanswered--;
     if (!this.#matches) return;
-    for (const group of this.#filter ? findGroups(frame) : []) {
-      if (this.#budget.admit(this.#matchedGroups, group)) this.#matchedGroups.add(group);
-    }
-    const api = this.#getApi(frame);
+    if (this.#filter) findGroups(frame).forEach((id) => this.#budget.add(this.#matchedGroups, id));
     if (api) api.add(frame, errors);
     else this.#otherFrames++;
     const { server, host } = connection ?? {};
-    if (server?.endpoint) this.#brokers.addFrame(server.name, frame, errors);
+    if (server?.endpoint) this.#getBroker(server.name)?.add(frame, errors);
 
     const { clientId } = frame.header;
     const client = clientId === undefined ? undefined : this.#getClient(clientId);
-    client?.traffic.add(frame, errors);
+    client?.add(frame, errors);
     if (frame.direction === "request") {
       client?.addRequest(frame, host || undefined, server?.versions);
     }
@@ -267,12 +276,9 @@ export class Summary {
   }
 
   #addGap({ bytes, cause, range }: GapEvent): void {
-    const gaps = this.#gaps;
-    this.#gaps = {
-      count: gaps.count + 1,
-      bytes: gaps.bytes + bytes,
-      missing: gaps.missing + (cause === "encrypted" ? 0 : range.missing),
-    };
+    this.#gaps.count++;
+    this.#gaps.bytes += bytes;
+    if (cause !== "encrypted") this.#gaps.missing += range.missing;
   }
 
   #getApi(frame: FrameEvent): ApiStatistics | undefined {
@@ -287,16 +293,14 @@ export class Summary {
     return this.#apis.get(key);
   }
 
+  #getBroker(address: string): BrokerStatistics | undefined {
+    const create = () => new BrokerStatistics(this.#trafficBudget);
+    return this.#trafficBudget.getOrAdd(this.#brokers, address, create, MAX_BROKERS);
+  }
+
   #getClient(clientId: string | null): ClientStatistics {
-    let client = this.#clients.get(clientId);
-    if (client !== undefined) return client;
-    const create = () =>
-      new ClientStatistics(this.#budget, new TrafficStatistics(this.#trafficBudget));
-    if (!this.#budget.admit(this.#clients, clientId, MAX_CLIENTS)) {
-      return this.#otherClients ??= create();
-    }
-    client = create();
-    this.#clients.set(clientId, client);
-    return client;
+    const create = () => new ClientStatistics(this.#budget, this.#trafficBudget);
+    return this.#budget.getOrAdd(this.#clients, clientId, create, MAX_CLIENTS) ??
+      (this.#otherClients ??= create());
   }
 }

@@ -1,7 +1,12 @@
 import type { RecordSet } from "../../capture/event.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { ResponseError } from "../../protocol/response/find_errors.ts";
-import { findTopics, type FrameEvent, hasUnreadRecordFields } from "../event_fields.ts";
+import {
+  countRecords,
+  findTopics,
+  type FrameEvent,
+  hasUnreadRecordFields,
+} from "../event_fields.ts";
 import type { Request } from "../traffic/evidence.ts";
 import { ErrorCounts, type MemoryBudget } from "./counting.ts";
 import type { RecordTraffic, TopicSummary } from "./types.ts";
@@ -119,13 +124,12 @@ export class TopicStatistics {
   /** Returns the counters of the topic and the partition, omitting any that exceed the budget. */
   #getCounters(topic: string | undefined, partition: number | undefined): Counters[] {
     const budget = this.#budget;
-    if (topic === undefined || !budget.admit(this.#topics, topic, MAX_TOPICS)) return [];
-    const entry = this.#topics.get(topic) ?? { total: new Counters(budget), partitions: new Map() };
-    this.#topics.set(topic, entry);
-    if (partition === undefined || !budget.admit(entry.partitions, partition)) return [entry.total];
-    const counters = entry.partitions.get(partition) ?? new Counters(budget);
-    entry.partitions.set(partition, counters);
-    return [entry.total, counters];
+    if (topic === undefined) return [];
+    const create = () => ({ total: new Counters(budget), partitions: new Map() });
+    const entry = budget.getOrAdd(this.#topics, topic, create, MAX_TOPICS);
+    if (entry === undefined || partition === undefined) return entry ? [entry.total] : [];
+    const counters = budget.getOrAdd(entry.partitions, partition, () => new Counters(budget));
+    return counters ? [entry.total, counters] : [entry.total];
   }
 
   /** Moves what was counted under a topic's ID to its name. */
@@ -141,21 +145,12 @@ export class TopicStatistics {
   }
 }
 
-function measure({ topic, partition, batches, partialBytes = 0, unreadBytes }: RecordSet): Attempt {
-  const attempt = {
-    topic,
-    partition,
-    records: 0,
-    bytes: partialBytes,
-    uncounted: unreadBytes ? 1 : 0,
-  };
-  for (const { count, records, size, isControl } of batches) {
-    const known = isControl ? 0 : count ?? records?.length;
-    if (known === undefined) attempt.uncounted++;
-    else attempt.records += known;
-    attempt.bytes += size;
-  }
-  return attempt;
+function measure(set: RecordSet): Attempt {
+  const { topic, partition, batches, partialBytes = 0 } = set;
+  const data = { ...set, batches: batches.filter(({ isControl }) => !isControl) };
+  const { records, isLowerBound } = countRecords([data]);
+  const bytes = batches.reduce((sum, { size }) => sum + size, partialBytes);
+  return { topic, partition, records, bytes, uncounted: isLowerBound ? 1 : 0 };
 }
 
 function createVolume(): Volume {

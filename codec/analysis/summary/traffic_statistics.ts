@@ -1,8 +1,14 @@
+import { findApi, isRemoved } from "../../protocol/frame/mod.ts";
 import type { ResponseError } from "../../protocol/response/find_errors.ts";
-import { type FrameEvent, getThrottleTimeMs, isLongPoll } from "../event_fields.ts";
+import {
+  expectsResponse,
+  type FrameEvent,
+  getThrottleTimeMs,
+  isLongPoll,
+} from "../event_fields.ts";
 import { ErrorCounts, type MemoryBudget } from "./counting.ts";
 import { Histogram } from "./histogram.ts";
-import type { TrafficSummary } from "./types.ts";
+import type { ApiSummary, TrafficSummary } from "./types.ts";
 
 /** Accumulates the requests, latencies and errors of an API, a broker or a client. */
 export class TrafficStatistics {
@@ -52,4 +58,45 @@ export class TrafficStatistics {
       throttledMs: this.#throttledMs,
     };
   }
+}
+
+/** Accumulates the traffic of one broker address. */
+export class BrokerStatistics extends TrafficStatistics {
+  /** The connection attempts that were refused or got no response. */
+  failedConnections = 0;
+}
+
+/** Accumulates the traffic of one version of one API. */
+export class ApiStatistics extends TrafficStatistics {
+  /** The requests that expect a response. The caller subtracts those that are accounted for. */
+  unanswered = 0;
+  readonly #api: Pick<ApiSummary, "apiKey" | "apiName" | "version">;
+  #undecodable = 0;
+
+  constructor(apiKey: number, apiName: string | undefined, version: number, budget: MemoryBudget) {
+    super(budget);
+    this.#api = { apiKey, ...(apiName !== undefined && { apiName }), version };
+  }
+
+  override add(frame: FrameEvent, errors: readonly ResponseError[]): void {
+    super.add(frame, errors, true);
+    if (frame.kind === "undecodable") this.#undecodable++;
+    if (frame.direction === "request" && expectsResponse(frame)) this.unanswered++;
+  }
+
+  override read(): ApiSummary {
+    return {
+      ...this.#api,
+      ...super.read(),
+      undecodable: this.#undecodable,
+      unanswered: Math.max(0, this.unanswered),
+      removed: isRemovedVersion(this.#api.apiKey, this.#api.version),
+    };
+  }
+}
+
+/** Returns whether Kafka 4.0 removed this version of an API. */
+export function isRemovedVersion(apiKey: number, version: number): boolean {
+  const api = findApi(apiKey);
+  return api !== undefined && isRemoved(api, version);
 }

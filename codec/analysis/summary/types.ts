@@ -139,9 +139,6 @@ export interface TrafficSummary {
 /** Statistics for one version of one API. Undecodable frames are counted by their header. */
 export type ApiSummary = CaptureSummary["apis"][number];
 
-/** Statistics for all connections to one address. */
-export type BrokerSummary = CaptureSummary["brokers"][number];
-
 /** The records and errors of a topic or a partition. */
 export interface RecordTraffic {
   /**

@@ -249,9 +249,8 @@ export class ObservedCluster {
     }
     for (const nodeId of partition.isr) {
       if (isr.includes(nodeId) || !replicas.includes(nodeId)) continue;
-      const shrinks = partition.shrinks ??= new Map();
-      if (!this.#budget.admit(shrinks, nodeId)) continue;
-      shrinks.set(nodeId, (shrinks.get(nodeId) ?? new Evidence()).add(moment));
+      this.#budget.getOrAdd(partition.shrinks ??= new Map(), nodeId, () => new Evidence())
+        ?.add(moment);
     }
     const isDegraded = leader < 0 || isr.length < replicas.length;
     partition.degraded = isDegraded
