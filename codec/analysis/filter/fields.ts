@@ -1,13 +1,6 @@
 // The fields and keywords of the filter language, and the functions that read them from an event.
 
-import type {
-  CaptureEvent,
-  Direction,
-  FrameFlag,
-  GapEvent,
-  TcpConnectionEvent,
-  UndecodableEvent,
-} from "../../capture/event.ts";
+import type { CaptureEvent, Direction, FrameFlag } from "../../capture/event.ts";
 import { formatEndpoint } from "../../capture/format.ts";
 import type { CaptureTime, TcpEndpoint } from "../../capture/packet.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
@@ -24,10 +17,12 @@ import {
   getFrameBody,
   listRecordEvents,
 } from "../event_fields.ts";
+import { CONNECTION_STATES, GAP_CAUSES } from "../text/event_formatter.ts";
+import { UNDECODABLE_REASONS } from "../text/frames.ts";
 import { getMicrosecondsSince } from "../text/time.ts";
 
 /** A field that a filter expression can compare, such as `api` or `latency`. */
-interface FilterField {
+export interface FilterField {
   /** The name used in expressions. */
   readonly name: string;
   /** A one-line description for help texts. */
@@ -36,16 +31,6 @@ interface FilterField {
   readonly type: "number" | "string" | "code";
   /** Every valid value, if the field is an enumeration. */
   readonly values?: readonly string[];
-}
-
-/** What is known about an event from the rest of the capture. */
-export interface EventContext extends KnownConnection {
-  /** The time that relative times count from. */
-  readonly start: CaptureTime | undefined;
-}
-
-/** A filter field with the function that reads it from an event. */
-export interface FieldDefinition extends FilterField {
   /** Returns the values of the field, or an empty array if the event does not have it. */
   readonly read: (event: CaptureEvent, context: EventContext) => readonly unknown[];
   /** For a `code`, returns the names of the values. `~` searches these instead of the numbers. */
@@ -53,6 +38,12 @@ export interface FieldDefinition extends FilterField {
   /** For a `code`, the number that each name stands for. */
   readonly codes?: Readonly<Record<string, number>>;
   readonly ignoreCase?: true;
+}
+
+/** What is known about an event from the rest of the capture. */
+export interface EventContext extends KnownConnection {
+  /** The time that relative times count from. */
+  readonly start: CaptureTime | undefined;
 }
 
 /** Lists the members of a union type. The compiler reports a missing member. */
@@ -81,33 +72,8 @@ const FLAGS = listMembers<FrameFlag>({
   "deprecated-version": true,
   retransmitted: true,
 });
-const STATES = listMembers<TcpConnectionEvent["state"]>({
-  open: true,
-  midstream: true,
-  closed: true,
-  reset: true,
-  refused: true,
-  unanswered: true,
-  tls: true,
-  "not-kafka": true,
-});
-const REASONS = listMembers<UndecodableEvent["reason"] | GapEvent["cause"]>({
-  "unsupported-version": true,
-  "unknown-api": true,
-  malformed: true,
-  orphan: true,
-  "short-header": true,
-  "invalid-header": true,
-  "lost-segment": true,
-  encrypted: true,
-  snaplen: true,
-  "bad-length": true,
-  "other-protocol": true,
-  "capture-start": true,
-  "capture-end": true,
-  "stream-end": true,
-  discarded: true,
-});
+const STATES = Object.keys(CONNECTION_STATES);
+const REASONS = Object.keys({ ...UNDECODABLE_REASONS, ...GAP_CAUSES });
 
 const RECORD_TYPES = [
   ...messages.filter(({ type }) => type === "metadata").map(({ name }) => name),
@@ -133,8 +99,8 @@ export function hasKeyword(event: CaptureEvent, keyword: string): boolean {
     ("cause" in event && event.cause === keyword);
 }
 
-/** The definitions of all fields, in the order in which help texts list them. */
-export const FIELDS: readonly FieldDefinition[] = [
+/** The fields that a filter can compare, in the order in which help texts list them. */
+export const filterFields: readonly FilterField[] = [
   {
     name: "api",
     description: "API name or key",
@@ -323,9 +289,6 @@ export const FIELDS: readonly FieldDefinition[] = [
     read: (event) => event.kind === "record" ? [event.offset] : [],
   },
 ];
-
-/** The fields that a filter can compare, for help texts and autocompletion. */
-export const filterFields: readonly FilterField[] = FIELDS;
 
 function toList(value: unknown): readonly unknown[] {
   return value === undefined ? [] : [value];

@@ -6,8 +6,8 @@ import { isErrorCodeField } from "../event_fields.ts";
 import { type Comparison, compileComparison, parseNumber } from "./comparison.ts";
 import {
   type EventContext,
-  type FieldDefinition,
-  FIELDS,
+  type FilterField,
+  filterFields,
   filterKeywords,
   hasKeyword,
   readUnixMicroseconds,
@@ -60,14 +60,12 @@ export class FilterParser {
   #parseOr(depth: number): Predicate {
     const terms = [this.#parseAnd(depth)];
     while (this.#accept("||")) terms.push(this.#parseAnd(depth));
-    if (terms.length === 1) return terms[0]!;
     return (event, context) => terms.some((term) => term(event, context));
   }
 
   #parseAnd(depth: number): Predicate {
     const terms = [this.#parseTerm(depth)];
     while (this.#accept("&&")) terms.push(this.#parseTerm(depth));
-    if (terms.length === 1) return terms[0]!;
     return (event, context) => terms.every((term) => term(event, context));
   }
 
@@ -96,8 +94,8 @@ export class FilterParser {
     const path = parsePath(operand, this.#shapes);
     if (path === undefined) {
       if (!isComparison) return compileBareName(operand);
-      const name = resolveName(operand, "field", FIELDS.map(({ name }) => name));
-      return this.#parseFieldComparison(FIELDS.find((field) => field.name === name)!);
+      const name = resolveName(operand, "field", filterFields.map(({ name }) => name));
+      return this.#parseFieldComparison(filterFields.find((field) => field.name === name)!);
     }
     if (!isComparison) return (event) => readPath(event, path).some(isSet);
     const matches = compileComparison(this.#parsePathComparison(path));
@@ -133,7 +131,7 @@ export class FilterParser {
     return { ...comparison, number: ErrorCode[code] };
   }
 
-  #parseFieldComparison(field: FieldDefinition): Predicate {
+  #parseFieldComparison(field: FilterField): Predicate {
     const { name, type, values, codes, read } = field;
     const operator = this.#peek();
     const value = this.#tokens[this.#position + 1]!;
@@ -209,10 +207,10 @@ export class FilterParser {
  * wins.
  */
 function compileBareName(token: Token): Predicate {
-  const names = [...[FIELDS, apis].flat().map(({ name }) => name), ...filterKeywords];
+  const names = [...[filterFields, apis].flat().map(({ name }) => name), ...filterKeywords];
   const name = resolveName(token, "field, keyword or API", names);
   if (filterKeywords.includes(name)) return (event) => hasKeyword(event, name);
-  const field = FIELDS.find((field) => field.name === name);
+  const field = filterFields.find((field) => field.name === name);
   if (field === undefined) return (event) => "apiName" in event && event.apiName === name;
   const isPresent = name === "error" || name === "throttled"
     ? isSet

@@ -16,11 +16,14 @@ export interface Token {
 const MAX_FILTER_LENGTH = 4_000;
 const MAX_SHOWN_LENGTH = 40;
 
-/** Two-character operators come first, so that `<=` is not read as `<`. */
-const OPERATORS = ["&&", "||", "==", "!=", "<=", ">=", "<", ">", "~", "!", "(", ")"];
-const DELIMITER = /[\s&|=!<>~()"']/;
+/** Within quotes, a backslash and the character after it belong together. */
+const QUOTED = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'/s;
+const OPERATOR = /&&|\|\||==|[!<>]=?|[~()]/;
+const WORD = /[^\s&|=!<>~()"']+/;
+/** The last alternative is a character that starts no valid token. */
+const TOKEN = new RegExp(`(${QUOTED.source})|(${OPERATOR.source})|(${WORD.source})|\\S`, "gs");
 /** `\uXXXX` is how all output shows an invisible character. */
-const ESCAPE = /^\\(?:([\\"'])|u([\da-fA-F]{4}))/;
+const ESCAPE = /\\(?:([\\"'])|u([\da-fA-F]{4}))/g;
 
 /**
  * Splits a filter expression into tokens.
@@ -32,40 +35,25 @@ export function tokenize(filter: string): Token[] {
     const problem = `the filter is longer than ${MAX_FILTER_LENGTH} characters`;
     throw filterError(MAX_FILTER_LENGTH + 1, problem);
   }
-  const tokens: Token[] = [];
-  let position = 0;
-  while (position < filter.length) {
-    if (/\s/.test(filter[position]!)) {
-      position++;
-      continue;
+  const end: Token = { kind: "end", text: "", column: filter.length + 1 };
+  const tokens = Array.from(filter.matchAll(TOKEN), (match): Token => {
+    const [text, quoted, operator, word] = match;
+    const column = match.index + 1;
+    if (quoted) return { kind: "quoted", text: unquote(text), column };
+    if (operator || word) return { kind: operator ? "operator" : "word", text, column };
+    if (text === '"' || text === "'") {
+      throw filterError(end.column, `the closing ${text} is missing`);
     }
-    const [kind, text, end] = readToken(filter, position);
-    tokens.push({ kind, text, column: position + 1 });
-    position = end;
-  }
-  return [...tokens, { kind: "end", text: "", column: filter.length + 1 }];
+    throw filterError(column, `expected "${text}${text}", found "${text}"`);
+  });
+  return [...tokens, end];
 }
 
-function readToken(filter: string, start: number): [Token["kind"], text: string, end: number] {
-  const first = filter[start]!;
-  if (first === '"' || first === "'") {
-    let text = "";
-    for (let i = start + 1; i < filter.length; i++) {
-      if (filter[i] === first) return ["quoted", text, i + 1];
-      const [escape, character, hex] = ESCAPE.exec(filter.slice(i, i + 6)) ?? [];
-      text += hex ? String.fromCharCode(Number.parseInt(hex, 16)) : character ?? filter[i];
-      if (escape) i += escape.length - 1;
-    }
-    throw filterError(filter.length + 1, `the closing ${first} is missing`);
-  }
-  const operator = OPERATORS.find((operator) => filter.startsWith(operator, start));
-  if (operator) return ["operator", operator, start + operator.length];
-  if (DELIMITER.test(first)) {
-    throw filterError(start + 1, `expected "${first}${first}", found "${first}"`);
-  }
-  let end = start + 1;
-  while (end < filter.length && !DELIMITER.test(filter[end]!)) end++;
-  return ["word", filter.slice(start, end), end];
+function unquote(text: string): string {
+  return text.slice(1, -1).replace(
+    ESCAPE,
+    (_, character, hex) => character ?? String.fromCharCode(Number.parseInt(hex, 16)),
+  );
 }
 
 /** Returns a token as it appears in an error message. */

@@ -6,6 +6,7 @@ import { describeGroupHistory } from "../groups/format_groups.ts";
 import { formatErrorCode } from "../text/frames.ts";
 import {
   escapeControls,
+  formatOmitted,
   formatRange,
   formatRecordCount,
   formatString,
@@ -268,11 +269,6 @@ function formatGroups({ groups, start }: CaptureSummary): string[][] {
     ];
   });
   return [...sections, formatOmitted(groups.length - MAX_GROUPS, "group", " with fewer changes")];
-}
-
-/** Returns a line such as `… 3 more topics`, or none if nothing was omitted. */
-function formatOmitted(count: number, noun: string, suffix = ""): string[] {
-  return count > 0 ? [`… ${formatCount(count, `more ${noun}`)}${suffix}`] : [];
 }
 
 /** Returns a client's ID, or a label for a null ID and for the combined entry of other clients. */

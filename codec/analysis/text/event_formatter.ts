@@ -63,7 +63,8 @@ const TIME_COLUMN_WIDTHS = { relative: 11, utc: 27, local: 26 } as const;
 /** The parameters of ANSI's "select graphic rendition" sequence. */
 const Style = { RESET: 0, DIM: 2, RED: 31, YELLOW: 33, CYAN: 36 } as const;
 
-const GAP_CAUSES: Readonly<Record<GapEvent["cause"], string>> = {
+/** The description of each cause of a gap. */
+export const GAP_CAUSES: Readonly<Record<GapEvent["cause"], string>> = {
   "lost-segment": "a TCP segment is missing from the capture",
   "snaplen": "packets were truncated by the snap length",
   "bad-length": "the frame length is negative or exceeds limits.frameBytes",
@@ -149,7 +150,7 @@ export class EventFormatter {
     const lines = this.#formatEvent(event).map(escapeControls);
     const style = this.#hasColor ? chooseStyle(event) : undefined;
     if (style !== undefined) lines[0] = `\x1b[${style}m${lines[0]}\x1b[${Style.RESET}m`;
-    return this.#log.isEmpty ? lines : [...this.flush(), ...lines];
+    return [...this.flush(), ...lines];
   }
 
   /** Returns the lines that are still buffered. Call it after the last event. */

@@ -10,15 +10,27 @@ import { dumpBytes, ROW_BYTES } from "./bytes.ts";
 import { formatDecodeFailure } from "./decode_failure.ts";
 import { buildFieldTree } from "./field_tree.ts";
 import { DETAIL_INDENT, layOutFields, type TextSettings } from "./layout.ts";
-import { formatMaskingHint } from "./masking.ts";
 import { describeContents, describeProblems, prepareMessage } from "./message_text.ts";
 import { formatIssues, formatRecordSet } from "./records.ts";
-import { formatLongString } from "./strings.ts";
+import { formatLongString, formatOmitted } from "./strings.ts";
 
 /** API names are 4 to 37 characters long, so the name and the correlation ID share one column. */
 const API_COLUMN_WIDTH = 28;
 const MAX_CLIENT_ID_LENGTH = 80;
 const MAX_DUMPED_BYTES = 4 * ROW_BYTES;
+
+/** Why a frame could not be decoded. */
+export const UNDECODABLE_REASONS: Readonly<Record<UndecodableEvent["reason"], string>> = {
+  "unsupported-version": "unsupported version",
+  "unknown-api": "unknown API key",
+  "malformed": "malformed",
+  "orphan": "orphan response: the request was not captured",
+  "short-header": "incomplete header",
+  "invalid-header": "not a request header",
+  "snaplen": "truncated by the snap length",
+  "lost-segment": "a TCP segment is missing from the capture",
+  "discarded": "discarded to save memory (limits.totalPendingBytes)",
+};
 
 /** Returns the line of a frame, which starts with `prefix`, followed by its details. */
 export function formatFrame(
@@ -31,13 +43,18 @@ export function formatFrame(
   const columns = `${prefix} ${formatColumns(event)}`;
   const text = describeFrame(event, findShape, width - columns.length - 2);
   const heading = text === "" ? columns : `${columns}  ${text}`;
-  const isPlain = event.kind === "message" && event.issues.length === 0 && !event.masked;
-  if (isPlain && details !== "all") return [heading];
-  return [
-    heading,
-    ...formatDetails(event, connection, settings),
-    ...formatMaskingHint(event, settings),
-  ];
+  if (details === "none") return [heading];
+  const lines = [heading, ...formatDetails(event, connection, settings)];
+  // Orphans and unknown APIs show their bytes only with all details.
+  if (event.masked && (details === "all" || event.kind === "message" || event.failedAt)) {
+    lines.push(`${DETAIL_INDENT}${describeMasking(event.masked)} Use --no-redact to show it.`);
+  }
+  return lines;
+}
+
+/** Returns a sentence that states what is masked, and why. */
+export function describeMasking(masked: NonNullable<FrameEvent["masked"]>): string {
+  return `${masked === "body" ? "The body" : "Text"} is masked because it could contain a secret.`;
 }
 
 function formatDetails(
@@ -48,17 +65,14 @@ function formatDetails(
   const { width, details, findShape } = settings;
   if (event.kind === "undecodable") {
     const { failedAt, rawBytes } = event;
-    if (details !== "none" && failedAt) {
-      return formatDecodeFailure(event, failedAt, connection, width);
-    }
+    if (failedAt) return formatDecodeFailure(event, failedAt, connection, width);
     if (details !== "all" || !rawBytes) return [];
     const dump = dumpBytes(rawBytes.subarray(0, MAX_DUMPED_BYTES));
-    const omitted = rawBytes.length - MAX_DUMPED_BYTES;
-    if (omitted > 0) dump.push(`… ${formatCount(omitted, "more byte")}`);
-    return dump.map((line) => DETAIL_INDENT + line);
+    return [...dump, ...formatOmitted(rawBytes.length - MAX_DUMPED_BYTES, "byte")]
+      .map((line) => DETAIL_INDENT + line);
   }
 
-  const issues = details === "none" ? [] : formatIssues(event.issues, DETAIL_INDENT);
+  const issues = formatIssues(event.issues, DETAIL_INDENT);
   if (details !== "all") return issues;
   const { message, context } = prepareMessage(event, findShape);
   const { records = [] } = event;
@@ -120,33 +134,12 @@ export function describeFrame(
   return (notes + describeContents(event, findShape, width - notes.length)).trimEnd();
 }
 
-/** Returns why a frame could not be decoded. */
-function describeReason(
-  { reason, version, apiKey, failedAt }: Pick<
-    UndecodableEvent,
-    "reason" | "version" | "apiKey" | "failedAt"
-  >,
-): string {
-  switch (reason) {
-    case "unsupported-version":
-      return `unsupported version ${version}`;
-    case "unknown-api":
-      return `unknown API key ${apiKey}`;
-    case "malformed":
-      return failedAt ? `malformed at ${formatPath(failedAt.path) || "the end"}` : "malformed";
-    case "orphan":
-      return "orphan response: the request was not captured";
-    case "short-header":
-      return "incomplete header";
-    case "invalid-header":
-      return "not a request header";
-    case "snaplen":
-      return "truncated by the snap length";
-    case "lost-segment":
-      return "a TCP segment is missing from the capture";
-    case "discarded":
-      return "discarded to save memory (limits.totalPendingBytes)";
-  }
+function describeReason({ reason, version, apiKey, failedAt }: UndecodableEvent): string {
+  const text = UNDECODABLE_REASONS[reason];
+  if (reason === "unsupported-version") return `${text} ${version}`;
+  if (reason === "unknown-api") return `${text} ${apiKey}`;
+  if (reason !== "malformed" || !failedAt) return text;
+  return `${text} at ${formatPath(failedAt.path) || "the end"}`;
 }
 
 /** Returns Kafka's name for an error code, or `error 999` for an unknown one. */

@@ -1,9 +1,10 @@
 // Fits field trees into lines of a given width. A single word is never split.
 
-import { formatCount, formatNumber } from "../../capture/format.ts";
+import { formatCount } from "../../capture/format.ts";
 import { shapes } from "../../protocol/catalog/shapes.ts";
 import type { StructShape } from "../../protocol/json/shape.ts";
 import { type Branch, type FieldTree, formatList, type Leaf } from "./field_tree.ts";
+import { formatMore } from "./strings.ts";
 
 /** The formatter's options with their defaults applied. */
 export interface TextSettings {
@@ -60,7 +61,7 @@ function layOutBranch({ name, items, total }: Branch, indent: string, width: num
     const rows = items.map((item) => item.filter(isLeaf).map(({ text }) => text).join(" "));
     const minRows = total > MAX_ELEMENT_LINES ? 2 : total;
     for (let count = rows.length; count >= minRows; count--) {
-      const values = rows.slice(0, count).join(", ") + formatRemainder(total - count);
+      const values = rows.slice(0, count).join(", ") + formatMore(total - count);
       const line = `${indent}${name} (${names}): ${values}`;
       if (line.length <= width) return [line];
     }
@@ -72,7 +73,7 @@ function layOutBranch({ name, items, total }: Branch, indent: string, width: num
   const shown = items.slice(0, MAX_ELEMENT_LINES - 1);
   return [
     ...shown.map((item, i) => fitOnLine(`${indent}${name}[${i}]  `, item, width)),
-    indent + name + formatRemainder(total - shown.length),
+    indent + name + formatMore(total - shown.length),
   ];
 }
 
@@ -133,10 +134,6 @@ function formatCollapsed(field: Leaf | Branch): string {
   return `${field.name}=${
     field.total === undefined ? "{…}" : `[${formatCount(field.total, "item")}]`
   }`;
-}
-
-function formatRemainder(count: number): string {
-  return count === 0 ? "" : ` … ${formatNumber(count)} more`;
 }
 
 function appendWord(line: string, word: string): string {

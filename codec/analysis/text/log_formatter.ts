@@ -19,11 +19,6 @@ export class LogFormatter {
     this.#settings = settings;
   }
 
-  /** Whether no lines are buffered. */
-  get isEmpty(): boolean {
-    return !this.#deferred && !this.#noOps;
-  }
-
   /** Returns the lines that are complete once this batch starts. */
   formatBatch(batch: LogBatchEvent): string[] {
     const lines = this.#finishBatch();

@@ -1,7 +1,7 @@
 // Describes the contents of a request or response on one line. The CLI and the inspector share it.
 
-import type { Direction, MessageEvent } from "../../capture/event.ts";
-import { formatCount, formatNumber } from "../../capture/format.ts";
+import type { MessageEvent } from "../../capture/event.ts";
+import { formatNumber } from "../../capture/format.ts";
 import { listGroups, toName, visitTopics } from "../../capture/kafka/resources.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { CoordinatorType } from "../../protocol/enums.ts";
@@ -21,7 +21,13 @@ import type { FieldName } from "./field_name.ts";
 import type { MessageContext } from "./field_tree.ts";
 import type { TextSettings } from "./layout.ts";
 import { formatOutline, formatPartitions, isEmptyArray } from "./outline.ts";
-import { formatLongString, formatName, formatRecordCount } from "./strings.ts";
+import {
+  formatLongString,
+  formatMore,
+  formatName,
+  formatOmitted,
+  formatRecordCount,
+} from "./strings.ts";
 
 const MAX_ERROR_CODES = 3;
 const MAX_NAMES = 3;
@@ -37,8 +43,6 @@ const SUBJECT_FIELDS = new Set<FieldName>([
   "transactionalId",
   "v3AndBelowTransactionalId",
 ]);
-
-const messageNames = /* @__PURE__ */ new Map<string, Readonly<Record<Direction, string>>>();
 
 /** Returns the errors of a frame with their subjects and messages, and its throttle time. */
 export function describeProblems(event: FrameEvent): string[] {
@@ -59,9 +63,7 @@ function describeErrors(event: FrameEvent, allErrors: readonly ResponseError[]):
     return name + (subjects === "" ? count : ` for ${subjects}`) +
       (message ? `: ${formatLongString(message, MAX_ERROR_MESSAGE_LENGTH)}` : "");
   });
-  const omitted = byName.size - MAX_ERROR_CODES;
-  if (omitted > 0) problems.push(`… ${formatCount(omitted, "more error code")}`);
-  return problems;
+  return [...problems, ...formatOmitted(byName.size - MAX_ERROR_CODES, "error code")];
 }
 
 function formatErrorSubjects({ request }: FrameEvent, errors: readonly ResponseError[]): string {
@@ -75,7 +77,7 @@ function formatErrorSubjects({ request }: FrameEvent, errors: readonly ResponseE
     const partitions = errors.flatMap(({ partition }) => partition ?? []);
     return partitions.length === 0 ? formatName(name) : formatPartitions(name, partitions);
   });
-  return subjects.join(", ") + formatMore(bySubject.length);
+  return subjects.join(", ") + formatMore(bySubject.length - MAX_NAMES);
 }
 
 /** Returns a message as text output shows it, and what is known about it. */
@@ -84,7 +86,8 @@ export function prepareMessage(
   findShape: TextSettings["findShape"],
 ): { message: Struct; context: MessageContext } {
   const { apiName, direction, version, topicNames } = event;
-  const shape = apiName === undefined ? undefined : findShape(getMessageName(apiName, direction));
+  const suffix = direction === "request" ? "Request" : "Response";
+  const shape = apiName === undefined ? undefined : findShape(apiName + suffix);
   let message = getExpandedBody(event) ?? {};
   if (hasUnknownFeatureLevels(event)) {
     const finalizedFeatures = (message["finalizedFeatures"] as readonly Struct[])
@@ -92,16 +95,6 @@ export function prepareMessage(
     message = { ...message, finalizedFeatures };
   }
   return { message, context: { shape, version, topicNames } };
-}
-
-/** The names are reused, because a string that was just concatenated is slow to look up. */
-function getMessageName(apiName: string, direction: Direction): string {
-  let names = messageNames.get(apiName);
-  if (names === undefined) {
-    names = { request: `${apiName}Request`, response: `${apiName}Response` };
-    messageNames.set(apiName, names);
-  }
-  return names[direction];
 }
 
 /** Returns the group, topics, brokers and other fields of a message in about `width` characters. */
@@ -172,10 +165,5 @@ function simplify({ apiKey }: MessageEvent, message: Struct): Struct {
 }
 
 function formatNames(names: readonly string[]): string {
-  if (names.length === 1) return formatName(names[0]!);
-  return names.slice(0, MAX_NAMES).map(formatName).join(",") + formatMore(names.length);
-}
-
-function formatMore(total: number): string {
-  return total > MAX_NAMES ? ` … ${formatNumber(total - MAX_NAMES)} more` : "";
+  return names.slice(0, MAX_NAMES).map(formatName).join(",") + formatMore(names.length - MAX_NAMES);
 }

@@ -18,7 +18,13 @@ import {
   listFields,
   type MessageContext,
 } from "./field_tree.ts";
-import { formatBatchOffsets, formatName, formatRange, formatRecordCount } from "./strings.ts";
+import {
+  formatBatchOffsets,
+  formatMore,
+  formatName,
+  formatRange,
+  formatRecordCount,
+} from "./strings.ts";
 
 /** What is known about a message apart from its fields. */
 interface OutlineContext extends MessageContext {
@@ -216,7 +222,7 @@ class Outline {
       } else if (details !== "") entry = entry === "" ? `{${details}}` : `${entry} (${details})`;
 
       if (text !== "" && text.length + entry.length > width) {
-        return `${text} … ${formatNumber(items.length - first)} more`;
+        return text + formatMore(items.length - first);
       }
       text += text === "" ? entry : `, ${entry}`;
     }
@@ -387,10 +393,7 @@ export function formatPartitions(topic: string, partitions: readonly number[]): 
     shown++;
   }
   const text = ranges.map(([first, last]) => formatRange(first, last)).join(",");
-  const more = shown < partitions.length
-    ? ` … ${formatNumber(partitions.length - shown)} more`
-    : "";
-  return `${formatName(topic)}[${text}${more}]`;
+  return `${formatName(topic)}[${text}${formatMore(partitions.length - shown)}]`;
 }
 
 function formatRecords(set: RecordSet): string {

@@ -79,6 +79,16 @@ export function formatFirst(items: readonly string[], max: number): string {
   );
 }
 
+/** Returns a line such as `… 3 more topics`, or none if nothing was omitted. */
+export function formatOmitted(count: number, noun: string, suffix = ""): string[] {
+  return count > 0 ? [`… ${formatCount(count, `more ${noun}`)}${suffix}`] : [];
+}
+
+/** Returns the end of a list, such as ` … 3 more`, or `""` if nothing was omitted. */
+export function formatMore(count: number): string {
+  return count > 0 ? ` … ${formatNumber(count)} more` : "";
+}
+
 /** Returns a number with about three significant digits, such as `0.123`, `12.3` or `1,234`. */
 export function formatThreeDigits(value: number): string {
   if (value >= 100) return formatNumber(Math.round(value));

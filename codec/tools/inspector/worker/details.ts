@@ -2,7 +2,7 @@
 
 import type { Finding } from "../../../analysis/diagnosis/types.ts";
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
-import { describeMasking } from "../../../analysis/text/masking.ts";
+import { describeMasking } from "../../../analysis/text/frames.ts";
 import { formatWallClock } from "../../../analysis/text/time.ts";
 import type { FrameFlag, UndecodableEvent } from "../../../capture/event.ts";
 import { formatCount } from "../../../capture/format.ts";
