@@ -18,7 +18,7 @@ import {
   type PodCluster,
   type PodPartition,
 } from "./cluster.ts";
-import { describePods, groupByPod, type PodDescription } from "./describe.ts";
+import { describePods, type PodDescription } from "./describe.ts";
 import { aRuleMap, Isolation, type PlacementRules } from "./isolation.ts";
 
 /**
@@ -151,7 +151,7 @@ class Audit {
   }
 
   checkPodNames(): void {
-    const brokersByPod = groupByPod(this.#brokers);
+    const brokersByPod = groupBy(this.#brokers, ({ pod }) => pod);
     const pods = [...new Set([...this.#isolation.pods, ...listPods(this.#brokers)])];
     for (const names of groupBy(pods, (pod) => pod.trim().toLowerCase()).values()) {
       if (names.length === 1) continue;

@@ -11,20 +11,6 @@ import {
 } from "./cluster.ts";
 import { addCount } from "./collections.ts";
 
-/**
- * Groups nodes by pod, sorted by pod name. The last entry is always `null`, for the nodes without a
- * pod.
- *
- * @param nodes Any objects with a `pod`, such as the brokers of a Metadata response.
- */
-export function groupByPod<Node extends { readonly pod?: string | null }>(
-  nodes: readonly Node[],
-): ReadonlyMap<string | null, readonly Node[]> {
-  const groups = groupBy(nodes, ({ pod }) => pod ?? null);
-  const names = [...groups.keys()].filter((pod) => pod !== null).sort();
-  return new Map([...names, null].map((pod) => [pod, groups.get(pod) ?? []]));
-}
-
 /** The brokers and the load of one pod. */
 export interface PodDescription {
   /** The pod name, or `null` for the brokers without a pod. */
@@ -65,7 +51,8 @@ export interface PodDescription {
 export function describePods(cluster: PodCluster): readonly PodDescription[] {
   indexBrokers(cluster.brokers); // Validates the IDs.
   const { leaders, replicas } = countLoad(cluster.topics);
-  const pods = [...groupByPod(cluster.brokers)].filter(([, brokers]) => brokers.length > 0);
+  const pods = [...groupBy(cluster.brokers, ({ pod }) => pod ?? null)]
+    .sort(([a], [b]) => a === null || b !== null && a > b ? 1 : -1);
   return pods.map(([pod, brokers]) => ({
     pod,
     brokers: listIds(brokers),

@@ -1,5 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { EndpointType } from "../../protocol/enums.ts";
+import type { DescribeClusterResponse } from "../../protocol/messages/describe-cluster.ts";
+import type { MetadataResponse } from "../../protocol/messages/metadata.ts";
 import type { PodBroker, PodCluster, PodTopic } from "./cluster.ts";
 
 /**
@@ -7,26 +9,8 @@ import type { PodBroker, PodCluster, PodTopic } from "./cluster.ts";
  * omitted.
  *
  * Metadata carries pods from version 11 and does not list fenced brokers.
- *
- * @param response A `MetadataResponse`, or any object with these fields of it.
  */
-export function clusterFromMetadata(response: {
-  readonly brokers: readonly {
-    readonly nodeId: number;
-    readonly rack: string | null;
-    readonly pod: string | null;
-  }[];
-  readonly topics: readonly {
-    readonly errorCode: number;
-    readonly name: string | null;
-    readonly partitions: readonly {
-      readonly partitionIndex: number;
-      readonly leaderId: number;
-      readonly replicaNodes: readonly number[];
-      readonly isrNodes: readonly number[];
-    }[];
-  }[];
-}): PodCluster {
+export function clusterFromMetadata(response: MetadataResponse): PodCluster {
   const topics: PodTopic[] = [];
   for (const { errorCode, name, partitions } of response.topics) {
     if (errorCode !== ErrorCode.NONE || name === null) continue;
@@ -47,18 +31,10 @@ export function clusterFromMetadata(response: {
 /**
  * Returns the brokers of a DescribeCluster response, or an empty array if it lists controllers.
  * From version 2, the response includes fenced brokers if the request set `includeFencedBrokers`.
- *
- * @param response A `DescribeClusterResponse`, or any object with these fields of it.
  */
-export function brokersFromDescribeCluster(response: {
-  readonly endpointType: number;
-  readonly brokers: readonly {
-    readonly brokerId: number;
-    readonly rack: string | null;
-    readonly pod: string | null;
-    readonly isFenced: boolean;
-  }[];
-}): readonly PodBroker[] {
+export function brokersFromDescribeCluster(
+  response: DescribeClusterResponse,
+): readonly PodBroker[] {
   const { endpointType, brokers } = response;
   if (endpointType !== EndpointType.BROKER) return [];
   return brokers.map(({ brokerId: id, rack, pod, isFenced }) => ({ id, rack, pod, isFenced }));

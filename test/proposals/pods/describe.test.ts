@@ -1,26 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { describePods } from "kafka-wire/pods";
-import { groupByPod } from "../../../codec/proposals/pods/describe.ts";
 
-describe("groupByPod", () => {
-  it("always includes an entry for null", () => {
-    expect([...groupByPod([])]).toEqual([[null, []]]);
-    expect([...groupByPod([{ id: 1, pod: "b" }])]).toEqual([["b", [{ id: 1, pod: "b" }]], [
-      null,
-      [],
-    ]]);
-  });
+describe("describePods", () => {
   it("sorts pods by name and keeps the empty name, null and different cases apart", () => {
     const nodes = ["b", null, "", "a", "B", undefined, "a"].map((pod, id) => ({
       id,
       ...pod !== undefined && { pod },
     }));
-    const found = Array.from(groupByPod(nodes), ([pod, own]) => [pod, own.map(({ id }) => id)]);
+    const found = describePods({ brokers: nodes, topics: [] }).map((it) => [it.pod, it.brokers]);
     expect(found).toEqual([["", [2]], ["B", [4]], ["a", [3, 6]], ["b", [0]], [null, [1, 5]]]);
   });
-});
 
-describe("describePods", () => {
   const brokers = [
     { id: 3, rack: "r1", pod: "c" },
     { id: 2, rack: null, pod: "m", isFenced: true },
