@@ -1,5 +1,3 @@
-/// <reference lib="dom" />
-
 import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { containsSecret, KeyLog } from "../../../capture/tls/key_log.ts";
 import { ALL_EVENTS, MIN_PERIOD_SECONDS } from "../protocol.ts";

@@ -1,7 +1,5 @@
 // The title, buttons, properties and notices above the field tree, and the status bar.
 
-/// <reference lib="dom" />
-
 import { formatNumber } from "../../../capture/format.ts";
 import type { EventDetails, ExportFormat } from "../protocol.ts";
 import type { Actions } from "./actions.ts";

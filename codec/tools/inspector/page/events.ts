@@ -1,11 +1,9 @@
-/// <reference lib="dom" />
-
 import type { EventRow } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
 import { BlockCache } from "./block_cache.ts";
 import { formatClock, formatTimeZone } from "./clock.ts";
 import { byId, createElement, hasModifier, setAttributes, setText } from "./dom.ts";
-import { requestFilterMenu } from "./filter.ts";
+import type { FilterBar } from "./filter.ts";
 import { getCurrentSource, isBusy, isListVisible, type PageState } from "./state.ts";
 import { VirtualList } from "./virtual_list.ts";
 
@@ -63,7 +61,7 @@ export class EventList {
   readonly #rows: BlockCache<EventRow>;
   readonly #lengths = new Map<string, number>();
 
-  constructor(actions: Actions) {
+  constructor(actions: Actions, filterBar: FilterBar) {
     this.#actions = actions;
     this.#list = new VirtualList(
       this.#element,
@@ -81,7 +79,7 @@ export class EventList {
     );
     this.#element.addEventListener("keydown", (event) => this.#handleKey(event));
     this.#element.addEventListener("mousedown", (event) => this.#handleMouseDown(event));
-    this.#element.addEventListener("contextmenu", (event) => this.#handleContextMenu(event));
+    this.#element.addEventListener("contextmenu", (event) => this.#openMenu(event, filterBar));
     actions.store.subscribe((state, previous) => this.#render(state, previous));
   }
 
@@ -166,12 +164,12 @@ export class EventList {
     void this.#actions.selectPosition(position);
   }
 
-  async #handleContextMenu(event: MouseEvent): Promise<void> {
+  async #openMenu(event: MouseEvent, filterBar: FilterBar): Promise<void> {
     const position = this.#list.findIndex(event);
     if (position === undefined) return;
     event.preventDefault();
     await this.#actions.selectPosition(position);
-    requestFilterMenu({ x: event.clientX, y: event.clientY });
+    await filterBar.openMenu({ x: event.clientX, y: event.clientY });
   }
 
   #handleKey(event: KeyboardEvent): void {

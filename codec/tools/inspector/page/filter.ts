@@ -1,5 +1,3 @@
-/// <reference lib="dom" />
-
 import { ALL_EVENTS } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
 import { byId, createButton, onSubmit, setInputError } from "./dom.ts";
@@ -15,13 +13,7 @@ interface MenuRequest {
 /** Set by the build, because importing the filter would add every codec to the page. */
 declare const FILTER_FIELDS: readonly (readonly [name: string, description: string])[];
 
-const MENU_EVENT = "filter-menu";
 const VIEWPORT_MARGIN_PX = 4;
-
-/** Opens the menu of suggested filters. Other views call this on a right-click. */
-export function requestFilterMenu(request: MenuRequest): void {
-  dispatchEvent(new CustomEvent(MENU_EVENT, { detail: request }));
-}
 
 /** The filter input, its switches, and the menu of suggested filters for the selection. */
 export class FilterBar {
@@ -46,7 +38,6 @@ export class FilterBar {
       void actions.updateQuery({ isSlowestFirst }, isSlowestFirst ? null : undefined);
     });
     byId("filter-clear").addEventListener("click", () => this.#apply(""));
-    addEventListener(MENU_EVENT, (event) => this.#openMenu((event as CustomEvent).detail));
     addEventListener("pointerdown", ({ target }) => {
       if (!this.#menu.contains(target as Node)) this.#menu.hidden = true;
     });
@@ -54,31 +45,8 @@ export class FilterBar {
     actions.store.subscribe((state, previous) => this.#render(state, previous));
   }
 
-  /** Opens the menu next to an element. At the tree, it suggests filters for the selected field. */
-  openMenuAt(element: Element): void {
-    const { left, bottom } = element.getBoundingClientRect();
-    const nodeId = element.id === "tree" ? this.#actions.state.tree.selected : null;
-    const y = Math.min(bottom, innerHeight / 2);
-    void this.#openMenu({ x: left + 12, y, nodeId: nodeId ?? undefined });
-  }
-
-  #render(state: PageState, previous: PageState): void {
-    const { filter, isErrorsOnly, isSlowestFirst } = getCurrentSource(state)?.query ?? ALL_EVENTS;
-    const oldFilter = getCurrentSource(previous)?.query.filter ?? "";
-    this.#errorsOnly.checked = isErrorsOnly;
-    this.#slowestFirst.checked = isSlowestFirst;
-    this.#slowestFirst.parentElement!.hidden = !getCurrentSource(state)?.progress.timing;
-    setInputError("filter", state.filterError);
-    byId("filter-clear").hidden = filter === "";
-    if (state.sourceId !== previous.sourceId || filter !== oldFilter) this.#input.value = filter;
-  }
-
-  #apply(filter: string): void {
-    this.#input.value = filter;
-    void this.#actions.updateQuery({ filter });
-  }
-
-  async #openMenu({ x, y, nodeId }: MenuRequest): Promise<void> {
+  /** Opens the menu of suggested filters for the selected event. */
+  async openMenu({ x, y, nodeId }: MenuRequest): Promise<void> {
     const { details } = this.#actions.state;
     if (!details) return;
     this.#opener = document.activeElement as HTMLElement | null;
@@ -97,6 +65,30 @@ export class FilterBar {
     menu.style.left = `${clamp(x, innerWidth - menu.offsetWidth)}px`;
     menu.style.top = `${clamp(y, innerHeight - menu.offsetHeight)}px`;
     items[0]?.focus();
+  }
+
+  /** Opens the menu next to an element. At the tree, it suggests filters for the selected field. */
+  openMenuAt(element: Element): void {
+    const { left, bottom } = element.getBoundingClientRect();
+    const nodeId = element.id === "tree" ? this.#actions.state.tree.selected : null;
+    const y = Math.min(bottom, innerHeight / 2);
+    void this.openMenu({ x: left + 12, y, nodeId: nodeId ?? undefined });
+  }
+
+  #render(state: PageState, previous: PageState): void {
+    const { filter, isErrorsOnly, isSlowestFirst } = getCurrentSource(state)?.query ?? ALL_EVENTS;
+    const oldFilter = getCurrentSource(previous)?.query.filter ?? "";
+    this.#errorsOnly.checked = isErrorsOnly;
+    this.#slowestFirst.checked = isSlowestFirst;
+    this.#slowestFirst.parentElement!.hidden = !getCurrentSource(state)?.progress.timing;
+    setInputError("filter", state.filterError);
+    byId("filter-clear").hidden = filter === "";
+    if (state.sourceId !== previous.sourceId || filter !== oldFilter) this.#input.value = filter;
+  }
+
+  #apply(filter: string): void {
+    this.#input.value = filter;
+    void this.#actions.updateQuery({ filter });
   }
 
   #closeMenu(): void {

@@ -1,5 +1,3 @@
-/// <reference lib="dom" />
-
 import { formatCount } from "../../../capture/format.ts";
 import { ALL_EVENTS, type EventRow, type FindingsReport, type ShownFinding } from "../protocol.ts";
 import type { Actions } from "./actions.ts";

@@ -1,5 +1,3 @@
-/// <reference lib="dom" />
-
 import { ROW_BYTES, toAscii, toHexPairs } from "../../../analysis/text/bytes.ts";
 import type { AnnotatedByte, OffsetRange } from "../protocol.ts";
 import type { Actions } from "./actions.ts";

@@ -1,7 +1,5 @@
 // The page's entry point. It connects the views to the elements of index.html.
 
-/// <reference lib="dom" />
-
 import { Actions } from "./actions.ts";
 import { setUpDetailsPane } from "./details.ts";
 import { byId } from "./dom.ts";
@@ -23,11 +21,12 @@ setUpStartScreen(actions);
 setUpToolbar(actions);
 new FindingList(actions);
 new TimelineView(actions);
-new EventList(actions);
+const filterBar = new FilterBar(actions);
+new EventList(actions, filterBar);
 setUpDetailsPane(actions);
-new FieldTree(actions);
+new FieldTree(actions, filterBar);
 new HexView(actions);
 new RecordViewer(actions);
 setUpSplitters();
 setUpReportTabs(actions);
-setUpShortcuts(actions, new FilterBar(actions));
+setUpShortcuts(actions, filterBar);

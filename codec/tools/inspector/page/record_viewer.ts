@@ -1,5 +1,3 @@
-/// <reference lib="dom" />
-
 import { formatCount, formatNumber } from "../../../capture/format.ts";
 import type { RecordPart } from "../protocol.ts";
 import type { Actions } from "./actions.ts";

@@ -1,5 +1,3 @@
-/// <reference lib="dom" />
-
 import type { Actions } from "./actions.ts";
 import { byId, createElement } from "./dom.ts";
 import { getCurrentSource } from "./state.ts";

@@ -1,5 +1,3 @@
-/// <reference lib="dom" />
-
 import type { Actions } from "./actions.ts";
 import { byId, hasModifier } from "./dom.ts";
 import type { FilterBar } from "./filter.ts";

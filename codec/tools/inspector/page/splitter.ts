@@ -1,5 +1,3 @@
-/// <reference lib="dom" />
-
 import { byId, hasModifier } from "./dom.ts";
 
 const MIN_PERCENT = 10;

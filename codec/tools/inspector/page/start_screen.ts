@@ -1,7 +1,5 @@
 // The start screen, and every way to open a source: picking, dropping and pasting.
 
-/// <reference lib="dom" />
-
 import { formatCount } from "../../../capture/format.ts";
 import { containsSecret } from "../../../capture/tls/key_log.ts";
 import { parseBase64 } from "../../../protocol/wire/base64.ts";
@@ -14,12 +12,8 @@ import { isListVisible, type PageState } from "./state.ts";
 /** Sets up the start screen. */
 export function setUpStartScreen(actions: Actions): void {
   const { store } = actions;
-  const fileInput = byId<HTMLInputElement>("file");
-  byId("choose-files").addEventListener("click", () => fileInput.click());
-  fileInput.addEventListener("change", () => {
-    void actions.openFiles([...fileInput.files ?? []]);
-    fileInput.value = ""; // Otherwise, choosing the same file again fires no event.
-  });
+  setUpFilePicker("choose-files", "file", (files) => actions.openFiles(files));
+  setUpFilePicker("choose-key-log", "key-log-file", (files) => actions.addKeyLogs(files));
   const openExample = (id: string) => {
     const bytes = parseBase64(byId(`${id}-source`).textContent!.trim())!;
     actions.open(`${id}.pcap`, new Blob([bytes]));
@@ -37,36 +31,30 @@ export function setUpStartScreen(actions: Actions): void {
   byId("toggle-start").addEventListener("click", () => {
     store.update({ isStartScreenVisible: !store.state.isStartScreenVisible });
   });
-  setUpKeyLog(actions);
   setUpOptions(actions);
   setUpDragAndDrop(actions);
   store.subscribe(render);
 }
 
-function render(
-  state: PageState,
-  previous: PageState,
-): void {
-  const { sources, isStartScreenVisible, error, tab } = state;
+function render(state: PageState, previous: PageState): void {
+  const { sources, isStartScreenVisible, error, tab, keyLogs: { length } } = state;
   byId("start").hidden = !isStartScreenVisible;
   byId("workspace").hidden = isStartScreenVisible;
   document.body.classList.toggle("has-workspace", !isStartScreenVisible);
   byId("toggle-start").hidden = byId("reload").hidden = sources.length === 0;
   setText(byId("toggle-start"), isStartScreenVisible ? "Back to the capture" : "Open…");
   setText(byId("alert"), error);
+  setText(byId("key-log-status"), length === 0 ? "" : `${formatCount(length, "key log")} loaded`);
   if (!previous.isStartScreenVisible || isStartScreenVisible) return;
   byId(isListVisible(state) ? "events" : `tab-${tab}`).focus();
 }
 
-function setUpKeyLog(actions: Actions): void {
-  const input = byId<HTMLInputElement>("key-log-file");
-  byId("choose-key-log").addEventListener("click", () => input.click());
+function setUpFilePicker(buttonId: string, inputId: string, open: (files: File[]) => void): void {
+  const input = byId<HTMLInputElement>(inputId);
+  byId(buttonId).addEventListener("click", () => input.click());
   input.addEventListener("change", () => {
-    if (input.files?.length) void actions.addKeyLogs([...input.files]);
-    input.value = "";
-  });
-  actions.store.subscribe(({ keyLogs: { length } }) => {
-    setText(byId("key-log-status"), length === 0 ? "" : `${formatCount(length, "key log")} loaded`);
+    if (input.files?.length) open([...input.files]);
+    input.value = ""; // Otherwise, choosing the same file again fires no event.
   });
 }
 

@@ -1,5 +1,3 @@
-/// <reference lib="dom" />
-
 import uPlot from "uplot";
 import { formatThreeDigits } from "../../../analysis/text/strings.ts";
 import { formatNumber } from "../../../capture/format.ts";

@@ -1,7 +1,5 @@
 // The bar at the top of the workspace: the file selector, the progress indicator and the tabs.
 
-/// <reference lib="dom" />
-
 import { type Progress, type Tab, TABS } from "../protocol.ts";
 import { type Actions, formatProgress } from "./actions.ts";
 import { byId, createElement, setAttributes, setParagraphs, setText } from "./dom.ts";

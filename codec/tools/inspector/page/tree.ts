@@ -1,9 +1,7 @@
-/// <reference lib="dom" />
-
 import type { FieldNode, OffsetRange } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
 import { byId, createElement, hasModifier } from "./dom.ts";
-import { requestFilterMenu } from "./filter.ts";
+import type { FilterBar } from "./filter.ts";
 import type { PageState, TreeState } from "./state.ts";
 import { VirtualList } from "./virtual_list.ts";
 
@@ -28,11 +26,11 @@ export class FieldTree {
   readonly #list = new VirtualList(this.#element, (index) => this.#renderRow(index));
   #rows: readonly TreeRow[] = [];
 
-  constructor(actions: Actions) {
+  constructor(actions: Actions, filterBar: FilterBar) {
     this.#actions = actions;
     this.#element.addEventListener("keydown", (event) => this.#handleKey(event));
     this.#element.addEventListener("mousedown", (event) => this.#handleMouseDown(event));
-    this.#element.addEventListener("contextmenu", (event) => this.#handleContextMenu(event));
+    this.#element.addEventListener("contextmenu", (event) => this.#openMenu(event, filterBar));
     this.#element.addEventListener("pointermove", (event) => this.#hover(this.#findNode(event)));
     this.#element.addEventListener("pointerleave", () => this.#hover(undefined));
     this.#element.addEventListener("focus", () => {
@@ -101,12 +99,12 @@ export class FieldTree {
     if (event.detail === 2 && !node.hasChildren && node.isInRecord) void this.#actions.viewRecord();
   }
 
-  #handleContextMenu(event: MouseEvent): void {
+  #openMenu(event: MouseEvent, filterBar: FilterBar): void {
     const node = this.#findNode(event);
     if (!node) return;
     event.preventDefault();
     this.#select(node);
-    requestFilterMenu({ x: event.clientX, y: event.clientY, nodeId: node.id });
+    void filterBar.openMenu({ x: event.clientX, y: event.clientY, nodeId: node.id });
   }
 
   /** Follows the tree view pattern of the ARIA Authoring Practices Guide. */

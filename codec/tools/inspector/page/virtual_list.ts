@@ -1,5 +1,3 @@
-/// <reference lib="dom" />
-
 import { createElement, setAttributes } from "./dom.ts";
 
 /**

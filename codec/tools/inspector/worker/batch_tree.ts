@@ -3,6 +3,7 @@
 
 import { expandCoordinatorRecord, isStruct } from "../../../analysis/event_fields.ts";
 import { formatPayload } from "../../../analysis/text/bytes.ts";
+import { formatTimestamp } from "../../../analysis/text/records.ts";
 import type {
   LogBatchEvent,
   LogRecordEvent,
@@ -20,8 +21,6 @@ type AnyBatch = RecordBatch | LogBatchEvent;
 /** A record of a message or of a log segment. */
 export type AnyRecord = Omit<LogRecordEvent, "kind" | "id" | "batch">;
 
-/** The last millisecond of the year 9999. */
-const MAX_DATE_MS = 253_402_300_799_999n;
 const TYPE_SIZES = { int8: 1, int16: 2, int32: 4, uint32: 4, int64: 8 };
 
 /** Returns the number of bytes before the records or, for magic 0 and 1, before the key. */
@@ -186,9 +185,4 @@ export function createValueNode(
   }
   const needsQuotes = typeof value === "string" && !/^«\d+ bytes»$/.test(value);
   return { ...node, value: needsQuotes ? JSON.stringify(value) : formatScalar(node.label, value) };
-}
-
-/** Returns a timestamp in ISO 8601 format, or as a number if it is not a valid date. */
-export function formatTimestamp(ms: bigint): string {
-  return ms < 0n || ms > MAX_DATE_MS ? `${ms}` : new Date(Number(ms)).toISOString();
 }

@@ -1,11 +1,11 @@
-// Growable arrays of numbers for the event index. A 200 MB capture has up to 800,000 events, which
+// Growable arrays for the event index. A 200 MB capture has up to 800,000 events, which
 // take about 90 MB in typed arrays and several times as much as objects.
 //
 // A column is a list of fixed-size chunks, so growing never copies. A chunk is allocated only when
 // one of its rows gets a value other than the default.
 //
-// The two classes are identical on purpose. With a single class, V8 sees several array types at
-// each access, which is much slower.
+// The two numeric classes are identical on purpose. With a single class, V8 sees several array
+// types at each access, which is much slower.
 
 const CHUNK_BITS = 15;
 const CHUNK_SIZE = 1 << CHUNK_BITS;
@@ -52,5 +52,35 @@ export class Float64Column {
     if (value === this.#default && !this.#chunks[i]) return;
     (this.#chunks[i] ??= new Float64Array(CHUNK_SIZE).fill(this.#default))[row & CHUNK_MASK] =
       value;
+  }
+}
+
+/** A column with few distinct values, or lists of them. Each is stored once, and rows refer to it. */
+export class DictionaryColumn<Value> {
+  readonly #codes = new Int32Column();
+  /** By code. The first is the default. */
+  readonly #values: Value[] = [];
+  readonly #codesByKey = new Map<unknown, number>();
+  #freeCharacters: number;
+
+  /** @param maxCharacters Bounds the memory. After that, rows with new values have the default. */
+  constructor(defaultValue: Value, maxCharacters = Infinity) {
+    this.#freeCharacters = maxCharacters;
+    this.set(0, defaultValue);
+  }
+
+  get(row: number): Value {
+    return this.#values[this.#codes.get(row)]!;
+  }
+
+  set(row: number, value: Value): void {
+    const key = Array.isArray(value) ? JSON.stringify(value) : value;
+    let code = this.#codesByKey.get(key);
+    if (code === undefined && this.#freeCharacters > 0) {
+      this.#freeCharacters -= `${key}`.length;
+      code = this.#values.push(value) - 1;
+      this.#codesByKey.set(key, code);
+    }
+    this.#codes.set(row, code);
   }
 }

@@ -210,7 +210,7 @@ function describeFailure({ failedAt, bodyStart }: UndecodableEvent): Notice | un
 
 /** The flags come from the index, because a frame that is decoded alone loses its context. */
 function listFrameNotices(index: EventIndex, row: number, event: FrameEvent): Notice[] {
-  const warnings = index.getFrameFlags(row).map((flag) => FLAG_DESCRIPTIONS[flag]);
+  const warnings = index.columns.flags.get(row).map((flag) => FLAG_DESCRIPTIONS[flag]);
   const missing = index.columns.missingBytes.get(row);
   if (missing > 0) warnings.push(`The capture is missing ${formatCount(missing, "byte")} of it.`);
   if (event.masked) {

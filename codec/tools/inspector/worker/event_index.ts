@@ -29,42 +29,9 @@ import { limitName } from "../../../capture/kafka/resources.ts";
 import type { CaptureTime } from "../../../capture/packet.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import type { JoinGroupRequest } from "../../../protocol/messages/join-group.ts";
-import { ABSENT, Float64Column, Int32Column } from "./columns.ts";
+import { ABSENT, DictionaryColumn, Float64Column, Int32Column } from "./columns.ts";
 import { findWorstError, getRecordTypeName } from "./format.ts";
 import { TextColumn } from "./text_column.ts";
-
-const KINDS = [
-  "message",
-  "undecodable",
-  "sasl",
-  "connection",
-  "gap",
-  "batch",
-  "record",
-  "warning",
-] as const;
-const DIRECTIONS = ["request", "response"] as const;
-const FRAME_FLAGS: readonly FrameFlag[] = [
-  "truncated",
-  "fallback",
-  "inferred",
-  "trailing-bytes",
-  "late-pair",
-  "deprecated-version",
-  "retransmitted",
-  "ambiguous",
-];
-const REASONS = [
-  "unsupported-version",
-  "unknown-api",
-  "malformed",
-  "orphan",
-  "short-header",
-  "invalid-header",
-  "snaplen",
-  "lost-segment",
-  "discarded",
-] as const;
 
 /** The width in characters that the notes of a frame are fitted into. */
 const NOTES_WIDTH = 80;
@@ -82,15 +49,6 @@ const MEMBER_APIS = new Set<number>([
   ApiKey.StreamsGroupHeartbeat,
 ]);
 
-/** Bits of the `flags` column. */
-export const RowFlag = {
-  FRAME_FLAGS: 0xffff,
-  HAS_ISSUES: 1 << 16,
-  HAS_TOPIC_NAMES: 1 << 17,
-  THROTTLED: 1 << 18,
-  CONTROL_BATCH: 1 << 19,
-} as const;
-
 /** The events that are rare and small enough to be stored as objects. */
 export type StoredEvent = Extract<
   CaptureEvent,
@@ -100,11 +58,15 @@ export type StoredEvent = Extract<
 /** The columns of the index. */
 class Columns {
   readonly id = new Int32Column();
-  readonly kind = new Int32Column();
-  readonly direction = new Int32Column(ABSENT);
-  readonly flags = new Int32Column();
+  readonly kind = new DictionaryColumn<CaptureEvent["kind"]>("message");
+  readonly direction = new DictionaryColumn<Direction | undefined>(undefined);
+  readonly flags = new DictionaryColumn<readonly FrameFlag[]>([]);
+  readonly hasIssues = new DictionaryColumn(false);
+  readonly hasTopicNames = new DictionaryColumn(false);
+  readonly isThrottled = new DictionaryColumn(false);
+  readonly isControlBatch = new DictionaryColumn(false);
   /** Why a frame is undecodable. */
-  readonly reason = new Int32Column(ABSENT);
+  readonly reason = new DictionaryColumn<UndecodableEvent["reason"] | undefined>(undefined);
   readonly connection = new Int32Column(ABSENT);
   readonly seconds = new Float64Column();
   readonly nanoseconds = new Int32Column(ABSENT);
@@ -112,8 +74,8 @@ class Columns {
   readonly version = new Int32Column(ABSENT);
   readonly requestedVersion = new Int32Column(ABSENT);
   readonly correlationId = new Int32Column();
-  /** An index into the string table. */
-  readonly name = new Int32Column();
+  /** The client ID of a frame, the codec of a batch, or the type name of a record. */
+  readonly name = new DictionaryColumn<string | null | undefined>(undefined);
   readonly size = new Float64Column();
   readonly missingBytes = new Float64Column();
   /** The byte position of a frame in its TCP stream, or of a batch in its log segment. */
@@ -134,8 +96,8 @@ class Columns {
   readonly sessionTimeoutMs = new Int32Column();
   /** The most severe error code of a response. */
   readonly errorCode = new Int32Column();
-  /** An index into the lists of topics. */
-  readonly topics = new Int32Column();
+  /** The topics of a frame or, if it has errors for topics, those topics. */
+  readonly topics = new DictionaryColumn<readonly string[]>([], MAX_TOPIC_LIST_CHARACTERS);
   /** The errors and contents of a frame, as the CLI prints them. */
   readonly notes = new TextColumn();
   /** The number of records in a batch. */
@@ -167,15 +129,10 @@ export class EventIndex {
   readonly #storesFrames: boolean;
   readonly #extentOffsets = new Float64Column();
   readonly #extentLengths = new Float64Column();
-  readonly #names: (string | null | undefined)[] = [undefined];
-  readonly #nameIndexes = new Map<string | null, number>();
-  readonly #topicLists: (readonly string[])[] = [[]];
-  readonly #topicListIndexes = new Map<string, number>();
   /** The broker's address, by connection. */
   readonly #servers = new Map<number, string>();
   /** The rows of the requests that wait for a response, by connection. */
   readonly #waiting = new Map<number, number[]>();
-  #topicListCharacters = 0;
   #extentCount = 0;
 
   constructor(storesFrames: boolean) {
@@ -187,15 +144,13 @@ export class EventIndex {
     const row = this.length++;
     const { columns } = this;
     columns.id.set(row, event.id);
-    columns.kind.set(row, KINDS.indexOf(event.kind));
+    columns.kind.set(row, event.kind);
     if (event.kind === "batch") return this.#addBatch(row, event);
     if (event.kind === "record") return this.#addRecord(row, event);
 
     if ("connection" in event) columns.connection.set(row, event.connection);
     if (event.kind === "connection") this.#addConnection(row, event);
-    if ("direction" in event && event.direction) {
-      columns.direction.set(row, DIRECTIONS.indexOf(event.direction));
-    }
+    if ("direction" in event) columns.direction.set(row, event.direction);
     if ("time" in event && event.time) {
       this.startTime ??= event.time;
       columns.seconds.set(row, event.time.seconds);
@@ -220,13 +175,9 @@ export class EventIndex {
     return ABSENT;
   }
 
-  getKind(row: number): CaptureEvent["kind"] {
-    return KINDS[this.columns.kind.get(row)]!;
-  }
-
   /** Returns whether a row is a request or response, decodable or not. */
   isFrame(row: number): boolean {
-    const kind = this.getKind(row);
+    const kind = this.columns.kind.get(row);
     return kind === "message" || kind === "undecodable";
   }
 
@@ -235,19 +186,10 @@ export class EventIndex {
     return this.columns.parentRow.get(row) !== ABSENT;
   }
 
-  getDirection(row: number): Direction | undefined {
-    return DIRECTIONS[this.columns.direction.get(row)];
-  }
-
   getTime(row: number): CaptureTime | undefined {
     const nanoseconds = this.columns.nanoseconds.get(row);
     if (nanoseconds === ABSENT) return undefined;
     return { seconds: this.columns.seconds.get(row), nanoseconds };
-  }
-
-  /** Returns the client ID of a frame, the codec of a batch, or the type name of a record. */
-  getName(row: number): string | null | undefined {
-    return this.#names[this.columns.name.get(row)];
   }
 
   /** Returns the address of the broker that the connection of a row goes to. */
@@ -259,25 +201,6 @@ export class EventIndex {
   getBrokerName(address = ""): string {
     const nodeId = this.nodeIds.get(address);
     return nodeId === undefined ? address : `broker ${nodeId}`;
-  }
-
-  /** Returns the topics of a frame or, if it has errors for topics, those topics. */
-  getTopics(row: number): readonly string[] {
-    return this.#topicLists[this.columns.topics.get(row)]!;
-  }
-
-  getReason(row: number): UndecodableEvent["reason"] | undefined {
-    return REASONS[this.columns.reason.get(row)];
-  }
-
-  getFrameFlags(row: number): FrameFlag[] {
-    const bits = this.columns.flags.get(row);
-    return FRAME_FLAGS.filter((_, i) => bits & 1 << i);
-  }
-
-  /** Returns whether a {@linkcode RowFlag} is set. */
-  hasFlag(row: number, flag: number): boolean {
-    return (this.columns.flags.get(row) & flag) !== 0;
   }
 
   /** Returns the ranges of the file that hold the bytes of a row. */
@@ -326,7 +249,7 @@ export class EventIndex {
     columns.requestedVersion.set(row, event.requestedVersion);
     columns.correlationId.set(row, header.correlationId);
     columns.latencyMs.set(row, event.latencyMs);
-    this.#setName(row, header.clientId);
+    columns.name.set(row, header.clientId);
     if (enclosedBy !== undefined) columns.parentRow.set(row, this.findRow(enclosedBy));
     const pairedRow = pairedWith === undefined ? ABSENT : this.findRow(pairedWith);
     if (pairedRow !== ABSENT) {
@@ -334,11 +257,10 @@ export class EventIndex {
       columns.pairedRow.set(pairedRow, row);
     }
 
-    let flags = getThrottleTimeMs(event) > 0 ? RowFlag.THROTTLED : 0;
-    for (const flag of event.flags) flags |= 1 << FRAME_FLAGS.indexOf(flag);
-    if (event.kind === "undecodable") columns.reason.set(row, REASONS.indexOf(event.reason));
-    else flags |= this.#addMessage(event);
-    columns.flags.set(row, flags);
+    columns.flags.set(row, [...event.flags]);
+    columns.isThrottled.set(row, getThrottleTimeMs(event) > 0);
+    if (event.kind === "undecodable") columns.reason.set(row, event.reason);
+    else this.#addMessage(row, event);
 
     const { connection, direction } = event;
     if (event.kind === "message" && MEMBER_APIS.has(event.apiKey)) {
@@ -353,7 +275,7 @@ export class EventIndex {
 
     const error = findWorstError(event);
     columns.errorCode.set(row, error?.code);
-    this.#setTopics(
+    columns.topics.set(
       row,
       error?.topic === undefined ? [...findTopics(event)] : listFailedTopics(event),
     );
@@ -364,11 +286,10 @@ export class EventIndex {
     }
   }
 
-  /** Stores the topic names of a message, and returns its row flags. */
-  #addMessage({ topicNames, issues }: MessageEvent): number {
+  #addMessage(row: number, { topicNames, issues }: MessageEvent): void {
     for (const id in topicNames) this.topicNames.set(id, topicNames[id]!);
-    return (issues.length > 0 ? RowFlag.HAS_ISSUES : 0) |
-      (topicNames ? RowFlag.HAS_TOPIC_NAMES : 0);
+    this.columns.hasTopicNames.set(row, topicNames !== undefined);
+    this.columns.hasIssues.set(row, issues.length > 0);
   }
 
   /** A member may learn its ID only from the response to its first request. */
@@ -387,46 +308,22 @@ export class EventIndex {
     columns.position.set(row, event.fileOffset);
     columns.logOffset.set(row, Number(event.baseOffset));
     columns.recordCount.set(row, event.count ?? 0);
-    this.#setName(row, event.codec);
-    const flags = (event.issues.length > 0 ? RowFlag.HAS_ISSUES : 0) |
-      (event.isControl ? RowFlag.CONTROL_BATCH : 0);
-    columns.flags.set(row, flags);
+    columns.name.set(row, event.codec);
+    columns.hasIssues.set(row, event.issues.length > 0);
+    columns.isControlBatch.set(row, event.isControl);
   }
 
   #addRecord(row: number, event: LogRecordEvent): void {
     const { columns } = this;
     const { value } = event;
-    const name = getRecordTypeName(event);
     if (event.metadata) this.isMetadataLog = true;
-    this.#setName(row, name);
+    columns.name.set(row, getRecordTypeName(event));
     columns.parentRow.set(row, this.findRow(event.batch));
     columns.version.set(row, event.metadata?.version);
     columns.logOffset.set(row, Number(event.offset));
     // A redacted value is a placeholder such as "«12 bytes»".
     columns.size.set(row, typeof value === "string" ? Number(/\d+/.exec(value)) : value?.length);
-    if (event.issues.length > 0) columns.flags.set(row, RowFlag.HAS_ISSUES);
-  }
-
-  #setTopics(row: number, topics: readonly string[]): void {
-    if (topics.length === 0) return;
-    const key = JSON.stringify(topics);
-    let index = this.#topicListIndexes.get(key);
-    if (index === undefined && this.#topicListCharacters < MAX_TOPIC_LIST_CHARACTERS) {
-      this.#topicListCharacters += key.length;
-      index = this.#topicLists.push(topics) - 1;
-      this.#topicListIndexes.set(key, index);
-    }
-    this.columns.topics.set(row, index);
-  }
-
-  #setName(row: number, name: string | null | undefined): void {
-    if (name === undefined) return;
-    let index = this.#nameIndexes.get(name);
-    if (index === undefined) {
-      index = this.#names.push(name) - 1;
-      this.#nameIndexes.set(name, index);
-    }
-    this.columns.name.set(row, index);
+    columns.hasIssues.set(row, event.issues.length > 0);
   }
 }
 

@@ -18,7 +18,7 @@ import { LOG_OVERHEAD } from "../../../protocol/records/layout.ts";
 import { toDataView } from "../../../protocol/wire/bytes.ts";
 import { getBatchHeaderSize } from "./batch_tree.ts";
 import { ABSENT } from "./columns.ts";
-import { type EventIndex, RowFlag } from "./event_index.ts";
+import type { EventIndex } from "./event_index.ts";
 import { decompressors, readBytes, type Source } from "./source.ts";
 
 /** A decoded frame. Its bytes are redacted unless redaction is off. */
@@ -67,11 +67,11 @@ export class EventReader {
   /** Decodes the frame of a row. Returns `undefined` if its bytes are not available. */
   async readFrame(row: number): Promise<DecodedFrame | undefined> {
     const index = this.#index;
-    const direction = index.getDirection(row);
+    const direction = index.columns.direction.get(row);
     const isNested = index.isNested(row);
     const outerRow = isNested ? index.columns.parentRow.get(row) : row;
     const tracker = new KafkaTracker(registry, this.#options);
-    if (index.hasFlag(outerRow, RowFlag.HAS_TOPIC_NAMES)) this.#pushTopicNames(tracker);
+    if (index.columns.hasTopicNames.get(outerRow)) this.#pushTopicNames(tracker);
     tracker.open(FRAME_CONNECTION, undefined, {});
 
     // A response does not contain its API and version, so the tracker must see a request first.
@@ -92,7 +92,7 @@ export class EventReader {
       );
     if (!frame) return undefined;
     // The doubt about a pairing comes from other frames, which this tracker has not seen.
-    if (this.redact && index.getFrameFlags(row).includes("ambiguous")) {
+    if (this.redact && index.columns.flags.get(row).includes("ambiguous")) {
       redactEvent(frame, undefined, "body");
     }
     const event = frame.kind === "message"
@@ -135,12 +135,12 @@ export class EventReader {
   }
 
   async #pushRow(tracker: KafkaTracker, row: number): Promise<readonly CaptureEvent[]> {
-    const direction = this.#index.getDirection(row)!;
+    const direction = this.#index.columns.direction.get(row)!;
     const bytes = await this.readRawBytes(row);
     const events = [...tracker.push(FRAME_CONNECTION, direction, undefined, bytes)];
     const missing = this.#index.columns.size.get(row) - bytes.length;
     if (missing > 0) {
-      const cause = this.#index.getReason(row) === "snaplen" ? "snaplen" : "lost-segment";
+      const cause = this.#index.columns.reason.get(row) === "snaplen" ? "snaplen" : "lost-segment";
       events.push(...tracker.hole(FRAME_CONNECTION, direction, undefined, missing, cause));
     }
     return events;
@@ -161,13 +161,13 @@ export class EventReader {
 
   /** Returns a request frame for a response. It has no body, because pairing needs only a header. */
   #createRequest(responseRow: number): Uint8Array {
-    const { apiKey, version, requestedVersion, correlationId } = this.#index.columns;
+    const { apiKey, version, requestedVersion, correlationId, name } = this.#index.columns;
     const requested = requestedVersion.get(responseRow);
     const header = encodeRequestHeader({
       requestApiKey: apiKey.get(responseRow),
       requestApiVersion: requested >= 0 ? requested : version.get(responseRow),
       correlationId: correlationId.get(responseRow),
-      clientId: this.#index.getName(responseRow) ?? null,
+      clientId: name.get(responseRow) ?? null,
     }, 2);
     const frame = new Uint8Array(4 + header.length);
     toDataView(frame).setInt32(0, header.length);

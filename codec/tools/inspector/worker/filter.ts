@@ -1,8 +1,6 @@
 // Evaluates filters against the index, and suggests filters for the selection.
 
 import { parseFilter } from "../../../analysis/filter/filter.ts";
-import type { CaptureEvent, Direction } from "../../../capture/event.ts";
-import type { CaptureTime } from "../../../capture/packet.ts";
 import { findErrorCode } from "../../../protocol/catalog/error_codes.ts";
 import type { Path } from "../../../protocol/wire/errors.ts";
 import { ABSENT } from "./columns.ts";
@@ -10,6 +8,9 @@ import type { EventIndex } from "./event_index.ts";
 import { findApiName, formatFieldNames, quoteFilterValue } from "./format.ts";
 import { getSearchText } from "./rows.ts";
 import type { NodeSpec } from "./tree.ts";
+
+/** The properties of a frame that a filter can read, but that the index does not have. */
+const UNINDEXED = ["message", "partial", "failedAt", "topicNames", "records", "packets"];
 
 /**
  * Returns the words and quoted phrases to search for, or `undefined` if the text is a filter
@@ -38,14 +39,22 @@ export function filterIndex(index: EventIndex, expression: string): number[] | u
   if (words) return searchIndex(index, words);
   const filter = parseFilter(expression, { statistics: { start: index.startTime } });
   let needsFile = false;
-  const onMiss = (): undefined => void (needsFile = true);
+  // Every frame inherits from this object, which notices when the filter reads what is missing.
+  const unindexed = {};
+  for (const name of UNINDEXED) {
+    const get = () => {
+      needsFile = true;
+      return name === "packets" ? [] : undefined;
+    };
+    Object.defineProperty(unindexed, name, { get });
+  }
   const matches: number[] = [];
   for (let row = 0; row < index.length; row++) {
     const event = index.isFrame(row)
-      ? new IndexedFrame(index, row, onMiss)
+      ? Object.assign(Object.create(unindexed), rebuildFrame(index, row))
       : index.storedEvents.get(row);
     if (event === undefined) return undefined; // The records of a log segment are not indexed.
-    if (filter(event as CaptureEvent)) matches.push(row);
+    if (filter(event)) matches.push(row);
     if (needsFile) return undefined;
   }
   return matches;
@@ -60,68 +69,33 @@ function searchIndex(index: EventIndex, words: readonly string[]): number[] {
   return matches;
 }
 
-/** A frame event rebuilt from the index. Reading a property that is not indexed calls `onMiss`. */
-class IndexedFrame {
-  readonly kind: string;
-  readonly id: number;
-  readonly connection: number;
-  readonly direction: Direction | undefined;
-  readonly time: CaptureTime | undefined;
-  readonly header: object;
-  readonly apiKey: number | undefined;
-  readonly apiName: string | undefined;
-  readonly version: number | undefined;
-  readonly range: object;
-  readonly flags: readonly string[];
-  readonly latencyMs: number | undefined;
-  readonly reason: string | undefined;
-  readonly #onMiss: () => undefined;
-
-  constructor(index: EventIndex, row: number, onMiss: () => undefined) {
-    const { columns } = index;
-    const apiKey = columns.apiKey.get(row);
-    const latencyMs = columns.latencyMs.get(row);
-    this.#onMiss = onMiss;
-    this.kind = index.getKind(row);
-    this.id = columns.id.get(row);
-    this.connection = columns.connection.get(row);
-    this.time = index.getTime(row);
-    this.direction = index.getDirection(row);
-    this.header = { correlationId: columns.correlationId.get(row), clientId: index.getName(row) };
-    this.apiKey = apiKey < 0 ? undefined : apiKey;
-    this.apiName = findApiName(apiKey);
-    this.version = apiKey < 0 ? undefined : columns.version.get(row);
-    this.range = { length: columns.size.get(row) };
-    this.flags = index.getFrameFlags(row);
-    this.latencyMs = latencyMs < 0 ? undefined : latencyMs;
-    this.reason = index.getReason(row);
-  }
-
-  get message() {
-    return this.#onMiss();
-  }
-  get partial() {
-    return this.#onMiss();
-  }
-  get failedAt() {
-    return this.#onMiss();
-  }
-  get topicNames() {
-    return this.#onMiss();
-  }
-  get records() {
-    return this.#onMiss();
-  }
-  get packets(): readonly number[] {
-    return this.#onMiss() ?? [];
-  }
+/** Returns the properties of a frame's event that the index has. */
+function rebuildFrame(index: EventIndex, row: number): object {
+  const { columns } = index;
+  const apiKey = columns.apiKey.get(row);
+  const latencyMs = columns.latencyMs.get(row);
+  return {
+    kind: columns.kind.get(row),
+    id: columns.id.get(row),
+    connection: columns.connection.get(row),
+    time: index.getTime(row),
+    direction: columns.direction.get(row),
+    header: { correlationId: columns.correlationId.get(row), clientId: columns.name.get(row) },
+    apiKey: apiKey < 0 ? undefined : apiKey,
+    apiName: findApiName(apiKey),
+    version: apiKey < 0 ? undefined : columns.version.get(row),
+    range: { length: columns.size.get(row) },
+    flags: columns.flags.get(row),
+    latencyMs: latencyMs < 0 ? undefined : latencyMs,
+    reason: columns.reason.get(row),
+  };
 }
 
 /** Returns filters that match an event and similar ones. */
 export function suggestEventFilters(index: EventIndex, row: number): string[] {
   const { columns } = index;
-  const kind = index.getKind(row);
-  const name = index.getName(row);
+  const kind = columns.kind.get(row);
+  const name = columns.name.get(row);
   const apiKey = columns.apiKey.get(row);
   const connection = columns.connection.get(row);
   const errorCode = columns.errorCode.get(row);
@@ -135,7 +109,7 @@ export function suggestEventFilters(index: EventIndex, row: number): string[] {
     filters.push(`connection==${connection} && correlation==${columns.correlationId.get(row)}`);
     if (typeof name === "string") filters.push(`client==${quoteFilterValue(name)}`);
     if (errorCode !== 0) filters.push(`error==${findErrorCode(errorCode)?.name ?? errorCode}`);
-    filters.push(...index.getFrameFlags(row).map((flag) => `flag==${flag}`));
+    filters.push(...columns.flags.get(row).map((flag) => `flag==${flag}`));
   }
   if (kind === "record" && name) filters.push(`record==${quoteFilterValue(name)}`);
   return [...filters, `kind==${kind}`];

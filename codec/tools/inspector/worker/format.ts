@@ -6,8 +6,8 @@ import { toAscii, toHexPairs } from "../../../analysis/text/bytes.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
 import type { LogRecordEvent } from "../../../capture/event.ts";
 import { formatCount } from "../../../capture/format.ts";
-import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { findErrorCode } from "../../../protocol/catalog/error_codes.ts";
+import { findApi } from "../../../protocol/frame/headers.ts";
 import type { ResponseError } from "../../../protocol/response/find_errors.ts";
 import type { Path } from "../../../protocol/wire/errors.ts";
 import type { Severity } from "../protocol.ts";
@@ -16,11 +16,10 @@ import type { Severity } from "../protocol.ts";
 declare const FIELD_DOCS: Readonly<Record<string, string>>;
 
 const PREVIEW_BYTES = 16;
-const API_NAMES = new Map<number, string>(Object.entries(ApiKey).map(([name, key]) => [key, name]));
 
 /** Returns Kafka's name for an API key. */
 export function findApiName(apiKey: number): string | undefined {
-  return API_NAMES.get(apiKey);
+  return findApi(apiKey)?.name;
 }
 
 /** Returns the versions, tag and description of a field, or `""` if the schema lacks it. */

@@ -2,20 +2,14 @@
 
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
 import { formatCount } from "../../../capture/format.ts";
-import { recordFields } from "../../../protocol/catalog/field_locations.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
-import { secrets } from "../../../protocol/catalog/secrets.ts";
 import type { Span } from "../../../protocol/inspect/span.ts";
 import { traceRequestFrame, traceResponseFrame } from "../../../protocol/inspect/trace_frame.ts";
 import type { MessageCodec } from "../../../protocol/wire/api.ts";
 import { toDataView } from "../../../protocol/wire/bytes.ts";
-import { formatPath } from "../../../protocol/wire/errors.ts";
 import type { Notice } from "../protocol.ts";
-import { createBatchList } from "./batch_tree.ts";
 import type { DecodedFrame } from "./event_reader.ts";
-import { createFieldOverrides } from "./field_overrides.ts";
 import { SpanTree } from "./span_tree.ts";
-import type { LazyChildren } from "./tree.ts";
 
 /** Bounds memory. A message of about 12 MB has this many spans. */
 const MAX_SPANS = 300_000;
@@ -28,9 +22,10 @@ const HEADER_FIELDS = {
 
 /** Traces a frame, and returns its spans with any notices about the trace. */
 export function buildSpanTree(
-  { event, bytes }: DecodedFrame,
+  frame: DecodedFrame,
   topicNames: ReadonlyMap<string, string>,
 ): { spanTree: SpanTree; notices: Notice[] } {
+  const { event, bytes } = frame;
   const codec = event.apiKey === undefined
     ? undefined
     : registry.api(event.apiKey)?.[event.direction];
@@ -42,21 +37,7 @@ export function buildSpanTree(
     const text = `The tree is too large and omits ${formatCount(trace.omitted, "field")}.`;
     notices.push({ severity: "warning", text });
   }
-  const spanTree = new SpanTree({
-    spans,
-    bytes,
-    topicNames,
-    schemaNames: {
-      header: event.direction === "request" ? "RequestHeader" : "ResponseHeader",
-      body: codec?.name,
-    },
-    secretPaths: [...secrets, ...recordFields]
-      .filter(({ message }) => message === codec?.name).map(({ path }) => path),
-    redactedFrom: event.masked ? event.bodyStart : Infinity,
-    batches: findBatches(event, spans),
-    overrides: createFieldOverrides(event),
-  });
-  return { spanTree, notices };
+  return { spanTree: new SpanTree(frame, spans, codec?.name, topicNames), notices };
 }
 
 function traceWithCodec(codec: MessageCodec, event: FrameEvent, bytes: Uint8Array) {
@@ -98,18 +79,4 @@ function traceUnknownFrame({ direction, bodyStart }: FrameEvent, bytes: Uint8Arr
     add("body", "bytes", { start: headerEnd, role: "data", parent: body });
   }
   return spans;
-}
-
-/** Returns the batches of each `records` field, by formatted path. */
-function findBatches(event: FrameEvent, spans: readonly Span[]): Map<string, LazyChildren> {
-  const batches = new Map<string, LazyChildren>();
-  if (event.kind !== "message" || !event.records?.length) return batches;
-  const recordSets = new Map(event.records.map((set) => [formatPath(set.path), set]));
-  for (const { part, role, type, path, start, end } of spans) {
-    if (part !== "body" || role !== "data" || !/records|bytes/.test(type)) continue;
-    const key = formatPath(path);
-    const recordSet = recordSets.get(key);
-    if (recordSet?.batches.length) batches.set(key, createBatchList(recordSet, { start, end }));
-  }
-  return batches;
 }

@@ -2,9 +2,10 @@
 
 import type { Finding } from "../../../analysis/diagnosis/types.ts";
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
+import { formatTimestamp } from "../../../analysis/text/records.ts";
 import { formatName, formatString } from "../../../analysis/text/strings.ts";
 import type { RecordContents, RecordPart } from "../protocol.ts";
-import { type AnyRecord, formatTimestamp } from "./batch_tree.ts";
+import type { AnyRecord } from "./batch_tree.ts";
 
 /** The viewer creates elements for each header. The field tree lists all of them. */
 const MAX_HEADERS = 100;

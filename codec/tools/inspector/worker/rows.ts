@@ -11,7 +11,7 @@ import type { TcpConnectionEvent } from "../../../capture/event.ts";
 import { formatCount, formatEndpoint, formatNumber } from "../../../capture/format.ts";
 import type { EventRow, Severity } from "../protocol.ts";
 import { ABSENT } from "./columns.ts";
-import { type EventIndex, RowFlag, type StoredEvent } from "./event_index.ts";
+import type { EventIndex, StoredEvent } from "./event_index.ts";
 import { findApiName, getErrorSeverity, previewBytes } from "./format.ts";
 
 /** The reasons for an undecodable frame that lie in the capture, and not in the traffic. */
@@ -20,7 +20,7 @@ const NO_RESPONSE = "no response";
 
 /** Formats a row of the index. */
 export function formatRow(index: EventIndex, row: number): EventRow {
-  const kind = index.getKind(row);
+  const kind = index.columns.kind.get(row);
   const connection = index.columns.connection.get(row);
   const size = index.columns.size.get(row);
   const common: EventRow = {
@@ -29,7 +29,7 @@ export function formatRow(index: EventIndex, row: number): EventRow {
     time: getListedTime(index, row)?.toFixed(kind === "batch" || kind === "record" ? 0 : 6) ?? "",
     connection: connection === ABSENT ? "" : `${connection}`,
     broker: index.getBrokerName(index.getServer(row)),
-    direction: index.getDirection(row),
+    direction: index.columns.direction.get(row),
     title: kind,
     correlationId: "",
     size: size > 0 || kind === "record" ? formatNumber(size) : "",
@@ -56,10 +56,10 @@ export function getSearchText(index: EventIndex, row: number): string {
   return [
     broker,
     formatFrameTitle(index, row),
-    index.getName(row),
+    index.columns.name.get(row),
     isUnanswered(index, row) ? NO_RESPONSE : "",
     index.columns.notes.get(row),
-    ...index.getTopics(row),
+    ...index.columns.topics.get(row),
   ].join("\n");
 }
 
@@ -70,21 +70,21 @@ export function isError(index: EventIndex, row: number): boolean {
 }
 
 function getSeverity(index: EventIndex, row: number): Severity {
-  const hasIssues = index.hasFlag(row, RowFlag.HAS_ISSUES);
+  const hasIssues = index.columns.hasIssues.get(row);
   if (!index.isFrame(row)) {
     const event = index.storedEvents.get(row);
     if (event?.kind === "connection") return getConnectionSeverity(event);
     return hasIssues ? "error" : event && event.kind !== "sasl" ? "warning" : "normal";
   }
-  const reason = index.getReason(row);
+  const reason = index.columns.reason.get(row);
   if (reason && !CAPTURE_REASONS.includes(reason)) return "error";
   const severity = getErrorSeverity(index.columns.errorCode.get(row));
+  const flags = index.columns.flags.get(row);
   // Clients negotiate versions by trying an ApiVersions request that the broker may not support.
-  if (severity === "error" && index.getFrameFlags(row).includes("fallback")) return "routine";
+  if (severity === "error" && flags.includes("fallback")) return "routine";
   if (severity === "error" || severity === "retriable") return severity;
   if (isAbandoned(index, row)) return "retriable";
-  const isUnusual = reason || hasIssues ||
-    index.hasFlag(row, RowFlag.THROTTLED | RowFlag.FRAME_FLAGS);
+  const isUnusual = reason || hasIssues || flags.length > 0 || index.columns.isThrottled.get(row);
   return isUnusual ? "warning" : severity;
 }
 
@@ -101,8 +101,8 @@ function isUnanswered({ columns }: EventIndex, row: number): boolean {
 
 /** Returns whether the connection closed while a request, other than a long poll, was in flight. */
 function isAbandoned(index: EventIndex, row: number): boolean {
-  const { waitEndRow, apiKey } = index.columns;
-  return isUnanswered(index, row) && index.getKind(waitEndRow.get(row)) === "connection" &&
+  const { waitEndRow, apiKey, kind } = index.columns;
+  return isUnanswered(index, row) && kind.get(waitEndRow.get(row)) === "connection" &&
     !isLongPoll({ apiKey: apiKey.get(row) });
 }
 
@@ -123,7 +123,7 @@ export function formatLatency({ columns }: EventIndex, row: number): string {
 
 /** Returns the seconds since the first packet or, in a log segment, the offset. */
 export function getListedTime(index: EventIndex, row: number): number | undefined {
-  const kind = index.getKind(row);
+  const kind = index.columns.kind.get(row);
   if (kind === "batch" || kind === "record") return index.columns.logOffset.get(row);
   const time = index.getTime(row);
   const { startTime } = index;
@@ -135,30 +135,30 @@ function describeFrame(index: EventIndex, row: number): Partial<EventRow> {
   return {
     title: formatFrameTitle(index, row),
     correlationId: `${columns.correlationId.get(row)}`,
-    client: index.getName(row) ?? "",
+    client: columns.name.get(row) ?? "",
     latency: isUnanswered(index, row) ? NO_RESPONSE : formatLatency(index, row),
     notes: columns.notes.get(row),
   };
 }
 
-function describeBatch(index: EventIndex, row: number): Partial<EventRow> {
-  const codec = index.getName(row);
-  const hasIssues = index.hasFlag(row, RowFlag.HAS_ISSUES);
+function describeBatch({ columns }: EventIndex, row: number): Partial<EventRow> {
+  const codec = columns.name.get(row);
+  const hasIssues = columns.hasIssues.get(row);
   const notes = [
-    formatCount(index.columns.recordCount.get(row), "record"),
+    formatCount(columns.recordCount.get(row), "record"),
     codec !== "none" && codec,
     hasIssues && "✗ corrupt or not decompressed",
   ];
   return {
-    title: index.hasFlag(row, RowFlag.CONTROL_BATCH) ? "control batch" : "batch",
+    title: columns.isControlBatch.get(row) ? "control batch" : "batch",
     notes: notes.filter(Boolean).join("; "),
   };
 }
 
-function describeRecord(index: EventIndex, row: number): Partial<EventRow> {
-  const version = index.columns.version.get(row);
-  const title = (index.getName(row) ?? "record") + (version < 0 ? "" : ` v${version}`);
-  if (!index.hasFlag(row, RowFlag.HAS_ISSUES)) return { title };
+function describeRecord({ columns }: EventIndex, row: number): Partial<EventRow> {
+  const version = columns.version.get(row);
+  const title = (columns.name.get(row) ?? "record") + (version < 0 ? "" : ` v${version}`);
+  if (!columns.hasIssues.get(row)) return { title };
   return { title, notes: "✗ undecodable" };
 }
 

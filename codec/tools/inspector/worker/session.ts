@@ -31,6 +31,7 @@ import type {
   Timeline,
   Timing,
 } from "../protocol.ts";
+import { BlobBuilder } from "./blob_builder.ts";
 import { type DecodedEvent, decodeEvent } from "./details.ts";
 import { EventIndex } from "./event_index.ts";
 import { EventReader } from "./event_reader.ts";
@@ -52,7 +53,6 @@ import {
   type Source,
 } from "./source.ts";
 import { buildTimeline } from "./timeline.ts";
-import { ExtendedFile } from "./tls.ts";
 
 const PROGRESS_INTERVAL_MS = 120;
 const EVENTS_PER_PROGRESS_CHECK = 4_096;
@@ -81,8 +81,8 @@ export class Session implements SessionApi {
   #options: ReadOptions & { readonly keyLog?: KeyLog };
   readonly #onProgress: (progress: Progress) => void;
   #source: Source = "";
-  /** A binary source, followed by the plaintext of its TLS connections. */
-  #file: ExtendedFile | undefined;
+  /** A binary source followed by its TLS plaintext, so that decrypted frames have offsets too. */
+  #file: BlobBuilder | undefined;
   #index = new EventIndex(false);
   #traffic = Traffic.of();
   #summary: Summary | undefined;
@@ -334,7 +334,7 @@ export class Session implements SessionApi {
 
   async #buildIndex(fileName: string): Promise<void> {
     const isText = typeof this.#source === "string";
-    const file = typeof this.#source === "string" ? undefined : new ExtendedFile(this.#source);
+    const file = typeof this.#source === "string" ? undefined : new BlobBuilder(this.#source);
     this.#file = file;
     this.#index = new EventIndex(isText);
     this.#list.setIndex(this.#index);

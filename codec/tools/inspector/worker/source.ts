@@ -5,6 +5,7 @@ import { type CaptureReading, decodeCapture } from "../../../capture/decode_capt
 import type { CaptureOptions } from "../../../capture/options.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import { createZstdDecompressor } from "../../../protocol/records/compression/zstd.ts";
+import { BlobBuilder } from "./blob_builder.ts";
 import { nobleCrypto } from "./tls.ts";
 
 /** A binary file, which supports random access, or text that contains bytes, such as a hex dump. */
@@ -20,7 +21,6 @@ export const decompressors = { zstd: createZstdDecompressor((ondata) => new Deco
 const FIRST_CHUNK_BYTES = 64 * 1024;
 /** About 20 ms of decoding. The worker handles the page's calls between chunks. */
 const CHUNK_BYTES = 512 * 1024;
-const BLOB_PART_BYTES = 4 * 1024 * 1024;
 const TEXT_PROBE_BYTES = 4_096;
 
 /** Returns the size of a file in bytes, or of a text in characters. */
@@ -98,26 +98,16 @@ async function decompressGzip(
       else controller.terminate();
     },
   });
-  // The output is collected in blobs, because the browser can move those to disk.
-  const parts: Blob[] = [];
-  let pending: Uint8Array<ArrayBuffer>[] = [];
-  let pendingBytes = 0;
+  const output = new BlobBuilder();
   try {
     const reader = file.stream().pipeThrough(counter)
       .pipeThrough(new DecompressionStream("gzip")).getReader();
-    for (let next = await reader.read(); !next.done; next = await reader.read()) {
-      pending.push(next.value);
-      pendingBytes += next.value.length;
-      if (pendingBytes < BLOB_PART_BYTES) continue;
-      parts.push(new Blob(pending));
-      pending = [];
-      pendingBytes = 0;
-    }
+    for (let next; !(next = await reader.read()).done;) output.append(next.value);
   } catch {
     // Stopping also ends the stream in the middle of the data.
     if (onRead(bytesRead)) {
       onDamage("The gzip data is truncated or corrupt. Only the part before that is shown.");
     }
   }
-  return new Blob([...parts, ...pending]);
+  return output.toBlob();
 }

@@ -1,15 +1,21 @@
 // Builds the field tree of a frame from the spans of its trace, so every node has a byte range.
 
 import { isErrorCodeField } from "../../../analysis/event_fields.ts";
+import type { RecordSet } from "../../../capture/event.ts";
 import { formatCount, formatMask } from "../../../capture/format.ts";
 import { ASTERISK } from "../../../capture/kafka/redaction.ts";
+import { recordFields } from "../../../protocol/catalog/field_locations.ts";
+import { secrets } from "../../../protocol/catalog/secrets.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
 import { findFieldSpans, findSpanAt } from "../../../protocol/inspect/find_spans.ts";
 import type { Span } from "../../../protocol/inspect/span.ts";
 import { formatPath, type Path } from "../../../protocol/wire/errors.ts";
 import type { AnnotatedByte } from "../protocol.ts";
-import type { FieldOverrides } from "./field_overrides.ts";
+import { createBatchList } from "./batch_tree.ts";
+import type { DecodedFrame } from "./event_reader.ts";
+import { createFieldOverrides, type FieldOverrides } from "./field_overrides.ts";
 import { findFieldDoc, formatScalar, getErrorSeverity, previewBytes } from "./format.ts";
-import type { LazyChildren, NodeSpec } from "./tree.ts";
+import type { NodeSpec } from "./tree.ts";
 
 /** Explains the bytes of a frame or batch. */
 export interface ByteAnnotations {
@@ -18,24 +24,6 @@ export interface ByteAnnotations {
   describeByte(offset: number): string;
 }
 
-/** The input of a {@linkcode SpanTree}. */
-interface TracedFrame {
-  readonly spans: readonly Span[];
-  /** The bytes of the frame, after redaction. */
-  readonly bytes: Uint8Array;
-  /** The schema names of the header and the body. */
-  readonly schemaNames: Readonly<Partial<Record<Span["part"], string | undefined>>>;
-  /** The paths of the fields that redaction masks. */
-  readonly secretPaths: readonly (readonly string[])[];
-  /** The offset from which any `*` is a masked byte, or `Infinity`. */
-  readonly redactedFrom: number;
-  /** The batches of each `records` field, by formatted path. */
-  readonly batches: ReadonlyMap<string, LazyChildren>;
-  readonly overrides: FieldOverrides;
-  readonly topicNames: ReadonlyMap<string, string>;
-}
-
-const NO_SPAN = -1;
 /** A field's data span comes within this many spans, after its tag, size and length. */
 const MAX_PREFIX_SPANS = 5;
 const PREVIEW_FIELDS = 3;
@@ -50,35 +38,44 @@ const BYTE_ROLES: Readonly<Partial<Record<Span["role"], AnnotatedByte["role"]>>>
 
 /** Turns a flat list of spans into tree nodes and byte annotations. */
 export class SpanTree implements ByteAnnotations {
-  readonly #frame: TracedFrame;
-  // The child fields of each span form a linked list. All three arrays are indexed by span.
-  readonly #firstChild: Int32Array;
-  readonly #nextSibling: Int32Array;
-  readonly #childCount: Int32Array;
-  readonly #redactedSpans = new Set<Span>();
+  readonly #frame: DecodedFrame;
+  readonly #spans: readonly Span[];
+  readonly #topicNames: ReadonlyMap<string, string>;
+  readonly #schemaNames: Readonly<Partial<Record<Span["part"], string | undefined>>>;
+  /** The indexes of the child fields of each span. */
+  readonly #children: ReadonlyMap<number, readonly number[]>;
+  /** By formatted path. */
+  readonly #recordSets: ReadonlyMap<string, RecordSet>;
+  readonly #overrides: FieldOverrides;
+  readonly #redactedSpans: ReadonlySet<Span>;
 
-  constructor(frame: TracedFrame) {
+  constructor(
+    frame: DecodedFrame,
+    spans: readonly Span[],
+    messageName: string | undefined,
+    topicNames: ReadonlyMap<string, string>,
+  ) {
+    const { event, bytes } = frame;
     this.#frame = frame;
-    const { spans, secretPaths, bytes } = frame;
-    this.#firstChild = new Int32Array(spans.length).fill(NO_SPAN);
-    this.#nextSibling = new Int32Array(spans.length).fill(NO_SPAN);
-    this.#childCount = new Int32Array(spans.length);
-    for (let i = spans.length - 1; i >= 0; i--) {
-      const { role, parent } = spans[i]!;
-      if (role !== "field" || parent < 0) continue;
-      this.#nextSibling[i] = this.#firstChild[parent]!;
-      this.#firstChild[parent] = i;
-      this.#childCount[parent]!++;
-    }
-    for (const span of secretPaths.flatMap((path) => findFieldSpans(spans, path))) {
-      const isRedacted = bytes.subarray(span.start, span.end).every((byte) => byte === ASTERISK);
-      if (isRedacted) this.#redactedSpans.add(span);
-    }
+    this.#spans = spans;
+    this.#topicNames = topicNames;
+    const header = event.direction === "request" ? "RequestHeader" : "ResponseHeader";
+    this.#schemaNames = { header, body: messageName };
+    const fields = [...spans.keys()].filter((i) => spans[i]!.role === "field");
+    this.#children = groupBy(fields, (i) => spans[i]!.parent);
+    const recordSets = event.kind === "message" ? event.records ?? [] : [];
+    this.#recordSets = new Map(recordSets.map((set) => [formatPath(set.path), set]));
+    this.#overrides = createFieldOverrides(event);
+    this.#redactedSpans = new Set(
+      [...secrets, ...recordFields].filter(({ message }) => message === messageName)
+        .flatMap(({ path }) => findFieldSpans(spans, path))
+        .filter(({ start, end }) => bytes.subarray(start, end).every((byte) => byte === ASTERISK)),
+    );
   }
 
   /** Returns the nodes for the length prefix, the header and the body. */
   getRoots(): NodeSpec[] {
-    const { spans } = this.#frame;
+    const spans = this.#spans;
     const parts = this.#listChildren(0)
       .map((i) => ({ ...this.#createNode(i), label: spans[i]!.part, type: "" }));
     const prefix = spans.find(({ part, role }) => part === "frame" && role === "length");
@@ -89,14 +86,14 @@ export class SpanTree implements ByteAnnotations {
 
   /** Returns the offset of a field of the body, unless the trace omits it. */
   findOffset(path: Path): number | undefined {
-    return this.#frame.spans.find((span) =>
+    return this.#spans.find((span) =>
       span.part === "body" && span.path.length === path.length &&
       span.path.every((step, i) => step === path[i])
     )?.start;
   }
 
   classifyByte(offset: number): Omit<AnnotatedByte, "value"> {
-    const span = findSpanAt(this.#frame.spans, offset);
+    const span = findSpanAt(this.#spans, offset);
     const isInField = span && !(span.part === "frame" && span.role === "field");
     return {
       role: isInField ? BYTE_ROLES[span.role] ?? "value" : undefined,
@@ -105,86 +102,88 @@ export class SpanTree implements ByteAnnotations {
   }
 
   describeByte(offset: number): string {
-    const span = findSpanAt(this.#frame.spans, offset);
+    const span = findSpanAt(this.#spans, offset);
     if (!span) return "";
     const { path, part, role, type } = span;
     return [
       path.length === 0 ? part : `${part} ${formatPath(path)}`,
       type,
       role !== "field" && role !== "data" && `${role} prefix`,
-      findFieldDoc(this.#frame.schemaNames[part], path),
+      findFieldDoc(this.#schemaNames[part], path),
     ].filter(Boolean).join(" · ");
   }
 
   #isRedacted(offset: number, span: Span | undefined): boolean {
-    const { bytes, redactedFrom } = this.#frame;
-    return (offset >= redactedFrom && bytes[offset] === ASTERISK) ||
-      (!!span && this.#redactedSpans.has(span));
+    if (span && this.#redactedSpans.has(span)) return true;
+    const { event: { masked, bodyStart }, bytes } = this.#frame;
+    return Boolean(masked) && offset >= bodyStart && bytes[offset] === ASTERISK;
   }
 
-  #listChildren(parent: number): number[] {
-    const children: number[] = [];
-    for (let i = this.#firstChild[parent] ?? NO_SPAN; i !== NO_SPAN; i = this.#nextSibling[i]!) {
-      children.push(i);
-    }
-    return children;
+  #listChildren(parent: number): readonly number[] {
+    return this.#children.get(parent) ?? [];
+  }
+
+  /** Returns the span with the contents of a string, bytes, records or tagged field. */
+  #findData(i: number): Span | undefined {
+    return this.#spans.slice(i + 1, i + 1 + MAX_PREFIX_SPANS)
+      .find(({ parent, role }) => parent === i && role === "data");
   }
 
   #createNode(i: number): NodeSpec {
-    const { spans, batches, schemaNames } = this.#frame;
-    const { start, end, path, type, part, value } = spans[i]!;
+    const { start, end, path, type, part, value } = this.#spans[i]!;
     const name = path.at(-1) ?? part;
     const isBodyField = part === "body" && path.length > 0;
-    const count = this.#childCount[i]!;
-    let childSpans: number[] | undefined;
-    const get = (n: number) => this.#createNode((childSpans ??= this.#listChildren(i))[n]!);
+    const children = this.#listChildren(i);
+    const count = children.length;
+    const recordSet = isBodyField ? this.#recordSets.get(formatPath(path)) : undefined;
+    const data = recordSet && this.#findData(i);
     return {
       label: typeof name === "number" ? `[${name}]` : name,
       type,
       value: typeof name === "number" && count > 0 ? this.#previewFields(i) : this.#formatValue(i),
       range: { start, end },
       path: isBodyField ? path : undefined,
-      doc: findFieldDoc(schemaNames[part], path),
+      doc: findFieldDoc(this.#schemaNames[part], path),
       severity: value && isErrorCodeField(`${name}`) ? getErrorSeverity(Number(value)) : "normal",
       isEmpty: type === "tagged fields" && count === 0,
-      children: (isBodyField ? batches.get(formatPath(path)) : undefined) ?? { count, get },
-      ...isBodyField && this.#frame.overrides(path),
+      children: data
+        ? createBatchList(recordSet, data)
+        : { count, get: (n) => this.#createNode(children[n]!) },
+      ...isBodyField && this.#overrides(path),
     };
   }
 
   /** Returns the first fields of an array element, which usually identify it. */
   #previewFields(parent: number): string {
-    const { spans } = this.#frame;
+    const spans = this.#spans;
     return this.#listChildren(parent).slice(0, PREVIEW_FIELDS)
       .filter((i) => spans[i]!.value !== undefined)
       .map((i) => `${spans[i]!.path.at(-1)}=${this.#formatValue(i)}`).join(" ");
   }
 
   #formatValue(i: number): string {
-    const { spans, bytes, topicNames } = this.#frame;
-    const span = spans[i]!;
+    const span = this.#spans[i]!;
     const { value, type, path } = span;
     if (value === null) return "null";
-    const data = spans.slice(i + 1, i + 1 + MAX_PREFIX_SPANS)
-      .find(({ parent, role }) => parent === i && role === "data");
+    const data = this.#findData(i);
     if (data && data.end > data.start && this.#isRedacted(data.start, data)) {
       return formatMask(data.end - data.start);
     }
     if (this.#isRedacted(span.start, span)) return "redacted";
 
     if (type === "uuid") {
-      const topicName = topicNames.get(`${value}`);
+      const topicName = this.#topicNames.get(`${value}`);
       return topicName === undefined ? `${value}` : `${value} (${topicName})`;
     }
     if (typeof value === "string") return JSON.stringify(value);
     if (value !== undefined) return formatScalar(`${path.at(-1)}`, value);
-    if (type.includes("array")) return formatCount(this.#childCount[i]!, "element");
-    if (type === "tagged fields") return this.#childCount[i] ? "" : "none";
+    if (type.includes("array")) return formatCount(this.#listChildren(i).length, "element");
+    if (type === "tagged fields") return this.#children.has(i) ? "" : "none";
     if (!data) return "";
 
-    const content = bytes.subarray(data.start, data.end);
+    const content = this.#frame.bytes.subarray(data.start, data.end);
     if (type === "unknown tagged field") {
-      const next = spans[i + 1];
+      const next = this.#spans[i + 1];
       return `tag ${next?.role === "tag" ? next.value : "?"}: ${previewBytes(content)}`;
     }
     if (type.includes("records")) return formatCount(content.length, "byte");

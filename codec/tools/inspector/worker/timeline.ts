@@ -16,12 +16,12 @@ const GROUPINGS: Readonly<
   Record<Grouping, { field: string; getKeys(index: EventIndex, row: number): readonly string[] }>
 > = {
   broker: { field: "server", getKeys: (index, row) => toList(index.getServer(row)) },
-  client: { field: "client", getKeys: (index, row) => toList(index.getName(row)) },
+  client: { field: "client", getKeys: ({ columns }, row) => toList(columns.name.get(row)) },
   api: {
     field: "api",
     getKeys: ({ columns }, row) => toList(findApiName(columns.apiKey.get(row))),
   },
-  topic: { field: "topic", getKeys: (index, row) => index.getTopics(row) },
+  topic: { field: "topic", getKeys: ({ columns }, row) => columns.topics.get(row) },
 };
 
 /**
@@ -36,7 +36,7 @@ export function buildTimeline(
 ): Pick<Timeline, "boundaries" | "charts"> {
   const { field, getKeys } = GROUPINGS[grouping];
   const { columns } = index;
-  const isRequest = (row: number) => index.isFrame(row) && index.getDirection(row) === "request";
+  const isRequest = (row: number) => index.isFrame(row) && columns.direction.get(row) === "request";
   const getLatencyMs = (row: number) =>
     isLongPoll({ apiKey: columns.apiKey.get(row) }) ? -1 : columns.latencyMs.get(row);
 
