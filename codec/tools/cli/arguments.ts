@@ -92,6 +92,20 @@ export class Arguments {
     });
   }
 
+  /**
+   * Returns the names and values that the two groups of `pattern` find in a repeatable option. A
+   * value may be a password, so the error does not repeat it.
+   */
+  getPairs(name: string, pattern: RegExp, expected: string): Record<string, string> {
+    return Object.fromEntries(
+      this.getAll(name).map((text) => {
+        const match = pattern.exec(text);
+        if (!match) throw this.usageError(`Invalid --${name}: expected ${expected}.`);
+        return match.slice(1);
+      }),
+    );
+  }
+
   /** Throws if `name` was specified together with one of `others`. */
   rejectCombination(name: string, ...others: string[]): void {
     const other = others.find((other) => this.has(other));

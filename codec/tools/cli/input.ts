@@ -1,9 +1,12 @@
 import { Decompress } from "fzstd";
+import { explainEmptyCapture } from "../../analysis/summary/skipped.ts";
+import { Summary } from "../../analysis/summary/summary.ts";
 import { escapeControls } from "../../analysis/text/strings.ts";
+import type { CaptureReading } from "../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../capture/event.ts";
 import { UNRECOGNIZED } from "../../capture/files/capture_format.ts";
 import { formatCount, formatNumber } from "../../capture/format.ts";
-import { peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
+import { isLogFile, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
 import { type ByteSource, readChunks } from "../../protocol/records/byte_source.ts";
 import { findNativeDecompressor } from "../../protocol/records/compression/native.ts";
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
@@ -38,7 +41,8 @@ const SYSTEM_ERRORS: Readonly<Record<string, string>> = {
 const UNRECOGNIZED_FORMAT = "unrecognized format. Expected a pcap or pcapng file, a raw Kafka " +
   "byte stream, a hex dump or a log segment.";
 
-type Warning = Extract<CaptureEvent, { kind: "warning" }>;
+type WarningEvent = Extract<CaptureEvent, { kind: "warning" }>;
+type Warning = Partial<WarningEvent> & { readonly code: string; readonly text: string };
 
 /** The files of a command, with their progress, warnings and read errors. */
 export class Input {
@@ -84,35 +88,49 @@ export class Input {
   }
 
   /**
-   * Calls `consume` with the first 4 KiB and the whole contents of the first file.
+   * Calls `consume` with the contents of the first file, and whether the input is a log.
    *
    * @throws {CliError} If the only file is empty, a file cannot be read, or `consume` cannot decode it.
    */
   read<Result>(
-    consume: (first: Uint8Array, all: AsyncIterable<Uint8Array>) => Promise<Result>,
+    consume: (firstFile: AsyncIterable<Uint8Array>, isLog: boolean) => Promise<Result>,
   ): Promise<Result> {
     return this.#run(async () => {
       const { first, all } = await peekBytes(this.readChunks(0), SNIFF_BYTES);
       if (first.length === 0 && this.names.length === 1) throw readError(this.name, "it is empty");
-      return await consume(first, all);
+      return await consume(all, isLogFile(first) || this.names.length > 1);
     });
   }
 
   /**
-   * Prints the lines that `format` returns for each of the events decoded from this input.
+   * Decodes this input, and prints the lines that `format` returns for each event. If it has no Kafka
+   * messages, it explains why on standard error.
    *
    * @throws {CliError} If the input cannot be read or has an unknown format.
    */
-  print(
-    events: AsyncIterable<CaptureEvent>,
+  async print(
+    reading: CaptureReading,
     format: (event: CaptureEvent) => readonly string[],
   ): Promise<void> {
-    return this.#run(async () => {
-      for await (const event of events) {
+    // It explains an empty result, and is dropped at the first Kafka message to save its cost.
+    let summary: Summary | undefined = new Summary({
+      statistics: reading.statistics,
+      observe() {},
+    });
+    reading.observe((event) => {
+      if ("header" in event || event.kind === "batch") summary = undefined;
+      summary?.add(event);
+    });
+    await this.#run(async () => {
+      for await (const event of reading) {
         if (++this.#eventCount % EVENTS_PER_PROGRESS_CHECK === 0) this.#showProgress();
         for (const line of format(event)) if (this.#output.append(line)) await this.#output.flush();
       }
     });
+    if (!summary) return;
+    await this.#output.flush();
+    const settings = { ports: "--port", keyLog: "--keylog" };
+    for (const line of explainEmptyCapture(summary.read(), settings)) this.#output.printError(line);
   }
 
   async #run<Result>(task: () => Promise<Result>): Promise<Result> {
@@ -136,7 +154,7 @@ export class Input {
    * Prints a warning to standard error. After ten with the same code, the rest are only counted.
    */
   warn(warning: Warning): void {
-    const { code, text, count, fileOffset } = warning;
+    const { code, text, count = 1, fileOffset } = warning;
     const counts = this.#warnings.get(code) ?? { printed: 0, suppressed: 0 };
     this.#warnings.set(code, counts);
     if (counts.printed === MAX_WARNINGS_PER_CODE) {

@@ -1,13 +1,15 @@
 // Selects and orders the files of a partition's directory, as passed by name or by a shell pattern.
 
+import { formatOffsetRange } from "../../analysis/text/strings.ts";
 import { formatCount } from "../../capture/format.ts";
 import { METADATA_TOPIC } from "../../capture/kafka/topic_names.ts";
+import { registry } from "../../protocol/catalog/registry.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { identifyLogFile } from "../../protocol/records/log_file.ts";
+import { readSegment, type SegmentEvent } from "../../protocol/records/mod.ts";
 import { decompressors, describeFile, type Input, readError } from "./input.ts";
 import type { CliIo } from "./io.ts";
 import type { Output } from "./output.ts";
-import type { MetadataFile, ReplayOptions } from "./pods/metadata_log.ts";
 
 /** A segment is named after its first offset, and a snapshot after the first offset that it lacks. */
 const LOG_FILE = /^(.*[\\/])?(\d{20})(?:\.log|(-\d{10}\.checkpoint))$/;
@@ -86,20 +88,34 @@ export function groupMetadataLogs(paths: readonly string[]): string[][] {
   });
 }
 
-/** Returns the files of a metadata log, and the options to replay them with warnings. */
-export function prepareReplay(
+/** Yields the events of a metadata log's files, without the records that a snapshot covers. */
+export async function* readMetadataLog(
   input: Input,
   paths: readonly string[],
   firstFile: AsyncIterable<Uint8Array>,
-): [files: MetadataFile[], options: ReplayOptions] {
-  const files = paths.map((path, index) => {
-    const name = parseLogFileName(path);
+): AsyncGenerator<SegmentEvent> {
+  const options = { decompressors, registry, topic: METADATA_TOPIC };
+  let nextOffset: bigint | undefined;
+  for (const [index, path] of paths.entries()) {
     const source = index === 0 ? firstFile : input.readChunks(index);
-    return { source, endOffset: name?.isSnapshot ? name.offset : undefined };
-  });
-  const warn = (code: string, text: string) =>
-    input.warn({ kind: "warning", id: 0, code, text, count: 1 });
-  return [files, { decompressors, warn }];
+    const start = nextOffset;
+    for await (const event of readSegment(source, options)) {
+      if (event.kind === "warning" && event.code === "partial") {
+        input.warn({ code: event.code, text: event.text });
+      } else if (event.kind === "record") {
+        if (start !== undefined && event.offset < start) continue;
+        if (start !== undefined && nextOffset === start && event.offset > start) {
+          const offsets = formatOffsetRange(start, event.offset - 1n);
+          const text = `The files lack ${offsets}, so the result may be wrong`;
+          input.warn({ code: "missing-offsets", text });
+        }
+        nextOffset = event.offset + 1n;
+      }
+      yield event;
+    }
+    const name = parseLogFileName(path);
+    if (name?.isSnapshot) nextOffset = name.offset;
+  }
 }
 
 /** A file with any other name is a group of its own. */

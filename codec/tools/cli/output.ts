@@ -14,16 +14,7 @@ const PROGRESS_DELAY_MS = 1_000;
 const PROGRESS_INTERVAL_MS = 250;
 const ERASE_LINE = "\r\x1b[K";
 const MIN_TEXT_WIDTH = 80;
-
-/** Returns the options that fit an `EventFormatter` to standard output. */
-export function getTextOptions(
-  { columns, hasColor = false }: CliIo,
-): { width?: number; color: boolean } {
-  return {
-    ...columns !== undefined && { width: Math.max(columns, MIN_TEXT_WIDTH) },
-    color: hasColor,
-  };
-}
+const MAX_PROSE_WIDTH = 100;
 
 /**
  * Buffers standard output, and erases the progress line on standard error before other text is
@@ -39,6 +30,17 @@ export class Output {
   constructor(io: CliIo) {
     this.#io = io;
     this.#nextProgressMs = io.nowMs() + PROGRESS_DELAY_MS;
+  }
+
+  /** The width at which findings are wrapped. */
+  get proseWidth(): number {
+    return Math.min(this.#io.columns ?? MAX_PROSE_WIDTH, MAX_PROSE_WIDTH);
+  }
+
+  /** The options that fit an `EventFormatter` to standard output. */
+  get textOptions(): { width?: number; color: boolean } {
+    const { columns, hasColor: color = false } = this.#io;
+    return columns === undefined ? { color } : { width: Math.max(columns, MIN_TEXT_WIDTH), color };
   }
 
   /** Buffers a line for standard output. Returns `true` if the caller should now flush. */

@@ -1,19 +1,18 @@
-import { isFinalState } from "../../analysis/connection_table.ts";
+import {
+  ConnectionTable,
+  isFinalState,
+  type KnownConnection,
+} from "../../analysis/connection_table.ts";
 import { type FrameEvent, getClientSoftware } from "../../analysis/event_fields.ts";
-import type { CaptureEvent, TcpConnectionEvent } from "../../capture/event.ts";
-import type { TcpEndpoint } from "../../capture/packet.ts";
+import type { CaptureEvent } from "../../capture/event.ts";
 import { findShape } from "../../protocol/catalog/shapes.ts";
 import { formatRequestLog } from "../../analysis/request_log.ts";
 
-interface TrackedConnection {
-  /** What a log line reports about the connection. */
-  readonly info: {
-    client?: TcpEndpoint;
-    server?: TcpEndpoint;
-    software?: { name: string; version: string };
-  };
+/** A connection of the table, with what the log adds to it. */
+interface TrackedConnection extends KnownConnection {
+  software?: { name: string; version: string };
   /** The event IDs of its unpaired frames. */
-  readonly unpaired: Set<number>;
+  unpaired?: Set<number>;
 }
 
 interface UnpairedFrame {
@@ -24,7 +23,6 @@ interface UnpairedFrame {
 
 const MAX_UNPAIRED_FRAMES = 10_000;
 const MAX_UNPAIRED_BYTES = 33_554_432;
-const MAX_CONNECTIONS = 100_000;
 
 /**
  * Joins each request with its response into one line of Kafka's request log (KIP-673).
@@ -33,7 +31,7 @@ const MAX_CONNECTIONS = 100_000;
  * the buffer is full, or the input ends.
  */
 export class RequestLog {
-  readonly #connections = new Map<number, TrackedConnection>();
+  readonly #connections = new ConnectionTable();
   readonly #unpaired = new Map<number, UnpairedFrame>();
   #unpairedBytes = 0;
 
@@ -42,11 +40,13 @@ export class RequestLog {
    * filter.
    */
   format(event: CaptureEvent, matchesFilter: boolean): string[] {
-    if (event.kind === "connection") return this.#updateConnection(event);
+    const connection: TrackedConnection = this.#connections.update(event);
+    if (event.kind === "connection" && isFinalState(event.state)) {
+      return [...connection.unpaired ?? []].flatMap((id) => this.#evict(id));
+    }
     if (event.kind !== "message" && event.kind !== "undecodable") return [];
-    const connection = this.#getConnection(event.connection);
     const software = getClientSoftware(event);
-    if (software) connection.info.software = software;
+    if (software) connection.software = software;
     if (event.pairedWith === undefined) {
       return this.#buffer({ frame: event, matchesFilter, connection });
     }
@@ -59,24 +59,10 @@ export class RequestLog {
     return [...this.#unpaired.keys()].flatMap((id) => this.#evict(id));
   }
 
-  #updateConnection({ connection: id, state, client, server }: TcpConnectionEvent): string[] {
-    const { info, unpaired } = this.#getConnection(id);
-    if (client) info.client = client;
-    if (server) info.server = server;
-    if (!isFinalState(state)) return [];
-    this.#connections.delete(id);
-    return [...unpaired].flatMap((id) => this.#evict(id));
-  }
-
-  #getConnection(id: number): TrackedConnection {
-    const connection = this.#connections.get(id) ?? { info: {}, unpaired: new Set() };
-    if (this.#connections.size < MAX_CONNECTIONS) this.#connections.set(id, connection);
-    return connection;
-  }
-
   #buffer(entry: UnpairedFrame): string[] {
     const { id, range } = entry.frame;
     this.#unpaired.set(id, entry);
+    entry.connection.unpaired ??= new Set();
     entry.connection.unpaired.add(id);
     this.#unpairedBytes += range.length;
     const lines: string[] = [];
@@ -91,7 +77,7 @@ export class RequestLog {
     const entry = this.#unpaired.get(id);
     if (entry === undefined) return undefined;
     this.#unpaired.delete(id);
-    entry.connection.unpaired.delete(id);
+    entry.connection.unpaired!.delete(id);
     this.#unpairedBytes -= entry.frame.range.length;
     return entry;
   }
@@ -103,10 +89,11 @@ export class RequestLog {
 }
 
 function formatLine(
-  { info }: TrackedConnection,
+  connection: TrackedConnection,
   frame: FrameEvent,
   pairedWith?: FrameEvent,
 ): string[] {
-  const line = formatRequestLog(frame, findShape, { ...info, ...(pairedWith && { pairedWith }) });
+  const context = { ...connection, ...(pairedWith && { pairedWith }) };
+  const line = formatRequestLog(frame, findShape, context);
   return line === undefined ? [] : [line];
 }

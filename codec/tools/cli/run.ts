@@ -1,5 +1,4 @@
 import { formatString } from "../../analysis/text/strings.ts";
-import { OptionsError } from "../../protocol/options/options_error.ts";
 import { Arguments, describeUnknown, HELP_OPTION, usageError } from "./arguments.ts";
 import type { Command } from "./command.ts";
 import { callCommand } from "./commands/call.ts";
@@ -17,7 +16,7 @@ import { serveCommand } from "./commands/serve.ts";
 import { topicsCommand } from "./commands/topics.ts";
 import { tunnelCommand } from "./commands/tunnel.ts";
 import { versionsCommand } from "./commands/versions.ts";
-import { BrokenPipeError, CliError, describeBug, ExitStatus } from "./errors.ts";
+import { BrokenPipeError, CliError, ExitStatus } from "./errors.ts";
 import { formatCommandHelp, formatOverview, VERSION_TEXT } from "./help.ts";
 import type { CliIo } from "./io.ts";
 import { Output } from "./output.ts";
@@ -45,15 +44,12 @@ export async function run(argv: readonly string[], io: CliIo): Promise<number> {
     return await dispatch(argv, io, output);
   } catch (error) {
     if (error instanceof BrokenPipeError) return ExitStatus.SUCCESS;
-    if (error instanceof CliError || error instanceof OptionsError) {
-      const lines = error instanceof OptionsError ? error.message.split("\n") : [error.message];
-      for (const line of lines) output.printError(line);
-      return error instanceof CliError ? error.status : ExitStatus.USAGE;
-    }
-    // Deno's error for a missing permission names the flag that grants it.
-    const { name, message } = Object(error);
-    output.printError(name === "NotCapable" ? message : describeBug(error));
-    return ExitStatus.FAILURE;
+    // The wording needs the client's options, which the commands that read files start without.
+    const { lines, status } = error instanceof CliError
+      ? { lines: [error.message], status: error.status }
+      : (await import("./client/errors.ts")).explainError(error);
+    for (const line of lines) output.printError(line);
+    return status;
   }
 }
 

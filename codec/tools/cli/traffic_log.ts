@@ -12,20 +12,21 @@ import type { Arguments } from "./arguments.ts";
 import { LOG_OPTIONS, parseDetails, parseTimeFormat } from "./command.ts";
 import { chooseRecordDepth, formatMatches } from "./commands/decode.ts";
 import { decompressors } from "./input.ts";
-import type { CliIo } from "./io.ts";
-import { getTextOptions, type Output } from "./output.ts";
+import type { Output } from "./output.ts";
 
 /** A decoder for live connections, and the output that `LOG_OPTIONS` select for its events. */
 export class TrafficLog {
   readonly tracker: KafkaTracker;
   readonly #print: ((events: readonly CaptureEvent[]) => Promise<void>) | undefined;
+  readonly #failure = new AbortController();
   #printed: Promise<void> = Promise.resolve();
+  #hasEnded = false;
 
   /**
    * @param sharedOptions The options that have a use without `--log`.
    * @throws {CliError} If an argument is invalid.
    */
-  constructor(args: Arguments, io: CliIo, output: Output, sharedOptions: readonly string[] = []) {
+  constructor(args: Arguments, output: Output, sharedOptions: readonly string[] = []) {
     for (const { name } of LOG_OPTIONS) {
       if (!sharedOptions.includes(name)) args.requireCombination(name, "log");
     }
@@ -39,7 +40,7 @@ export class TrafficLog {
     const { statistics } = this.tracker = new KafkaTracker(registry, options);
     const matchesFilter = parseFilter(args.get("filter") ?? "", { statistics });
     const formatter = new EventFormatter({
-      ...getTextOptions(io),
+      ...output.textOptions,
       details: parseDetails(args),
       time: parseTimeFormat(args),
       statistics,
@@ -53,11 +54,31 @@ export class TrafficLog {
     };
   }
 
-  /** Prints the events that the tracker has returned, after all earlier ones. */
-  print(events: readonly CaptureEvent[]): Promise<void> {
-    const print = this.#print;
-    if (print && events.length > 0) this.#printed = this.#printed.then(() => print(events));
-    return this.#printed;
+  /** Is aborted with the error if `record` fails. Nothing is recorded after that. */
+  get failure(): AbortSignal {
+    return this.#failure.signal;
+  }
+
+  /**
+   * Prints the events that `decode` gets from the tracker, after all earlier ones. It resolves when
+   * they have been printed, so that a slow terminal can slow the traffic.
+   */
+  async record(decode: () => readonly CaptureEvent[]): Promise<void> {
+    if (this.#hasEnded || this.failure.aborted) return;
+    try {
+      const [events, print] = [decode(), this.#print];
+      if (print && events.length > 0) this.#printed = this.#printed.then(() => print(events));
+      await this.#printed;
+    } catch (error) {
+      this.#failure.abort(error);
+    }
+  }
+
+  /** Ends the log as a capture ends, with its connections still open. */
+  end(): Promise<void> {
+    const printed = this.record(() => [...this.tracker.advance(now()), ...this.tracker.end()]);
+    this.#hasEnded = true;
+    return printed;
   }
 }
 

@@ -20,9 +20,8 @@ import { CliError, ExitStatus } from "../errors.ts";
  */
 export function parseRequest(shape: Shape, text: string): object {
   const reader = new JsonReader(shape.name, text);
-  const parser = new RequestParser(reader);
   try {
-    const message = parser.parseStruct(shape);
+    const message = parseStruct(reader, shape);
     reader.expectEnd();
     return message;
   } catch (error) {
@@ -41,98 +40,87 @@ export function parseRequest(shape: Shape, text: string): object {
   }
 }
 
-class RequestParser {
-  readonly #reader: JsonReader;
-
-  constructor(reader: JsonReader) {
-    this.#reader = reader;
-  }
-
-  parseStruct({ fields }: StructShape): object {
-    const r = this.#reader;
-    if (r.peek() !== "object") throw r.unexpected("object");
-    const start = r.position;
-    const struct: Record<string, unknown> = {};
-    r.readObject((key) => {
-      const field = fields.find(({ name }) => name === key);
-      if (!field || Object.hasOwn(struct, key)) {
-        const problem = field
-          ? `${key} appears twice`
-          : describeUnknown("field", key, fields.map(({ name }) => name));
-        throw r.error(r.position, { problem });
-      }
-      r.path.push(key);
-      struct[key] = this.#parseField(field);
-      r.path.pop();
-    });
-    const missing = fields.filter(({ name, required }) => required && !Object.hasOwn(struct, name));
-    if (missing.length === 0) return struct;
-    throw r.error(start, { problem: `missing ${missing.map(({ name }) => name).join(", ")}` });
-  }
-
-  #parseField(field: FieldShape): unknown {
-    const r = this.#reader;
-    if (field.nullable && r.peek() === "null") return r.readNull();
-    if (!field.array) return this.#parseValue(field);
-    if (r.peek() !== "array") throw r.unexpected("array");
-    const list: unknown[] = [];
-    r.readArray((i) => {
-      r.path.push(i);
-      list.push(this.#parseValue(field));
-      r.path.pop();
-    });
-    return list;
-  }
-
-  #parseValue({ type, struct }: FieldShape): unknown {
-    const r = this.#reader;
-    switch (type) {
-      case "struct":
-        return this.parseStruct(struct!);
-      case "bool":
-        if (r.peek() !== "boolean") throw r.unexpected("true or false");
-        return r.readBoolean();
-      case "string":
-        return this.#parseScalar("string", ["string"], (text) => text);
-      case "uuid":
-        return this.#parseScalar("a UUID", ["string"], (text) => {
-          try {
-            return toKafkaUuid(text);
-          } catch {
-            return undefined;
-          }
-        });
-      case "bytes":
-      case "records":
-        return this.#parseScalar("base64", ["string"], parseBase64);
-      case "float64":
-        return this.#parseScalar("number", ["number"], Number);
-      case "int64":
-        return this.#parseScalar(type, ["number", "string"], (text) => {
-          const value = /^-?\d{1,19}$/.test(text) ? BigInt(text) : undefined;
-          return value !== undefined && BigInt.asIntN(64, value) === value ? value : undefined;
-        });
-      default:
-        return this.#parseScalar(type, ["number"], (text) => {
-          const [min, max] = INTEGER_RANGES[type];
-          const value = Number(text);
-          return Number.isInteger(value) && value >= min && value <= max ? value : undefined;
-        });
+function parseStruct(r: JsonReader, { fields }: StructShape): object {
+  if (r.peek() !== "object") throw r.unexpected("object");
+  const start = r.position;
+  const struct: Record<string, unknown> = {};
+  r.readObject((key) => {
+    const field = fields.find(({ name }) => name === key);
+    if (!field || Object.hasOwn(struct, key)) {
+      const problem = field
+        ? `${key} appears twice`
+        : describeUnknown("field", key, fields.map(({ name }) => name));
+      throw r.error(r.position, { problem });
     }
-  }
+    r.path.push(key);
+    struct[key] = parseField(r, field);
+    r.path.pop();
+  });
+  const missing = fields.filter(({ name, required }) => required && !Object.hasOwn(struct, name));
+  if (missing.length === 0) return struct;
+  throw r.error(start, { problem: `missing ${missing.map(({ name }) => name).join(", ")}` });
+}
 
-  /** `convert` returns `undefined` for invalid text. */
-  #parseScalar(
-    expected: string,
-    tokens: readonly string[],
-    convert: (text: string) => unknown,
-  ): unknown {
-    const r = this.#reader;
-    const token = r.peek();
-    if (!tokens.includes(token)) throw r.unexpected(expected);
-    const start = r.position;
-    const value = convert(token === "string" ? r.readString() : r.readNumber());
-    if (value === undefined) throw r.mismatch(start, expected, `another ${token}`);
-    return value;
+function parseField(r: JsonReader, field: FieldShape): unknown {
+  if (field.nullable && r.peek() === "null") return r.readNull();
+  if (!field.array) return parseValue(r, field);
+  if (r.peek() !== "array") throw r.unexpected("array");
+  const list: unknown[] = [];
+  r.readArray((i) => {
+    r.path.push(i);
+    list.push(parseValue(r, field));
+    r.path.pop();
+  });
+  return list;
+}
+
+function parseValue(r: JsonReader, { type, struct }: FieldShape): unknown {
+  switch (type) {
+    case "struct":
+      return parseStruct(r, struct!);
+    case "bool":
+      if (r.peek() !== "boolean") throw r.unexpected("true or false");
+      return r.readBoolean();
+    case "string":
+      return parseScalar(r, "string", ["string"], (text) => text);
+    case "uuid":
+      return parseScalar(r, "a UUID", ["string"], (text) => {
+        try {
+          return toKafkaUuid(text);
+        } catch {
+          return undefined;
+        }
+      });
+    case "bytes":
+    case "records":
+      return parseScalar(r, "base64", ["string"], parseBase64);
+    case "float64":
+      return parseScalar(r, "number", ["number"], Number);
+    case "int64":
+      return parseScalar(r, type, ["number", "string"], (text) => {
+        const value = /^-?\d{1,19}$/.test(text) ? BigInt(text) : undefined;
+        return value !== undefined && BigInt.asIntN(64, value) === value ? value : undefined;
+      });
+    default:
+      return parseScalar(r, type, ["number"], (text) => {
+        const [min, max] = INTEGER_RANGES[type];
+        const value = Number(text);
+        return Number.isInteger(value) && value >= min && value <= max ? value : undefined;
+      });
   }
+}
+
+/** `convert` returns `undefined` for invalid text. */
+function parseScalar(
+  r: JsonReader,
+  expected: string,
+  tokens: readonly string[],
+  convert: (text: string) => unknown,
+): unknown {
+  const token = r.peek();
+  if (!tokens.includes(token)) throw r.unexpected(expected);
+  const start = r.position;
+  const value = convert(token === "string" ? r.readString() : r.readNumber());
+  if (value === undefined) throw r.mismatch(start, expected, `another ${token}`);
+  return value;
 }

@@ -9,7 +9,6 @@ import { findShape } from "../../../protocol/catalog/shapes.ts";
 import { formatPath } from "../../../protocol/wire/errors.ts";
 import type { Api } from "../../../protocol/wire/mod.ts";
 import { type Arguments, MAX_INT32 } from "../arguments.ts";
-import { rethrowAsCliError } from "../client/errors.ts";
 import { readClientOptions } from "../client/options.ts";
 import { Session } from "../client/session.ts";
 import { ExitStatus } from "../errors.ts";
@@ -56,7 +55,7 @@ export async function runCall(args: Arguments, io: CliIo, output: Output): Promi
       ...(timeoutMs !== undefined && { timeoutMs }),
     };
     if (!hasResponse(api, message)) {
-      await client.send(api, message, callOptions).catch(rethrowAsCliError);
+      await client.send(api, message, callOptions);
       return ExitStatus.SUCCESS;
     }
     let usedVersion = 0;
@@ -65,7 +64,7 @@ export async function runCall(args: Arguments, io: CliIo, output: Output): Promi
       decodeResponse: (body, version, options) =>
         api.decodeResponse(body, usedVersion = version, options),
     };
-    const response = await client.call(observedApi, message, callOptions).catch(rethrowAsCliError);
+    const response = await client.call(observedApi, message, callOptions);
     const shape = findShape(`${api.name}Response`)!;
     await output.print(formatResponse(shape, response, usedVersion, !args.has("no-redact")));
     return reportErrors(response, output);

@@ -8,7 +8,7 @@ import type { Option } from "../../../client/machine/options.ts";
 import { PRODUCER_OPTIONS } from "../../../client/producer/options.ts";
 import { OptionsError } from "../../../protocol/options/options_error.ts";
 import { DecodeError, EncodeError } from "../../../protocol/wire/mod.ts";
-import { CliError, describeBug, ExitStatus } from "../errors.ts";
+import { describeBug, ExitStatus } from "../errors.ts";
 
 /** The library's advice in the terms of a shell. An entry is empty if only a program can follow it. */
 const SHELL_ADVICE: Record<typeof ADVICE[keyof typeof ADVICE], string> = {
@@ -78,18 +78,22 @@ export function describeError(error: Error): string {
   });
 }
 
-/** Throws an error of the library as one that the CLI prints. */
-export function rethrowAsCliError(error: unknown): never {
-  if (error instanceof EncodeError) throw new CliError(error.message, ExitStatus.USAGE);
-  if (error instanceof DecodeError) throw new CliError(error.message);
-  if (error instanceof ClientError) throw new CliError(describeError(error));
-  if (!(error instanceof OptionsError)) throw error;
-  throw new OptionsError(error.issues.map(({ alternative: _, setting, ...issue }) => (
-    { ...issue, setting: OPTION_NAMES.get(setting) ?? setting }
-  )));
+/** Returns the lines to print and the exit status for an error other than a `CliError`. */
+export function explainError(error: unknown): { lines: string[]; status: number } {
+  if (error instanceof OptionsError) {
+    const issues = error.issues.map(({ alternative: _, setting, ...issue }) => (
+      { ...issue, setting: OPTION_NAMES.get(setting) ?? setting }
+    ));
+    return { lines: new OptionsError(issues).message.split("\n"), status: ExitStatus.USAGE };
+  }
+  if (error instanceof EncodeError) return { lines: [error.message], status: ExitStatus.USAGE };
+  // Deno's error for a missing permission names the flag that grants it.
+  const { name, message } = Object(error);
+  const isClear = error instanceof DecodeError || name === "NotCapable";
+  return { lines: [isClear ? message : describeFailure(error)], status: ExitStatus.FAILURE };
 }
 
-/** Returns the line to print for a forwarded connection that has failed. */
+/** Returns the line to print for the failure of a client or a forwarded connection. */
 export function describeFailure(error: unknown): string {
   return error instanceof ClientError ? describeError(error) : describeBug(error);
 }

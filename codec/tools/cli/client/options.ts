@@ -12,7 +12,6 @@ import {
 import type { CanaryOptions } from "../../../proposals/pods/canary.ts";
 import { LINK_OPTIONS, type LinkSettings, PROXY_OPTIONS } from "../../../proxy/options.ts";
 import { type Arguments, describeUnknown, MAX_INT32 } from "../arguments.ts";
-import { rethrowAsCliError } from "./errors.ts";
 import { convertStore } from "./stores/convert.ts";
 
 const DEFAULT_TIMEOUT_MS = 30_000;
@@ -61,13 +60,8 @@ function readOptions(
   const known = Object.values(table).flatMap(({ property }) => property ?? []);
   const overrides = parseCommandProperties(args, known);
   const path = args.get("command-config");
-  let properties: ClientProperties = {};
-  try {
-    const file = path === undefined ? {} : readPropertiesFile(path);
-    properties = toClientOptions({ ...defaults, ...file, ...overrides }, { convertStore });
-  } catch (error) {
-    rethrowAsCliError(error);
-  }
+  const file = path === undefined ? {} : readPropertiesFile(path);
+  const properties = toClientOptions({ ...defaults, ...file, ...overrides }, { convertStore });
   const { bootstrapServers, bootstrapControllers, ...settings } = properties;
   const isGiven = args.has("bootstrap-server") || args.has("bootstrap-controller");
   const servers = isGiven
@@ -98,15 +92,12 @@ function addDefaultPort(server: string): string {
 
 /** Unlike a file, an argument is meant for this command, so an unknown property is an error. */
 function parseCommandProperties(args: Arguments, known: readonly string[]): Properties {
-  return Object.fromEntries(
-    args.getAll("command-property").map((text) => {
-      const [, name, value] = /^([\w.-]+)=(.*)$/s.exec(text) ?? [];
-      // The argument may contain a password, so the error does not repeat it.
-      if (!name) throw args.usageError("Invalid --command-property: expected NAME=VALUE.");
-      if (known.includes(name) || SECURITY_PROPERTY.test(name)) return [name, value];
-      throw args.usageError(describeUnknown("property", name, known));
-    }),
-  );
+  const properties = args.getPairs("command-property", /^([\w.-]+)=(.*)$/s, "NAME=VALUE");
+  for (const name of Object.keys(properties)) {
+    if (known.includes(name) || SECURITY_PROPERTY.test(name)) continue;
+    throw args.usageError(describeUnknown("property", name, known));
+  }
+  return properties;
 }
 
 /** Validates the arguments that `produce` and `consume` have in common. */

@@ -16,7 +16,6 @@ import { CliError, ExitStatus } from "../errors.ts";
 import type { CliIo } from "../io.ts";
 import { formatJsonLine } from "../json_line.ts";
 import type { Output } from "../output.ts";
-import { rethrowAsCliError } from "./errors.ts";
 import { readClientOptions } from "./options.ts";
 import { Session } from "./session.ts";
 
@@ -45,7 +44,7 @@ export async function runQuery(
   const admin = await session.connect(connectAdmin, readClientOptions(args) as AdminOptions);
   const report = name ? READERS[kind].describe(admin, name) : READERS[kind].list(admin);
   const { json, lines } = await session.explainWaits(report, () => "the brokers to respond")
-    .catch(rethrowAsCliError).finally(() => admin.close());
+    .finally(() => admin.close());
   await output.print(args.has("json") ? [formatJsonLine(json)] : lines);
   return ExitStatus.SUCCESS;
 }

@@ -5,18 +5,14 @@ import { checkCluster, type CheckStep } from "../../../check/mod.ts";
 import { CHECK_OPTIONS } from "../../../check/options.ts";
 import { type Arguments, MAX_INT32 } from "../arguments.ts";
 import { ExitStatus } from "../errors.ts";
-import type { CliIo } from "../io.ts";
 import { formatJsonLine } from "../json_line.ts";
 import type { Output } from "../output.ts";
-import { rethrowAsCliError } from "./errors.ts";
 import { readClientOptions } from "./options.ts";
 
-const MAX_WIDTH = 100;
 const LABEL_WIDTH = 10;
 
 /** Runs `kafka-wire check`. */
-export async function runCheck(args: Arguments, io: CliIo, output: Output): Promise<number> {
-  const width = Math.min(io.columns ?? MAX_WIDTH, MAX_WIDTH);
+export async function runCheck(args: Arguments, output: Output): Promise<number> {
   const [timeoutMs] = args.getIntegers("timeout", 100, MAX_INT32);
   const groupId = args.get("group");
   let printing: Promise<unknown> = Promise.resolve();
@@ -30,8 +26,8 @@ export async function runCheck(args: Arguments, io: CliIo, output: Output): Prom
     topics: args.getAll("topic"),
     ...groupId !== undefined && { groupId },
     ...timeoutMs !== undefined && { timeoutMs },
-    onStep: (step) => args.has("json") || print(formatStep(step, width)),
-  }).catch(rethrowAsCliError);
+    onStep: (step) => args.has("json") || print(formatStep(step, output.proseWidth)),
+  });
 
   const count = (severity: string) => findings.filter((it) => it.severity === severity).length;
   const problems = ["error", "warning"].filter(count).map((it) => formatCount(count(it), it));

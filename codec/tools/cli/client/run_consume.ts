@@ -9,7 +9,6 @@ import { decompressors } from "../input.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
 import { runInterruptibly, waitForAbort } from "../signals.ts";
-import { rethrowAsCliError } from "./errors.ts";
 import { parseCanaryOptions, readClientOptions, validateRecordArguments } from "./options.ts";
 import { formatJsonRecord, formatPlainRecord } from "./record_lines.ts";
 import { CLOSE_TIMEOUT_MS, Session } from "./session.ts";
@@ -122,11 +121,11 @@ async function readBatches(
   const timeoutMs = hasJoined() ? CLOSE_TIMEOUT_MS : LEAVE_TIMEOUT_MS;
   const [closed] = await Promise.allSettled([consumer.close({ timeoutMs })]);
   if (handled.status === "rejected" && !(handled.reason instanceof BrokenPipeError)) {
-    rethrowAsCliError(handled.reason);
+    throw handled.reason;
   }
   if (hasFailed && broker) throw session.createWaitError(broker);
-  if (hasFailed && stall) rethrowAsCliError(stall);
-  if (closed.status === "rejected") rethrowAsCliError(closed.reason);
+  if (hasFailed && stall) throw stall;
+  if (closed.status === "rejected") throw closed.reason;
 }
 
 /** Returns what a healthy consumer that has received no record is waiting for. */

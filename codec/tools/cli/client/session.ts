@@ -4,7 +4,7 @@ import { type Clock, systemClock } from "../../../client/driver/clock.ts";
 import { CliError } from "../errors.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
-import { describeError, rethrowAsCliError } from "./errors.ts";
+import { describeError } from "./errors.ts";
 
 /** The time that a command has to finish its work after it was stopped. */
 export const CLOSE_TIMEOUT_MS = 10_000;
@@ -39,7 +39,8 @@ export class Session {
   /**
    * Returns a connected client. After that, `signal` has no effect.
    *
-   * @throws {CliError} If it cannot connect, or `signal` is aborted first.
+   * @throws {ClientError} If it cannot connect.
+   * @throws {CliError} If `signal` is aborted first.
    */
   async connect<Options extends Omit<ClusterClientOptions, "topics">, Client>(
     connect: (options: Options) => Promise<Client>,
@@ -57,8 +58,7 @@ export class Session {
       const client = connect({ clock, onEvent, ...options, signal: connecting.signal });
       return await this.explainWaits(client, check);
     } catch (error) {
-      if (signal?.aborted) throw this.createWaitError(check());
-      return rethrowAsCliError(error);
+      throw signal?.aborted ? this.createWaitError(check()) : error;
     } finally {
       signal?.removeEventListener("abort", abort);
     }

@@ -35,6 +35,5 @@ Examples:
   1  A finding is an error.
   2  The arguments or the properties are invalid.`,
 
-  run: async (args, io, output) =>
-    (await import("../client/run_check.ts")).runCheck(args, io, output),
+  run: async (args, _io, output) => (await import("../client/run_check.ts")).runCheck(args, output),
 };

@@ -11,13 +11,13 @@ import { explainEmptyFilter } from "../../../analysis/summary/skipped.ts";
 import type { CaptureReading } from "../../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../../capture/event.ts";
 import type { Arguments } from "../arguments.ts";
-import { CAPTURE_OPTIONS, CaptureInput } from "../capture_input.ts";
+import { CAPTURE_OPTIONS, openCapture } from "../capture_input.ts";
 import { type Command, EVENT_OPTIONS, parseDetails, parseTimeFormat } from "../command.ts";
 import { ExitStatus } from "../errors.ts";
 import { formatDefinitions, wrapText } from "../help.ts";
 import type { CliIo } from "../io.ts";
 import { formatJsonLine } from "../json_line.ts";
-import { getTextOptions, type Output } from "../output.ts";
+import type { Output } from "../output.ts";
 import { RequestLog } from "../request_log.ts";
 
 const NON_TEXT_FORMATS = ["ndjson", "request-log", "summary"];
@@ -127,14 +127,15 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   // If the text output and standard error share a terminal, a warning is not printed to both.
   const isText = !NON_TEXT_FORMATS.some((name) => args.has(name));
   const sharesTerminal = isText && io.isTerminal.output && io.isTerminal.error;
-  const input = await CaptureInput.open(args, io, output, options);
-  const { statistics } = input.reading;
+  const { input, reading } = await openCapture(args, io, output, options);
+  const { statistics } = reading;
   const matchesFilter = parseFilter(filter, { statistics });
-  const outputFormat = createOutputFormat(args, io, input.reading, { details, time, statistics });
+  const textOptions = { ...output.textOptions, details, time, statistics };
+  const outputFormat = createOutputFormat(args, reading, textOptions);
   let events = 0;
   let matchingEvents = 0;
   let hasUnreadable = false;
-  await input.print((event) => {
+  await input.print(reading, (event) => {
     const matches = matchesFilter(event);
     events++;
     if (matches) matchingEvents++;
@@ -166,7 +167,6 @@ export function chooseRecordDepth(args: Arguments): "records" | "internal" | "ba
 
 function createOutputFormat(
   args: Arguments,
-  io: CliIo,
   reading: CaptureReading,
   textOptions: EventFormatterOptions,
 ): OutputFormat {
@@ -184,7 +184,7 @@ function createOutputFormat(
     return { format: formatMatches((event) => [formatter.format(event)]), flush: () => [] };
   }
 
-  const formatter = new EventFormatter({ ...textOptions, ...getTextOptions(io) });
+  const formatter = new EventFormatter(textOptions);
   const [offset] = args.getIntegers("offset", 0, Number.MAX_SAFE_INTEGER);
   return {
     format: formatMatches((event) => formatter.format(selectRecord(event, offset))),

@@ -1,13 +1,9 @@
 import { Diagnosis, formatDiagnosis } from "../../../analysis/mod.ts";
 import type { Arguments } from "../arguments.ts";
-import { CAPTURE_OPTIONS, CaptureInput } from "../capture_input.ts";
+import { CAPTURE_OPTIONS, openCapture } from "../capture_input.ts";
 import { type Command, parseTimeFormat, TIME_OPTION } from "../command.ts";
 import { ExitStatus } from "../errors.ts";
-import type { CliIo } from "../io.ts";
 import { formatJsonLine } from "../json_line.ts";
-import type { Output } from "../output.ts";
-
-const MAX_WIDTH = 100;
 
 /** `kafka-wire diagnose` prints what is wrong in a capture. */
 export const diagnoseCommand: Command = {
@@ -35,18 +31,19 @@ Examples:
 
   async run(args, io, output) {
     const time = parseTimeFormat(args);
-    const input = await CaptureInput.open(args, io, output, {
+    const { input, reading } = await openCapture(args, io, output, {
       records: "batches",
       keepRaw: "never",
     });
-    const diagnosis = new Diagnosis(input.reading, { time, input: listInput(args) });
+    const diagnosis = new Diagnosis(reading, { time, input: listInput(args) });
     // The findings cover the decoder's warnings, so these are not printed.
-    await input.print(() => []);
-    if (args.has("json")) {
-      await output.print([
-        formatJsonLine({ findings: diagnosis.read(), examined: diagnosis.examined }),
-      ]);
-    } else await printDiagnosis(diagnosis, io, output);
+    await input.print(reading, () => []);
+    const [findings, examined] = [diagnosis.read(), diagnosis.examined];
+    await output.print(
+      args.has("json")
+        ? [formatJsonLine({ findings, examined })]
+        : formatDiagnosis(findings, examined, output.proseWidth),
+    );
     return ExitStatus.SUCCESS;
   },
 };
@@ -57,10 +54,4 @@ function listInput(args: Arguments): string[] {
     ...CAPTURE_OPTIONS.flatMap(({ name }) => args.getAll(name).flatMap((v) => [`--${name}`, v])),
     ...args.files.map((file) => file === "-" ? "FILE" : file),
   ];
-}
-
-/** Prints the findings, and what was examined. */
-export function printDiagnosis(diagnosis: Diagnosis, io: CliIo, output: Output): Promise<void> {
-  const width = Math.min(io.columns ?? MAX_WIDTH, MAX_WIDTH);
-  return output.print(formatDiagnosis(diagnosis.read(), diagnosis.examined, width));
 }

@@ -1,14 +1,6 @@
-import { formatTable } from "../../../analysis/text/table.ts";
 import { decodeCapture } from "../../../capture/decode_capture.ts";
-import { formatCount, formatNumber } from "../../../capture/format.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
-import { isLogFile } from "../../../capture/source.ts";
-import {
-  auditPlacement,
-  canaryRules,
-  planReassignment,
-  type PodFinding,
-} from "../../../proposals/pods/mod.ts";
+import { auditPlacement, canaryRules, planReassignment } from "../../../proposals/pods/mod.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import { type Arguments, MAX_INT32 } from "../arguments.ts";
 import { CAPTURE_OPTIONS, parseCaptureOptions } from "../capture_input.ts";
@@ -17,8 +9,8 @@ import { CliError, ExitStatus } from "../errors.ts";
 import { Input } from "../input.ts";
 import type { CliIo } from "../io.ts";
 import { formatJsonLine } from "../json_line.ts";
-import { KeyLogFile } from "../key_log_file.ts";
-import { expandLogFiles, groupMetadataLogs, prepareReplay } from "../log_files.ts";
+import { openKeyLog } from "../key_log_file.ts";
+import { expandLogFiles, groupMetadataLogs, readMetadataLog } from "../log_files.ts";
 import type { Output } from "../output.ts";
 import {
   ClusterCollector,
@@ -26,25 +18,15 @@ import {
   type KnownCluster,
 } from "../pods/cluster_collector.ts";
 import {
-  formatAuditHeading,
-  formatBrokerIds,
+  type Canaries,
+  formatAudit,
   formatClusterHeading,
-  formatImpossibleMove,
-  formatIssueHeading,
-  formatIssueRow,
+  formatImpossibleMoves,
   formatPodTable,
-  groupIssues,
 } from "../pods/format.ts";
 import { readClusterFromLog } from "../pods/metadata_log.ts";
 
-/** The values of `canary.partition.interval` (0 disables canaries) and `canary.pod.name`. */
-interface Canaries {
-  readonly interval: number;
-  readonly pod: string;
-}
-
 const DEFAULT_CANARY_POD = "canary-broker";
-const MAX_LISTED_ISSUES = 20;
 
 /** `kafka-wire pods` groups brokers by pod, audits canary placement and plans reassignments. */
 export const podsCommand: Command = {
@@ -95,7 +77,7 @@ async function runPods(args: Arguments, io: CliIo, output: Output): Promise<numb
   args.requireCombination("plan", "canary-interval");
   args.requireCombination("canary-name", "canary-interval");
   args.rejectCombination("plan", "ndjson");
-  const keys = await KeyLogFile.open(args, io);
+  const keys = await openKeyLog(args, io);
   const hints = { ...parseCaptureOptions(args), ...(keys && { keyLog: keys.keyLog }) };
   const canaries = { interval, pod };
 
@@ -119,14 +101,15 @@ function readClusters(
   paths: readonly string[],
   hints: CaptureOptions,
 ): Promise<KnownCluster[]> {
-  return input.read(async (first, all) => {
-    if (isLogFile(first) || paths.length > 1) {
-      const cluster = await readClusterFromLog(...prepareReplay(input, paths, all));
+  return input.read(async (firstFile, isLog) => {
+    if (isLog) {
+      const events = readMetadataLog(input, paths, firstFile);
+      const cluster = await readClusterFromLog(events, (code, text) => input.warn({ code, text }));
       return [{ clusterId: null, ...cluster }];
     }
     const collector = new ClusterCollector();
     const options = { decode: describesCluster, records: "batches", keepRaw: "never" } as const;
-    for await (const event of decodeCapture(all, registry, { ...options, ...hints })) {
+    for await (const event of decodeCapture(firstFile, registry, { ...options, ...hints })) {
       if (event.kind === "warning") input.warn(event);
       collector.addEvent(event);
     }
@@ -149,13 +132,7 @@ async function printPlan(
     ...cluster,
     rules: canaryRules(canaries),
   });
-  for (const move of impossible.slice(0, MAX_LISTED_ISSUES)) {
-    output.printError(`Warning: ${formatImpossibleMove(move)}`);
-  }
-  const omitted = impossible.length - MAX_LISTED_ISSUES;
-  if (omitted > 0) {
-    output.printError(`Warning: ${formatCount(omitted, "more partition")} cannot be moved`);
-  }
+  for (const line of formatImpossibleMoves(impossible)) output.printError(`Warning: ${line}`);
   if (reassignment.partitions.length === 0) output.printError("The plan contains no moves.");
   await output.print([JSON.stringify(reassignment)]);
 }
@@ -181,25 +158,4 @@ function formatAsText(fileName: string, clusters: KnownCluster[], canaries: Cana
     if (canaries.interval > 0) lines.push("", ...formatAudit(findings, canaries));
     return lines;
   }).slice(1);
-}
-
-function formatAudit(issues: readonly PodFinding[], { interval, pod }: Canaries): string[] {
-  const formatBrokers = (ids: readonly number[]) =>
-    ids.length === 0 ? "" : `broker${ids.length === 1 ? "" : "s"} ${formatBrokerIds(ids)}`;
-  const lines = [formatAuditHeading(interval, pod, issues.length)];
-  for (const group of groupIssues(issues)) {
-    lines.push("", formatIssueHeading(group));
-    const rows = group.slice(0, MAX_LISTED_ISSUES).map((issue) =>
-      formatIssueRow(issue, formatBrokers)
-    );
-    lines.push(...formatTable(rows, "ll").map((row) => `  ${row}`));
-    const omitted = group.length - MAX_LISTED_ISSUES;
-    if (omitted > 0) {
-      lines.push(`  … ${formatNumber(omitted)} more. Use --ndjson to list them all.`);
-    }
-  }
-  if (issues.some(({ code }) => code === "LEAK" || code === "SPILL")) {
-    lines.push("", "Add --plan to print a reassignment that fixes LEAK and SPILL.");
-  }
-  return lines;
 }

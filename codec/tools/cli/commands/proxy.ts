@@ -38,6 +38,5 @@ Examples:
     ...LOG_OPTIONS,
     ...CONNECTION_OPTIONS,
   ],
-  run: async (args, io, output) =>
-    (await import("../proxy/run_proxy.ts")).runProxy(args, io, output),
+  run: async (args, _io, output) => (await import("../proxy/run_proxy.ts")).runProxy(args, output),
 };

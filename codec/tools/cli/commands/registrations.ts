@@ -1,7 +1,6 @@
 import { formatTimestamp } from "../../../analysis/text/records.ts";
 import { escapeControls, formatString } from "../../../analysis/text/strings.ts";
 import { formatCount } from "../../../capture/format.ts";
-import { isLogFile } from "../../../capture/source.ts";
 import type { RegisterBrokerRecord } from "../../../protocol/messages/register-broker-record.ts";
 import {
   type BrokerHistory,
@@ -12,9 +11,8 @@ import { CliError, ExitStatus } from "../errors.ts";
 import { Input, readError } from "../input.ts";
 import type { CliIo } from "../io.ts";
 import { formatJsonLine } from "../json_line.ts";
-import { expandLogFiles, groupMetadataLogs, prepareReplay } from "../log_files.ts";
+import { expandLogFiles, groupMetadataLogs, readMetadataLog } from "../log_files.ts";
 import type { Output } from "../output.ts";
-import { readLogEvents } from "../pods/metadata_log.ts";
 
 type Registration = BrokerHistory["registrations"][number];
 
@@ -68,10 +66,8 @@ async function formatLog(
   output: Output,
 ): Promise<string[]> {
   const input = await Input.open(paths, io, output);
-  const brokers = await input.read((first, all) => {
-    if (isLogFile(first) || paths.length > 1) {
-      return replayRegistrations(readLogEvents(...prepareReplay(input, paths, all)));
-    }
+  const brokers = await input.read((firstFile, isLog) => {
+    if (isLog) return replayRegistrations(readMetadataLog(input, paths, firstFile));
     throw readError(input.name, "it is not a metadata log segment or snapshot");
   });
   if (asJson) return brokers.map((broker) => formatJsonLine({ file: paths[0], ...broker }));

@@ -9,7 +9,7 @@ import { escapeControls, formatFirst } from "../../../analysis/text/strings.ts";
 import { formatTable } from "../../../analysis/text/table.ts";
 import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
-import { CAPTURE_OPTIONS, CaptureInput } from "../capture_input.ts";
+import { CAPTURE_OPTIONS, openCapture } from "../capture_input.ts";
 import type { Command } from "../command.ts";
 import { ExitStatus } from "../errors.ts";
 import { formatJsonLine } from "../json_line.ts";
@@ -36,14 +36,14 @@ FILE is any capture that "kafka-wire decode" accepts.`,
   readsFiles: true,
 
   async run(args, io, output) {
-    const input = await CaptureInput.open(args, io, output, {
+    const { input, reading } = await openCapture(args, io, output, {
       // Only ApiVersions needs its body, for the client software and the broker's versions.
       decode: ({ apiKey }) => apiKey === ApiKey.ApiVersions,
       orphans: "header",
       records: "batches",
     });
-    const summary = new Summary(input.reading);
-    await input.print((event) => {
+    const summary = new Summary(reading);
+    await input.print(reading, (event) => {
       if (event.kind === "warning") input.warn(event);
       return [];
     });

@@ -1,4 +1,4 @@
-import { isFinalState } from "../../../analysis/connection_table.ts";
+import { ConnectionTable } from "../../../analysis/connection_table.ts";
 import type { CaptureEvent } from "../../../capture/event.ts";
 import {
   applyPodObservations,
@@ -41,29 +41,28 @@ export function describesCluster({ apiKey }: { readonly apiKey?: number }): bool
  */
 export class ClusterCollector {
   readonly #clusters = new Map<string | null, ClusterState>();
-  readonly #connections = new Map<number, { server?: string; clusterId?: string }>();
+  readonly #connections = new ConnectionTable();
+  /** The latest cluster ID on each connection of the table. */
+  readonly #clusterIds = new WeakMap<object, string>();
 
   /** Adds the next event of a capture. */
   addEvent(event: CaptureEvent): void {
-    if (event.kind === "connection") {
-      const { connection, state, server } = event;
-      if (isFinalState(state)) this.#connections.delete(connection);
-      else if (server) {
-        this.#connections.set(connection, { server: `${server.address}:${server.port}` });
-      }
-    }
+    const connection = this.#connections.update(event);
     if (event.kind !== "message" || event.direction !== "response" || !event.message) return;
-    const connection = this.#connections.get(event.connection) ?? {};
-    this.#connections.set(event.connection, connection);
     const { seconds = 0, nanoseconds = 0 } = event.time ?? {};
     const nowMs = seconds * 1_000 + nanoseconds / 1_000_000;
-    const origin = { responder: connection.server ?? event.connection, nowMs };
+    const { server } = connection;
+    const responder = server ? `${server.address}:${server.port}` : event.connection;
+    const origin = { responder, nowMs };
     const { clusterId } = event.message as { clusterId?: string | null };
-    if (clusterId) connection.clusterId = clusterId;
+    if (clusterId) this.#clusterIds.set(connection, clusterId);
     if (event.apiKey === ApiKey.Metadata) {
       // Metadata before v2 has no cluster ID, but an earlier response on the connection may have
       // had one.
-      const response = { ...event.message, clusterId: clusterId ?? connection.clusterId ?? null };
+      const response = {
+        ...event.message,
+        clusterId: clusterId ?? this.#clusterIds.get(connection) ?? null,
+      };
       this.#addMetadata(response as MetadataResponse, origin);
     } else if (event.apiKey === ApiKey.DescribeCluster) {
       this.#addDescribeCluster(event.message as DescribeClusterResponse, origin);

@@ -1,4 +1,4 @@
-// Text about pods, audit issues and reassignments. The CLI and the inspector share it.
+// Text about pods, audit issues and reassignments. The inspector shows some of it too.
 
 import { formatFirst, formatRange, formatString } from "../../../analysis/text/strings.ts";
 import { formatTable } from "../../../analysis/text/table.ts";
@@ -6,7 +6,14 @@ import { formatCount, formatNumber } from "../../../capture/format.ts";
 import type { PodDescription, PodFinding, ReassignmentPlan } from "../../../proposals/pods/mod.ts";
 import type { KnownCluster } from "./cluster_collector.ts";
 
+/** The values of `canary.partition.interval` (0 disables canaries) and `canary.pod.name`. */
+export interface Canaries {
+  readonly interval: number;
+  readonly pod: string;
+}
+
 const MAX_LISTED = 8;
+const MAX_LISTED_ISSUES = 20;
 const POD_HEADINGS = "Pod,brokers,fenced,racks,leaders,per broker,replicas,per broker".split(",");
 
 /** What each issue code means, in the order in which reports list them. */
@@ -24,13 +31,6 @@ const ISSUE_DESCRIPTIONS: Readonly<Record<PodFinding["code"], string>> = {
   MIXED_CASE: "pod names differ only in case or whitespace",
   NO_CANARY: "topic has too few partitions to have a canary",
 };
-
-/** Returns one non-empty group of issues for each code, in report order. */
-export function groupIssues(issues: readonly PodFinding[]): PodFinding[][] {
-  return Object.keys(ISSUE_DESCRIPTIONS)
-    .map((code) => issues.filter((issue) => issue.code === code))
-    .filter((group) => group.length > 0);
-}
 
 /** Returns the size of a cluster, such as `4 brokers in 2 pods, 1 topic, 4 partitions`. */
 export function formatClusterHeading(
@@ -75,7 +75,7 @@ function formatSpread({ min, max }: PodDescription["leaderSpread"]): string {
 }
 
 /** Returns sorted broker IDs with consecutive ones as ranges, such as `1, 3-7`. */
-export function formatBrokerIds(ids: readonly number[]): string {
+function formatBrokerIds(ids: readonly number[]): string {
   const ranges: [first: number, last: number][] = [];
   for (const id of [...ids].sort((a, b) => a - b)) {
     const range = ranges.at(-1);
@@ -86,45 +86,50 @@ export function formatBrokerIds(ids: readonly number[]): string {
   return formatFirst(texts, MAX_LISTED);
 }
 
-/**
- * Returns the heading of an audit, such as `Canary audit (1 in 5 partitions, pod canary): 2
- * issues`.
- */
-export function formatAuditHeading(interval: number, pod: string, issueCount: number): string {
+/** Returns the lines of an audit, with a section for each code that has issues. */
+export function formatAudit(issues: readonly PodFinding[], { interval, pod }: Canaries): string[] {
   const share = interval === 1 ? "all partitions" : `1 in ${formatNumber(interval)} partitions`;
-  const result = issueCount === 0 ? "no issues" : formatCount(issueCount, "issue");
-  return `Canary audit (${share}, pod ${formatString(pod)}): ${result}`;
-}
-
-/** Returns the code, count and meaning of a group from {@linkcode groupIssues}. */
-export function formatIssueHeading(group: readonly PodFinding[]): string {
-  const { code, severity } = group[0]!;
-  const count = formatCount(group.length, severity === "info" ? "note" : severity);
-  return `${code} (${count}): ${ISSUE_DESCRIPTIONS[code]}`;
+  const result = issues.length === 0 ? "no issues" : formatCount(issues.length, "issue");
+  const lines = [`Canary audit (${share}, pod ${formatString(pod)}): ${result}`];
+  for (const [code, description] of Object.entries(ISSUE_DESCRIPTIONS)) {
+    const group = issues.filter((issue) => issue.code === code);
+    if (group.length === 0) continue;
+    const { severity } = group[0]!;
+    const count = formatCount(group.length, severity === "info" ? "note" : severity);
+    const rows = formatTable(group.slice(0, MAX_LISTED_ISSUES).map(formatIssueRow), "ll");
+    const omitted = group.length - MAX_LISTED_ISSUES;
+    if (omitted > 0) rows.push(`… ${formatNumber(omitted)} more. Use --ndjson to list them all.`);
+    lines.push("", `${code} (${count}): ${description}`, ...rows.map((row) => `  ${row}`));
+  }
+  if (issues.some(({ code }) => code === "LEAK" || code === "SPILL")) {
+    lines.push("", "Add --plan to print a reassignment that fixes LEAK and SPILL.");
+  }
+  return lines;
 }
 
 /** Returns the two cells for an issue: the partition, topic or pods, and the brokers. */
-export function formatIssueRow(
-  { code, topic, partition, brokers, pods, expected }: PodFinding,
-  formatBrokers: (ids: readonly number[]) => string,
-): string[] {
+function formatIssueRow({ code, topic, partition, brokers, pods, expected }: PodFinding): string[] {
   const subject = topic === undefined
     ? formatPods(pods)
     : formatString(topic) + (partition === undefined ? "" : `-${partition}`);
-  const ids = formatBrokers(brokers);
+  const noun = brokers.length === 1 ? "broker" : "brokers";
+  const ids = brokers.length === 0 ? "" : `${noun} ${formatBrokerIds(brokers)}`;
   if (code === "UNDERSIZED") return [subject, `${ids || "none"} (needs ${expected})`];
   if (code === "RACK_NARROW") return [subject, `${ids} (other brokers span ${expected} racks)`];
   return [subject, ids];
 }
 
-/** Returns why a partition is left out of a reassignment plan. */
-export function formatImpossibleMove(
-  { topic, partition, reason, pods }: ReassignmentPlan["impossible"][number],
-): string {
-  const cause = reason === "PLACEMENT_OVERLAP"
-    ? `the placement rules of pods ${formatPods(pods)} overlap`
-    : `too few eligible brokers to satisfy the rule of pod ${formatPods(pods)}`;
-  return `Cannot move ${formatString(topic)}-${partition}: ${cause}`;
+/** Returns why partitions are left out of a reassignment plan. */
+export function formatImpossibleMoves(moves: ReassignmentPlan["impossible"]): string[] {
+  const lines = moves.slice(0, MAX_LISTED_ISSUES).map(({ topic, partition, reason, pods }) => {
+    const cause = reason === "PLACEMENT_OVERLAP"
+      ? `the placement rules of pods ${formatPods(pods)} overlap`
+      : `too few eligible brokers to satisfy the rule of pod ${formatPods(pods)}`;
+    return `Cannot move ${formatString(topic)}-${partition}: ${cause}`;
+  });
+  const omitted = moves.length - MAX_LISTED_ISSUES;
+  if (omitted > 0) lines.push(`${formatCount(omitted, "more partition")} cannot be moved`);
+  return lines;
 }
 
 function formatPods(pods: readonly string[]): string {

@@ -1,7 +1,5 @@
-import { formatName, formatOffsetRange } from "../../../analysis/text/strings.ts";
-import { METADATA_TOPIC } from "../../../capture/kafka/topic_names.ts";
+import { formatName } from "../../../analysis/text/strings.ts";
 import type { PodBroker, PodCluster, PodTopic } from "../../../proposals/pods/mod.ts";
-import { registry } from "../../../protocol/catalog/registry.ts";
 import type { PartitionChangeRecord } from "../../../protocol/messages/partition-change-record.ts";
 import type { PartitionRecord } from "../../../protocol/messages/partition-record.ts";
 import type { RemoveTopicRecord } from "../../../protocol/messages/remove-topic-record.ts";
@@ -15,12 +13,7 @@ import {
   type CommittedRecord,
   readCommittedRecords,
 } from "../../../protocol/records/committed_records.ts";
-import {
-  type ByteSource,
-  readSegment,
-  type ReadSegmentOptions,
-  type SegmentEvent,
-} from "../../../protocol/records/mod.ts";
+import type { SegmentEvent } from "../../../protocol/records/mod.ts";
 
 /** The types of the metadata records that affect partitions. */
 const RecordType = { Topic: 2, Partition: 3, PartitionChange: 5, RemoveTopic: 9 } as const;
@@ -32,39 +25,25 @@ type PartitionState = Pick<PartitionRecord, "replicas" | "removingReplicas" | "i
 
 const TOPIC_RECORD_TYPES: ReadonlySet<number> = new Set(Object.values(RecordType));
 
-/** A segment or snapshot of `__cluster_metadata`. */
-export interface MetadataFile {
-  readonly source: ByteSource;
-  /** For a snapshot, the first offset that it does not cover. */
-  readonly endOffset?: bigint | undefined;
-}
-
-/** How to read a metadata log. */
-export interface ReplayOptions extends Pick<ReadSegmentOptions, "decompressors"> {
-  /** Receives a description of anything that is missing from the log or is not applied. */
-  readonly warn?: (code: string, text: string) => void;
-}
-
 /**
- * Replays a segment or snapshot of `__cluster_metadata`, or several in order, and returns the
- * brokers and topics at the end.
+ * Replays the events of `__cluster_metadata`, and returns the brokers and topics at the end.
  *
  * Aborted transactions are ignored, and so are replicas that a reassignment is removing. A topic
  * that was created before the start of the log is named by its ID.
  *
+ * @param warn Receives a description of anything that is missing from the log or is not applied.
  * @throws {DecodeError} If a batch, or a record about a broker or partition, is corrupt.
  */
 export async function readClusterFromLog(
-  source: ByteSource | MetadataFile[],
-  options: ReplayOptions,
+  events: AsyncIterable<SegmentEvent>,
+  warn?: (code: string, text: string) => void,
 ): Promise<PodCluster> {
-  const events = readLogEvents(Array.isArray(source) ? source : [{ source }], options);
   const isWanted = (type: number) => type in BROKER_RECORD_TYPES || TOPIC_RECORD_TYPES.has(type);
   const records = await readCommittedRecords(events, isWanted);
   const warnIgnored = (
     { name, offset }: Pick<CommittedRecord, "name" | "offset">,
     problem: string,
-  ) => options.warn?.("ignored-record", `Ignored the ${name} at offset ${offset}: ${problem}`);
+  ) => warn?.("ignored-record", `Ignored the ${name} at offset ${offset}: ${problem}`);
   const histories = buildBrokerHistories(records);
   for (const { brokerId, registrations, ignored } of histories) {
     for (const record of ignored) warnIgnored(record, `${record.problem} (broker ${brokerId})`);
@@ -72,7 +51,7 @@ export async function readClusterFromLog(
     if (!latest || latest.record || latest.end) continue;
     const text =
       `Broker ${brokerId} is not shown, because it registered before the start of the log`;
-    options.warn?.("unknown-broker", text);
+    warn?.("unknown-broker", text);
   }
   const topics = new TopicTable();
   for (const record of records) {
@@ -80,31 +59,6 @@ export async function readClusterFromLog(
     if (problem) warnIgnored(record, problem);
   }
   return { brokers: histories.flatMap(toBroker), topics: topics.toTopics() };
-}
-
-/** Yields the events of consecutive files, without the records that a snapshot already covers. */
-export async function* readLogEvents(
-  files: readonly MetadataFile[],
-  { decompressors, warn }: ReplayOptions,
-): AsyncGenerator<SegmentEvent> {
-  const options = { decompressors, registry, topic: METADATA_TOPIC };
-  let nextOffset: bigint | undefined;
-  for (const { source, endOffset } of files) {
-    const start = nextOffset;
-    for await (const event of readSegment(source, options)) {
-      if (event.kind === "warning" && event.code === "partial") warn?.(event.code, event.text);
-      if (event.kind === "record") {
-        if (start !== undefined && event.offset < start) continue;
-        if (start !== undefined && nextOffset === start && event.offset > start) {
-          const offsets = formatOffsetRange(start, event.offset - 1n);
-          warn?.("missing-offsets", `The files lack ${offsets}, so the result may be wrong`);
-        }
-        nextOffset = event.offset + 1n;
-      }
-      yield event;
-    }
-    nextOffset = endOffset ?? nextOffset;
-  }
 }
 
 /** Omits a broker that is unregistered, or whose registration record precedes the log. */

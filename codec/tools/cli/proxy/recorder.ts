@@ -4,7 +4,7 @@
 import { createSocket } from "node:dgram";
 import { lookup } from "node:dns/promises";
 import { once } from "node:events";
-import type { CaptureEvent, Direction } from "../../../capture/event.ts";
+import type { Direction } from "../../../capture/event.ts";
 import type { CaptureTime, TcpConnection, TcpEndpoint } from "../../../capture/packet.ts";
 import { elapsedMs } from "../../../capture/time.ts";
 import type { Dialer, DialTarget, Duplex } from "../../../client/dialers/dialer.ts";
@@ -29,17 +29,13 @@ interface Recording {
 
 export class Recorder {
   readonly #log: TrafficLog;
-  readonly #onError: (error: unknown) => void;
   #file: CaptureFile | undefined;
   #connectionCount = 0;
   /** The local address of the latest connection. */
   #localAddress: string | undefined;
-  #hasEnded = false;
 
-  /** @param onError Called if the log or the file cannot be written. Recording then stops. */
-  constructor(log: TrafficLog, onError: (error: unknown) => void) {
+  constructor(log: TrafficLog) {
     this.#log = log;
-    this.#onError = onError;
   }
 
   writeTo(file: CaptureFile): void {
@@ -71,11 +67,9 @@ export class Recorder {
     };
   }
 
-  /** Ends the recording as a capture ends, with its connections still open. */
+  /** Ends the log and closes the file. */
   async end(): Promise<void> {
-    const { tracker } = this.#log;
-    const printed = this.#record(() => [...tracker.advance(now()), ...tracker.end()]);
-    this.#hasEnded = true;
+    const printed = this.#log.end();
     this.#file?.close();
     await printed;
   }
@@ -84,7 +78,7 @@ export class Recorder {
     const { tracker } = this.#log;
     const connection = this.#createConnection(client, target);
     const { number, ends: [, server] } = connection;
-    this.#record(() => {
+    this.#log.record(() => {
       this.#file?.open(connection, start, now());
       return tracker.open(number, start, { client, server });
     });
@@ -93,7 +87,7 @@ export class Recorder {
     const mask = new LoginMask();
     return {
       add: (direction, bytes) =>
-        this.#record(() => {
+        this.#log.record(() => {
           if (!isOpen) return [];
           if (direction === "request") mask.addRequest(bytes);
           else this.#file?.noteGreeting(number, bytes = mask.addResponse(bytes));
@@ -104,7 +98,9 @@ export class Recorder {
         if (!isOpen) return;
         isOpen = false;
         const close = first ? { ...first, how: "fin" } as const : { by, t: now(), how };
-        this.#record(() => tracker.pushTcp({ kind: "close", connection, ...close, found: now() }));
+        this.#log.record(() =>
+          tracker.pushTcp({ kind: "close", connection, ...close, found: now() })
+        );
       },
     };
   }
@@ -117,7 +113,7 @@ export class Recorder {
     const connection = this.#createConnection(toEndpoint(address, port), target);
     const outcome = isRefused ? "refused" : "unanswered";
     const attempt = { outcome, syns: 1, waitedMs: elapsedMs(t, found) } as const;
-    await this.#record(() => {
+    await this.#log.record(() => {
       this.#file?.fail(connection, t, found, isRefused);
       return [
         ...tracker.pushTcp({ kind: "open", connection, t }),
@@ -129,16 +125,6 @@ export class Recorder {
   #createConnection(client: TcpEndpoint, { address, port }: DialTarget): TcpConnection {
     const ends = [client, toEndpoint(address!, port)] as const;
     return { number: this.#connectionCount++, ends, opener: Side.CLIENT };
-  }
-
-  /** Resolves when the events have been printed, so that a slow terminal slows the traffic. */
-  async #record(decode: () => readonly CaptureEvent[]): Promise<void> {
-    try {
-      if (!this.#hasEnded) await this.#log.print(decode());
-    } catch (error) {
-      this.#hasEnded = true;
-      this.#onError(error);
-    }
   }
 }
 

@@ -1,18 +1,16 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { Diagnosis } from "../../../analysis/mod.ts";
+import { Diagnosis, formatDiagnosis } from "../../../analysis/mod.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
 import { socketDialer } from "../../../client/dialers/socket_dialer.ts";
 import { MAX_PORT } from "../../../client/redirect/host.ts";
 import { ListenError } from "../../../platform/tcp_listeners.ts";
-import { type RunningProxy, startProxy } from "../../../proxy/mod.ts";
+import { startProxy } from "../../../proxy/mod.ts";
 import { skipRepeats } from "../../../proxy/repeats.ts";
 import type { Arguments } from "../arguments.ts";
-import { describeFailure, rethrowAsCliError } from "../client/errors.ts";
+import { describeFailure } from "../client/errors.ts";
 import { EXPOSURE_WARNING, readLinkOptions } from "../client/options.ts";
 import { isLoopback, parseHosts, parseTimeFormat } from "../command.ts";
-import { printDiagnosis } from "../commands/diagnose.ts";
 import { CliError, ExitStatus } from "../errors.ts";
-import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
 import { runInterruptibly, waitForAbort } from "../signals.ts";
 import { TrafficLog } from "../traffic_log.ts";
@@ -23,52 +21,44 @@ const MAX_REPEATED_ERRORS = 5;
 const STOP_GRACE_MS = 1_000;
 
 /** Runs `kafka-wire proxy` until the process is interrupted. */
-export async function runProxy(args: Arguments, io: CliIo, output: Output): Promise<number> {
+export async function runProxy(args: Arguments, output: Output): Promise<number> {
   const path = args.get("write");
   if (path === "-") throw args.invalidValue("write", path, "the name of a file");
   const { bootstrapServers, settings } = readLinkOptions(args);
   if (bootstrapServers === undefined) throw args.usageError("Missing --bootstrap-server.");
   const [port = 9092] = args.getIntegers("port", 0, MAX_PORT);
   const hosts = parseHosts(args);
-  const log = new TrafficLog(
-    args,
-    io,
-    output,
-    path === undefined ? ["time"] : ["time", "no-redact"],
-  );
+  const log = new TrafficLog(args, output, path === undefined ? ["time"] : ["time", "no-redact"]);
   const diagnosis = new Diagnosis(log.tracker, { time: parseTimeFormat(args) });
   const errors = new Set<string>();
   const printError = skipRepeats((line: string) => {
     if (errors.size < MAX_REPEATED_ERRORS) errors.add(line);
     output.printError(line);
   });
-  const failure = new AbortController();
-  const recorder = new Recorder(log, (error) => failure.abort(error));
+  const recorder = new Recorder(log);
 
-  let proxy: RunningProxy;
-  try {
-    const { tls } = settings;
-    proxy = await startProxy({
-      ...settings,
-      ...hosts,
-      ...tls && { tls: true },
-      bootstrapServers,
-      port,
-      dialer: recorder.wrapDialer(socketDialer(typeof tls === "object" ? tls : {}), Boolean(tls)),
-      onError: (error) => printError(describeFailure(error)),
-    });
-  } catch (error) {
-    if (!(error instanceof ListenError)) rethrowAsCliError(error);
+  const { tls } = settings;
+  const proxy = await startProxy({
+    ...settings,
+    ...hosts,
+    ...tls && { tls: true },
+    bootstrapServers,
+    port,
+    dialer: recorder.wrapDialer(socketDialer(typeof tls === "object" ? tls : {}), Boolean(tls)),
+    onError: (error) => printError(describeFailure(error)),
+  }).catch((error) => {
+    if (!(error instanceof ListenError)) throw error;
     const isBusy = Object(error.cause).code === "EADDRINUSE";
     throw new CliError(error.message + (isBusy ? " Choose another with --port." : ""));
-  }
+  });
 
   async function finish(): Promise<void> {
     await Promise.all([recorder.end(), proxy.close()]);
-    failure.signal.throwIfAborted();
-    await output.print([""]);
-    if (log.tracker.statistics.connections > 0) await printDiagnosis(diagnosis, io, output);
-    else await output.print(["The proxy made no connection to a broker."]);
+    log.failure.throwIfAborted();
+    const report = log.tracker.statistics.connections > 0
+      ? formatDiagnosis(diagnosis.read(), diagnosis.examined, output.proseWidth)
+      : ["The proxy made no connection to a broker."];
+    await output.print(["", ...report]);
     if (errors.size === 0) return;
     // These leave little or no Kafka traffic, so the diagnosis can miss them.
     const lines = [...errors].map((line) => `  ${escapeControls(line)}`);
@@ -82,7 +72,7 @@ export async function runProxy(args: Arguments, io: CliIo, output: Output): Prom
       if (!isLoopback(hosts.host)) output.printError(EXPOSURE_WARNING);
       await output.print([proxy.bootstrapServers]);
       output.printError(`Forwarding to ${[bootstrapServers].flat()}. Press Ctrl-C to stop.`);
-      await Promise.race([waitForAbort(signal), waitForAbort(failure.signal)]);
+      await Promise.race([waitForAbort(signal), waitForAbort(log.failure)]);
       const finished = finish();
       // If standard output is stalled, the next signal after this wait ends the process.
       await Promise.race([finished, sleep(STOP_GRACE_MS, undefined, { ref: false })]);

@@ -13,21 +13,16 @@ export function parseClusterOptions(args: Arguments): StartClusterOptions & { ho
   const brokers = parseBrokers(args);
   const [port = 9092] = args.getIntegers("port", 0, MAX_PORT + 1 - brokers.length);
   const [canaryInterval = 0] = args.getIntegers("canary-interval", 0, MAX_PARTITIONS);
-  const configs = args.getAll("config").map((text) => parseConfig(args, text));
-  const users = args.getAll("user").map((text) => {
-    const [, name, password] = /^([^:]+):(.+)$/s.exec(text) ?? [];
-    // The value may be a password, so the error does not repeat it.
-    if (name === undefined) throw args.usageError("Invalid --user: expected NAME:PASSWORD.");
-    return [name, password];
-  });
+  const defaultConfigs = args.getPairs("config", /^([^=]+)=(.*)$/s, "NAME=VALUE");
+  const users = args.getPairs("user", /^([^:]+):(.+)$/s, "NAME:PASSWORD");
   return {
     ...parseHosts(args),
     port,
     brokers,
     canaryInterval,
     topics: args.getAll("topic").map((text) => parseTopic(args, text)),
-    defaultConfigs: Object.fromEntries(configs),
-    ...users.length > 0 && { sasl: { users: Object.fromEntries(users) } },
+    defaultConfigs,
+    ...args.has("user") && { sasl: { users } },
   };
 }
 
@@ -47,13 +42,6 @@ function parseBrokers(args: Arguments): FakeNodeOptions[] {
     }
   }
   return brokers;
-}
-
-function parseConfig(args: Arguments, text: string): [name: string, value: string] {
-  const [, name, value = ""] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
-  // The value may be a password, so the error does not repeat it.
-  if (name === undefined) throw args.usageError("Invalid --config: expected NAME=VALUE.");
-  return [name, value];
 }
 
 function parseTopic(args: Arguments, text: string): FakeTopicInit {

@@ -1,4 +1,3 @@
-import type { CaptureEvent } from "../../../capture/event.ts";
 import { formatCount } from "../../../capture/format.ts";
 import type { AcceptedSocket } from "../../../platform/tcp_server.ts";
 import { ListenError } from "../../../platform/tcp_listeners.ts";
@@ -25,8 +24,7 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
   }
   const tls = args.has("tls-cert") &&
     { cert: await readPem(args, io, "tls-cert"), key: await readPem(args, io, "tls-key") };
-  const log = new TrafficLog(args, io, output);
-  const failure = new AbortController();
+  const log = new TrafficLog(args, output);
   let connectionCount = 0;
   const onError = (error: unknown) => output.printError(describeBug(error));
 
@@ -39,9 +37,7 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
         `Node ${nodeId} closed the connection from ${client}: ${session.closeReason}`,
       );
     });
-    if (args.has("log")) {
-      return follow(log, socket, ++connectionCount, (error) => failure.abort(error));
-    }
+    if (args.has("log")) return follow(log, socket, ++connectionCount);
   }).catch((error) => {
     if (error instanceof RangeError) throw args.usageError(error.message);
     if (!(error instanceof ListenError || error instanceof FakeBrokerError)) throw error;
@@ -65,8 +61,8 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
       `Serving ${formatCount(cluster.brokers.length, "broker")} and a controller ` +
         `(${cluster.bootstrapControllers}). Press Ctrl-C to stop.`,
     );
-    await Promise.race([waitForAbort(signal), waitForAbort(failure.signal)]);
-    failure.signal.throwIfAborted();
+    await Promise.race([waitForAbort(signal), waitForAbort(log.failure)]);
+    log.failure.throwIfAborted();
   }).finally(() => cluster.close());
   return ExitStatus.SUCCESS;
 }
@@ -79,21 +75,13 @@ async function readPem(args: Arguments, io: CliIo, option: string): Promise<stri
 }
 
 /** Logs that a socket opens and closes, and returns the function that logs its bytes. */
-function follow(
-  log: TrafficLog,
-  socket: AcceptedSocket,
-  id: number,
-  onError: (error: unknown) => void,
-): TrafficObserver {
+function follow(log: TrafficLog, socket: AcceptedSocket, id: number): TrafficObserver {
   const { tracker } = log;
-  const print = (events: readonly CaptureEvent[]) => void log.print(events).catch(onError);
-  print(tracker.open(id, now(), {
-    client: { address: socket.remoteAddress ?? "?", port: socket.remotePort ?? 0 },
-    server: { address: socket.localAddress ?? "?", port: socket.localPort ?? 0 },
-  }));
-  socket.on(
-    "close",
-    (hadError: boolean) => print(tracker.close(id, now(), hadError ? "reset" : "fin")),
-  );
-  return (direction, bytes) => print(tracker.push(id, direction, now(), bytes));
+  const client = { address: socket.remoteAddress ?? "?", port: socket.remotePort ?? 0 };
+  const server = { address: socket.localAddress ?? "?", port: socket.localPort ?? 0 };
+  void log.record(() => tracker.open(id, now(), { client, server }));
+  socket.on("close", (hadError: boolean) => {
+    void log.record(() => tracker.close(id, now(), hadError ? "reset" : "fin"));
+  });
+  return (direction, bytes) => void log.record(() => tracker.push(id, direction, now(), bytes));
 }

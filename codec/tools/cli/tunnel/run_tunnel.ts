@@ -5,7 +5,6 @@ import { throwOnErrors } from "../../../protocol/options/validate.ts";
 import { validateLinkSettings } from "../../../proxy/broker_link.ts";
 import { skipRepeats } from "../../../proxy/repeats.ts";
 import type { Arguments } from "../arguments.ts";
-import { rethrowAsCliError } from "../client/errors.ts";
 import { EXPOSURE_WARNING, readLinkOptions } from "../client/options.ts";
 import { isLoopback } from "../command.ts";
 import { CliError, ExitStatus } from "../errors.ts";
@@ -27,11 +26,7 @@ export async function runTunnel(args: Arguments, output: Output): Promise<number
   const listen = parseListenAddress(args);
 
   const { settings } = readLinkOptions(args);
-  try {
-    validateLinkSettings(settings);
-  } catch (error) {
-    rethrowAsCliError(error);
-  }
+  validateLinkSettings(settings);
 
   const log = skipRepeats((line: string) => output.printError(line));
   const tunnel = await startTunnel({ listen, origins, brokers, settings, log }).catch((error) => {

@@ -61,12 +61,8 @@ export async function exportConnectionFile(
     else if (!reader.redact) bytes = await reader.readRawBytes(row);
     const time = index.getTime(row);
     const missing = Math.max(0, size - bytes.length);
-    chunks.push({
-      direction: index.columns.direction.get(row)!,
-      bytes,
-      missing,
-      ...time && { time },
-    });
+    const direction = index.columns.direction.get(row)!;
+    chunks.push({ direction, bytes, missing, ...time && { time } });
   }
   return {
     name: `connection-${connection}.pcapng`,

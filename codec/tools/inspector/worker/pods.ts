@@ -1,7 +1,10 @@
 // The Pods tab, which shows the report of `kafka-wire pods`.
 
 import type { CaptureEvent } from "../../../capture/event.ts";
+import { METADATA_TOPIC } from "../../../capture/kafka/topic_names.ts";
 import { describePods } from "../../../proposals/pods/describe.ts";
+import { registry } from "../../../protocol/catalog/registry.ts";
+import { readSegment } from "../../../protocol/records/mod.ts";
 import {
   ClusterCollector,
   describesCluster,
@@ -41,7 +44,8 @@ export async function readClusters(
 ): Promise<KnownCluster[]> {
   if (isMetadataLog) {
     const chunks = readChunks(new Blob([source]), onRead);
-    return [{ clusterId: null, ...await readClusterFromLog(chunks, { decompressors }) }];
+    const events = readSegment(chunks, { decompressors, registry, topic: METADATA_TOPIC });
+    return [{ clusterId: null, ...await readClusterFromLog(events) }];
   }
   const collector = new ClusterCollector();
   const scanOptions = { ...options, decode: describesCluster, keepRaw: "never" } as const;

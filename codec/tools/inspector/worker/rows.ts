@@ -70,21 +70,22 @@ export function isError(index: EventIndex, row: number): boolean {
 }
 
 function getSeverity(index: EventIndex, row: number): Severity {
-  const hasIssues = index.columns.hasIssues.get(row);
+  const { columns } = index;
+  const hasIssues = columns.hasIssues.get(row);
   if (!index.isFrame(row)) {
     const event = index.storedEvents.get(row);
     if (event?.kind === "connection") return getConnectionSeverity(event);
     return hasIssues ? "error" : event && event.kind !== "sasl" ? "warning" : "normal";
   }
-  const reason = index.columns.reason.get(row);
+  const reason = columns.reason.get(row);
   if (reason && !CAPTURE_REASONS.includes(reason)) return "error";
-  const severity = getErrorSeverity(index.columns.errorCode.get(row));
-  const flags = index.columns.flags.get(row);
+  const severity = getErrorSeverity(columns.errorCode.get(row));
+  const flags = columns.flags.get(row);
   // Clients negotiate versions by trying an ApiVersions request that the broker may not support.
   if (severity === "error" && flags.includes("fallback")) return "routine";
   if (severity === "error" || severity === "retriable") return severity;
   if (isAbandoned(index, row)) return "retriable";
-  const isUnusual = reason || hasIssues || flags.length > 0 || index.columns.isThrottled.get(row);
+  const isUnusual = reason || hasIssues || flags.length > 0 || columns.isThrottled.get(row);
   return isUnusual ? "warning" : severity;
 }
 
