@@ -339,6 +339,19 @@ describe("kafka-wire consume", () => {
     });
     expect([status, err]).toEqual([1, expect.stringContaining("KAFKA_STORAGE_ERROR")]);
   });
+
+  it("does not take a pause of its process for the end of a failure", async () => {
+    const { cluster, consume } = await setUp();
+    const errorCode = ErrorCode.KAFKA_STORAGE_ERROR;
+    cluster.injectFault({ kind: "error", api: "Fetch", errorCode, times: Infinity });
+    let pausedMs = 0;
+    const { status } = await consume("--topic orders --timeout-ms 6000", {
+      clock: { ...FAST_CLOCK, nowMs: () => FAST_CLOCK.nowMs() + pausedMs },
+      // The pause follows the first line about the failure, and lasts until after the timeout.
+      writeError: (text) => void (pausedMs ||= text.includes("KAFKA_STORAGE_ERROR") ? 4_000 : 0),
+    });
+    expect([status, pausedMs]).toEqual([1, 4_000]);
+  });
 });
 
 describe("kafka-wire consume --tail", () => {

@@ -12,15 +12,18 @@ export const CLOSE_TIMEOUT_MS = 10_000;
 const CHECK_INTERVAL_MS = 100;
 /** A client warns only after ten seconds without progress, which is too long for a terminal. */
 const CHECKS_UNTIL_EXPLAINED = 25;
-/** A failure that lasts is repeated sooner than this, because backoffs end after about a second. */
-const FAILURE_AGE_MS = 2_000;
+/**
+ * A failure that lasts is repeated sooner than this, because backoffs end after about a second.
+ * Unlike time, checks do not pass while the process is suspended, when nothing can fail again.
+ */
+const CHECKS_UNTIL_FORGOTTEN = 20;
 
 /** Connects the clients of a command, and tells the user on standard error how they are doing. */
 export class Session {
   readonly clock: Clock;
   readonly #output: Output;
   readonly #isVerbose: boolean;
-  #failure = { message: "", atMs: -Infinity };
+  #failure = { message: "", checks: 0 };
   #isWorking = false;
   #hasConnected = false;
 
@@ -32,8 +35,8 @@ export class Session {
 
   /** Why a client is retrying a request or a connection, or `""` if none has lately. */
   get failure(): string {
-    const { message, atMs } = this.#failure;
-    return this.clock.nowMs() < atMs + FAILURE_AGE_MS ? message : "";
+    const { message, checks } = this.#failure;
+    return checks < CHECKS_UNTIL_FORGOTTEN ? message : "";
   }
 
   /**
@@ -76,6 +79,7 @@ export class Session {
     let wait = { subject: "", checks: 0 };
     const repeat = () => {
       cancel = this.clock.schedule(CHECK_INTERVAL_MS, repeat);
+      this.#failure.checks++;
       const subject = check() ?? "";
       if (subject !== wait.subject) wait = { subject, checks: 0 };
       if (subject && ++wait.checks === CHECKS_UNTIL_EXPLAINED) {
@@ -102,7 +106,7 @@ export class Session {
     const message = "error" in event ? describeError(event.error) : event.message;
     this.#hasConnected ||= type === "connected";
     if (type === "retrying" || type === "disconnected" && level !== "debug") {
-      this.#failure = { message, atMs: this.clock.nowMs() };
+      this.#failure = { message, checks: 0 };
     }
     // Closing a client ends its stall too, but that is no recovery.
     const isNotable = type === "dynamicConfig" || type === "recovered" && this.#isWorking ||
