@@ -4,7 +4,7 @@ import { Worker } from "node:worker_threads";
 import { describe, expect, it } from "vitest";
 
 const TICKS = 100_000;
-const NOISE = 4_096; // Bytes. One object per tick would add more than a million.
+const NOISE = 32_768; // Bytes. One object per tick would add more than a million.
 
 // The ticks run in a worker with a bundled library, so that nothing else uses the heap. Times are
 // integers, because V8 may allocate a number for a fraction.

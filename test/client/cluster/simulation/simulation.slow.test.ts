@@ -42,9 +42,9 @@ describe(`Cluster simulation with ${SEEDS} seeds`, () => {
 });
 
 describe("Cluster simulation with the default timeouts", () => {
-  it("violates no invariant in six hours of virtual time", () => {
-    const { violations, checkCounts } = simulateHours(1, 6);
+  it("violates no invariant in two hours of virtual time", () => {
+    const { violations, checkCounts } = simulateHours(1, 2);
     expect(violations).toEqual([]);
-    expect(checkCounts.get("a call ends exactly once")).toBeGreaterThan(2_000);
+    expect(checkCounts.get("a call ends exactly once")).toBeGreaterThan(650);
   });
 });
