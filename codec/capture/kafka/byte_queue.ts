@@ -31,7 +31,7 @@ export class ByteQueue {
   position: number = 0;
   /** The number of queued bytes, including holes. */
   length: number = 0;
-  #chunks: Chunk[] = [];
+  readonly #chunks: Chunk[] = [];
   /** The index of the first chunk that has not been taken. */
   #head = 0;
   /** Chunks before this index do not keep a much larger buffer alive. */
@@ -105,7 +105,7 @@ export class ByteQueue {
     this.#holeBytes -= slice.missing;
     // Removing the taken chunks in batches keeps the cost per chunk constant.
     if (this.length === 0 || this.#head > 1_024 && 2 * this.#head > this.#chunks.length) {
-      this.#chunks = this.#chunks.slice(this.#head);
+      this.#chunks.splice(0, this.#head);
       this.#detachedUpTo = Math.max(0, this.#detachedUpTo - this.#head);
       this.#head = 0;
     }
@@ -126,7 +126,8 @@ class SliceBuilder {
   /** Adds the first `count` bytes of a chunk. */
   add(chunk: Chunk, count: number): void {
     const { bytes, t, packet, fileOffset, retransmitted } = chunk;
-    if (bytes && this.#missing === 0) this.#parts.push(bytes.subarray(0, count));
+    const part = bytes && count < bytes.length ? bytes.subarray(0, count) : bytes;
+    if (part && this.#missing === 0) this.#parts.push(part);
     if (t) this.#t = t;
     if (bytes === undefined) {
       this.#missing += count;
