@@ -44,7 +44,7 @@ export type {
   ProcessTrace,
 } from "./codec/client/consumer/types.ts";
 export type { TopicPartition } from "./codec/client/cluster/partitions.ts";
-export type { Assignor } from "./codec/client/consumer/assignors.ts";
+export type { Assignor } from "./codec/client/consumer/group/assignors.ts";
 
 // Consume records as a work queue
 export { connectShareConsumer } from "./codec/client/share_consumer/share_consumer.ts";

@@ -45,7 +45,7 @@ export type { ClusterNode, ClusterPartition, ClusterView } from "./cluster/view.
 // Work with partitions and groups
 export { groupByLeader } from "./cluster/partitions.ts";
 export { partitionForKey } from "./producer/partitioner.ts";
-export type { GroupMember, MemberAssignment } from "./consumer/assignors.ts";
+export type { GroupMember, MemberAssignment } from "./consumer/group/assignors.ts";
 export {
   type Assignment,
   decodeAssignment,

@@ -14,7 +14,7 @@ import { ShareGroupDescribe } from "../../protocol/messages/share-group-describe
 import { DecodeError, EncodeError } from "../../protocol/wire/mod.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
-import { listAssigned } from "../consumer/group_leader.ts";
+import { listAssigned } from "../consumer/group/group_leader.ts";
 import { toCommitTopics } from "../context/topics.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";

@@ -2,7 +2,7 @@ import type { ClientError } from "../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { AssignedPartition } from "./partition.ts";
 import type { PauseTarget } from "./types.ts";
-import type { Schedule } from "./unfinished_records.ts";
+import type { Schedule } from "./delivery/unfinished_records.ts";
 
 /** The partitions that a consumer owns, and which partitions the application has paused. */
 export class Assignment implements Iterable<AssignedPartition> {

@@ -35,15 +35,15 @@ import { timerDelayMs } from "../machine/machine.ts";
 import { settingError } from "../machine/options.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { Assignment, listPartitions } from "./assignment.ts";
-import { ClassicMembership } from "./classic_membership.ts";
-import { Committer } from "./committer.ts";
-import { ConsumerMembership } from "./consumer_membership.ts";
-import { getMaxDecodedBytes } from "./decoder.ts";
-import { Delivery, type Turn } from "./delivery.ts";
-import { limitDisconnects } from "./disconnects.ts";
-import { Fetcher } from "./fetcher.ts";
-import { Loop, runHandlers } from "./loops.ts";
-import type { Membership } from "./membership.ts";
+import { ClassicMembership } from "./group/classic_membership.ts";
+import { Committer } from "./group/committer.ts";
+import { ConsumerMembership } from "./group/consumer_membership.ts";
+import { getMaxDecodedBytes } from "./delivery/decoder.ts";
+import { Delivery, type Turn } from "./delivery/delivery.ts";
+import { limitDisconnects } from "./shared/disconnects.ts";
+import { Fetcher } from "./fetching/fetcher.ts";
+import { Loop, runHandlers } from "./shared/loops.ts";
+import type { Membership } from "./group/membership.ts";
 import {
   aPosition,
   CONSUMER_OPTIONS,
@@ -52,12 +52,12 @@ import {
   findConsumerConflicts,
 } from "./options.ts";
 import type { AssignedPartition } from "./partition.ts";
-import { Positions } from "./positions.ts";
-import { Rebalancer } from "./rebalancer.ts";
-import { FetchedBatch, FetchedRecord } from "./record.ts";
-import { LEAVE_TIMEOUT_MS, Shutdown } from "./shutdown.ts";
-import { Subscription } from "./subscription.ts";
-import { traceHandler } from "./tracing.ts";
+import { Positions } from "./fetching/positions.ts";
+import { Rebalancer } from "./group/rebalancer.ts";
+import { FetchedBatch, FetchedRecord } from "./shared/record.ts";
+import { LEAVE_TIMEOUT_MS, Shutdown } from "./shared/shutdown.ts";
+import { Subscription } from "./shared/subscription.ts";
+import { traceHandler } from "./shared/tracing.ts";
 import type {
   Consumer,
   ConsumerBatch,
@@ -68,7 +68,7 @@ import type {
   PauseTarget,
   Position,
 } from "./types.ts";
-import { findOpenEntry, MAX_RECORDS_AHEAD } from "./unfinished_records.ts";
+import { findOpenEntry, MAX_RECORDS_AHEAD } from "./delivery/unfinished_records.ts";
 
 const MEMBERSHIPS = { classic: ClassicMembership, consumer: ConsumerMembership };
 /** How often the same work may exceed `maxPollIntervalMs` before the consumer fails. */

@@ -25,7 +25,7 @@ import {
   settingError,
   withDefault,
 } from "../machine/options.ts";
-import type { Assignor } from "./assignors.ts";
+import type { Assignor } from "./group/assignors.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
 import type { Consumer, Position } from "./types.ts";
 

@@ -8,10 +8,10 @@
 import type { ClientError } from "../errors/client_error.ts";
 import type { PartitionOffset } from "../context/transaction_input.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
-import { FetchBuffer } from "./fetch_buffer.ts";
-import type { Pass } from "./record.ts";
+import { FetchBuffer } from "./fetching/fetch_buffer.ts";
+import type { Pass } from "./shared/record.ts";
 import type { Position } from "./types.ts";
-import { type Schedule, UnfinishedRecords } from "./unfinished_records.ts";
+import { type Schedule, UnfinishedRecords } from "./delivery/unfinished_records.ts";
 
 /** An offset with the leader epoch of the record before it, or -1. */
 export type EpochOffset = Pick<PartitionOffset, "offset" | "leaderEpoch">;

@@ -1,6 +1,6 @@
 import type { AcknowledgeType } from "../../protocol/enums.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
-import type { FetchedRecord, Pass } from "../consumer/record.ts";
+import type { FetchedRecord, Pass } from "../consumer/shared/record.ts";
 import type { ClientError } from "../errors/client_error.ts";
 
 export type Outcome = typeof AcknowledgeType["ACCEPT" | "RELEASE" | "REJECT"];

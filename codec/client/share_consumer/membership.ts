@@ -2,7 +2,7 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { MemberEpoch } from "../../protocol/enums.ts";
 import { ShareGroupHeartbeat } from "../../protocol/messages/share-group-heartbeat.ts";
 import { randomUuid } from "../../protocol/uuids.ts";
-import type { Subscription } from "../consumer/subscription.ts";
+import type { Subscription } from "../consumer/shared/subscription.ts";
 import type { Work } from "../context/status.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";

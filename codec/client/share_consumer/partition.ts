@@ -3,8 +3,8 @@ import type { ShareFetchResponse } from "../../protocol/messages/share-fetch.ts"
 import { scanBatches } from "../../protocol/records/fetched_records.ts";
 import { decompressAndRead } from "../../protocol/records/open_batch.ts";
 import { describePartition, formatPartition } from "../cluster/partitions.ts";
-import { getBatchOptions, toBatchError } from "../consumer/decoder.ts";
-import { FetchedRecord } from "../consumer/record.ts";
+import { getBatchOptions, toBatchError } from "../consumer/delivery/decoder.ts";
+import { FetchedRecord } from "../consumer/shared/record.ts";
 import { RecordBytes } from "../context/record_data.ts";
 import { addContext } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";

@@ -1,7 +1,7 @@
 import { AcknowledgeType } from "../../protocol/enums.ts";
-import { type FetchedRecord, getSize, isIntact, TRANSFERRED } from "../consumer/record.ts";
-import { type Demand, RecordSource } from "../consumer/record_source.ts";
-import { MAX_RECORDS_AHEAD } from "../consumer/unfinished_records.ts";
+import { type FetchedRecord, getSize, isIntact, TRANSFERRED } from "../consumer/shared/record.ts";
+import { type Demand, RecordSource } from "../consumer/shared/record_source.ts";
+import { MAX_RECORDS_AHEAD } from "../consumer/delivery/unfinished_records.ts";
 import { ClientError } from "../errors/client_error.ts";
 import type { Lock } from "./lock.ts";
 import type { ShareContext } from "./options.ts";

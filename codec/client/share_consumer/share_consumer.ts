@@ -15,12 +15,12 @@ import {
 } from "../../protocol/options/validate.ts";
 import { formatPartition } from "../cluster/partitions.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
-import { limitDisconnects } from "../consumer/disconnects.ts";
-import { Loop, runHandlers } from "../consumer/loops.ts";
-import { FetchedRecord } from "../consumer/record.ts";
-import { Shutdown } from "../consumer/shutdown.ts";
-import { Subscription } from "../consumer/subscription.ts";
-import { traceHandler } from "../consumer/tracing.ts";
+import { limitDisconnects } from "../consumer/shared/disconnects.ts";
+import { Loop, runHandlers } from "../consumer/shared/loops.ts";
+import { FetchedRecord } from "../consumer/shared/record.ts";
+import { Shutdown } from "../consumer/shared/shutdown.ts";
+import { Subscription } from "../consumer/shared/subscription.ts";
+import { traceHandler } from "../consumer/shared/tracing.ts";
 import type { ConsumerRecord } from "../consumer/types.ts";
 import { Context } from "../context/context.ts";
 import type { CloseOptions } from "../context/options.ts";

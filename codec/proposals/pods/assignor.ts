@@ -1,5 +1,5 @@
-import type { Assignor, GroupMember } from "../../client/consumer/assignors.ts";
-import { assignAmong } from "../../client/consumer/sticky_assignor.ts";
+import type { Assignor, GroupMember } from "../../client/consumer/group/assignors.ts";
+import { assignAmong } from "../../client/consumer/group/sticky_assignor.ts";
 import { type CanaryOptions, isCanary, validateCanaryOptions } from "./canary.ts";
 
 /**

@@ -1,6 +1,6 @@
 // The server-side assignors of KIP-848 groups and share groups.
 
-import { assignRange } from "../../client/consumer/assignors.ts";
+import { assignRange } from "../../client/consumer/group/assignors.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import type { FakeTopic } from "../metadata/topic.ts";
 import type { WorkBudget } from "./work_budget.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { groupByLeader, partitionForKey } from "kafka-wire/client";
-import { assignRange } from "../../../codec/client/consumer/assignors.ts";
+import { assignRange } from "../../../codec/client/consumer/group/assignors.ts";
 import { readKafkaVectors } from "../../proposals/pods/kafka_vectors.ts";
 import { fromHex } from "../../support/hex.ts";
 

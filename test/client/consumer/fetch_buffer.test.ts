@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { encodeBatch, encodePlainBatch } from "kafka-wire/records";
-import { FetchBuffer } from "../../../codec/client/consumer/fetch_buffer.ts";
+import { FetchBuffer } from "../../../codec/client/consumer/fetching/fetch_buffer.ts";
 import { Assignment } from "../../../codec/client/consumer/assignment.ts";
-import type { FetchedRecord } from "../../../codec/client/consumer/record.ts";
+import type { FetchedRecord } from "../../../codec/client/consumer/shared/record.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import { encodeOffsets, P0, range } from "./harness.ts";
 

@@ -3,7 +3,7 @@ import { type Assignor, type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { decodeAssignment } from "kafka-wire/client";
 import { JoinGroupServer } from "kafka-wire/messages/join-group";
 import { SyncGroupServer } from "kafka-wire/messages/sync-group";
-import { assignPartitions, toProtocol } from "../../../codec/client/consumer/group_leader.ts";
+import { assignPartitions, toProtocol } from "../../../codec/client/consumer/group/group_leader.ts";
 import { encodeSubscription } from "../../../codec/protocol/consumer/consumer_protocol.ts";
 import {
   COOPERATIVE,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { GroupMember, MemberAssignment } from "kafka-wire/client";
-import { assignSticky } from "../../../codec/client/consumer/sticky_assignor.ts";
+import { assignSticky } from "../../../codec/client/consumer/group/sticky_assignor.ts";
 import { fromHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import type { GroupMember } from "kafka-wire/client";
 import { toKafkaUuid, toStandardUuid } from "kafka-wire/messages";
-import { assignRange, assignRoundRobin } from "../../../codec/client/consumer/assignors.ts";
+import { assignRange, assignRoundRobin } from "../../../codec/client/consumer/group/assignors.ts";
 import { toUuidBytes } from "../../../codec/protocol/uuids.ts";
 import * as enums from "../../../codec/protocol/enums.ts";
 import { fromHex } from "../../support/hex.ts";

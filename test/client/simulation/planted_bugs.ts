@@ -90,7 +90,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "does not rewind after an aborted transaction",
-    file: "consumer/committer.ts",
+    file: "consumer/group/committer.ts",
     correct: "last.offset >= partition.commitFloor",
     wrong: "false",
     kinds: ["lost"],
@@ -98,7 +98,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "delivers the records of aborted transactions",
-    file: "consumer/fetch_buffer.ts",
+    file: "consumer/fetching/fetch_buffer.ts",
     correct: "{ records, abortedTransactions }",
     wrong: "{ records }",
     kinds: ["abortedRead"],
@@ -106,7 +106,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "assigns a partition that a cooperative member still owns",
-    file: "consumer/group_leader.ts",
+    file: "consumer/group/group_leader.ts",
     correct: "withholdOwned(target, members)",
     wrong: "target",
     kinds: ["twoOwners", "duplicated"],
@@ -115,7 +115,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "delivers records after its session may have expired",
-    file: "consumer/delivery.ts",
+    file: "consumer/delivery/delivery.ts",
     correct: "nowMs >= this.leaseEndMs",
     wrong: "false",
     kinds: ["twoOwners"],
@@ -132,7 +132,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "reads committed offsets while a transaction is about to change them",
-    file: "consumer/committer.ts",
+    file: "consumer/group/committer.ts",
     correct: "(versions[ApiKey.OffsetFetch]?.max ?? 0) >= FIRST_STABLE_VERSION",
     wrong: "false",
     kinds: ["duplicated"],
@@ -140,7 +140,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "forgets the aborted transactions of the third buffered response",
-    file: "consumer/fetch_buffer.ts",
+    file: "consumer/fetching/fetch_buffer.ts",
     correct: "{ records, abortedTransactions }",
     wrong: "isShared ? { records, abortedTransactions } : { records }",
     kinds: ["abortedRead"],
@@ -156,7 +156,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "keeps its position when the topic is created again",
-    file: "consumer/fetcher.ts",
+    file: "consumer/fetching/fetcher.ts",
     correct: "topicId !== (partition.topicId ?? topicId)",
     wrong: "false",
     kinds: ["skipped"],
@@ -164,7 +164,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "waits for ever for a deleted topic",
-    file: "consumer/subscription.ts",
+    file: "consumer/shared/subscription.ts",
     correct: "this.#missing.size < this.#names.length",
     wrong: "true",
     kinds: ["no progress"],
@@ -172,7 +172,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "retries a Fetch for ever although the topic is denied",
-    file: "consumer/fetcher.ts",
+    file: "consumer/fetching/fetcher.ts",
     correct: "isTransient(error) && !isCorrupt",
     wrong: "true",
     kinds: ["no progress"],
@@ -255,7 +255,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "frees a key while the handler of a finished record is still running",
-    file: "consumer/unfinished_records.ts",
+    file: "consumer/delivery/unfinished_records.ts",
     correct: "!queue[0].isRunning",
     wrong: "true",
     kinds: ["startedEarly"],
@@ -263,7 +263,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "lets a loop pass a record that waits for its retry",
-    file: "consumer/unfinished_records.ts",
+    file: "consumer/delivery/unfinished_records.ts",
     correct: "ordering === undefined && this.#timers.size > 0",
     wrong: "false",
     kinds: ["startedEarly"],
@@ -271,7 +271,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "leaves the records that wait for their key to the next owner",
-    file: "consumer/unfinished_records.ts",
+    file: "consumer/delivery/unfinished_records.ts",
     correct: "next.offset >= endOffset",
     wrong: "true",
     kinds: ["duplicated"],
@@ -287,7 +287,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "runs one handler too many",
-    file: "consumer/loops.ts",
+    file: "consumer/shared/loops.ts",
     correct: "runningCount < concurrency",
     wrong: "runningCount <= concurrency",
     kinds: ["tooManyHandlers"],
@@ -295,7 +295,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "finishes an unacknowledged record when its handler returns",
-    file: "consumer/delivery.ts",
+    file: "consumer/delivery/delivery.ts",
     correct: 'hasFailed ? "returned" : this.isExplicit ? "started" : "finished"',
     wrong: 'hasFailed ? "returned" : "finished"',
     kinds: ["commitBeyondProcessed"],
@@ -303,7 +303,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "commits a record although an earlier one is unfinished",
-    file: "consumer/committer.ts",
+    file: "consumer/group/committer.ts",
     correct: "oldestOffset < commitTarget",
     wrong: "false",
     kinds: ["commitBeyondProcessed"],
@@ -319,7 +319,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "accepts a transaction's input after an unfinished record",
-    file: "consumer/committer.ts",
+    file: "consumer/group/committer.ts",
     correct: "offset >= nextOffset",
     wrong: "true",
     kinds: ["commitBeyondProcessed"],
@@ -327,7 +327,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "resets an offset that only a follower lacks",
-    file: "consumer/fetcher.ts",
+    file: "consumer/fetching/fetcher.ts",
     correct: "this.#followers.abandon(partition, error, nowMs)",
     wrong: "this.#handleError(partition, error)",
     kinds: ["reset an offset"],
@@ -335,7 +335,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "does not tell its fetch session of a seek back",
-    file: "consumer/fetch_session.ts",
+    file: "consumer/fetching/fetch_session.ts",
     correct: "known?.fetchOffset === fetchOffset",
     wrong: "known?.fetchOffset >= fetchOffset",
     kinds: ["out of order"],
@@ -343,7 +343,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "leaves a paused partition in its fetch session",
-    file: "consumer/fetch_session.ts",
+    file: "consumer/fetching/fetch_session.ts",
     correct: "this.#members.delete(partition.key)",
     wrong: "undefined",
     kinds: ["hot loop"],
@@ -359,7 +359,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "stays with a follower that lags",
-    file: "consumer/followers.ts",
+    file: "consumer/fetching/followers.ts",
     correct: "nowMs <= follower.caughtUpMs + MAX_DELAY_MS",
     wrong: "true",
     kinds: ["is late"],
@@ -367,7 +367,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "waits for the request timeout of a silent follower",
-    file: "consumer/followers.ts",
+    file: "consumer/fetching/followers.ts",
     correct: "silentMs > MAX_DELAY_MS",
     wrong: "false",
     kinds: ["is late"],
@@ -375,7 +375,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "lets the leader name a follower again that has just failed",
-    file: "consumer/followers.ts",
+    file: "consumer/fetching/followers.ts",
     correct: "this.#suspensions.get(nodeId)",
     wrong: "undefined",
     kinds: ["is late"],
@@ -383,7 +383,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "does not back off at an offset beyond a follower's high watermark",
-    file: "consumer/fetcher.ts",
+    file: "consumer/fetching/fetcher.ts",
     correct: "fetchOffset > end",
     wrong: "false",
     kinds: ["hot loop"],

@@ -5,11 +5,11 @@ import {
   decodeSubscription,
   encodeAssignment,
   encodeSubscription,
-} from "../../protocol/consumer/consumer_protocol.ts";
-import { groupBy } from "../../protocol/group_by.ts";
-import type { JoinGroupResponse } from "../../protocol/messages/join-group.ts";
-import { DecodeError } from "../../protocol/wire/mod.ts";
-import { nestByTopic } from "../context/topics.ts";
+} from "../../../protocol/consumer/consumer_protocol.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
+import type { JoinGroupResponse } from "../../../protocol/messages/join-group.ts";
+import { DecodeError } from "../../../protocol/wire/mod.ts";
+import { nestByTopic } from "../../context/topics.ts";
 import {
   type Assignor,
   assignRange,
@@ -17,9 +17,9 @@ import {
   type GroupMember,
   type MemberAssignment,
 } from "./assignors.ts";
-import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
+import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import { assignSticky } from "./sticky_assignor.ts";
-import type { ConsumerSettings } from "./options.ts";
+import type { ConsumerSettings } from "../options.ts";
 
 /** An assignor with the name under which it is offered in JoinGroup. */
 export interface Protocol {

@@ -1,16 +1,16 @@
-import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { OffsetSpec } from "../../protocol/enums.ts";
-import { groupBy } from "../../protocol/group_by.ts";
-import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import { ClientError, isTransient } from "../errors/client_error.ts";
-import { toClientError } from "../errors/causes.ts";
-import { coalesce } from "../context/coalesce.ts";
-import type { Wait, Work } from "../context/status.ts";
-import { describePartition } from "../cluster/partitions.ts";
-import { DeadlineTimer } from "../driver/clock.ts";
-import { createResponseError } from "../errors/response_errors.ts";
-import type { Assignment } from "./assignment.ts";
-import type { Delivery } from "./delivery.ts";
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { OffsetSpec } from "../../../protocol/enums.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
+import { ZERO_UUID } from "../../../protocol/wire/mod.ts";
+import { ClientError, isTransient } from "../../errors/client_error.ts";
+import { toClientError } from "../../errors/causes.ts";
+import { coalesce } from "../../context/coalesce.ts";
+import type { Wait, Work } from "../../context/status.ts";
+import { describePartition } from "../../cluster/partitions.ts";
+import { DeadlineTimer } from "../../driver/clock.ts";
+import { createResponseError } from "../../errors/response_errors.ts";
+import type { Assignment } from "../assignment.ts";
+import type { Delivery } from "../delivery/delivery.ts";
 import { FetchSession } from "./fetch_session.ts";
 import { Followers } from "./followers.ts";
 import {
@@ -23,8 +23,8 @@ import {
   type Outcome,
   type Results,
 } from "./leader_requests.ts";
-import type { ConsumerContext } from "./options.ts";
-import type { AssignedPartition } from "./partition.ts";
+import type { ConsumerContext } from "../options.ts";
+import type { AssignedPartition } from "../partition.ts";
 import type { Positions } from "./positions.ts";
 
 /** How old the end offset of a partition can get while it is not fetched. Its lag depends on that. */

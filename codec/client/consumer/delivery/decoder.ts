@@ -1,9 +1,9 @@
-import type { OpenBatchOptions } from "../../protocol/records/options.ts";
-import { DecodeError } from "../../protocol/wire/mod.ts";
-import { ADVICE } from "../errors/advice.ts";
-import { ClientError } from "../errors/client_error.ts";
-import type { ConsumerSettings } from "./options.ts";
-import type { AssignedPartition } from "./partition.ts";
+import type { OpenBatchOptions } from "../../../protocol/records/options.ts";
+import { DecodeError } from "../../../protocol/wire/mod.ts";
+import { ADVICE } from "../../errors/advice.ts";
+import { ClientError } from "../../errors/client_error.ts";
+import type { ConsumerSettings } from "../options.ts";
+import type { AssignedPartition } from "../partition.ts";
 
 const MIN_DECODED_BYTES = 64 << 20;
 

@@ -1,5 +1,5 @@
-import { findTracingChannel, hasSubscribers } from "../../platform/tracing.ts";
-import type { ConsumerRecord, ProcessTrace } from "./types.ts";
+import { findTracingChannel, hasSubscribers } from "../../../platform/tracing.ts";
+import type { ConsumerRecord, ProcessTrace } from "../types.ts";
 
 /** Returns a handler that publishes its calls on `kafka-wire:process` while that has subscribers. */
 export function traceHandler(

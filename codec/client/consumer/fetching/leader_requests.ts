@@ -1,24 +1,28 @@
 // The requests that a consumer sends to partition leaders and followers. Each function makes one
 // attempt. Most return the response's entries by `formatPartition`.
 
-import { IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
-import { Fetch, type FetchRequestInit, type FetchResponse } from "../../protocol/messages/fetch.ts";
-import { ListOffsets } from "../../protocol/messages/list-offsets.ts";
-import { OffsetForLeaderEpoch } from "../../protocol/messages/offset-for-leader-epoch.ts";
-import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ClientError } from "../errors/client_error.ts";
-import type { Route } from "../cluster/inputs.ts";
-import { addContext, toClientError } from "../errors/causes.ts";
-import { indexPartitions, nestByTopic } from "../context/topics.ts";
+import { IsolationLevel, OffsetSpec } from "../../../protocol/enums.ts";
+import {
+  Fetch,
+  type FetchRequestInit,
+  type FetchResponse,
+} from "../../../protocol/messages/fetch.ts";
+import { ListOffsets } from "../../../protocol/messages/list-offsets.ts";
+import { OffsetForLeaderEpoch } from "../../../protocol/messages/offset-for-leader-epoch.ts";
+import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { ClientError } from "../../errors/client_error.ts";
+import type { Route } from "../../cluster/inputs.ts";
+import { addContext, toClientError } from "../../errors/causes.ts";
+import { indexPartitions, nestByTopic } from "../../context/topics.ts";
 import {
   describePartition,
   formatPartition,
   groupByLeader,
   type TopicPartition,
-} from "../cluster/partitions.ts";
-import { createResponseError } from "../errors/response_errors.ts";
-import type { ConsumerContext } from "./options.ts";
-import type { AssignedPartition, EpochOffset, Snapshot } from "./partition.ts";
+} from "../../cluster/partitions.ts";
+import { createResponseError } from "../../errors/response_errors.ts";
+import type { ConsumerContext } from "../options.ts";
+import type { AssignedPartition, EpochOffset, Snapshot } from "../partition.ts";
 
 export type Results<Result> = ReadonlyMap<string, Result & { readonly errorCode: number }>;
 /** What a response means for a partition, with the state in which that was requested. */

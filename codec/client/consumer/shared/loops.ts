@@ -2,7 +2,7 @@
 
 import type { FetchedRecord } from "./record.ts";
 import type { Demand, RecordSource } from "./record_source.ts";
-import type { ConsumerRecord, ForEachOptions } from "./types.ts";
+import type { ConsumerRecord, ForEachOptions } from "../types.ts";
 
 const DONE = { done: true, value: undefined } as const;
 

@@ -1,10 +1,10 @@
-import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
-import { MemberEpoch } from "../../protocol/enums.ts";
-import { ConsumerGroupHeartbeat } from "../../protocol/messages/consumer-group-heartbeat.ts";
-import { randomUuid } from "../../protocol/uuids.ts";
-import { ADVICE } from "../errors/advice.ts";
-import { ClientError } from "../errors/client_error.ts";
-import { createResponseError, throwOnError } from "../errors/response_errors.ts";
+import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { MemberEpoch } from "../../../protocol/enums.ts";
+import { ConsumerGroupHeartbeat } from "../../../protocol/messages/consumer-group-heartbeat.ts";
+import { randomUuid } from "../../../protocol/uuids.ts";
+import { ADVICE } from "../../errors/advice.ts";
+import { ClientError } from "../../errors/client_error.ts";
+import { createResponseError, throwOnError } from "../../errors/response_errors.ts";
 import { flattenPartitions } from "./group_leader.ts";
 import { isIdentityError, Membership, type MembershipParts } from "./membership.ts";
 

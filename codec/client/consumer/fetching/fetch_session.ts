@@ -4,20 +4,20 @@
 // are new, have changed or are to be forgotten, and its response only those with records, an error or
 // a new end. Whenever the two sides may disagree, the next request is a full one again.
 
-import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import type { FetchResponse } from "../../protocol/messages/fetch.ts";
-import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
-import { nestByTopic } from "../context/topics.ts";
-import { ClientError } from "../errors/client_error.ts";
-import { createResponseError } from "../errors/response_errors.ts";
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import type { FetchResponse } from "../../../protocol/messages/fetch.ts";
+import { ZERO_UUID } from "../../../protocol/wire/mod.ts";
+import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
+import { nestByTopic } from "../../context/topics.ts";
+import { ClientError } from "../../errors/client_error.ts";
+import { createResponseError } from "../../errors/response_errors.ts";
 import {
   type FetchResult,
   type Outcome,
   type SessionRequest,
   toResult,
 } from "./leader_requests.ts";
-import type { AssignedPartition, Snapshot } from "./partition.ts";
+import type { AssignedPartition, Snapshot } from "../partition.ts";
 
 /** Makes a request a full one, which closes the session with its ID and requests a new one. */
 const INITIAL_EPOCH = 0;

@@ -1,10 +1,10 @@
-import { anObject, required, validateOptions } from "../../protocol/options/validate.ts";
-import type { LogRecord } from "../../protocol/records/batch.ts";
-import { isBytes } from "../../protocol/wire/mod.ts";
-import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
-import { aTopicName } from "../cluster/validate_input.ts";
-import { type RecordBytes, replaceHeaders } from "../context/record_data.ts";
-import type { ConsumerBatch, ConsumerRecord } from "./types.ts";
+import { anObject, required, validateOptions } from "../../../protocol/options/validate.ts";
+import type { LogRecord } from "../../../protocol/records/batch.ts";
+import { isBytes } from "../../../protocol/wire/mod.ts";
+import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
+import { aTopicName } from "../../cluster/validate_input.ts";
+import { type RecordBytes, replaceHeaders } from "../../context/record_data.ts";
+import type { ConsumerBatch, ConsumerRecord } from "../types.ts";
 
 /**
  * The reading of a partition from one seek to the next. A record that was delivered before a seek

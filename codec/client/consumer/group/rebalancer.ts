@@ -1,10 +1,10 @@
-import { ClientError } from "../errors/client_error.ts";
-import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
-import { type Assignment, listPartitions } from "./assignment.ts";
-import { type Delivery, listStarted } from "./delivery.ts";
-import type { ConsumerContext } from "./options.ts";
-import type { AssignedPartition } from "./partition.ts";
-import type { Consumer } from "./types.ts";
+import { ClientError } from "../../errors/client_error.ts";
+import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
+import { type Assignment, listPartitions } from "../assignment.ts";
+import { type Delivery, listStarted } from "../delivery/delivery.ts";
+import type { ConsumerContext } from "../options.ts";
+import type { AssignedPartition } from "../partition.ts";
+import type { Consumer } from "../types.ts";
 
 /** What the other parts of a consumer do when its assignment changes. */
 export interface RebalanceHooks {

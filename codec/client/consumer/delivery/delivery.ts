@@ -1,12 +1,12 @@
-import type { ClientError } from "../errors/client_error.ts";
-import type { Assignment } from "./assignment.ts";
+import type { ClientError } from "../../errors/client_error.ts";
+import type { Assignment } from "../assignment.ts";
 import { Decoder, toBatchError } from "./decoder.ts";
-import { describeReadError } from "./leader_requests.ts";
-import type { ConsumerContext } from "./options.ts";
-import type { AssignedPartition } from "./partition.ts";
-import type { Entry, FetchedRecord } from "./record.ts";
-import { type Demand, type Progress, RecordSource } from "./record_source.ts";
-import type { ForEachOptions } from "./types.ts";
+import { describeReadError } from "../fetching/leader_requests.ts";
+import type { ConsumerContext } from "../options.ts";
+import type { AssignedPartition } from "../partition.ts";
+import type { Entry, FetchedRecord } from "../shared/record.ts";
+import { type Demand, type Progress, RecordSource } from "../shared/record_source.ts";
+import type { ForEachOptions } from "../types.ts";
 
 /** How long a rebalance or `close` waits for acknowledgements, which may never come. */
 const ACKNOWLEDGE_WAIT_MS = 5_000;

@@ -6,7 +6,7 @@
 // then in cost. A merely good result could revoke more partitions in the second round of a
 // cooperative rebalance, and so need a third.
 
-import { groupBy } from "../../protocol/group_by.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
 import { assignTopics, type GroupMember, type MemberAssignment } from "./assignors.ts";
 
 /** Some partitions of one topic, and the members that may receive them, by rank. */

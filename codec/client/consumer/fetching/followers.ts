@@ -4,12 +4,12 @@
 // records come from that follower. Whether an offset exists and where a log ends are for the leader to
 // say, so whatever goes wrong on a follower just takes the partition back to its leader.
 
-import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { describePartition } from "../cluster/partitions.ts";
-import { addContext } from "../errors/causes.ts";
-import { ClientError } from "../errors/client_error.ts";
-import type { ConsumerContext } from "./options.ts";
-import type { AssignedPartition } from "./partition.ts";
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { describePartition } from "../../cluster/partitions.ts";
+import { addContext } from "../../errors/causes.ts";
+import { ClientError } from "../../errors/client_error.ts";
+import type { ConsumerContext } from "../options.ts";
+import type { AssignedPartition } from "../partition.ts";
 
 /** How long a follower may take to reach an end that its leader has reported, or to respond. */
 const MAX_DELAY_MS = 3_000;

@@ -1,10 +1,10 @@
-import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
-import type { Context } from "../context/context.ts";
-import type { ContextSettings } from "../context/options.ts";
-import { ClientError } from "../errors/client_error.ts";
-import type { ConsumerSettings } from "./options.ts";
+import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
+import type { Context } from "../../context/context.ts";
+import type { ContextSettings } from "../../context/options.ts";
+import { ClientError } from "../../errors/client_error.ts";
+import type { ConsumerSettings } from "../options.ts";
 import type { FetchedRecord } from "./record.ts";
-import type { ForEachOptions } from "./types.ts";
+import type { ForEachOptions } from "../types.ts";
 
 /**
  * How long the application may be busy before all turns end. Then the event loop runs too, because a

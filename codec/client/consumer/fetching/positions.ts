@@ -1,13 +1,13 @@
 // Decides where a partition continues: at first, after a lookup, and when its position has vanished.
 
-import { OffsetSpec } from "../../protocol/enums.ts";
-import { ADVICE } from "../errors/advice.ts";
-import { ClientError, isTransient } from "../errors/client_error.ts";
-import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
-import type { Assignment } from "./assignment.ts";
+import { OffsetSpec } from "../../../protocol/enums.ts";
+import { ADVICE } from "../../errors/advice.ts";
+import { ClientError, isTransient } from "../../errors/client_error.ts";
+import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
+import type { Assignment } from "../assignment.ts";
 import { describeReadError, findEnds } from "./leader_requests.ts";
-import type { ConsumerContext } from "./options.ts";
-import type { AssignedPartition, EpochOffset, Lookup } from "./partition.ts";
+import type { ConsumerContext } from "../options.ts";
+import type { AssignedPartition, EpochOffset, Lookup } from "../partition.ts";
 
 type LeaderLookup = Exclude<Lookup, { readonly type: "committed" }>;
 

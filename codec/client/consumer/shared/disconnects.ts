@@ -1,6 +1,6 @@
-import type { Context } from "../context/context.ts";
-import type { ContextSettings } from "../context/options.ts";
-import { ClientError, type ClientErrorReason } from "../errors/client_error.ts";
+import type { Context } from "../../context/context.ts";
+import type { ContextSettings } from "../../context/options.ts";
+import { ClientError, type ClientErrorReason } from "../../errors/client_error.ts";
 
 const CAUSES: readonly (ClientErrorReason | undefined)[] = [
   "PEER_CLOSED",

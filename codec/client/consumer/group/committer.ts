@@ -1,30 +1,30 @@
-import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
-import { OffsetCommit } from "../../protocol/messages/offset-commit.ts";
-import { OffsetFetch } from "../../protocol/messages/offset-fetch.ts";
-import { OptionsError } from "../../protocol/options/options_error.ts";
-import { ClientError, isTransient } from "../errors/client_error.ts";
-import type { Route } from "../cluster/inputs.ts";
-import { addContext, toClientError } from "../errors/causes.ts";
-import { indexPartitions, nestByTopic, toCommitTopics } from "../context/topics.ts";
+import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { OffsetCommit } from "../../../protocol/messages/offset-commit.ts";
+import { OffsetFetch } from "../../../protocol/messages/offset-fetch.ts";
+import { OptionsError } from "../../../protocol/options/options_error.ts";
+import { ClientError, isTransient } from "../../errors/client_error.ts";
+import type { Route } from "../../cluster/inputs.ts";
+import { addContext, toClientError } from "../../errors/causes.ts";
+import { indexPartitions, nestByTopic, toCommitTopics } from "../../context/topics.ts";
 import type {
   MemberIdentity,
   PartitionOffset,
   TransactionInput,
-} from "../context/transaction_input.ts";
-import { settingError } from "../machine/options.ts";
-import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
+} from "../../context/transaction_input.ts";
+import { settingError } from "../../machine/options.ts";
+import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import {
   createPartitionError,
   createResponseError,
   findFailures,
-} from "../errors/response_errors.ts";
-import type { Assignment } from "./assignment.ts";
-import { describeReadError, getResult } from "./leader_requests.ts";
+} from "../../errors/response_errors.ts";
+import type { Assignment } from "../assignment.ts";
+import { describeReadError, getResult } from "../fetching/leader_requests.ts";
 import { isIdentityError, type Membership } from "./membership.ts";
-import type { ConsumerContext } from "./options.ts";
-import type { AssignedPartition } from "./partition.ts";
-import type { Positions } from "./positions.ts";
-import { FetchedRecord, isIntact } from "./record.ts";
+import type { ConsumerContext } from "../options.ts";
+import type { AssignedPartition } from "../partition.ts";
+import type { Positions } from "../fetching/positions.ts";
+import { FetchedRecord, isIntact } from "../shared/record.ts";
 
 /** The first version of OffsetFetch that can wait for open transactions (KIP-447). */
 const FIRST_STABLE_VERSION = 7;

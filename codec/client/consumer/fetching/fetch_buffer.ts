@@ -1,9 +1,9 @@
-import type { Batch, LogRecord } from "../../protocol/records/batch.ts";
-import { type FetchedPartition, scanBatches } from "../../protocol/records/fetched_records.ts";
-import { decompressAndRead } from "../../protocol/records/open_batch.ts";
-import type { OpenBatchOptions } from "../../protocol/records/options.ts";
-import { RecordBytes } from "../context/record_data.ts";
-import { FetchedRecord, getSize, isIntact, type Pass, TRANSFERRED } from "./record.ts";
+import type { Batch, LogRecord } from "../../../protocol/records/batch.ts";
+import { type FetchedPartition, scanBatches } from "../../../protocol/records/fetched_records.ts";
+import { decompressAndRead } from "../../../protocol/records/open_batch.ts";
+import type { OpenBatchOptions } from "../../../protocol/records/options.ts";
+import { RecordBytes } from "../../context/record_data.ts";
+import { FetchedRecord, getSize, isIntact, type Pass, TRANSFERRED } from "../shared/record.ts";
 
 /** Roughly what a response takes besides its records, so that many small ones are bounded too. */
 const RESPONSE_OVERHEAD = 4096;

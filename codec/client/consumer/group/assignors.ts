@@ -1,6 +1,6 @@
 // The assignment strategies that the leader of a classic consumer group runs.
 
-import { groupBy } from "../../protocol/group_by.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
 
 /** A member of a classic consumer group: its IDs from JoinGroup, and its subscription. */
 export interface GroupMember {

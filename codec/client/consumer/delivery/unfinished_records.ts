@@ -11,10 +11,10 @@
 // Whether a handler is running is separate from all this. A record can be acknowledged, retried or
 // dropped while its handler runs, and it holds up its key until that handler has returned too.
 
-import { crc32c } from "../../protocol/records/crc32.ts";
-import type { FetchBuffer } from "./fetch_buffer.ts";
-import { type Entry, FetchedRecord, isIntact, type Pass } from "./record.ts";
-import type { ForEachOptions } from "./types.ts";
+import { crc32c } from "../../../protocol/records/crc32.ts";
+import type { FetchBuffer } from "../fetching/fetch_buffer.ts";
+import { type Entry, FetchedRecord, isIntact, type Pass } from "../shared/record.ts";
+import type { ForEachOptions } from "../types.ts";
 
 /** How far a partition gets ahead of its oldest unfinished record. A crash repeats up to this many. */
 export const MAX_RECORDS_AHEAD = 5_000;

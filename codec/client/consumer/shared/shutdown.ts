@@ -1,10 +1,10 @@
-import type { Context } from "../context/context.ts";
+import type { Context } from "../../context/context.ts";
 import {
   type CloseOptions,
   type ContextSettings,
   validateCloseOptions,
-} from "../context/options.ts";
-import type { ClientStatus } from "../context/status.ts";
+} from "../../context/options.ts";
+import type { ClientStatus } from "../../context/status.ts";
 import type { RecordSource } from "./record_source.ts";
 
 const DEFAULT_TIMEOUT_MS = 10_000;
