@@ -9,7 +9,7 @@ import type { ClientError } from "../errors/client_error.ts";
 import type { PartitionOffset } from "../context/transaction_input.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { FetchBuffer } from "./fetching/fetch_buffer.ts";
-import type { Pass } from "./shared/record.ts";
+import type { RecordOrigin } from "./shared/record.ts";
 import type { Position } from "./types.ts";
 import { type Schedule, UnfinishedRecords } from "./delivery/unfinished_records.ts";
 
@@ -34,13 +34,13 @@ export type Lookup =
     /** Whether the application chose `invalidOffset`. */
     readonly wasSought?: boolean;
     /** For a seek to a time. */
-    readonly origin?: SeekOrigin;
+    readonly beforeSeek?: BeforeSeek;
   };
 
 /** Where a partition was before a seek. */
-interface SeekOrigin {
+interface BeforeSeek {
   readonly position: bigint | undefined;
-  readonly pass: Pass;
+  readonly origin: RecordOrigin;
 }
 
 /** The follower that a partition is read from. */
@@ -120,7 +120,7 @@ export class AssignedPartition implements TopicPartition {
   commitTarget = -1n;
 
   #controller = new AbortController();
-  #pass: Pass = { owner: this, signal: this.signal };
+  #origin: RecordOrigin = { owner: this, signal: this.signal };
   /** Where reading began. Its epoch may be only that of the leader at the time, as in ListOffsets. */
   #start: EpochOffset | undefined;
   /** The leader epochs of the records that have been fetched, and where each starts. */
@@ -137,8 +137,8 @@ export class AssignedPartition implements TopicPartition {
     return this.#controller.signal;
   }
 
-  get pass(): Pass {
-    return this.#pass;
+  get origin(): RecordOrigin {
+    return this.#origin;
   }
 
   /** The offset of the next record to take from the buffer. */
@@ -232,31 +232,31 @@ export class AssignedPartition implements TopicPartition {
 
   /** Continues at the application's choice. */
   seek(position: Position): void {
-    const origin: SeekOrigin = Object(this.lookup).origin ??
-      { position: this.loopPosition, pass: this.#pass };
+    const beforeSeek: BeforeSeek = Object(this.lookup).beforeSeek ??
+      { position: this.loopPosition, origin: this.#origin };
     if (typeof position === "bigint") {
-      this.completeSeek(origin, position);
+      this.completeSeek(beforeSeek, position);
       this.restart({ offset: position, leaderEpoch: -1 }, position);
     } else if (typeof position === "string") this.restart({ type: position });
     else {
       // Until the lookup shows which records remain, none can be committed.
-      this.#endPass(-1n);
+      this.#endOrigin(-1n);
       this.commitFloor = -1n;
-      this.continueWith({ type: "time", timestamp: BigInt(position.getTime()), origin });
+      this.continueWith({ type: "time", timestamp: BigInt(position.getTime()), beforeSeek });
     }
     this.isSought = typeof position === "bigint";
     this.wasSought = true;
   }
 
   /** A seek forward drops all unfinished records. Any other keeps those before its target. */
-  completeSeek({ position, pass }: SeekOrigin, target: bigint): void {
-    for (let { end } = pass; end; end = end.next.end) end.offset = target;
+  completeSeek({ position, origin }: BeforeSeek, target: bigint): void {
+    for (let { end } = origin; end; end = end.next.end) end.offset = target;
     this.unfinished.dropFrom(target > (position ?? target) ? -1n : target);
   }
 
   /** Continues elsewhere. Delivered records from `validBefore` on can no longer be committed. */
   restart(target: EpochOffset | Lookup, validBefore: bigint = -1n): void {
-    this.#endPass(validBefore);
+    this.#endOrigin(validBefore);
     this.unfinished.dropFrom(validBefore);
     this.commitFloor = -1n;
     this.continueWith(target);
@@ -264,17 +264,17 @@ export class AssignedPartition implements TopicPartition {
 
   /** Goes back to deliver the records from `offset` again. Earlier ones keep their state. */
   rewind(offset: bigint): void {
-    this.#endPass(offset);
+    this.#endOrigin(offset);
     this.unfinished.dropFrom(offset);
     if (offset < this.commitFloor) this.commitFloor = -1n;
     const { position = offset } = this;
     this.refetch(position < offset ? position : offset);
   }
 
-  #endPass(offset: bigint): void {
+  #endOrigin(offset: bigint): void {
     const next = { owner: this, signal: this.signal };
-    this.#pass.end = { offset, next };
-    this.#pass = next;
+    this.#origin.end = { offset, next };
+    this.#origin = next;
     if (offset < this.commitTarget) this.commitTarget = offset;
   }
 
@@ -307,16 +307,16 @@ export class AssignedPartition implements TopicPartition {
 
   // Progress
 
-  recordCommit(offset: bigint, pass: Pass): void {
+  recordCommit(offset: bigint, origin: RecordOrigin): void {
     this.committed = offset;
-    if (pass === this.#pass && offset > this.commitFloor) this.commitFloor = offset;
+    if (origin === this.#origin && offset > this.commitFloor) this.commitFloor = offset;
   }
 
   /** Aborts the records of a topic that has been replaced, and forgets its committed offset. */
   forgetTopic(reason: ClientError): void {
     const old = this.#controller;
     this.#controller = new AbortController();
-    this.#endPass(-1n);
+    this.#endOrigin(-1n);
     this.unfinished.dropFrom(-1n);
     this.committed = undefined;
     old.abort(reason);

@@ -13,7 +13,7 @@ const CHECK_INTERVAL_MS = 250;
 /** For how long the records requested from one broker are not requested from the others. */
 const RESERVATION_MS = 500;
 
-/** Keeps a share session with the leader of each assigned partition, and divides the demand. */
+/** Keeps a share session with the leader of each assigned partition, which share the fetching. */
 export class ShareFetcher implements SessionParts {
   readonly context: ShareContext;
   readonly queue: Queue;

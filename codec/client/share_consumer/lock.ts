@@ -1,6 +1,6 @@
 import type { AcknowledgeType } from "../../protocol/enums.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
-import type { FetchedRecord, Pass } from "../consumer/shared/record.ts";
+import type { FetchedRecord, RecordOrigin } from "../consumer/shared/record.ts";
 import type { ClientError } from "../errors/client_error.ts";
 
 export type Outcome = typeof AcknowledgeType["ACCEPT" | "RELEASE" | "REJECT"];
@@ -15,7 +15,7 @@ export interface LockOwner extends TopicPartition {
  * The acquisition lock of one record, from its fetch until the broker has its outcome. It stands in
  * for the record's partition, so that `FetchedRecord.findOwner` returns it.
  */
-export class Lock implements Pass, TopicPartition {
+export class Lock implements RecordOrigin, TopicPartition {
   readonly topic: string;
   readonly partition: number;
   readonly offset: bigint;

@@ -1,6 +1,6 @@
 import { AcknowledgeType } from "../../protocol/enums.ts";
 import { type FetchedRecord, getSize, isIntact, TRANSFERRED } from "../consumer/shared/record.ts";
-import { type Demand, RecordSource } from "../consumer/shared/record_source.ts";
+import { type RecordRequest, RecordSource } from "../consumer/shared/record_source.ts";
 import { MAX_RECORDS_AHEAD } from "../consumer/delivery/unfinished_records.ts";
 import { ClientError } from "../errors/client_error.ts";
 import type { Lock } from "./lock.ts";
@@ -65,7 +65,7 @@ export class Queue extends RecordSource<Turn> {
     if (this.isStopped || unacknowledged >= MAX_RECORDS_AHEAD + this.#turns.size) return 0;
     const { maxPollRecords, fetchMaxBytes } = this.#context.settings;
     let freeSlots = 0;
-    for (const demand of this.waiting) freeSlots += demand.countFreeSlots();
+    for (const request of this.waiting) freeSlots += request.countFreeSlots();
     const slots = freeSlots + this.#turns.size;
     const soon = slots === 0 || this.bufferedBytes >= fetchMaxBytes
       ? 0
@@ -99,30 +99,30 @@ export class Queue extends RecordSource<Turn> {
   /** Any number of loops can share the records, because they have no order. */
   openLoop(): void {}
 
-  async startTurn<Result>(demand: Demand<Turn, Result>): Promise<Result | undefined> {
+  async startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;
     this.#context.checkRequest("consume");
-    this.waiting.add(demand);
+    this.waiting.add(request);
     try {
-      while (!tasks.isClosed && !demand.isCancelled()) {
-        if (this.isSliceOver(clock.nowMs())) {
-          await this.endSlice();
+      while (!tasks.isClosed && !request.isCancelled()) {
+        if (this.mustYield(clock.nowMs())) {
+          await this.yieldToEventLoop();
           continue;
         }
         const turn = { lock: this.#take(clock.nowMs()) };
         if (turn.lock) {
           this.#turns.add(turn);
-          return demand.onTurn(turn);
+          return request.onTurn(turn);
         }
         tasks.notify();
-        const hasNews = () => demand.isCancelled() || this.#nextIndex < this.#buffer.length;
+        const hasNews = () => request.isCancelled() || this.#nextIndex < this.#buffer.length;
         await tasks.waitUntil(hasNews).catch(() => {});
       }
     } finally {
-      this.waiting.delete(demand);
+      this.waiting.delete(request);
       this.lastActiveMs = clock.nowMs();
     }
-    if (!demand.isCancelled()) await this.reportEnd();
+    if (!request.isCancelled()) await this.reportEnd();
     return undefined;
   }
 
@@ -137,7 +137,7 @@ export class Queue extends RecordSource<Turn> {
   continueTurn(turn: Turn): FetchedRecord | undefined {
     const nowMs = this.#context.clock.nowMs();
     this.#finish(turn, nowMs);
-    if (!this.isSliceOver(nowMs)) turn.lock = this.#take(nowMs);
+    if (!this.mustYield(nowMs)) turn.lock = this.#take(nowMs);
     return turn.lock?.record;
   }
 

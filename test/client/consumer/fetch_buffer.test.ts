@@ -6,7 +6,7 @@ import type { FetchedRecord } from "../../../codec/client/consumer/shared/record
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import { encodeOffsets, P0, range } from "./harness.ts";
 
-const { pass } = new Assignment(Infinity).add(P0);
+const { origin } = new Assignment(Infinity).add(P0);
 
 function add(buffer: FetchBuffer, ...batches: Uint8Array[]): void {
   buffer.add({ records: concatBytes(batches) }, () => {});
@@ -16,7 +16,7 @@ function add(buffer: FetchBuffer, ...batches: Uint8Array[]): void {
 async function drain(buffer: FetchBuffer): Promise<FetchedRecord[]> {
   const records = [];
   while (buffer.hasBatches) {
-    await buffer.decode(pass, { count: 1, maxBytes: Infinity, endOffset: undefined }, {});
+    await buffer.decode(origin, { count: 1, maxBytes: Infinity, endOffset: undefined }, {});
     while (buffer.decodedCount > 0) records.push(buffer.take());
   }
   return records;

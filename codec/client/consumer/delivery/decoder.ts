@@ -55,14 +55,14 @@ export class Decoder {
     count: number,
     isAllowed: () => boolean,
   ): Promise<boolean> {
-    const { buffer, pass, stopOffset: endOffset } = partition;
+    const { buffer, origin, stopOffset: endOffset } = partition;
     if (this.partitions.delete(partition)) this.partitions.add(partition);
     if (!buffer?.hasBatches || buffer.decodedCount >= count) return false;
     while (this.#decoding) await this.#decoding;
     if (!isAllowed()) return false;
     const { maxPollRecords, maxPartitionFetchBytes: maxBytes } = this.#settings;
     const limits = { count: Math.max(count, maxPollRecords), maxBytes, endOffset };
-    await (this.#decoding = buffer.decode(pass, limits, this.#options));
+    await (this.#decoding = buffer.decode(origin, limits, this.#options));
     this.#decoding = undefined;
     this.#bytes += buffer.decodedBytes;
     this.partitions.add(partition);

@@ -5,7 +5,7 @@ import { describeReadError } from "../fetching/leader_requests.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 import type { Entry, FetchedRecord } from "../shared/record.ts";
-import { type Demand, type Progress, RecordSource } from "../shared/record_source.ts";
+import { type Progress, type RecordRequest, RecordSource } from "../shared/record_source.ts";
 import type { ForEachOptions } from "../types.ts";
 
 /** How long a rebalance or `close` waits for acknowledgements, which may never come. */
@@ -118,34 +118,34 @@ export class Delivery extends RecordSource<Turn> {
     for (const partition of partitions) partition.drain = undefined;
   }
 
-  async startTurn<Result>(demand: Demand<Turn, Result>): Promise<Result | undefined> {
+  async startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;
     this.#context.checkRequest("consume");
-    this.waiting.add(demand);
+    this.waiting.add(request);
     tasks.notify();
     try {
-      while (!tasks.isClosed && !demand.isCancelled()) {
-        if (this.isSliceOver(clock.nowMs())) await this.endSlice();
+      while (!tasks.isClosed && !request.isCancelled()) {
+        if (this.mustYield(clock.nowMs())) await this.yieldToEventLoop();
         const partition = this.#findReadable();
         if (!partition) {
           this.onWait();
           const hasNews = () =>
-            demand.isCancelled() || !!this.#findReadable() || !this.isStopped && this.isComplete();
+            request.isCancelled() || !!this.#findReadable() || !this.isStopped && this.isComplete();
           await tasks.waitUntil(hasNews).catch(() => {});
           continue;
         }
         const isAllowed = () => this.#mayDecode;
-        if (await this.#decoder.decode(partition, demand.maxRecords, isAllowed)) {
+        if (await this.#decoder.decode(partition, request.maxRecords, isAllowed)) {
           this.onBufferSpace();
         }
-        const turn = demand.isCancelled() ? undefined : this.#tryTurn(partition, demand);
-        if (turn) return demand.onTurn(turn);
+        const turn = request.isCancelled() ? undefined : this.#tryTurn(partition, request);
+        if (turn) return request.onTurn(turn);
       }
     } finally {
-      this.waiting.delete(demand);
+      this.waiting.delete(request);
       this.lastActiveMs = clock.nowMs();
     }
-    if (!demand.isCancelled()) await this.reportEnd();
+    if (!request.isCancelled()) await this.reportEnd();
     return undefined;
   }
 
@@ -161,7 +161,7 @@ export class Delivery extends RecordSource<Turn> {
     const { unfinished } = partition;
     const nowMs = this.#context.clock.nowMs();
     unfinished.stop(entries[0]!, this.isExplicit ? "started" : "finished");
-    const mayStart = !this.isSliceOver(nowMs) && !partition.error &&
+    const mayStart = !this.mustYield(nowMs) && !partition.error &&
       this.#mayDeliver(partition, nowMs) && !unfinished.isBlocked;
     const entry = mayStart ? unfinished.start(nowMs) : undefined;
     if (!entry) return void entries.pop();
@@ -209,7 +209,7 @@ export class Delivery extends RecordSource<Turn> {
     const { status, drain, buffer, error, unfinished } = partition;
     if (nowMs >= this.leaseEndMs || this.#assignment.isPaused(partition)) return false;
     if (status === "active" && !this.isStopped) return buffer !== undefined || error !== undefined;
-    return drain !== undefined && nowMs < drain.lastStartMs && this.schedulerCount > 0 &&
+    return drain !== undefined && nowMs < drain.lastStartMs && this.forEachCount > 0 &&
       buffer !== undefined && !error && unfinished.isWorthStarting(drain.endOffset);
   }
 
@@ -246,7 +246,7 @@ export class Delivery extends RecordSource<Turn> {
   }
 
   /** Takes decoded records, unless the partition has none or has changed meanwhile. */
-  #tryTurn(partition: AssignedPartition, demand: Demand<Turn, unknown>): Turn | undefined {
+  #tryTurn(partition: AssignedPartition, request: RecordRequest<Turn, unknown>): Turn | undefined {
     const { key, buffer, unfinished } = partition;
     const nowMs = this.#context.clock.nowMs();
     if (this.#assignment.readable.delete(partition)) this.#assignment.readable.add(partition);
@@ -254,14 +254,14 @@ export class Delivery extends RecordSource<Turn> {
     if (partition.error || !unfinished.nextReady && buffer!.isEmpty) {
       throw this.#takeError(partition);
     }
-    if (this.isSliceOver(nowMs)) return undefined;
+    if (this.mustYield(nowMs)) return undefined;
     const entries: Entry[] = [];
-    for (let entry; entries.length < demand.maxRecords && (entry = unfinished.start(nowMs));) {
+    for (let entry; entries.length < request.maxRecords && (entry = unfinished.start(nowMs));) {
       entries.push(entry);
     }
     if (entries.length === 0) return void this.#releaseDecoded(partition);
     this.#context.counters.recordsConsumed += entries.length;
-    const turn = { partition, entries, isAwaited: demand.hasHandler || !this.isExplicit };
+    const turn = { partition, entries, isAwaited: request.hasHandler || !this.isExplicit };
     this.#turns.set(key, (this.#turns.get(key) ?? new Set<Turn>()).add(turn));
     return turn;
   }

@@ -13,7 +13,7 @@
 
 import { crc32c } from "../../../protocol/records/crc32.ts";
 import type { FetchBuffer } from "../fetching/fetch_buffer.ts";
-import { type Entry, FetchedRecord, isIntact, type Pass } from "../shared/record.ts";
+import { type Entry, FetchedRecord, isIntact, type RecordOrigin } from "../shared/record.ts";
 import type { ForEachOptions } from "../types.ts";
 
 /** How far a partition gets ahead of its oldest unfinished record. A crash repeats up to this many. */
@@ -37,7 +37,7 @@ export interface Schedule {
 }
 
 /** The partition that the records come from. */
-type Source = { readonly buffer: FetchBuffer | undefined; readonly pass: Pass };
+type Source = { readonly buffer: FetchBuffer | undefined; readonly origin: RecordOrigin };
 
 /** Tracks a partition's unfinished records, and decides which record starts next. */
 export class UnfinishedRecords {
@@ -218,14 +218,14 @@ export class UnfinishedRecords {
       const entry = this.#append(buffer.take(), "waiting");
       if (this.#claimKey(entry)) return entry;
       // A view would keep its whole response in memory for as long as it waits.
-      entry.record = FetchedRecord.copy(entry.record!, this.#partition.pass, 1);
+      entry.record = FetchedRecord.copy(entry.record!, this.#partition.origin, 1);
       if (this.#isFull) break;
     }
     return undefined;
   }
 
   #copyForRedelivery(record: FetchedRecord): FetchedRecord {
-    return FetchedRecord.copy(record, this.#partition.pass, record.deliveryCount + 1);
+    return FetchedRecord.copy(record, this.#partition.origin, record.deliveryCount + 1);
   }
 
   #append(record: FetchedRecord, state: Entry["state"]): Entry {

@@ -3,7 +3,13 @@ import { type FetchedPartition, scanBatches } from "../../../protocol/records/fe
 import { decompressAndRead } from "../../../protocol/records/open_batch.ts";
 import type { OpenBatchOptions } from "../../../protocol/records/options.ts";
 import { RecordBytes } from "../../context/record_data.ts";
-import { FetchedRecord, getSize, isIntact, type Pass, TRANSFERRED } from "../shared/record.ts";
+import {
+  FetchedRecord,
+  getSize,
+  isIntact,
+  type RecordOrigin,
+  TRANSFERRED,
+} from "../shared/record.ts";
 
 /** Roughly what a response takes besides its records, so that many small ones are bounded too. */
 const RESPONSE_OVERHEAD = 4096;
@@ -104,7 +110,7 @@ export class FetchBuffer {
    * Records from `endOffset` on are dropped. Calls must not overlap.
    */
   async decode(
-    pass: Pass,
+    origin: RecordOrigin,
     limits: { count: number; maxBytes: number; endOffset: bigint | undefined },
     options: OpenBatchOptions,
   ): Promise<void> {
@@ -122,7 +128,7 @@ export class FetchBuffer {
         const records = isVisible ? decompressAndRead(batch, options, RecordBytes) : [];
         const size = this.#push(
           records instanceof Promise ? await records : records,
-          pass,
+          origin,
           endOffset,
         );
         newBytes += size;
@@ -140,12 +146,16 @@ export class FetchBuffer {
   }
 
   /** Adds the records of a batch that are in range, and returns their size. */
-  #push(records: readonly LogRecord[], pass: Pass, endOffset: bigint | undefined): number {
+  #push(
+    records: readonly LogRecord[],
+    origin: RecordOrigin,
+    endOffset: bigint | undefined,
+  ): number {
     let size = 0;
     for (const record of records) {
       if (record.offset < this.#decodedOffset) continue;
       if (endOffset !== undefined && record.offset >= endOffset) break;
-      this.#records.push(new FetchedRecord(pass, record));
+      this.#records.push(new FetchedRecord(origin, record));
       size += getSize(record);
     }
     return size;

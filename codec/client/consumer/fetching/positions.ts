@@ -127,7 +127,7 @@ export class Positions {
       return this.#fail(partition, problem, ADVICE.seek, input.start.offset);
     }
     partition.continueWith(found);
-    partition.recordCommit(found.offset, partition.pass);
+    partition.recordCommit(found.offset, partition.origin);
   }
 
   /** Returns the `timestamp` of the next ListOffsets request for a lookup. */
@@ -149,7 +149,7 @@ export class Positions {
     // Without topic IDs, only this shows that the delivered records belong to another log.
     if (found.offset < (invalidOffset ?? -1n)) partition.restart(found);
     else partition.continueWith(found.offset < 0n && end ? end : found);
-    if (lookup.origin) partition.completeSeek(lookup.origin, partition.position!);
+    if (lookup.beforeSeek) partition.completeSeek(lookup.beforeSeek, partition.position!);
     // This leader has just reported the offset.
     partition.validatedEpoch = partition.leaderEpoch;
     if (invalidOffset !== undefined) {

@@ -81,11 +81,11 @@ export class Committer {
     this.#positions.expectCommits(this.#assignment);
     const entries = this.#listFinished([...this.#assignment]).map((it) => {
       const partition = this.#assignment.find(it)!;
-      return { ...it, owner: partition, pass: partition.pass };
+      return { ...it, owner: partition, origin: partition.origin };
     });
     await this.#commit(() =>
-      entries.filter(({ owner, pass, offset }) =>
-        owner.status !== "removed" && owner.pass === pass && offset >= owner.commitFloor
+      entries.filter(({ owner, origin, offset }) =>
+        owner.status !== "removed" && owner.origin === origin && offset >= owner.commitFloor
       )
     );
     const lost = entries.find(({ owner, offset }) =>
@@ -209,7 +209,9 @@ export class Committer {
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
         if (outcome === "committed") {
           partition.committed = offset.offset;
-          if (FetchedRecord.findOwner(last)) partition.recordCommit(offset.offset, partition.pass);
+          if (FetchedRecord.findOwner(last)) {
+            partition.recordCommit(offset.offset, partition.origin);
+          }
         } else if (outcome === "unknown") {
           const end = inputs.filter(({ group }) => group === input.group).map((it) => it.offset)
             .filter((it) => formatPartition(it) === partition.key)
@@ -331,7 +333,7 @@ export class Committer {
     const sent = Array.from(highest.values(), (it) => {
       const partition = this.#assignment.find(it)!;
       partition.hasUsedOffset = true;
-      return { offset: it.offset, partition, pass: partition.pass };
+      return { offset: it.offset, partition, origin: partition.origin };
     });
     const request = { ...member, topics: toCommitTopics(highest.values()) };
     const response = await this.#context.call(OffsetCommit, request, route, timeoutMs);
@@ -339,9 +341,9 @@ export class Committer {
     for (const failure of findFailures(response)) {
       errors.set(formatPartition(failure as TopicPartition), createPartitionError(failure));
     }
-    for (const { offset, partition, pass } of sent) {
+    for (const { offset, partition, origin } of sent) {
       if (errors.has(partition.key)) continue;
-      partition.recordCommit(offset, pass);
+      partition.recordCommit(offset, origin);
       if (partition.error?.errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
         partition.error = undefined;
         this.#assignment.markChanged([partition]);

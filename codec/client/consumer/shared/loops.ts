@@ -1,7 +1,7 @@
 // The three ways to read records: one by one, in batches, and with a handler.
 
 import type { FetchedRecord } from "./record.ts";
-import type { Demand, RecordSource } from "./record_source.ts";
+import type { RecordRequest, RecordSource } from "./record_source.ts";
 import type { ConsumerRecord, ForEachOptions } from "../types.ts";
 
 const DONE = { done: true, value: undefined } as const;
@@ -12,7 +12,7 @@ const DONE = { done: true, value: undefined } as const;
  */
 export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> {
   readonly #source: RecordSource<Turn>;
-  readonly #demand: Demand<Turn, Item>;
+  readonly #request: RecordRequest<Turn, Item>;
   readonly #continueTurn: (turn: Turn) => Item | undefined;
   #state: "idle" | "waiting" | "ended" = "idle";
   #turn: Turn | undefined;
@@ -33,7 +33,7 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
     source.openLoop();
     this.#source = source;
     this.#continueTurn = continueTurn;
-    this.#demand = {
+    this.#request = {
       maxRecords,
       hasHandler: false,
       countFreeSlots: () => 1,
@@ -80,7 +80,7 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
       // The records can be lost between the start of their turn and the end of the await.
       do {
         this.#endTurn(false);
-        value = await this.#source.startTurn(this.#demand);
+        value = await this.#source.startTurn(this.#request);
       } while (this.#turn && this.#source.isLost(this.#turn));
     } finally {
       this.#state = this.#turn ? "idle" : "ended";
@@ -121,7 +121,7 @@ export async function runHandlers<Turn>(
     runningCount--;
     source.endTurn(turn, hasFailed);
   };
-  const demand = {
+  const request = {
     maxRecords: 1,
     hasHandler: true,
     countFreeSlots: () => concurrency - runningCount,
@@ -130,15 +130,15 @@ export async function runHandlers<Turn>(
   };
 
   source.openLoop(ordering);
-  source.schedulerCount++;
+  source.forEachCount++;
   try {
-    while (await source.startTurn(demand)) {
+    while (await source.startTurn(request)) {
       await source.waitUntil(() => runningCount < concurrency);
     }
   } catch (error) {
     errors.push(error);
   }
-  source.schedulerCount--;
+  source.forEachCount--;
   source.notify();
   await source.waitUntil(() => runningCount === 0).catch((error) => errors.push(error));
   if (errors.length > 0) throw errors[0];

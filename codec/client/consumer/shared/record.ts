@@ -7,14 +7,14 @@ import { type RecordBytes, replaceHeaders } from "../../context/record_data.ts";
 import type { ConsumerBatch, ConsumerRecord } from "../types.ts";
 
 /**
- * The reading of a partition from one seek to the next. A record that was delivered before a seek
+ * Where records come from: a partition, between two seeks. A record that was delivered before a seek
  * can no longer be committed if the seek went back to it, or to somewhere unknown.
  */
-export interface Pass {
+export interface RecordOrigin {
   readonly owner: TopicPartition;
   readonly signal: AbortSignal;
   /** Set by the seek that ended it. The records before `offset` remain valid. */
-  end?: { offset: bigint; readonly next: Pass };
+  end?: { offset: bigint; readonly next: RecordOrigin };
 }
 
 /** What `UnfinishedRecords` knows about a record. Each delivery passes it on to the next. */
@@ -54,12 +54,12 @@ export class FetchedRecord implements ConsumerRecord {
   readonly value: RecordBytes | null;
   readonly headers: ConsumerRecord["headers"];
   readonly deliveryCount: number;
-  readonly #pass: Pass;
+  readonly #origin: RecordOrigin;
   #entry: Entry | undefined;
 
-  constructor(pass: Pass, record: Content, deliveryCount: number = 1) {
-    this.topic = pass.owner.topic;
-    this.partition = pass.owner.partition;
+  constructor(origin: RecordOrigin, record: Content, deliveryCount: number = 1) {
+    this.topic = origin.owner.topic;
+    this.partition = origin.owner.partition;
     this.offset = record.offset;
     this.timestamp = Number(record.timestamp);
     // `FetchBuffer` tells the decoder to create `RecordBytes`.
@@ -67,16 +67,16 @@ export class FetchedRecord implements ConsumerRecord {
     this.value = record.value as RecordBytes | null;
     this.headers = record.headers as ConsumerRecord["headers"];
     this.deliveryCount = deliveryCount;
-    this.#pass = pass;
+    this.#origin = origin;
   }
 
   /** Replaces a delivery with one that shares no memory with other records. */
-  static copy(record: FetchedRecord, pass: Pass, deliveryCount: number): FetchedRecord {
+  static copy(record: FetchedRecord, origin: RecordOrigin, deliveryCount: number): FetchedRecord {
     if (!isIntact(record)) throw new TypeError(TRANSFERRED);
     const copy = (bytes: RecordBytes | null) => bytes && bytes.slice();
     const headers = record.headers.map(({ key, value }) => ({ key, value: copy(value) }));
     const content = { ...record, key: copy(record.key), value: copy(record.value), headers };
-    const delivery = new FetchedRecord(pass, content, deliveryCount);
+    const delivery = new FetchedRecord(origin, content, deliveryCount);
     delivery.#entry = record.#entry;
     record.#entry = undefined;
     return delivery;
@@ -102,15 +102,15 @@ export class FetchedRecord implements ConsumerRecord {
   }
 
   /** Returns the partition of a record, or `undefined` if a seek has made the record invalid. */
-  static findOwner(record: FetchedRecord): Pass["owner"] | undefined {
-    for (let { end } = record.#pass; end; end = end.next.end) {
+  static findOwner(record: FetchedRecord): RecordOrigin["owner"] | undefined {
+    for (let { end } = record.#origin; end; end = end.next.end) {
       if (record.offset >= end.offset) return undefined;
     }
-    return record.#pass.owner;
+    return record.#origin.owner;
   }
 
   get signal(): AbortSignal {
-    return this.#pass.signal;
+    return this.#origin.signal;
   }
 
   text(): string {

@@ -10,7 +10,7 @@ import type { ForEachOptions } from "../types.ts";
  * How long the application may be busy before all turns end. Then the event loop runs too, because a
  * loop over buffered records never waits for I/O, and would hold up the heartbeats.
  */
-const SLICE_MS = 100;
+const MAX_BUSY_MS = 100;
 
 type SourceContext = Context<
   ContextSettings & Pick<ConsumerSettings, "acknowledgementMode" | "maxPollIntervalMs">
@@ -23,7 +23,7 @@ export interface Progress extends TopicPartition {
 }
 
 /** What a loop requests from a `RecordSource`. */
-export interface Demand<Turn, Result> {
+export interface RecordRequest<Turn, Result> {
   readonly maxRecords: number;
   /** Whether it calls a handler, and so knows when the work on a record has ended. */
   readonly hasHandler: boolean;
@@ -42,11 +42,11 @@ export abstract class RecordSource<Turn> {
   /** Whether the application has received the result of `stop`. */
   hasReportedEnd = false;
   /** The calls of `forEach` that can still start records. */
-  schedulerCount = 0;
+  forEachCount = 0;
   /** When a loop last received or finished a record. */
   lastActiveMs: number;
   readonly isExplicit: boolean;
-  protected readonly waiting: Set<Demand<Turn, unknown>> = new Set();
+  protected readonly waiting: Set<RecordRequest<Turn, unknown>> = new Set();
   readonly #context: SourceContext;
   /** For how long there have been turns since the event loop has last run for certain. */
   #busyMs = 0;
@@ -76,7 +76,7 @@ export abstract class RecordSource<Turn> {
    *
    * @throws {ClientError} If the consumer or a partition has failed.
    */
-  abstract startTurn<Result>(demand: Demand<Turn, Result>): Promise<Result | undefined>;
+  abstract startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined>;
   /** Returns the first record of a turn. */
   abstract getRecord(turn: Turn): FetchedRecord;
   /** Returns whether another consumer may have the records of a turn by now. */
@@ -148,9 +148,9 @@ export abstract class RecordSource<Turn> {
     this.#countedMs = nowMs;
   }
 
-  protected isSliceOver(nowMs: number): boolean {
+  protected mustYield(nowMs: number): boolean {
     this.countBusyTime(nowMs);
-    return this.#busyMs >= SLICE_MS;
+    return this.#busyMs >= MAX_BUSY_MS;
   }
 
   /**
@@ -158,7 +158,7 @@ export abstract class RecordSource<Turn> {
    * is overdue, it fires before any I/O. `context.tasks.sleep` does not work here, because once it is
    * overdue, any `notify` ends it.
    */
-  protected endSlice(): Promise<void> {
+  protected yieldToEventLoop(): Promise<void> {
     return this.#yielding ??= (async () => {
       const { clock, tasks } = this.#context;
       let cancel = () => {};
