@@ -156,9 +156,9 @@ class ConsumerImpl {
         for (const partition of assignment) assignment.remove(partition, reason);
       },
     });
-    context.cluster.onMetadata = () => {
+    const handleMetadata = () => {
       const error = subscription.update();
-      if (error) return context.tasks.onFailure(error);
+      if (error) return context.tasks.fail(error);
       fetcher.updateLeaders(assignment);
       if (this.#group) this.#group.membership.handleMetadata();
       // A topic that vanishes from the metadata may return, so its positions are kept.
@@ -177,7 +177,8 @@ class ConsumerImpl {
       this.#group = { membership, committer };
       context.tasks.spawn(() => this.#enforceMaxPollInterval(membership, committer));
     }
-    context.cluster.onMetadata([]);
+    context.cluster.observe(handleMetadata);
+    handleMetadata();
   }
 
   [Symbol.asyncIterator](): Loop<Turn, FetchedRecord> {

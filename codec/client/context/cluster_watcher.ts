@@ -19,12 +19,11 @@ const CHECK_OFFSETS_TOPIC =
 
 /** What a producer or a consumer knows about its cluster: the metadata, and recent failures. */
 export class ClusterWatcher {
-  /** Called when `view` has changed, with the topics that have new partitions, leaders or errors. */
-  onMetadata: (topics: readonly string[]) => void = () => {};
   readonly #client: ClusterClientImpl;
   readonly #tasks: Tasks;
   /** The latest connection failures, oldest first. */
   readonly #failures: (FailureDetail & { reason: FailureReason; atMs: number })[] = [];
+  readonly #listeners: ((topics: readonly string[]) => void)[] = [];
   #view: ClusterView;
 
   constructor(client: ClusterClientImpl, tasks: Tasks) {
@@ -36,6 +35,11 @@ export class ClusterWatcher {
   /** The latest metadata. It keeps the last known leaders while the cluster client rebootstraps. */
   get view(): ClusterView {
     return this.#view;
+  }
+
+  /** Calls `listener` when `view` has changed, with the topics that have new partitions, leaders or errors. */
+  observe(listener: (topics: readonly string[]) => void): void {
+    this.#listeners.push(listener);
   }
 
   /** Fetches metadata, and updates `view` before it returns. */
@@ -92,7 +96,7 @@ export class ClusterWatcher {
       // Offsets and producer IDs mean nothing in another cluster.
       const problem = `the cluster has been replaced: ${event.detail}`;
       const reason = "CLUSTER_MISMATCH";
-      this.#tasks.onFailure(new ClientError(problem, { reason, advice: findAdvice({ reason }) }));
+      this.#tasks.fail(new ClientError(problem, { reason, advice: findAdvice({ reason }) }));
     }
   }
 
@@ -100,7 +104,7 @@ export class ClusterWatcher {
     const view = this.#client.view();
     if (view.nodes.length === 0 || this.#tasks.isClosed) return;
     this.#view = view;
-    this.onMetadata(topics);
+    for (const listener of this.#listeners) listener(topics);
     this.#tasks.notify();
   }
 }

@@ -19,6 +19,8 @@ import { Tasks } from "./tasks.ts";
 /** A coordinator needs only a few milliseconds to finish the previous transaction (KAFKA-5477). */
 const CONCURRENT_TRANSACTIONS_BACKOFF_MS = 20;
 
+type ResultListener = (api: { readonly name: string }, route: Route, error?: ClientError) => void;
+
 /** Holds what the parts of one producer, consumer or admin client share, and makes their requests. */
 export class Context<Settings extends ContextSettings> {
   readonly settings: Settings;
@@ -43,8 +45,7 @@ export class Context<Settings extends ContextSettings> {
     recordsRejected: 0,
     locksLost: 0,
   };
-  /** Called when a call has ended. It can throw another error in place of the call's. */
-  onResult: (api: { readonly name: string }, route: Route, error?: ClientError) => void = () => {};
+  readonly #resultListeners: ResultListener[] = [];
   readonly #isOtherRequest = trackRequest();
 
   /**
@@ -88,7 +89,7 @@ export class Context<Settings extends ContextSettings> {
       try {
         this.cluster.handleEvent(event, this.clock.nowMs());
       } catch (error) {
-        this.tasks.onFailure(error);
+        this.tasks.fail(error);
       }
     });
   }
@@ -131,6 +132,11 @@ export class Context<Settings extends ContextSettings> {
     return Math.max(exponentialBackoff(failures, baseMs, retryBackoffMaxMs, this.random), 1);
   }
 
+  /** Calls `listener` when a call has ended. It can throw another error in place of the call's. */
+  observeResults(listener: ResultListener): void {
+    this.#resultListeners.push(listener);
+  }
+
   /** Sends a request once, without the retries of the cluster client. */
   async call<Req, Res>(
     api: Api<Req, Res>,
@@ -141,11 +147,11 @@ export class Context<Settings extends ContextSettings> {
     try {
       const limitMs = Math.min(timeoutMs, MAX_TIMEOUT_MS);
       const response = await this.client.callOnce(api, request, route, limitMs);
-      this.onResult(api, route);
+      for (const listener of this.#resultListeners) listener(api, route);
       return response;
     } catch (thrown) {
       const error = toClientError(thrown);
-      this.onResult(api, route, error);
+      for (const listener of this.#resultListeners) listener(api, route, error);
       throw error;
     }
   }

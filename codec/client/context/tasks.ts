@@ -9,12 +9,11 @@ import { timerDelayMs } from "../machine/machine.ts";
  * calls `notify`. After `close`, every wait throws, which ends all tasks.
  */
 export class Tasks {
-  /** Called when a task has failed, or the client cannot continue for another reason. */
-  onFailure: (error: unknown) => void = () => {};
   readonly #clock: Clock;
   /** Each checks the condition of one `waitUntil`. */
   readonly #waiters = new Set<(nowMs: number) => void>();
   readonly #cleanups: (() => void)[] = [];
+  readonly #failureListeners: ((error: unknown) => void)[] = [];
   #isClosed = false;
 
   constructor(clock: Clock) {
@@ -25,9 +24,18 @@ export class Tasks {
     return this.#isClosed;
   }
 
-  /** Runs a task in the background, and passes its error to `onFailure`. */
+  /** Runs a task in the background, and passes its error to `fail`. */
   spawn(task: () => Promise<unknown>): void {
-    task().catch((error) => this.#isClosed || this.onFailure(error));
+    task().catch((error) => this.#isClosed || this.fail(error));
+  }
+
+  /** Reports that the client cannot continue. */
+  fail(error: unknown): void {
+    for (const listener of this.#failureListeners) listener(error);
+  }
+
+  observeFailures(listener: (error: unknown) => void): void {
+    this.#failureListeners.push(listener);
   }
 
   /** Checks the conditions that others wait for. */

@@ -120,8 +120,8 @@ class ProducerImpl {
     this.#accumulator = new Accumulator(context, this.#epochs);
     this.#sender = new Sender(context, this.#accumulator, compression, () => config.values.acks);
     this.#accumulator.onBatch = () => this.#sender.wake();
-    context.cluster.onMetadata = (topics) => this.#accumulator.updateTopics(topics);
-    context.tasks.onFailure = (error) => this.#fail(error);
+    context.cluster.observe((topics) => this.#accumulator.updateTopics(topics));
+    context.tasks.observeFailures((error) => this.#fail(error));
   }
 
   async start(): Promise<void> {

@@ -27,17 +27,18 @@ export class ShareMembership {
   readonly memberId: string = randomUuid();
   assignment: readonly { readonly topicId: string; readonly partitions: readonly number[] }[] = [];
   /** Called when `assignment` may have changed. */
-  onAssignment: () => void = () => {};
+  readonly #onAssignment: () => void;
   readonly #context: ShareContext;
   readonly #subscription: Subscription;
   readonly #work: Work;
   #epoch: number = MemberEpoch.JOIN_GROUP;
   #isClosed = false;
 
-  constructor(context: ShareContext, subscription: Subscription) {
+  constructor(context: ShareContext, subscription: Subscription, onAssignment: () => void) {
     const { groupId } = context.settings;
     this.#context = context;
     this.#subscription = subscription;
+    this.#onAssignment = onAssignment;
     const action = `consume in share group ${JSON.stringify(groupId)}`;
     this.#work = { action, route: { coordinator: "group", key: groupId } };
   }
@@ -149,7 +150,7 @@ export class ShareMembership {
 
   #setAssignment(assignment: ShareMembership["assignment"]): void {
     this.assignment = assignment.filter(({ partitions }) => partitions.length > 0);
-    this.onAssignment();
+    this.#onAssignment();
   }
 
   #describeMember(memberEpoch: number) {

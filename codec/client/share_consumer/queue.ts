@@ -172,7 +172,7 @@ export class Queue extends RecordSource<Turn> {
       if (!lock.isOpen) continue;
       if (!isIntact(lock.record)) {
         // It would appear empty, and be accepted.
-        this.#context.tasks.onFailure(
+        this.#context.tasks.fail(
           new ClientError(TRANSFERRED, { reason: "UNSUPPORTED_BATCH" }),
         );
         return undefined;

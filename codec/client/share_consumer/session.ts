@@ -77,7 +77,7 @@ export class ShareSession {
     this.nodeId = nodeId;
     this.#parts = parts;
     this.#running = this.#run().catch((error) => {
-      if (!parts.context.tasks.isClosed) parts.context.tasks.onFailure(error);
+      if (!parts.context.tasks.isClosed) parts.context.tasks.fail(error);
     });
   }
 
@@ -164,7 +164,7 @@ export class ShareSession {
       } catch (thrown) {
         if (tasks.isClosed) return;
         const error = toClientError(thrown);
-        if (!isRetriable(error)) tasks.onFailure(error);
+        if (!isRetriable(error)) tasks.fail(error);
         this.#wait = { sinceMs, error };
         context.emit({ type: "retrying", level: "debug", error });
         context.cluster.refreshMetadata().catch(() => {});

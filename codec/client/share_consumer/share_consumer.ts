@@ -82,19 +82,22 @@ class ShareConsumerImpl {
   constructor(context: ShareContext, subscription: Subscription) {
     this.#context = context;
     const queue = this.#queue = new Queue(context);
-    const membership = this.#membership = new ShareMembership(context, subscription);
+    const membership: ShareMembership = this.#membership = new ShareMembership(
+      context,
+      subscription,
+      () => fetcher.update(),
+    );
     const shutdown: Shutdown = this.#shutdown = new Shutdown(context, queue, {
       finish: (graceEndMs, deadlineMs) => this.#finish(graceEndMs, deadlineMs),
       abandon: () => fetcher.abandon(),
     });
     const onFailure = (error: unknown) => shutdown.hasBegun && shutdown.addFailure(error);
     const fetcher = this.#fetcher = new ShareFetcher(context, queue, membership, onFailure);
-    membership.onAssignment = () => fetcher.update();
-    context.cluster.onMetadata = () => {
+    context.cluster.observe(() => {
       const error = subscription.update();
-      if (error) context.tasks.onFailure(error);
+      if (error) context.tasks.fail(error);
       else fetcher.update();
-    };
+    });
     context.tasks.spawn(() => membership.run(queue));
     if (queue.isExplicit) context.tasks.spawn(() => this.#enforceAcknowledgements());
   }

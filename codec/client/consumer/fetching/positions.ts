@@ -169,7 +169,7 @@ export class Positions {
         // The group may have been reading the new topic for a long time.
         partition.restart({ type: "committed" });
       } else if (buffer || lookup?.type === "committed") this.handleOutOfRange(partition, true);
-    } else if (!partition.isFetched) this.#context.tasks.onFailure(reason);
+    } else if (!partition.isFetched) this.#context.tasks.fail(reason);
   }
 
   /** Handles a position that is not in the log: it was deleted, or the topic was recreated. */

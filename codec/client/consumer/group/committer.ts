@@ -141,7 +141,7 @@ export class Committer {
     } catch (error) {
       if (!(error instanceof ClientError) || context.tasks.isClosed) throw error;
       context.emit({ type: "commitFailed", level: "warn", error });
-      if (error.errorCode === ErrorCode.GROUP_AUTHORIZATION_FAILED) context.tasks.onFailure(error);
+      if (error.errorCode === ErrorCode.GROUP_AUTHORIZATION_FAILED) context.tasks.fail(error);
       if (error.errorCode !== ErrorCode.TOPIC_AUTHORIZATION_FAILED) return;
       // The application can pause this partition, and continue with the others.
       const denied = this.#assignment.find(error as TopicPartition);
@@ -172,7 +172,7 @@ export class Committer {
         if (!this.#context.settings.enableAutoCommit) return;
         // A loop that continues after failed transactions would commit all input, and write nothing.
         if (FetchedRecord.findOwner(first)) partition.rewind(start.offset);
-        this.#context.tasks.onFailure(createAutoCommitError());
+        this.#context.tasks.fail(createAutoCommitError());
       },
       confirmTopics: (offsets) => this.#confirmTopics(offsets),
       checkCurrent: () => {

@@ -175,7 +175,7 @@ export class Rebalancer {
     try {
       await this.#context.settings[listener]?.(partitions, this.#hooks.consumer);
     } catch (cause) {
-      this.#context.tasks.onFailure(cause);
+      this.#context.tasks.fail(cause);
       this.#isClosing = true;
       this.lose(
         new ClientError(`the ${listener} listener has failed`, { reason: "NOT_ASSIGNED", cause }),

@@ -17,7 +17,7 @@ const MIN_ATTEMPTS = 10;
 export function limitDisconnects(context: Context<ContextSettings>): void {
   const series = new Map<string, { sinceMs: number; generation: number; count: number }>();
   const tooLargeMs = new Map<string, number>();
-  context.onResult = (api, route, error) => {
+  context.observeResults((api, route, error) => {
     if (!error && series.size === 0) return;
     const key = `${api.name} ${Object(route).node}`;
     const nowMs = context.clock.nowMs();
@@ -39,5 +39,5 @@ export function limitDisconnects(context: Context<ContextSettings>): void {
     const problem =
       `${error.problem}. Every attempt for ${context.settings.defaultApiTimeoutMs} ms has ended in this way`;
     throw new ClientError(problem, { ...error, reason: "CONNECTION_LOST" });
-  };
+  });
 }

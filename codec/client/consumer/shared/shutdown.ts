@@ -32,10 +32,10 @@ export class Shutdown {
     this.#context = context;
     this.#source = source;
     this.#steps = steps;
-    context.tasks.onFailure = (error) => {
+    context.tasks.observeFailures((error) => {
       this.addFailure(error);
       void this.begin();
-    };
+    });
   }
 
   get hasBegun(): boolean {
