@@ -1,6 +1,7 @@
 import type { ClientError } from "../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { AssignedPartition } from "./partition.ts";
+import type { Limits } from "./shared/memory_budget.ts";
 import type { PauseTarget } from "./types.ts";
 import type { Schedule } from "./delivery/unfinished_records.ts";
 
@@ -20,9 +21,14 @@ export class Assignment implements Iterable<AssignedPartition> {
   /** Overrides `#isAllPaused` for a topic (`"all"`), which its partitions can override in turn. */
   readonly #pauses = new Map<string, Map<number | "all", boolean>>();
 
-  /** @param maxBytes How far all partitions together get ahead of their unfinished records. */
-  constructor(maxBytes: number) {
-    this.schedule = { ordering: undefined, bytes: 0, maxBytes, partitionCount: 0 };
+  constructor({ maxRecordsAhead, maxUnfinishedBytes }: Limits) {
+    this.schedule = {
+      ordering: undefined,
+      bytes: 0,
+      maxBytes: maxUnfinishedBytes / 2,
+      maxRecords: maxRecordsAhead,
+      partitionCount: 0,
+    };
   }
 
   [Symbol.iterator](): Iterator<AssignedPartition> {

@@ -38,7 +38,7 @@ import { Assignment, listPartitions } from "./assignment.ts";
 import { ClassicMembership } from "./group/classic_membership.ts";
 import { Committer } from "./group/committer.ts";
 import { ConsumerMembership } from "./group/consumer_membership.ts";
-import { getMaxDecodedBytes } from "./delivery/decoder.ts";
+import { type Limits, MemoryBudget } from "./shared/memory_budget.ts";
 import { Delivery, type Turn } from "./delivery/delivery.ts";
 import { limitDisconnects } from "./shared/disconnects.ts";
 import { Fetcher } from "./fetching/fetcher.ts";
@@ -55,7 +55,7 @@ import type { AssignedPartition } from "./partition.ts";
 import { Positions } from "./fetching/positions.ts";
 import { Rebalancer } from "./group/rebalancer.ts";
 import { FetchedBatch, FetchedRecord } from "./shared/record.ts";
-import { LEAVE_TIMEOUT_MS, Shutdown } from "./shared/shutdown.ts";
+import { LEAVE_TIMEOUT_MS, Shutdown, type WaitInStage } from "./shared/shutdown.ts";
 import { Subscription } from "./shared/subscription.ts";
 import { traceHandler } from "./shared/tracing.ts";
 import type {
@@ -68,7 +68,7 @@ import type {
   PauseTarget,
   Position,
 } from "./types.ts";
-import { findOpenEntry, MAX_RECORDS_AHEAD } from "./delivery/unfinished_records.ts";
+import { findOpenEntry } from "./delivery/unfinished_records.ts";
 
 const MEMBERSHIPS = { classic: ClassicMembership, consumer: ConsumerMembership };
 /** How often the same work may exceed `maxPollIntervalMs` before the consumer fails. */
@@ -101,7 +101,15 @@ const DEFAULT_RETRY_DELAY_MS = 1_000;
  * assert.deepEqual(values, ["created", "paid"]);
  * ```
  */
-export async function connectConsumer(options: ConsumerOptions): Promise<Consumer> {
+export function connectConsumer(options: ConsumerOptions): Promise<Consumer> {
+  return connectWithLimits(options, {});
+}
+
+/** Like `connectConsumer`, for tests that lower the limits which have no option. */
+export async function connectWithLimits(
+  options: ConsumerOptions,
+  limits: Partial<Limits>,
+): Promise<Consumer> {
   const settings = resolveClientOptions(options, CONSUMER_OPTIONS, findConsumerConflicts);
   return await Context.open(settings, async (context: ConsumerContext) => {
     const { groupId, groupProtocol } = settings;
@@ -113,7 +121,8 @@ export async function connectConsumer(options: ConsumerOptions): Promise<Consume
     await context.retryConnect(() => subscription.load());
     const first = subscription.listPartitions();
     const positions = await context.retryConnect(() => Positions.load(context, first));
-    return new ConsumerImpl(context, subscription, positions, first);
+    const budget = new MemoryBudget(settings.fetchMaxBytes, limits);
+    return new ConsumerImpl(context, budget, subscription, positions, first);
   });
 }
 
@@ -128,12 +137,13 @@ class ConsumerImpl {
 
   constructor(
     context: ConsumerContext,
+    budget: MemoryBudget,
     subscription: Subscription,
     positions: Positions,
     firstPartitions: readonly TopicPartition[],
   ) {
     const { groupId, groupProtocol, until } = context.settings;
-    const assignment = this.#assignment = new Assignment(getMaxDecodedBytes(context.settings));
+    const assignment = this.#assignment = new Assignment(budget);
     const delivery = this.#delivery = new Delivery(context, assignment);
     const fetcher = this.#fetcher = new Fetcher(context, assignment, positions, delivery);
     const rebalancer = this.#rebalancer = new Rebalancer(context, assignment, delivery, {
@@ -150,7 +160,7 @@ class ConsumerImpl {
       if (this.#shutdown.hasBegun) this.#checkCommitted(partition, reason);
     };
     this.#shutdown = new Shutdown(context, delivery, {
-      finish: (graceEndMs, deadlineMs) => this.#shutDown(graceEndMs, deadlineMs),
+      finish: (waitUntil, deadlineMs) => this.#shutDown(waitUntil, deadlineMs),
       abandon() {
         const reason = new ClientError("the consumer is closed", { reason: "CLOSED" });
         for (const partition of assignment) assignment.remove(partition, reason);
@@ -321,19 +331,23 @@ class ConsumerImpl {
     this.#shutdown.addFailure(error);
   }
 
-  async #shutDown(graceEndMs: number, deadlineMs: number): Promise<void> {
+  async #shutDown(waitUntil: WaitInStage, deadlineMs: number): Promise<void> {
     const delivery = this.#delivery;
     this.#fetcher.stop();
-    await delivery.drain([...this.#assignment], {
-      // The last records to start need time to finish.
-      lastStartMs: graceEndMs - (graceEndMs - this.#context.clock.nowMs()) / 5,
-      deadlineMs: graceEndMs,
-      isCancelled: () => false,
+    const nowMs = this.#context.clock.nowMs();
+    const lastStartMs = nowMs +
+      Math.max((deadlineMs - nowMs) / 2, deadlineMs - nowMs - LEAVE_TIMEOUT_MS) * 4 / 5;
+    let isDrained = false;
+    const limits = { lastStartMs, deadlineMs, isCancelled: () => isDrained };
+    this.#context.tasks.spawn(async () => {
+      await delivery.drain([...this.#assignment], limits);
+      isDrained = true;
+      delivery.notify();
     });
     // The handlers of lost partitions may still use what the application closes next.
-    await this.#context.tasks.waitUntil(() => delivery.isIdle || delivery.isExplicit, graceEndMs);
-    // A listener or a commit that is stuck must not keep the partitions from the other members.
-    await this.#rebalancer.close(deadlineMs - (deadlineMs - graceEndMs) / 5);
+    await waitUntil("work", () => isDrained && (delivery.isIdle || delivery.isExplicit));
+    isDrained = true;
+    await this.#rebalancer.close((condition) => waitUntil("commit", condition));
     await this.#group?.membership.leave(deadlineMs);
   }
 
@@ -370,7 +384,7 @@ class ConsumerImpl {
     // The next loop receives the unacknowledged records again.
     if (!this.#delivery.hasLoop) return this.#context.settings.maxPollIntervalMs;
     const advice = "Call acknowledge() or retry() for every record. A partition delivers at most " +
-      `${MAX_RECORDS_AHEAD} records from its oldest unacknowledged one on.`;
+      `${this.#assignment.schedule.maxRecords} records from its oldest unacknowledged one on.`;
     return this.#delivery.checkAcknowledgements(advice);
   }
 

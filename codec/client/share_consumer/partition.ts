@@ -3,7 +3,7 @@ import type { ShareFetchResponse } from "../../protocol/messages/share-fetch.ts"
 import { scanBatches } from "../../protocol/records/fetched_records.ts";
 import { decompressAndRead } from "../../protocol/records/open_batch.ts";
 import { describePartition, formatPartition } from "../cluster/partitions.ts";
-import { getBatchOptions, toBatchError } from "../consumer/delivery/decoder.ts";
+import { getBatchOptions, toBatchError } from "../consumer/shared/batch_limits.ts";
 import { FetchedRecord } from "../consumer/shared/record.ts";
 import { RecordBytes } from "../context/record_data.ts";
 import { addContext } from "../errors/causes.ts";

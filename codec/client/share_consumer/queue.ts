@@ -1,7 +1,7 @@
 import { AcknowledgeType } from "../../protocol/enums.ts";
 import { type FetchedRecord, getSize, isIntact, TRANSFERRED } from "../consumer/shared/record.ts";
 import { type RecordRequest, RecordSource } from "../consumer/shared/record_source.ts";
-import { MAX_RECORDS_AHEAD } from "../consumer/delivery/unfinished_records.ts";
+import type { MemoryBudget } from "../consumer/shared/memory_budget.ts";
 import { ClientError } from "../errors/client_error.ts";
 import type { Lock } from "./lock.ts";
 import type { ShareContext } from "./options.ts";
@@ -26,6 +26,7 @@ export class Queue extends RecordSource<Turn> {
   /** The size of the records that wait for a handler. */
   bufferedBytes = 0;
   readonly #context: ShareContext;
+  readonly #budget: MemoryBudget;
   /** Oldest first, from `#nextIndex` on. */
   #buffer: Lock[] = [];
   #nextIndex = 0;
@@ -37,8 +38,9 @@ export class Queue extends RecordSource<Turn> {
   /** The number of buffered records at which the sessions should fetch more. */
   #refillCount = 0;
 
-  constructor(context: ShareContext) {
+  constructor(context: ShareContext, budget: MemoryBudget) {
     super(context);
+    this.#budget = budget;
     this.#context = context;
   }
 
@@ -62,7 +64,9 @@ export class Queue extends RecordSource<Turn> {
   /** Returns how many records to acquire now. It is 0 until that is worth a request. */
   countWanted(): number {
     const unacknowledged = this.findUnacknowledged() ? this.#delivered.size : 0;
-    if (this.isStopped || unacknowledged >= MAX_RECORDS_AHEAD + this.#turns.size) return 0;
+    if (this.isStopped || unacknowledged >= this.#budget.maxRecordsAhead + this.#turns.size) {
+      return 0;
+    }
     const { maxPollRecords, fetchMaxBytes } = this.#context.settings;
     let freeSlots = 0;
     for (const request of this.waiting) freeSlots += request.countFreeSlots();

@@ -18,7 +18,8 @@ import { resolveClientOptions } from "../cluster_client/options.ts";
 import { limitDisconnects } from "../consumer/shared/disconnects.ts";
 import { Loop, runHandlers } from "../consumer/shared/loops.ts";
 import { FetchedRecord } from "../consumer/shared/record.ts";
-import { Shutdown } from "../consumer/shared/shutdown.ts";
+import { MemoryBudget } from "../consumer/shared/memory_budget.ts";
+import { Shutdown, type WaitInStage } from "../consumer/shared/shutdown.ts";
 import { Subscription } from "../consumer/shared/subscription.ts";
 import { traceHandler } from "../consumer/shared/tracing.ts";
 import type { ConsumerRecord } from "../consumer/types.ts";
@@ -81,14 +82,17 @@ class ShareConsumerImpl {
 
   constructor(context: ShareContext, subscription: Subscription) {
     this.#context = context;
-    const queue = this.#queue = new Queue(context);
+    const queue = this.#queue = new Queue(
+      context,
+      new MemoryBudget(context.settings.fetchMaxBytes),
+    );
     const membership: ShareMembership = this.#membership = new ShareMembership(
       context,
       subscription,
       () => fetcher.update(),
     );
     const shutdown: Shutdown = this.#shutdown = new Shutdown(context, queue, {
-      finish: (graceEndMs, deadlineMs) => this.#finish(graceEndMs, deadlineMs),
+      finish: (waitUntil, deadlineMs) => this.#finish(waitUntil, deadlineMs),
       abandon: () => fetcher.abandon(),
     });
     const onFailure = (error: unknown) => shutdown.hasBegun && shutdown.addFailure(error);
@@ -158,10 +162,10 @@ class ShareConsumerImpl {
     return this.#shutdown.close(options);
   }
 
-  async #finish(graceEndMs: number, deadlineMs: number): Promise<void> {
+  async #finish(waitUntil: WaitInStage, deadlineMs: number): Promise<void> {
     const queue = this.#queue;
     const isDone = () => queue.isIdle && !queue.findUnacknowledged();
-    await this.#context.tasks.waitUntil(isDone, graceEndMs);
+    await waitUntil("work", isDone);
     // A broker that does not respond must not keep the partitions from the other members.
     await Promise.all([this.#fetcher.close(), this.#membership.close(deadlineMs)]);
   }

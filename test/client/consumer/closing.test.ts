@@ -39,16 +39,34 @@ describe("close", () => {
     expect(t.committed()).toBe(1);
   });
 
-  scenario("with a shorter limit cuts an earlier call short, and reports the loss", async (t) => {
-    t.append(2, 1);
-    const reader = await t.start(RARE_COMMITS, ({ offset }) => offset === 1n && hang());
-    await t.until(() => reader.records.length === 2);
-    void reader.consumer.close({ timeoutMs: 60_000 });
-    const closing = reader.consumer.close({ timeoutMs: 100 }).catch((error) => error);
-    expect(await t.measure(closing)).toBeLessThan(200);
-    expect(await closing).toMatchObject({ ...P1, reason: "CLOSED" });
-    expect([reader.owned, reader.records[1]!.signal.aborted]).toEqual([[], true]);
-  });
+  scenario(
+    "with a shorter limit cuts an earlier call short, and still commits and leaves",
+    async (t) => {
+      t.append(2, 1);
+      const reader = await t.start(RARE_COMMITS, ({ offset }) => offset === 1n && hang());
+      await t.until(() => reader.records.length === 2);
+      void reader.consumer.close({ timeoutMs: 60_000 });
+      await t.sleep(1_000);
+      expect(await t.measure(reader.consumer.close({ timeoutMs: 100 }))).toBeLessThanOrEqual(100);
+      expect([t.committed(1), t.cluster.groups.peek("g")!.members]).toEqual([1, []]);
+      expect([reader.owned, reader.records[1]!.signal.aborted]).toEqual([[], true]);
+    },
+  );
+
+  for (const interruption of ["a call without a limit", "an aborted signal"]) {
+    scenario(`keeps its longer limit after ${interruption}`, async (t) => {
+      t.append(1);
+      const controller = new AbortController();
+      const options = { ...RARE_COMMITS, signal: controller.signal };
+      const reader = await t.start(options, () => t.sleep(15_000));
+      await t.until(() => reader.records.length === 1);
+      const closing = reader.consumer.close({ timeoutMs: 25_000 });
+      if (interruption === "an aborted signal") controller.abort();
+      else await reader.consumer.close();
+      await closing;
+      expect([t.committed(), t.cluster.groups.peek("g")!.members]).toEqual([1, []]);
+    });
+  }
 
   scenario("reports no earlier loss, and no records that are never committed", async (t) => {
     t.append(1);

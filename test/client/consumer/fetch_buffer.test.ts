@@ -6,7 +6,7 @@ import type { FetchedRecord } from "../../../codec/client/consumer/shared/record
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import { encodeOffsets, P0, range } from "./harness.ts";
 
-const { origin } = new Assignment(Infinity).add(P0);
+const { origin } = new Assignment({ maxRecordsAhead: 1, maxUnfinishedBytes: 1 }).add(P0);
 
 function add(buffer: FetchBuffer, ...batches: Uint8Array[]): void {
   buffer.add({ records: concatBytes(batches) }, () => {});

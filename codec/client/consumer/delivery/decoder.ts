@@ -1,27 +1,7 @@
 import type { OpenBatchOptions } from "../../../protocol/records/options.ts";
-import { DecodeError } from "../../../protocol/wire/mod.ts";
-import { ADVICE } from "../../errors/advice.ts";
-import { ClientError } from "../../errors/client_error.ts";
 import type { ConsumerSettings } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
-
-const MIN_DECODED_BYTES = 64 << 20;
-
-type DecodeSettings = Pick<ConsumerSettings, "fetchMaxBytes" | "decompressors">;
-
-/** Returns the most that one batch may take, and that all may take before no more are decoded. */
-export function getMaxDecodedBytes({ fetchMaxBytes }: DecodeSettings): number {
-  return Math.max(fetchMaxBytes, MIN_DECODED_BYTES);
-}
-
-export function getBatchOptions(settings: DecodeSettings): OpenBatchOptions {
-  const size = getMaxDecodedBytes(settings);
-  return {
-    decompressors: settings.decompressors,
-    limits: { decompressedBytes: size, budget: size, elements: Infinity },
-    replaceInvalidUtf8: true,
-  };
-}
+import { getBatchOptions } from "../shared/batch_limits.ts";
 
 /** Decodes the buffered batches, and counts the result, as decompression can multiply their size. */
 export class Decoder {
@@ -68,21 +48,4 @@ export class Decoder {
     this.partitions.add(partition);
     return true;
   }
-}
-
-/** Distinguishes a damaged batch from one that this consumer is not set up to read. */
-export function toBatchError(cause: Error, settings: DecodeSettings): ClientError {
-  const details = { reason: "UNSUPPORTED_BATCH", cause } as const;
-  if (!(cause instanceof DecodeError) || cause.reason === "missing-decompressor") {
-    return new ClientError(cause.message, details);
-  }
-  if (cause.reason !== "limit" && cause.reason !== "limit-memory") {
-    const advice = ADVICE.skipRecords;
-    return new ClientError(cause.message, { reason: "CORRUPT_BATCH", advice, cause });
-  }
-  // Only a limit that can be configured is `expected`.
-  if (cause.expected === "") return new ClientError(cause.message, details);
-  const maxBytes = getMaxDecodedBytes(settings);
-  const problem = `decoding its next batch takes more than ${maxBytes} bytes`;
-  return new ClientError(problem, { ...details, advice: ADVICE.batchSize });
 }

@@ -1,6 +1,7 @@
 import type { ClientError } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
-import { Decoder, toBatchError } from "./decoder.ts";
+import { toBatchError } from "../shared/batch_limits.ts";
+import { Decoder } from "./decoder.ts";
 import { describeReadError } from "../fetching/leader_requests.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";

@@ -16,9 +16,6 @@ import type { FetchBuffer } from "../fetching/fetch_buffer.ts";
 import { type Entry, FetchedRecord, isIntact, type RecordOrigin } from "../shared/record.ts";
 import type { ForEachOptions } from "../types.ts";
 
-/** How far a partition gets ahead of its oldest unfinished record. A crash repeats up to this many. */
-export const MAX_RECORDS_AHEAD = 5_000;
-
 /** Starts the delay of a retry, and returns a function that cancels it. */
 type SetTimer = (callback: () => void) => () => void;
 
@@ -33,6 +30,7 @@ export interface Schedule {
   bytes: number;
   /** Above this, each partition is limited to its share. */
   readonly maxBytes: number;
+  readonly maxRecords: number;
   partitionCount: number;
 }
 
@@ -105,7 +103,7 @@ export class UnfinishedRecords {
 
   get #isFull(): boolean {
     const { bytes, maxBytes, partitionCount } = this.#schedule;
-    return this.#count >= MAX_RECORDS_AHEAD ||
+    return this.#count >= this.#schedule.maxRecords ||
       bytes >= maxBytes && this.#bytes * partitionCount >= maxBytes;
   }
 

@@ -90,11 +90,11 @@ export class Rebalancer {
   }
 
   /** Releases all partitions for good, without waiting for the records in progress. */
-  async close(deadlineMs: number): Promise<void> {
+  async close(waitUntil: (condition: () => boolean) => Promise<boolean>): Promise<void> {
     this.setTarget([]);
     this.#isClosing = true;
     this.#context.tasks.notify();
-    if (await this.#context.tasks.waitUntil(() => this.isSettled, deadlineMs)) return;
+    if (await waitUntil(() => this.isSettled)) return;
     const problem = "the consumer has closed before a listener or a commit had finished";
     this.lose(new ClientError(problem, { reason: "CLOSED" }));
   }

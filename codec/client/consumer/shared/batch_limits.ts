@@ -1,0 +1,36 @@
+// How both consumers decode a batch, and what they report if they cannot.
+
+import type { OpenBatchOptions } from "../../../protocol/records/options.ts";
+import { DecodeError } from "../../../protocol/wire/mod.ts";
+import { ADVICE } from "../../errors/advice.ts";
+import { ClientError } from "../../errors/client_error.ts";
+import type { ConsumerSettings } from "../options.ts";
+import { getMaxBatchBytes } from "./memory_budget.ts";
+
+type DecodeSettings = Pick<ConsumerSettings, "fetchMaxBytes" | "decompressors">;
+
+export function getBatchOptions(settings: DecodeSettings): OpenBatchOptions {
+  const size = getMaxBatchBytes(settings.fetchMaxBytes);
+  return {
+    decompressors: settings.decompressors,
+    limits: { decompressedBytes: size, budget: size, elements: Infinity },
+    replaceInvalidUtf8: true,
+  };
+}
+
+/** Distinguishes a damaged batch from one that this consumer is not set up to read. */
+export function toBatchError(cause: Error, settings: DecodeSettings): ClientError {
+  const details = { reason: "UNSUPPORTED_BATCH", cause } as const;
+  if (!(cause instanceof DecodeError) || cause.reason === "missing-decompressor") {
+    return new ClientError(cause.message, details);
+  }
+  if (cause.reason !== "limit" && cause.reason !== "limit-memory") {
+    const advice = ADVICE.skipRecords;
+    return new ClientError(cause.message, { reason: "CORRUPT_BATCH", advice, cause });
+  }
+  // Only a limit that can be configured is `expected`.
+  if (cause.expected === "") return new ClientError(cause.message, details);
+  const maxBytes = getMaxBatchBytes(settings.fetchMaxBytes);
+  const problem = `decoding its next batch takes more than ${maxBytes} bytes`;
+  return new ClientError(problem, { ...details, advice: ADVICE.batchSize });
+}

@@ -1,0 +1,127 @@
+// The memory of one consumer
+//
+//   Fetch ──> fetched batches ──> decoded records ──> unfinished records ──> finished
+//             └─────── buffered: fetchMaxBytes ─┘     └─ maxUnfinishedBytes ─┘
+//
+// Both limits are divided in the same way. Any partition can use the first half. The third quarter is
+// for moving on: for decoding what has been fetched, or for a partition's only unfinished record. The
+// last quarter is reserved in equal shares, so that partitions which wait for a retry, a key or
+// `resume` cannot take what the others need.
+//
+// The size of a batch or a record is known only once it is in memory. So a partition's previous one
+// stands in for it, and a limit can be exceeded by one.
+
+/** The limits that have no option. Tests lower them, so that short runs reach them. */
+export interface Limits {
+  /** How many records a partition gets ahead of its oldest unfinished one. */
+  readonly maxRecordsAhead: number;
+  /** The memory for the records that have left their buffers, and are not finished. */
+  readonly maxUnfinishedBytes: number;
+}
+
+const MAX_RECORDS_AHEAD = 5_000;
+const MIN_BATCH_BYTES = 64 << 20;
+
+/** The sums of all accounts of a budget. */
+interface Totals {
+  accounts: number;
+  fetchedBytes: number;
+  decodedBytes: number;
+  unfinishedBytes: number;
+}
+
+/** Returns the most that one batch may take after decoding. */
+export function getMaxBatchBytes(fetchMaxBytes: number): number {
+  return Math.max(fetchMaxBytes, MIN_BATCH_BYTES);
+}
+
+/** Counts the memory of a consumer or a share consumer, and decides what may take more. */
+export class MemoryBudget implements Limits {
+  readonly maxBufferedBytes: number;
+  readonly maxRecordsAhead: number;
+  readonly maxUnfinishedBytes: number;
+  readonly #totals: Totals = { accounts: 0, fetchedBytes: 0, decodedBytes: 0, unfinishedBytes: 0 };
+
+  constructor(fetchMaxBytes: number, limits: Partial<Limits> = {}) {
+    this.maxBufferedBytes = fetchMaxBytes;
+    this.maxRecordsAhead = limits.maxRecordsAhead ?? MAX_RECORDS_AHEAD;
+    this.maxUnfinishedBytes = limits.maxUnfinishedBytes ?? 2 * getMaxBatchBytes(fetchMaxBytes);
+  }
+
+  get bufferedBytes(): number {
+    return this.#totals.fetchedBytes + this.#totals.decodedBytes;
+  }
+
+  get unfinishedBytes(): number {
+    return this.#totals.unfinishedBytes;
+  }
+
+  /** How much any partition may still fetch. It is 0 or less if only the reserve is left. */
+  get fetchableBytes(): number {
+    return this.maxBufferedBytes / 2 - this.bufferedBytes;
+  }
+
+  /** Whether any partition may decode a batch. One always can, however low the limit is. */
+  get mayDecode(): boolean {
+    return this.bufferedBytes < this.maxBufferedBytes * 3 / 4 || this.#totals.decodedBytes === 0;
+  }
+
+  /** The buffered bytes that are reserved for each partition. */
+  get reservedBytes(): number {
+    return Math.ceil(this.maxBufferedBytes / 4 / this.#totals.accounts);
+  }
+
+  /** Opens the account of a partition. A share consumer has one for all its records. */
+  open(): MemoryAccount {
+    return new MemoryAccount(this, this.#totals);
+  }
+}
+
+/** What one partition has taken from a `MemoryBudget`. */
+export class MemoryAccount {
+  readonly budget: MemoryBudget;
+  readonly #totals: Totals;
+  #fetchedBytes = 0;
+  #decodedBytes = 0;
+  #unfinishedBytes = 0;
+  #lastRecordBytes = 0;
+
+  constructor(budget: MemoryBudget, totals: Totals) {
+    this.budget = budget;
+    this.#totals = totals;
+    totals.accounts++;
+  }
+
+  /** Whether another record may leave its buffer. */
+  get mayTake(): boolean {
+    const { accounts, unfinishedBytes: total } = this.#totals;
+    const limit = this.budget.maxUnfinishedBytes;
+    if (total < limit / 2) return true;
+    const isReserved = this.#unfinishedBytes + this.#lastRecordBytes <= limit / 4 / accounts;
+    return isReserved ? total < limit : this.#unfinishedBytes === 0 && total < limit * 3 / 4;
+  }
+
+  /** Sets the size of the batches that wait to be decoded, and that of the decoded ones. */
+  setBuffered(fetchedBytes: number, decodedBytes: number): void {
+    this.#totals.fetchedBytes += fetchedBytes - this.#fetchedBytes;
+    this.#totals.decodedBytes += decodedBytes - this.#decodedBytes;
+    this.#fetchedBytes = fetchedBytes;
+    this.#decodedBytes = decodedBytes;
+  }
+
+  addUnfinished(bytes: number): void {
+    this.#totals.unfinishedBytes += bytes;
+    this.#unfinishedBytes += bytes;
+    this.#lastRecordBytes = bytes;
+  }
+
+  removeUnfinished(bytes: number): void {
+    this.#totals.unfinishedBytes -= bytes;
+    this.#unfinishedBytes -= bytes;
+  }
+
+  /** Leaves its share of the reserve to the others. It must be empty. */
+  close(): void {
+    this.#totals.accounts--;
+  }
+}
