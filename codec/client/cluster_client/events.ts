@@ -45,6 +45,12 @@ export type ClientEvent =
       readonly partitions: readonly TopicPartition[];
       readonly error: ClientError;
     }
+    /** A `forEach` handler has thrown `cause` for the record at this offset. */
+    | TopicPartition & {
+      readonly type: "handlerFailed";
+      readonly offset: bigint;
+      readonly cause: unknown;
+    }
     /** An automatic commit has failed. Unless a later one succeeds, records are delivered again. */
     | { readonly type: "commitFailed"; readonly error: ClientError }
     /**

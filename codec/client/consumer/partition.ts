@@ -5,6 +5,7 @@
 // `finishedOffset` is that of the oldest unfinished record, or else `position`, so it never passes a
 // record that the application has not finished.
 
+import { createSharedController } from "../../platform/signals.ts";
 import type { ClientError } from "../errors/client_error.ts";
 import type { PartitionOffset } from "../context/transaction_input.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
@@ -119,7 +120,7 @@ export class AssignedPartition implements TopicPartition {
   /** The offset after the highest record that the application has passed to `commit`. */
   commitTarget = -1n;
 
-  #controller = new AbortController();
+  #controller = createSharedController();
   #origin: RecordOrigin = { owner: this, signal: this.signal };
   /** Where reading began. Its epoch may be only that of the leader at the time, as in ListOffsets. */
   #start: EpochOffset | undefined;
@@ -315,7 +316,7 @@ export class AssignedPartition implements TopicPartition {
   /** Aborts the records of a topic that has been replaced, and forgets its committed offset. */
   forgetTopic(reason: ClientError): void {
     const old = this.#controller;
-    this.#controller = new AbortController();
+    this.#controller = createSharedController();
     this.#endOrigin(-1n);
     this.unfinished.dropFrom(-1n);
     this.committed = undefined;

@@ -7,6 +7,7 @@ export interface ClientStatus {
    * - `"running"`: it is working, or has nothing to do.
    * - `"joining"`: a consumer is joining its group, or is in a rebalance.
    * - `"stalled"`: some of its work has made no progress for about ten seconds. It keeps trying.
+   *   A consumer is also stalled from when its loop fails until the next one starts.
    * - `"closed"`: it is closing, is closed or has failed.
    */
   readonly state: "running" | "joining" | "stalled" | "closed";

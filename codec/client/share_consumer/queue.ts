@@ -101,7 +101,7 @@ export class Queue extends RecordSource<Turn> {
   }
 
   /** Any number of loops can share the records, because they have no order. */
-  openLoop(): void {}
+  protected prepareLoop(): void {}
 
   async startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;

@@ -65,7 +65,7 @@ export class Delivery extends RecordSource<Turn> {
   }
 
   /** Loops that share the work start together. One that starts later may be inside another. */
-  openLoop(ordering?: ForEachOptions["ordering"]): void {
+  protected prepareLoop(ordering?: ForEachOptions["ordering"]): void {
     if (this.isStopped) return;
     const { schedule } = this.#assignment;
     const isInUse = ordering !== schedule.ordering || this.findUnacknowledged();

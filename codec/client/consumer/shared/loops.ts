@@ -59,6 +59,7 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
   }
 
   return(): Promise<IteratorResult<Item, undefined>> {
+    if (this.#state !== "ended") this.#source.handleLoopEnd();
     this.#state = "ended";
     // In explicit mode, the acknowledgement can follow the end of the loop.
     this.#endTurn(!this.#source.isExplicit);
@@ -82,6 +83,9 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
         this.#endTurn(false);
         value = await this.#source.startTurn(this.#request);
       } while (this.#turn && this.#source.isLost(this.#turn));
+    } catch (cause) {
+      this.#source.handleLoopEnd({ cause });
+      throw cause;
     } finally {
       this.#state = this.#turn ? "idle" : "ended";
     }
@@ -115,6 +119,7 @@ export async function runHandlers<Turn>(
       do await handler(record!); while (!isCancelled() && (record = source.continueTurn(turn)));
     } catch (error) {
       hasFailed = true;
+      source.reportHandlerFailure(record!, error);
       // The handler may have stopped because of the signal. The new owner gets the record.
       if (!record!.signal.aborted) errors.push(error);
     }
@@ -126,7 +131,10 @@ export async function runHandlers<Turn>(
     hasHandler: true,
     countFreeSlots: () => concurrency - runningCount,
     isCancelled,
-    onTurn: (turn: Turn) => (void run(turn), true),
+    onTurn(turn: Turn) {
+      void run(turn);
+      return true;
+    },
   };
 
   source.openLoop(ordering);
@@ -141,5 +149,7 @@ export async function runHandlers<Turn>(
   source.forEachCount--;
   source.notify();
   await source.waitUntil(() => runningCount === 0).catch((error) => errors.push(error));
-  if (errors.length > 0) throw errors[0];
+  if (errors.length === 0) return;
+  source.handleLoopEnd({ cause: errors[0] });
+  throw errors[0];
 }

@@ -13,7 +13,7 @@ import type { ForEachOptions } from "../types.ts";
 const MAX_BUSY_MS = 100;
 
 type SourceContext = Context<
-  ContextSettings & Pick<ConsumerSettings, "acknowledgementMode" | "maxPollIntervalMs">
+  ContextSettings & Pick<ConsumerSettings, "acknowledgementMode" | "maxPollIntervalMs" | "groupId">
 >;
 
 /** A record in progress, and when it was delivered. */
@@ -55,11 +55,19 @@ export abstract class RecordSource<Turn> {
   #yielding: Promise<void> | undefined;
   /** Set when the consumer stops. The loops end with it. */
   #end: Promise<void> | undefined;
+  /** How and when the last loop has ended, if the consumer was still open. */
+  #exit:
+    | { readonly error: ClientError; readonly hasFailed: boolean; readonly atMs: number }
+    | undefined;
 
   constructor(context: SourceContext) {
     this.lastActiveMs = context.clock.nowMs();
     this.#context = context;
     this.isExplicit = context.settings.acknowledgementMode === "explicit";
+    context.client.stalls.watch((overdueMs) => {
+      const exit = this.#findExit();
+      return exit && exit.atMs <= overdueMs ? exit.error : undefined;
+    });
   }
 
   /** Whether there is no turn. */
@@ -69,7 +77,7 @@ export abstract class RecordSource<Turn> {
   /** In explicit mode, returns the record that has waited longest for its acknowledgement. */
   abstract findUnacknowledged(): Progress | undefined;
   /** Is called before a loop's first turn. It throws if the loop cannot start. */
-  abstract openLoop(ordering?: ForEachOptions["ordering"]): void;
+  protected abstract prepareLoop(ordering?: ForEachOptions["ordering"]): void;
   /**
    * Waits for records, and starts a turn with some. Returns `undefined` when the consumer has closed,
    * or when the loop is cancelled.
@@ -101,6 +109,12 @@ export abstract class RecordSource<Turn> {
     return this.#end !== undefined;
   }
 
+  /** Why no loop is running, if the last one has ended with an error. */
+  get loopFailure(): ClientError | undefined {
+    const exit = this.#findExit();
+    return exit?.hasFailed ? exit.error : undefined;
+  }
+
   /** When the oldest record in progress was delivered, or `Infinity`. */
   get oldestDeliveryMs(): number {
     const oldest = [this.findBusiest(), this.findUnacknowledged()];
@@ -119,6 +133,44 @@ export abstract class RecordSource<Turn> {
       `${maxPollIntervalMs} ms`;
     const details = { action: "continue", advice, topic, partition, offset };
     throw new ClientError(problem, { reason: "NOT_ACKNOWLEDGED", ...details });
+  }
+
+  /** @throws {TypeError} If a loop cannot start now. */
+  openLoop(ordering?: ForEachOptions["ordering"]): void {
+    this.prepareLoop(ordering);
+    this.#exit = undefined;
+  }
+
+  /** Names the record whose handler has thrown. The error stays out of the message, as it may quote it. */
+  reportHandlerFailure(record: FetchedRecord, cause: unknown): void {
+    const { topic, partition, offset, signal } = record;
+    const message = `The handler of offset ${offset} of ${formatPartition(record)} has thrown.`;
+    const level = signal.aborted ? "debug" : "warn";
+    this.#context.emit({ type: "handlerFailed", level, message, topic, partition, offset, cause });
+  }
+
+  /**
+   * Makes the consumer count as stalled until the next loop. Without a `failure`, an iterator has
+   * been ended by `break` or by an exception, which only a member of a group has reason to report.
+   */
+  handleLoopEnd(failure?: { readonly cause: unknown }): void {
+    const { clock, settings } = this.#context;
+    const problem = `its loop has ended${
+      failure ? " with an error" : ""
+    }, and no other has started`;
+    const advice = "Start another loop, or close the consumer.";
+    const error = new ClientError(problem, {
+      reason: "STALLED",
+      action: "consume",
+      advice,
+      ...failure,
+    });
+    const isReported = failure || settings.groupId !== undefined;
+    this.#exit = isReported ? { error, hasFailed: !!failure, atMs: clock.nowMs() } : undefined;
+  }
+
+  #findExit() {
+    return this.hasLoop || this.isStopped ? undefined : this.#exit;
   }
 
   /** Makes the waiting loops check whether they are cancelled, or have something to do. */

@@ -56,7 +56,9 @@ export class Shutdown {
 
   getStatus(isJoining: boolean): ClientStatus {
     const state = this.hasBegun ? "closed" : isJoining ? "joining" : "running";
-    return this.#context.getStatus(state, this.#source.oldestDeliveryMs, this.#failure?.error);
+    const { oldestDeliveryMs, loopFailure } = this.#source;
+    const status = this.#context.getStatus(state, oldestDeliveryMs, this.#failure?.error);
+    return loopFailure ? { ...status, state: "stalled", error: loopFailure } : status;
   }
 
   /** Only the first failure is kept. */
