@@ -1,27 +1,32 @@
 import type { ClientError } from "../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { AssignedPartition } from "./partition.ts";
+import { TurnOrder } from "./delivery/turn_order.ts";
 import type { Limits } from "./shared/memory_budget.ts";
 import type { PauseTarget } from "./types.ts";
 import type { Schedule } from "./delivery/unfinished_records.ts";
 
+interface AssignmentHooks {
+  /** Is called by `markChanged`. */
+  onChange(): void;
+  /** Is called just before a partition is removed. */
+  onRemove(partition: AssignedPartition, reason: ClientError): void;
+}
+
 /** The partitions that a consumer owns, and which partitions the application has paused. */
 export class Assignment implements Iterable<AssignedPartition> {
-  /** The partitions that may have records or an error to deliver, in the order of their turns. */
-  readonly readable: Set<AssignedPartition> = new Set();
-  /** The partitions that may need a request, until the fetcher has seen them and called `notify`. */
-  readonly changed: Set<AssignedPartition> = new Set();
-  /** Called after a partition was added to `changed`. */
-  onChange: () => void = () => {};
-  /** Called just before a partition is removed. */
-  onRemove: (partition: AssignedPartition, reason: ClientError) => void = () => {};
+  readonly turns: TurnOrder<AssignedPartition> = new TurnOrder();
   readonly schedule: Schedule;
+  readonly #hooks: AssignmentHooks;
   readonly #partitions = new Map<string, AssignedPartition>();
+  /** The partitions that may need a request, until the fetcher has seen them. */
+  readonly #changed = new Set<AssignedPartition>();
   #isAllPaused = false;
   /** Overrides `#isAllPaused` for a topic (`"all"`), which its partitions can override in turn. */
   readonly #pauses = new Map<string, Map<number | "all", boolean>>();
 
-  constructor({ maxRecordsAhead, maxUnfinishedBytes }: Limits) {
+  constructor({ maxRecordsAhead, maxUnfinishedBytes }: Limits, hooks: AssignmentHooks) {
+    this.#hooks = hooks;
     this.schedule = {
       ordering: undefined,
       bytes: 0,
@@ -45,8 +50,19 @@ export class Assignment implements Iterable<AssignedPartition> {
 
   /** Reports a change that may call for a request, by default of all partitions. */
   markChanged(partitions: Iterable<AssignedPartition> = this): void {
-    for (const partition of partitions) this.changed.add(partition);
-    this.onChange();
+    for (const partition of partitions) this.#changed.add(partition);
+    this.#hooks.onChange();
+  }
+
+  /** Like `markChanged`, for the fetcher itself, which is about to look at the changes anyway. */
+  noteChange(partition: AssignedPartition): void {
+    this.#changed.add(partition);
+  }
+
+  /** Passes the changed partitions to the fetcher, and then forgets them. */
+  takeChanges(handle: (changed: Iterable<AssignedPartition>) => void): void {
+    handle(this.#changed);
+    this.#changed.clear();
   }
 
   /**
@@ -56,7 +72,7 @@ export class Assignment implements Iterable<AssignedPartition> {
   watch(predicate: (partition: AssignedPartition) => boolean): () => boolean {
     let isFirst = true;
     return () => {
-      for (const partition of isFirst ? this : this.changed) if (predicate(partition)) return true;
+      for (const partition of isFirst ? this : this.#changed) if (predicate(partition)) return true;
       return isFirst = false;
     };
   }
@@ -65,7 +81,7 @@ export class Assignment implements Iterable<AssignedPartition> {
     const added: AssignedPartition = new AssignedPartition(
       partition,
       this.schedule,
-      () => this.readable.add(added),
+      () => this.turns.add(added),
     );
     this.#partitions.set(added.key, added);
     this.schedule.partitionCount = this.size;
@@ -73,11 +89,11 @@ export class Assignment implements Iterable<AssignedPartition> {
   }
 
   remove(partition: AssignedPartition, reason: ClientError): void {
-    this.onRemove(partition, reason);
+    this.#hooks.onRemove(partition, reason);
     this.#partitions.delete(partition.key);
     this.schedule.partitionCount = this.size;
     partition.remove(reason);
-    this.readable.delete(partition);
+    this.turns.delete(partition);
     this.markChanged([partition]);
   }
 
@@ -105,7 +121,7 @@ export class Assignment implements Iterable<AssignedPartition> {
     const affected = targets?.every((it) => "partition" in it)
       ? targets.flatMap((it) => this.find(it) ?? [])
       : this;
-    for (const partition of affected) this.readable.add(partition);
+    for (const partition of affected) this.turns.add(partition);
     this.markChanged(affected);
   }
 }

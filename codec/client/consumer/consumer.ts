@@ -54,6 +54,7 @@ import {
 import type { AssignedPartition } from "./partition.ts";
 import { Positions } from "./fetching/positions.ts";
 import { Rebalancer } from "./group/rebalancer.ts";
+import { TransactionInputs } from "./group/transaction_inputs.ts";
 import { FetchedBatch, FetchedRecord } from "./shared/record.ts";
 import { LEAVE_TIMEOUT_MS, Shutdown, type WaitInStage } from "./shared/shutdown.ts";
 import { Subscription } from "./shared/subscription.ts";
@@ -126,13 +127,20 @@ export async function connectWithLimits(
   });
 }
 
+/** The parts that only a member of a group has. */
+interface Group {
+  readonly membership: Membership;
+  readonly committer: Committer;
+  readonly inputs: TransactionInputs;
+}
+
 class ConsumerImpl {
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
   readonly #delivery: Delivery;
   readonly #fetcher: Fetcher;
   readonly #rebalancer: Rebalancer;
-  readonly #group: { readonly membership: Membership; readonly committer: Committer } | undefined;
+  readonly #group: Group | undefined;
   readonly #shutdown: Shutdown;
 
   constructor(
@@ -143,22 +151,33 @@ class ConsumerImpl {
     firstPartitions: readonly TopicPartition[],
   ) {
     const { groupId, groupProtocol, until } = context.settings;
-    const assignment = this.#assignment = new Assignment(budget);
-    const delivery = this.#delivery = new Delivery(context, assignment);
+    const applyMetadata = (partitions: Iterable<AssignedPartition>) => {
+      positions.applyMetadata(partitions);
+      assignment.markChanged(partitions);
+    };
+    const assignment: Assignment = this.#assignment = new Assignment(budget, {
+      onChange: () => fetcher.wake(),
+      onRemove: (partition, reason) => {
+        positions.handleRemoval(partition);
+        if (this.#shutdown.hasBegun) this.#checkCommitted(partition, reason);
+      },
+    });
+    const delivery: Delivery = this.#delivery = new Delivery(context, assignment, {
+      onBufferSpace: () => fetcher.handleBufferSpace(),
+      onIdleLoop: () => fetcher.handleIdleLoop(),
+      isComplete: () => until !== undefined && this.#closeIfComplete(),
+    });
     const fetcher = this.#fetcher = new Fetcher(context, assignment, positions, delivery);
     const rebalancer = this.#rebalancer = new Rebalancer(context, assignment, delivery, {
       consumer: this as unknown as Consumer,
       onAdded: (partitions) => {
         if (!this.#group) { for (const partition of partitions) positions.start(partition); }
-        fetcher.updateLeaders(partitions);
+        applyMetadata(partitions);
       },
+      onSettled: () => this.#group?.membership.handleSettled(),
       commit: async () => await this.#group?.committer.flush(),
     });
     this.#context = context;
-    assignment.onRemove = (partition, reason) => {
-      positions.handleRemoval(partition);
-      if (this.#shutdown.hasBegun) this.#checkCommitted(partition, reason);
-    };
     this.#shutdown = new Shutdown(context, delivery, {
       finish: (waitUntil, deadlineMs) => this.#shutDown(waitUntil, deadlineMs),
       abandon() {
@@ -169,7 +188,7 @@ class ConsumerImpl {
     const handleMetadata = () => {
       const error = subscription.update();
       if (error) return context.tasks.fail(error);
-      fetcher.updateLeaders(assignment);
+      applyMetadata(assignment);
       if (this.#group) this.#group.membership.handleMetadata();
       // A topic that vanishes from the metadata may return, so its positions are kept.
       else if (!until) rebalancer.setTarget([...assignment, ...subscription.listPartitions()]);
@@ -177,14 +196,14 @@ class ConsumerImpl {
 
     if (delivery.isExplicit) context.tasks.spawn(() => this.#enforceAcknowledgements());
     if (groupId === undefined) {
-      if (until) delivery.isComplete = () => this.#closeIfComplete();
       rebalancer.setTarget(firstPartitions);
     } else {
       const parts = { context, subscription, assignment, delivery, rebalancer };
       const membership = new MEMBERSHIPS[groupProtocol](parts);
       membership.start();
-      const committer = new Committer(context, assignment, membership, positions);
-      this.#group = { membership, committer };
+      const committer = new Committer(context, assignment, membership, positions, fetcher);
+      const inputs = new TransactionInputs(context, assignment, membership, positions, committer);
+      this.#group = { membership, committer, inputs };
       context.tasks.spawn(() => this.#enforceMaxPollInterval(membership, committer));
     }
     context.cluster.observe(handleMetadata);
@@ -230,7 +249,10 @@ class ConsumerImpl {
     const { clock, counters } = this.#context;
     const delayMs = timerDelayMs(options.delayMs ?? DEFAULT_RETRY_DELAY_MS, 0);
     const setTimer = (onDue: () => void) =>
-      clock.schedule(delayMs, () => (onDue(), this.#delivery.notify()));
+      clock.schedule(delayMs, () => {
+        onDue();
+        this.#delivery.notify();
+      });
     for (const record of toRecords("retry", unfinished)) {
       const partition = this.#findPartition("retry", record);
       const isFinished = FetchedRecord.getEntry(record)?.state === "finished";
@@ -303,10 +325,16 @@ class ConsumerImpl {
   }
 
   assignment(): PartitionProgress[] {
+    const { clock, settings } = this.#context;
     return listPartitions(this.#assignment).map((it) => {
       const assigned = this.#assignment.find(it)!;
-      const { loopPosition: position, committed } = assigned;
-      const lag = this.#fetcher.getLag(assigned);
+      const { loopPosition: position, commits: { committed } } = assigned;
+      const end = assigned.end.findRecent(clock.nowMs(), settings.fetchMaxWaitMs);
+      const { offset = assigned.position } = [...assigned.unfinished].find((it) =>
+        it.record && it.state !== "started"
+      ) ?? {};
+      const isKnown = end !== undefined && position !== undefined;
+      const lag = isKnown ? end > offset! ? end - offset! : 0n : undefined;
       return { ...it, position, committed, lag, isPaused: this.#assignment.isPaused(assigned) };
     });
   }
@@ -363,7 +391,7 @@ class ConsumerImpl {
     for (const entry of entries) entry.batch = records;
     const batch = new FetchedBatch(records);
     if (this.#group) {
-      transactionInputs.set(batch, this.#group.committer.createTransactionInput(assigned, records));
+      transactionInputs.set(batch, this.#group.inputs.create(assigned, records));
     }
     return batch;
   }

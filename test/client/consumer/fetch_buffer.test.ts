@@ -1,12 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { encodeBatch, encodePlainBatch } from "kafka-wire/records";
 import { FetchBuffer } from "../../../codec/client/consumer/fetching/fetch_buffer.ts";
-import { Assignment } from "../../../codec/client/consumer/assignment.ts";
 import type { FetchedRecord } from "../../../codec/client/consumer/shared/record.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import { encodeOffsets, P0, range } from "./harness.ts";
 
-const { origin } = new Assignment({ maxRecordsAhead: 1, maxUnfinishedBytes: 1 }).add(P0);
+const origin = { owner: P0, signal: new AbortController().signal };
 
 function add(buffer: FetchBuffer, ...batches: Uint8Array[]): void {
   buffer.add({ records: concatBytes(batches) }, () => {});

@@ -21,24 +21,29 @@ export interface Turn {
   readonly isAwaited: boolean;
 }
 
+interface DeliveryHooks {
+  /** Is called when a buffer has more free space. */
+  onBufferSpace(): void;
+  /** Is called when a loop has found no record. */
+  onIdleLoop(): void;
+  /** Is checked while a loop waits. If it returns `true`, the consumer is about to stop. */
+  isComplete(): boolean;
+}
+
 /** Hands the buffered records to the application's loops, and gives the partitions turns. */
 export class Delivery extends RecordSource<Turn> {
-  /** Until when the consumer is certainly a member of its group. Later, records are held back. */
-  leaseEndMs: number = Infinity;
-  /** Called when a buffer has more free space. */
-  onBufferSpace: () => void = () => {};
-  /** Called when a loop has found no record. */
-  onWait: () => void = () => {};
-  /** Checked while a loop waits. If it returns `true`, the consumer is about to stop. */
-  isComplete: () => boolean = () => false;
+  readonly #hooks: DeliveryHooks;
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
   readonly #decoder: Decoder;
   /** By key, so that a partition that is lost and assigned again waits for its old handlers. */
   readonly #turns = new Map<string, Set<Turn>>();
+  readonly #drains = new Map<AssignedPartition, { lastStartMs: number; endOffset: bigint }>();
+  #leaseEndMs = Infinity;
 
-  constructor(context: ConsumerContext, assignment: Assignment) {
+  constructor(context: ConsumerContext, assignment: Assignment, hooks: DeliveryHooks) {
     super(context);
+    this.#hooks = hooks;
     this.#context = context;
     this.#assignment = assignment;
     this.#decoder = new Decoder(context.settings);
@@ -52,6 +57,16 @@ export class Delivery extends RecordSource<Turn> {
 
   get isIdle(): boolean {
     return this.#turns.size === 0;
+  }
+
+  /** Until when the consumer is certainly a member of its group. Later, records are held back. */
+  get leaseEndMs(): number {
+    return this.#leaseEndMs;
+  }
+
+  renewLease(endMs: number): void {
+    this.#leaseEndMs = endMs;
+    this.notify();
   }
 
   findBusiest(): OwnedProgress | undefined {
@@ -105,7 +120,7 @@ export class Delivery extends RecordSource<Turn> {
     for (const partition of partitions) {
       const started = [...partition.unfinished]
         .filter(({ state }) => state !== "waiting" && state !== "returned");
-      partition.drain = { lastStartMs, endOffset: started.at(-1)?.offset ?? -1n };
+      this.#drains.set(partition, { lastStartMs, endOffset: started.at(-1)?.offset ?? -1n });
     }
     tasks.notify();
     const isBusy = (partition: AssignedPartition) =>
@@ -116,7 +131,7 @@ export class Delivery extends RecordSource<Turn> {
     const acknowledgeMs = Math.min(clock.nowMs() + ACKNOWLEDGE_WAIT_MS, deadlineMs);
     await tasks.waitUntil(() => isDone() && isAcknowledged(), acknowledgeMs);
     await tasks.waitUntil(isDone, deadlineMs);
-    for (const partition of partitions) partition.drain = undefined;
+    for (const partition of partitions) this.#drains.delete(partition);
   }
 
   async startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined> {
@@ -129,15 +144,16 @@ export class Delivery extends RecordSource<Turn> {
         if (this.mustYield(clock.nowMs())) await this.yieldToEventLoop();
         const partition = this.#findReadable();
         if (!partition) {
-          this.onWait();
+          this.#hooks.onIdleLoop();
           const hasNews = () =>
-            request.isCancelled() || !!this.#findReadable() || !this.isStopped && this.isComplete();
+            request.isCancelled() || !!this.#findReadable() ||
+            !this.isStopped && this.#hooks.isComplete();
           await tasks.waitUntil(hasNews).catch(() => {});
           continue;
         }
         const isAllowed = () => this.#mayDecode;
         if (await this.#decoder.decode(partition, request.maxRecords, isAllowed)) {
-          this.onBufferSpace();
+          this.#hooks.onBufferSpace();
         }
         const turn = request.isCancelled() ? undefined : this.#tryTurn(partition, request);
         if (turn) return request.onTurn(turn);
@@ -197,19 +213,20 @@ export class Delivery extends RecordSource<Turn> {
   #releaseDecoded({ buffer }: AssignedPartition): void {
     if (!buffer?.decodedBytes || buffer.decodedCount > 0) return;
     buffer.decodedBytes = 0;
-    this.onBufferSpace();
+    this.#hooks.onBufferSpace();
   }
 
   #wake(partition: AssignedPartition | undefined): void {
-    if (partition) this.#assignment.readable.add(partition);
+    if (partition) this.#assignment.turns.add(partition);
     this.#context.tasks.notify();
   }
 
   /** Returns whether the group and the application allow a partition's next record to start. */
   #mayDeliver(partition: AssignedPartition, nowMs: number): boolean {
-    const { status, drain, buffer, error, unfinished } = partition;
-    if (nowMs >= this.leaseEndMs || this.#assignment.isPaused(partition)) return false;
+    const { status, buffer, error, unfinished } = partition;
+    if (nowMs >= this.#leaseEndMs || this.#assignment.isPaused(partition)) return false;
     if (status === "active" && !this.isStopped) return buffer !== undefined || error !== undefined;
+    const drain = this.#drains.get(partition);
     return drain !== undefined && nowMs < drain.lastStartMs && this.forEachCount > 0 &&
       buffer !== undefined && !error && unfinished.isWorthStarting(drain.endOffset);
   }
@@ -228,7 +245,7 @@ export class Delivery extends RecordSource<Turn> {
    * the decoded records exceed `fetchMaxBytes`, the partitions that have some come first.
    */
   #findReadable(): AssignedPartition | undefined {
-    const { readable } = this.#assignment;
+    const { turns } = this.#assignment;
     const nowMs = this.#context.clock.nowMs();
     if (this.#decoder.bytes >= this.#context.settings.fetchMaxBytes) {
       for (const partition of this.#decoder.partitions) {
@@ -236,10 +253,10 @@ export class Delivery extends RecordSource<Turn> {
         if (isAvailable && partition.buffer!.decodedCount > 0) return partition;
       }
     }
-    for (const partition of readable) {
+    for (const partition of turns) {
       // Whatever gives it work or resumes it adds it again, so that it does not slow this search down.
       if (!this.#hasWork(partition) || this.#assignment.isPaused(partition)) {
-        readable.delete(partition);
+        turns.delete(partition);
       } else if (!this.#mayDeliver(partition, nowMs)) continue;
       else if (partition.unfinished.nextReady || this.#mayDecode) return partition;
     }
@@ -250,7 +267,7 @@ export class Delivery extends RecordSource<Turn> {
   #tryTurn(partition: AssignedPartition, request: RecordRequest<Turn, unknown>): Turn | undefined {
     const { key, buffer, unfinished } = partition;
     const nowMs = this.#context.clock.nowMs();
-    if (this.#assignment.readable.delete(partition)) this.#assignment.readable.add(partition);
+    this.#assignment.turns.rotate(partition);
     if (!this.#hasWork(partition) || !this.#mayDeliver(partition, nowMs)) return undefined;
     if (partition.error || !unfinished.nextReady && buffer!.isEmpty) {
       throw this.#takeError(partition);

@@ -74,15 +74,16 @@ export class FetchSession {
   }
 
   /** Returns when a response has last had no error for a partition, even by leaving it out. */
-  getConfirmedMs({ key }: AssignedPartition): number {
-    return this.#entries.get(key)?.ends ? this.#respondedMs : -Infinity;
+  getConfirmedMs(partition: AssignedPartition): number {
+    return this.#has(partition) && this.#entries.get(partition.key)?.ends
+      ? this.#respondedMs
+      : -Infinity;
   }
 
   /** Fetches a partition from where its buffer ends. It has left any other session, and no request is in flight. */
   set(assigned: AssignedPartition, partitionMaxBytes: number): void {
-    const { key, topic, topicId = ZERO_UUID, partition, leaderEpoch } = assigned;
+    const { key, topic, topicId = ZERO_UUID, partition, replicas: { leaderEpoch } } = assigned;
     const { fetchOffset } = assigned.buffer!;
-    assigned.session = this;
     this.#members.set(key, assigned.takeSnapshot());
     const known = this.#entries.get(key);
     // To the broker, the partition of a recreated topic is another one.
@@ -105,10 +106,7 @@ export class FetchSession {
 
   /** Stops fetching a partition, and ignores it in the response that is in flight. */
   delete(partition: AssignedPartition): void {
-    if (partition.session !== this) return;
-    partition.session = undefined;
-    // It may have been lost and assigned again.
-    if (this.#members.get(partition.key)?.partition !== partition) return;
+    if (!this.#has(partition)) return;
     this.#members.delete(partition.key);
     this.#changed.add(partition.key);
   }
@@ -176,6 +174,11 @@ export class FetchSession {
       if (snapshot) outcomes.push([snapshot, toResult(result)]);
     }
     return outcomes;
+  }
+
+  /** The key is not enough, because the partition may have been lost and assigned again. */
+  #has(partition: AssignedPartition): boolean {
+    return this.#members.get(partition.key)?.partition === partition;
   }
 
   #readPartitions({ responses }: FetchResponse): Map<string, FetchResult | undefined> {

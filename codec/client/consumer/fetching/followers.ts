@@ -46,33 +46,34 @@ export class Followers {
   /** Moves a partition to the follower that its leader prefers. */
   follow(partition: AssignedPartition, nodeId: number, nowMs: number): void {
     const leaseEndMs = nowMs + this.#context.settings.metadataMaxAgeMs;
-    partition.follower = { nodeId, leaseEndMs, end: -1n, expectedEnd: -1n, caughtUpMs: nowMs };
+    const follower = { nodeId, leaseEndMs, end: -1n, expectedEnd: -1n, caughtUpMs: nowMs };
+    partition.replicas.setFollower(follower);
   }
 
   /** Ends a lease that has expired, or whose follower's response is late by `silentMs`. */
   checkLease(partition: AssignedPartition, silentMs: number, nowMs: number): void {
-    const { leaseEndMs, end } = partition.follower!;
+    const { leaseEndMs, end } = partition.replicas.follower!;
     if (silentMs > MAX_DELAY_MS) {
       const advice = "Check that the consumer can reach every broker in its rack.";
       const error = new ClientError("it has not responded", { reason: "STALLED", advice });
       this.abandon(partition, error, nowMs);
-    } else if (nowMs >= leaseEndMs && end >= partition.endOffset!) {
+    } else if (nowMs >= leaseEndMs && end >= partition.end.offset!) {
       // A follower that is behind keeps its lease, because a new one would give it more time.
-      partition.follower = undefined;
+      partition.replicas.setFollower(undefined);
     }
   }
 
   /** Takes the end that a partition's follower has reported, and returns an error if it lags. */
   checkEnd(partition: AssignedPartition, end: bigint, nowMs: number): ClientError | undefined {
-    const follower = partition.follower!;
+    const follower = partition.replicas.follower!;
     follower.end = end;
-    if (end > (partition.endOffset ?? -1n)) partition.endOffset = end;
+    partition.end.raise(end);
     if (end >= follower.expectedEnd) {
-      follower.expectedEnd = partition.endOffset!;
+      follower.expectedEnd = partition.end.offset!;
       follower.caughtUpMs = nowMs;
     }
     if (nowMs <= follower.caughtUpMs + MAX_DELAY_MS) return undefined;
-    const problem = `it is at offset ${end}, and its leader at ${partition.endOffset}`;
+    const problem = `it is at offset ${end}, and its leader at ${partition.end.offset}`;
     return new ClientError(problem, {
       reason: "ERROR_RESPONSE",
       errorCode: ErrorCode.OFFSET_NOT_AVAILABLE,
@@ -81,12 +82,12 @@ export class Followers {
 
   /** Takes a partition back to its leader, because its follower has failed or has lagged too long. */
   abandon(partition: AssignedPartition, cause: ClientError, nowMs: number): void {
-    const { topic, partition: index, leaderId } = partition;
-    const { nodeId, caughtUpMs, end } = partition.follower!;
+    const { topic, partition: index, replicas: { leaderId } } = partition;
+    const { nodeId, caughtUpMs, end } = partition.replicas.follower!;
     // Redpanda returns this until the follower has learned of the leader's latest high watermark.
     const isLag = cause.errorCode === ErrorCode.OFFSET_NOT_AVAILABLE;
     if (isLag && nowMs - caughtUpMs <= MAX_DELAY_MS) return;
-    partition.follower = undefined;
+    partition.replicas.setFollower(undefined);
     if (nowMs < (this.#suspensions.get(leaderId) ?? 0)) return;
     // One that has responded during this lease may only be restarting, or reading from a slow disk.
     const isSilent = cause.reason === "STALLED" && end < 0n;

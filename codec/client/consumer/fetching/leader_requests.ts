@@ -22,7 +22,8 @@ import {
 } from "../../cluster/partitions.ts";
 import { createResponseError } from "../../errors/response_errors.ts";
 import type { ConsumerContext } from "../options.ts";
-import type { AssignedPartition, EpochOffset, Snapshot } from "../partition.ts";
+import type { AssignedPartition, Snapshot } from "../partition.ts";
+import type { EpochOffset } from "./leader_epochs.ts";
 
 export type Results<Result> = ReadonlyMap<string, Result & { readonly errorCode: number }>;
 /** What a response means for a partition, with the state in which that was requested. */
@@ -101,8 +102,8 @@ export async function findEpochEnds(
     replicaId: CONSUMER_REPLICA_ID,
     topics: nestByTopic(partitions, (it) => ({
       partition: it.partition,
-      currentLeaderEpoch: it.leaderEpoch,
-      leaderEpoch: it.describeOffset(it.buffer!.fetchOffset).leaderEpoch,
+      currentLeaderEpoch: it.replicas.leaderEpoch,
+      leaderEpoch: it.epochs.findBefore(it.buffer!.fetchOffset),
     }), (topic, partitions) => ({ topic, partitions })),
   };
   const { versions } = await context.client.ready(route, {

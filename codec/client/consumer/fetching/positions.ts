@@ -1,13 +1,16 @@
 // Decides where a partition continues: at first, after a lookup, and when its position has vanished.
 
 import { OffsetSpec } from "../../../protocol/enums.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
+import { ZERO_UUID } from "../../../protocol/wire/mod.ts";
 import { ADVICE } from "../../errors/advice.ts";
 import { ClientError, isTransient } from "../../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import type { Assignment } from "../assignment.ts";
 import { describeReadError, findEnds } from "./leader_requests.ts";
 import type { ConsumerContext } from "../options.ts";
-import type { AssignedPartition, EpochOffset, Lookup } from "../partition.ts";
+import type { AssignedPartition, Lookup } from "../partition.ts";
+import type { EpochOffset } from "./leader_epochs.ts";
 
 type LeaderLookup = Exclude<Lookup, { readonly type: "committed" }>;
 
@@ -68,7 +71,7 @@ export class Positions {
       it.topic === partition.topic && it.partition === partition.partition
     );
     const position = own?.from ?? from;
-    if (until) partition.stopOffset = (this.#ends.get(partition.key)!.end as EpochOffset).offset;
+    if (until) partition.stopAt((this.#ends.get(partition.key)!.end as EpochOffset).offset);
     if (position === undefined) this.startWithoutOffset(partition);
     else if (position === "end") this.#startAtFirstEnd(partition);
     // An offset that was meant for the existing partitions would skip the records of a new one.
@@ -109,7 +112,7 @@ export class Positions {
     this.#stops = undefined;
     if (!stops?.size) return;
     for (const partition of assignment) {
-      const isResumed = stops.has(partition.key) && partition.committed === undefined;
+      const isResumed = stops.has(partition.key) && partition.commits.committed === undefined;
       if (isResumed && !partition.wasSought) partition.restart({ type: "committed" });
     }
     assignment.markChanged();
@@ -118,7 +121,7 @@ export class Positions {
   /** Continues at the group's offset, which is negative if it has none. */
   handleCommitted(partition: AssignedPartition, found: EpochOffset): void {
     const { input } = partition.lookup as Exclude<Lookup, LeaderLookup>;
-    const { committed, wasSought } = partition;
+    const { commits: { committed }, wasSought } = partition;
     if (input && found.offset !== input.end) return partition.continueWith(input.start);
     if (found.offset < 0n) return this.startWithoutOffset(partition);
     if (input && (committed === undefined ? wasSought : committed === input.end)) {
@@ -127,7 +130,7 @@ export class Positions {
       return this.#fail(partition, problem, ADVICE.seek, input.start.offset);
     }
     partition.continueWith(found);
-    partition.recordCommit(found.offset, partition.origin);
+    partition.commits.handleCommit(found.offset, true);
   }
 
   /** Returns the `timestamp` of the next ListOffsets request for a lookup. */
@@ -151,13 +154,30 @@ export class Positions {
     else partition.continueWith(found.offset < 0n && end ? end : found);
     if (lookup.beforeSeek) partition.completeSeek(lookup.beforeSeek, partition.position!);
     // This leader has just reported the offset.
-    partition.validatedEpoch = partition.leaderEpoch;
+    partition.replicas.confirmPosition();
     if (invalidOffset !== undefined) {
       this.#emit("offsetReset", partition, invalidOffset, found.offset);
     }
   }
 
-  handleNewTopic(partition: AssignedPartition): void {
+  /** Copies the topic IDs and the leaders from the metadata to these partitions. */
+  applyMetadata(partitions: Iterable<AssignedPartition>): void {
+    const { cluster: { view }, clock } = this.#context;
+    for (const [topic, ofTopic] of groupBy(partitions, ({ topic }) => topic)) {
+      const topicId = view.topicIdOf(topic) ?? ZERO_UUID;
+      const leaders = new Map(view.partitionsOf(topic).map((it) => [it.partition, it]));
+      for (const partition of ofTopic) {
+        const { leaderId = -1, leaderEpoch = -1 } = leaders.get(partition.partition) ?? {};
+        if (topicId !== ZERO_UUID) {
+          if (topicId !== (partition.topicId ?? topicId)) this.#handleNewTopic(partition);
+          partition.confirmTopic(clock.nowMs(), topicId);
+        }
+        partition.replicas.setLeader(leaderId, leaderEpoch);
+      }
+    }
+  }
+
+  #handleNewTopic(partition: AssignedPartition): void {
     const error = new ClientError("the topic was deleted and created again", {
       reason: "NO_OFFSET",
     });
@@ -190,7 +210,7 @@ export class Positions {
   handleEpochEnd(partition: AssignedPartition, end: EpochOffset): void {
     const { position, fetchOffset } = partition.buffer!;
     // If the leader does not know the epoch, the next Fetch shows whether it has the offset.
-    const offset = end.offset < 0n ? fetchOffset : partition.findDivergence(end);
+    const offset = end.offset < 0n ? fetchOffset : partition.epochs.findDivergence(end);
     if (offset < position) {
       if (this.#context.settings.autoOffsetReset === "none") {
         const problem = `a new leader has lost the records from offset ${offset} on`;
@@ -200,17 +220,17 @@ export class Positions {
       this.#emit("truncated", partition, position, offset);
       partition.rewind(offset);
       // Before the first fetched record, only the leader knows the epoch for the next validation.
-      if (partition.describeOffset(offset).leaderEpoch < 0) {
-        partition.recordEpoch(end.leaderEpoch, offset - 1n);
+      if (partition.epochs.findBefore(offset) < 0) {
+        partition.epochs.add(end.leaderEpoch, offset - 1n);
       }
-      partition.stopOffset &&= offset < partition.stopOffset ? offset : partition.stopOffset;
+      if (partition.stopOffset !== undefined) partition.stopAt(offset);
     } else if (offset < fetchOffset) partition.refetch(position);
-    partition.validatedEpoch = partition.leaderEpoch;
+    partition.replicas.confirmPosition();
   }
 
   #fail(partition: AssignedPartition, problem: string, advice: string, offset?: bigint): void {
     const error = new ClientError(problem, { reason: "NO_OFFSET", advice });
-    partition.error = describeReadError(partition, error, offset);
+    partition.setError(describeReadError(partition, error, offset));
   }
 
   #emit(

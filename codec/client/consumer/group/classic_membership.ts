@@ -115,6 +115,11 @@ export class ClassicMembership extends Membership {
     context.tasks.notify();
   }
 
+  /** A join that is due waits for this. */
+  override handleSettled(): void {
+    this.parts.context.tasks.notify();
+  }
+
   /** A pending JoinGroup blocks the coordinator's connection, so other requests use the main one. */
   override async findRoute(timeoutMs: number): Promise<Route> {
     if (!this.isJoining) return this.coordinator;

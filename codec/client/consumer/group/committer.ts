@@ -1,17 +1,11 @@
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { OffsetCommit } from "../../../protocol/messages/offset-commit.ts";
 import { OffsetFetch } from "../../../protocol/messages/offset-fetch.ts";
-import { OptionsError } from "../../../protocol/options/options_error.ts";
 import { ClientError, isTransient } from "../../errors/client_error.ts";
 import type { Route } from "../../cluster/inputs.ts";
 import { addContext, toClientError } from "../../errors/causes.ts";
 import { indexPartitions, nestByTopic, toCommitTopics } from "../../context/topics.ts";
-import type {
-  MemberIdentity,
-  PartitionOffset,
-  TransactionInput,
-} from "../../context/transaction_input.ts";
-import { settingError } from "../../machine/options.ts";
+import type { MemberIdentity, PartitionOffset } from "../../context/transaction_input.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import {
   createPartitionError,
@@ -23,8 +17,10 @@ import { describeReadError, getResult } from "../fetching/leader_requests.ts";
 import { isIdentityError, type Membership } from "./membership.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
+import type { Fetcher } from "../fetching/fetcher.ts";
 import type { Positions } from "../fetching/positions.ts";
-import { FetchedRecord, isIntact } from "../shared/record.ts";
+import type { FetchedRecord } from "../shared/record.ts";
+import { createStaleError, getOwner } from "./stale_records.ts";
 
 /** The first version of OffsetFetch that can wait for open transactions (KIP-447). */
 const FIRST_STABLE_VERSION = 7;
@@ -54,18 +50,19 @@ export class Committer {
   readonly #assignment: Assignment;
   readonly #membership: Membership;
   readonly #positions: Positions;
+  readonly #fetcher: Fetcher;
   readonly #groupId: string;
   /** Oldest first. */
   readonly #pending = new Set<Commit>();
-  /** The inputs of the transactions that have not ended, by the first record of each input. */
-  readonly #transactions = new Map<FetchedRecord, readonly TransactionInput[]>();
 
   constructor(
     context: ConsumerContext,
     assignment: Assignment,
     membership: Membership,
     positions: Positions,
+    fetcher: Fetcher,
   ) {
+    this.#fetcher = fetcher;
     this.#context = context;
     this.#assignment = assignment;
     this.#membership = membership;
@@ -85,11 +82,11 @@ export class Committer {
     });
     await this.#commit(() =>
       entries.filter(({ owner, origin, offset }) =>
-        owner.status !== "removed" && owner.origin === origin && offset >= owner.commitFloor
+        owner.status !== "removed" && owner.origin === origin && offset >= owner.commits.floor
       )
     );
     const lost = entries.find(({ owner, offset }) =>
-      owner.status === "removed" && (owner.committed ?? -1n) < offset
+      owner.status === "removed" && (owner.commits.committed ?? -1n) < offset
     );
     if (lost) throw createStaleError(lost, "this consumer no longer owns the partition");
   }
@@ -101,7 +98,7 @@ export class Committer {
    */
   #listFinished(partitions: readonly AssignedPartition[]): PartitionOffset[] {
     return partitions.filter((it) => it.finishedOffset !== undefined && this.exists(it))
-      .filter((it) => it.hasUsedOffset || it.finishedOffset !== it.committed)
+      .filter((it) => it.hasUsedOffset || it.finishedOffset !== it.commits.committed)
       .map((it) => it.describeOffset(it.finishedOffset!));
   }
 
@@ -113,15 +110,18 @@ export class Committer {
   async commitRecords(records: readonly FetchedRecord[]): Promise<void> {
     const last = records.reduce((a, b) => a.offset > b.offset ? a : b);
     this.#positions.expectCommits(this.#assignment);
-    const partition = this.#getOwner(last);
+    const partition = getOwner(this.#assignment, last);
     for (const record of records) partition.unfinished.settle(record, "finished");
     // A later record may have been committed first, and have had to stop at this one.
-    if (last.offset >= partition.commitTarget) partition.commitTarget = last.offset + 1n;
+    partition.commits.raiseTarget(last.offset + 1n);
     this.#assignment.markChanged([partition]);
     await this.#commit(() => {
-      const { commitTarget, unfinished: { oldestOffset = commitTarget } } = this.#getOwner(last);
-      const offset = oldestOffset < commitTarget ? oldestOffset : commitTarget;
-      return offset > partition.commitFloor ? [partition.describeOffset(offset)] : [];
+      const { commits: { target }, unfinished: { oldestOffset = target } } = getOwner(
+        this.#assignment,
+        last,
+      );
+      const offset = oldestOffset < target ? oldestOffset : target;
+      return offset > partition.commits.floor ? [partition.describeOffset(offset)] : [];
     });
   }
 
@@ -145,100 +145,9 @@ export class Committer {
       if (error.errorCode !== ErrorCode.TOPIC_AUTHORIZATION_FAILED) return;
       // The application can pause this partition, and continue with the others.
       const denied = this.#assignment.find(error as TopicPartition);
-      if (denied) denied.error ??= error;
+      denied?.setError(denied.error ?? error);
       this.#assignment.markChanged();
     }
-  }
-
-  /** Returns what a transaction needs to commit a batch, or to have it delivered again. */
-  createTransactionInput(
-    partition: AssignedPartition,
-    records: readonly FetchedRecord[],
-  ): TransactionInput {
-    const [first, last] = [records[0]!, records.at(-1)!];
-    // The position is also past any transaction markers that follow the newest record.
-    const nextOffset = FetchedRecord.getEntry(last)!.next ? last.offset + 1n : partition.position!;
-    // A batch with retried records can leave out others between them.
-    const hasGap = records.slice(1)
-      .some((it, i) => FetchedRecord.getEntry(records[i]!)!.next!.record !== it);
-    const start = partition.describeOffset(first.offset);
-    const offset = partition.describeOffset(nextOffset);
-    const input: TransactionInput = {
-      group: this.#membership,
-      offset,
-      begin: (inputs) => {
-        this.#transactions.set(first, inputs);
-        this.#positions.expectCommits(this.#assignment);
-        if (!this.#context.settings.enableAutoCommit) return;
-        // A loop that continues after failed transactions would commit all input, and write nothing.
-        if (FetchedRecord.findOwner(first)) partition.rewind(start.offset);
-        this.#context.tasks.fail(createAutoCommitError());
-      },
-      confirmTopics: (offsets) => this.#confirmTopics(offsets),
-      checkCurrent: () => {
-        if (this.#context.settings.enableAutoCommit) throw createAutoCommitError();
-        if (first.offset < this.#getOwner(last).commitFloor) {
-          throw createStaleError(first, "it has been committed already");
-        }
-        const inputs = this.#transactions.get(first);
-        // If the other transaction aborted, this commit would skip its records.
-        for (const [record, transaction] of this.#transactions) {
-          const isEarlier = record.offset < first.offset &&
-            FetchedRecord.findOwner(record) === partition;
-          if (!isEarlier || transaction === inputs) continue;
-          throw createStaleError(first, "an earlier batch is in a transaction that has not ended");
-        }
-        for (const { offset, state, batch } of partition.unfinished) {
-          if (offset >= nextOffset) break;
-          if (state === "finished" || batch && this.#transactions.get(batch[0]!) === inputs) {
-            continue;
-          }
-          const problem = `offset ${offset} is unfinished, and not part of the input`;
-          throw createStaleError(first, problem);
-        }
-      },
-      end: (outcome) => {
-        const inputs = this.#transactions.get(first) ?? [];
-        this.#transactions.delete(first);
-        for (const record of records) {
-          if (outcome === "committed") partition.unfinished.settle(record, "finished");
-          // The rewind below does not happen while a seek to a time is being looked up.
-          else if (outcome === "aborted") partition.unfinished.settle(record, "returned");
-        }
-        this.#assignment.markChanged([partition]);
-        if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
-        if (outcome === "committed") {
-          partition.committed = offset.offset;
-          if (FetchedRecord.findOwner(last)) {
-            partition.recordCommit(offset.offset, partition.origin);
-          }
-        } else if (outcome === "unknown") {
-          const end = inputs.filter(({ group }) => group === input.group).map((it) => it.offset)
-            .filter((it) => formatPartition(it) === partition.key)
-            .reduce((max, { offset }) => offset > max ? offset : max, -1n);
-          partition.restart({ type: "committed", input: { start, end } }, start.offset);
-        } else if (last.offset >= partition.commitFloor) {
-          const isWhole = start.offset >= partition.commitFloor;
-          const canKeep = isWhole && FetchedRecord.findOwner(last) && records.every(isIntact);
-          partition.rewind(isWhole ? start.offset : partition.commitFloor);
-          // Unlike fetching the batch again, this counts its deliveries and lets `retry` delay it.
-          if (canKeep && !hasGap) {
-            partition.refetch(nextOffset);
-            partition.unfinished.restore(records);
-          }
-        }
-      },
-    };
-    return input;
-  }
-
-  #getOwner(record: FetchedRecord): AssignedPartition {
-    const partition = this.#assignment.find(record);
-    if (!partition || partition.signal !== record.signal) {
-      throw createStaleError(record, "this consumer no longer owns the partition");
-    }
-    if (FetchedRecord.findOwner(record)) return partition;
-    throw createStaleError(record, "the consumer has moved back, and will deliver it again");
   }
 
   #commit(select: Commit["select"]): Promise<void> {
@@ -264,7 +173,7 @@ export class Committer {
       try {
         await this.#membership.commitAsMember(async (member, timeoutMs) => {
           try {
-            await this.#confirmTopics([...this.#selectOffsets().values()].flat());
+            await this.confirmTopics([...this.#selectOffsets().values()].flat());
             const route = await this.#membership.findRoute(timeoutMs);
             await this.#send(attempted = this.#selectOffsets(), member, route, timeoutMs);
           } catch (error) {
@@ -288,18 +197,15 @@ export class Committer {
    * of a partition that is not being fetched could be stored for a new topic of that name, whose first
    * records would be skipped.
    */
-  async #confirmTopics(offsets: readonly PartitionOffset[]): Promise<void> {
+  async confirmTopics(offsets: readonly PartitionOffset[]): Promise<void> {
     const context = this.#context;
     const nowMs = context.clock.nowMs();
     const doubtful = offsets.flatMap((it) => this.#assignment.find(it) ?? [])
-      .filter((it) => {
-        const confirmedMs = Math.max(it.confirmedMs, it.session?.getConfirmedMs(it) ?? -Infinity);
-        return it.topicId && nowMs > confirmedMs + MAX_UNCONFIRMED_MS;
-      });
+      .filter((it) => it.topicId && nowMs > this.#fetcher.getConfirmedMs(it) + MAX_UNCONFIRMED_MS);
     if (doubtful.length === 0) return;
     await context.tasks.waitFor(context.cluster.refreshMetadata(), nowMs + MAX_UNCONFIRMED_MS)
       .catch(() => {});
-    for (const partition of doubtful) partition.confirmedMs = context.clock.nowMs();
+    for (const partition of doubtful) partition.confirmTopic(context.clock.nowMs());
   }
 
   /** Returns the offsets of each pending commit, and settles those that need no request. */
@@ -332,8 +238,7 @@ export class Committer {
     if (highest.size === 0) return;
     const sent = Array.from(highest.values(), (it) => {
       const partition = this.#assignment.find(it)!;
-      partition.hasUsedOffset = true;
-      return { offset: it.offset, partition, origin: partition.origin };
+      return { partition, handleSuccess: partition.beginCommit(it.offset) };
     });
     const request = { ...member, topics: toCommitTopics(highest.values()) };
     const response = await this.#context.call(OffsetCommit, request, route, timeoutMs);
@@ -341,11 +246,11 @@ export class Committer {
     for (const failure of findFailures(response)) {
       errors.set(formatPartition(failure as TopicPartition), createPartitionError(failure));
     }
-    for (const { offset, partition, origin } of sent) {
+    for (const { partition, handleSuccess } of sent) {
       if (errors.has(partition.key)) continue;
-      partition.recordCommit(offset, origin);
+      handleSuccess();
       if (partition.error?.errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
-        partition.error = undefined;
+        partition.setError(undefined);
         this.#assignment.markChanged([partition]);
       }
     }
@@ -376,7 +281,7 @@ export class Committer {
     const context = this.#context;
     const { autoCommitIntervalMs, autoOffsetReset } = context.settings;
     // If this member fails before its first commit, the next would start at a later end.
-    const hasFirstPosition = ({ status, committed, position }: AssignedPartition) =>
+    const hasFirstPosition = ({ status, commits: { committed }, position }: AssignedPartition) =>
       autoOffsetReset === "latest" && status === "active" && committed === undefined &&
       position !== undefined;
     for (let hasFailed = false;;) {
@@ -434,7 +339,7 @@ export class Committer {
       const result = getResult(results, partition);
       if (result instanceof ClientError) {
         if (isTransient(result)) retriedError = describeReadError(partition, result);
-        else partition.error = describeReadError(partition, result);
+        else partition.setError(describeReadError(partition, result));
       } else {
         const { committedOffset: offset, committedLeaderEpoch: leaderEpoch } = result;
         this.#positions.handleCommitted(partition, { offset, leaderEpoch });
@@ -443,18 +348,4 @@ export class Committer {
     this.#assignment.markChanged();
     if (retriedError) throw retriedError;
   }
-}
-
-function createAutoCommitError(): OptionsError {
-  const message = "set it to false in the consumer whose batches are the input of a transaction. " +
-    "Otherwise it would also commit the input of one that aborts";
-  return new OptionsError([settingError("UNSUPPORTED", "enableAutoCommit", message)]);
-}
-
-function createStaleError(
-  { topic, partition, offset }: Omit<PartitionOffset, "leaderEpoch">,
-  problem: string,
-): ClientError {
-  const action = `commit offset ${offset} of ${formatPartition({ topic, partition })}`;
-  return new ClientError(problem, { reason: "NOT_ASSIGNED", action, topic, partition, offset });
 }

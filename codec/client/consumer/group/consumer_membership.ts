@@ -30,11 +30,6 @@ export class ConsumerMembership extends Membership {
   /** Since when the coordinator has rejected the instance ID as taken. */
   #unreleasedSinceMs: number | undefined;
 
-  constructor(parts: MembershipParts) {
-    super(parts);
-    parts.rebalancer.onSettled = () => this.requestHeartbeat();
-  }
-
   /** @throws {ClientError} If the brokers do not have this protocol. */
   static async checkSupport({ client }: MembershipParts["context"]): Promise<void> {
     const { versions } = await client.ready("any");
@@ -71,6 +66,11 @@ export class ConsumerMembership extends Membership {
   override handleMetadata(): void {
     this.#applyTarget();
     if (this.#sentTopics !== this.parts.subscription.topics) this.requestHeartbeat();
+  }
+
+  /** The coordinator waits for the confirmation before it passes a partition on. */
+  override handleSettled(): void {
+    this.requestHeartbeat();
   }
 
   protected override handleLoss(): void {

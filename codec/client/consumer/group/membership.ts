@@ -74,6 +74,8 @@ export abstract class Membership implements CommitAuthority {
   protected abstract handleLoss(): void;
   /** Called when the subscription or the metadata has changed. */
   abstract handleMetadata(): void;
+  /** Called when the assignment has reached its target. */
+  abstract handleSettled(): void;
 
   /** Whether it is a member, and has no part in a rebalance. */
   get isSettled(): boolean {
@@ -169,11 +171,8 @@ export abstract class Membership implements CommitAuthority {
   protected renewLease(sentMs: number, isStable: boolean): void {
     const { context, delivery } = this.parts;
     if (isStable) this.#stableMs = sentMs;
-    delivery.leaseEndMs = Math.min(
-      sentMs + this.sessionTimeoutMs,
-      this.#stableMs + context.settings.maxPollIntervalMs,
-    );
-    context.tasks.notify();
+    const rebalanceEndMs = this.#stableMs + context.settings.maxPollIntervalMs;
+    delivery.renewLease(Math.min(sentMs + this.sessionTimeoutMs, rebalanceEndMs));
   }
 
   /** Notes that a response is due from `sinceMs` on. If none ends the wait, the consumer is stalled. */

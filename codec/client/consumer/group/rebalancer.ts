@@ -10,6 +10,8 @@ import type { Consumer } from "../types.ts";
 export interface RebalanceHooks {
   readonly consumer: Consumer;
   onAdded(partitions: readonly AssignedPartition[]): void;
+  /** Is called when the assignment has reached its target. */
+  onSettled(): void;
   /** Completes the commits that are due. It does not throw if they fail. */
   commit(): Promise<void>;
 }
@@ -24,8 +26,6 @@ type Listener = "onPartitionsAssigned" | "onPartitionsRevoked" | "onPartitionsLo
  * partitions before it adds any, and never runs two of the application's listeners at once.
  */
 export class Rebalancer {
-  /** Called when the assignment has reached its target. */
-  onSettled: () => void = () => {};
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
   readonly #delivery: Delivery;
@@ -70,7 +70,7 @@ export class Rebalancer {
     // this member before it assigns the partitions of a recreated topic.
     const unwanted = this.#listUnwanted();
     for (const partition of unwanted) {
-      if (partition.status === "active") partition.status = "revoking";
+      if (partition.status === "active") partition.revoke();
     }
     this.#assignment.markChanged(unwanted);
     this.#start();
@@ -113,7 +113,7 @@ export class Rebalancer {
         for (let step; (step = this.#findStep());) await step();
       } finally {
         this.#isRunning = false;
-        this.onSettled();
+        this.#hooks.onSettled();
         this.#context.tasks.notify();
       }
     });
@@ -133,14 +133,14 @@ export class Rebalancer {
     const message = `Assigned ${partitions.map(formatPartition).join(", ")}.`;
     this.#context.emit({ type: "assigned", level: "info", message, partitions });
     await this.#call("onPartitionsAssigned", partitions);
-    for (const partition of added) if (partition.status === "starting") partition.status = "active";
+    for (const partition of added) partition.activate();
     this.#assignment.markChanged();
   }
 
   async #revoke(revoked: readonly AssignedPartition[]): Promise<void> {
     const partitions = listPartitions(revoked);
     const isLost = () => revoked[0]!.status === "removed";
-    for (const partition of revoked) partition.status = "revoking";
+    for (const partition of revoked) partition.revoke();
     const { clock, settings } = this.#context;
     await this.#delivery.drain(revoked, {
       lastStartMs: clock.nowMs() + Math.min(MAX_DRAIN_MS, settings.maxPollIntervalMs / 2),

@@ -1,0 +1,39 @@
+import type { PartitionOffset } from "../../context/transaction_input.ts";
+
+/** An offset with the leader epoch of the record before it, or -1. */
+export type EpochOffset = Pick<PartitionOffset, "offset" | "leaderEpoch">;
+
+/** Elections are rare, so this many epochs cover the records that a new leader can lose. */
+const MAX_EPOCHS = 100;
+
+/** The leader epochs of the records that have been fetched from a partition since it last moved. */
+export class LeaderEpochs {
+  /** Where reading began. Its epoch may be only that of the leader at the time, as in ListOffsets. */
+  readonly #start: EpochOffset | undefined;
+  #epochs: { readonly leaderEpoch: number; readonly startOffset: bigint }[] = [];
+
+  constructor(start?: EpochOffset) {
+    this.#start = start;
+  }
+
+  /** Returns the epoch of the record before an offset, or -1. */
+  findBefore(offset: bigint): number {
+    const earlier = this.#epochs.filter(({ startOffset }) => startOffset < offset).at(-1);
+    const start = offset === this.#start?.offset ? this.#start : undefined;
+    return (earlier ?? start)?.leaderEpoch ?? -1;
+  }
+
+  /** Adds the epoch of a fetched batch. If it differs from before, the log has been rewritten. */
+  add(leaderEpoch: number, startOffset: bigint): void {
+    const known = this.#epochs.filter((it) => it.startOffset <= startOffset).at(-1);
+    if (leaderEpoch < 0 || leaderEpoch === known?.leaderEpoch) return;
+    this.#epochs = this.#epochs.filter((it) => it.startOffset < startOffset);
+    if (this.#epochs.push({ leaderEpoch, startOffset }) > MAX_EPOCHS) this.#epochs.shift();
+  }
+
+  /** Returns where the fetched records stop matching a log in which an epoch ends at `end`. */
+  findDivergence(end: EpochOffset): bigint {
+    const unknown = this.#epochs.find(({ leaderEpoch }) => leaderEpoch > end.leaderEpoch);
+    return unknown && unknown.startOffset < end.offset ? unknown.startOffset : end.offset;
+  }
+}

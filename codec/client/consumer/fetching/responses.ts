@@ -1,0 +1,167 @@
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { ClientError, isTransient } from "../../errors/client_error.ts";
+import type { Assignment } from "../assignment.ts";
+import type { ConsumerContext } from "../options.ts";
+import type { AssignedPartition } from "../partition.ts";
+import type { Followers } from "./followers.ts";
+import { describeReadError, type FetchResult, type Outcome } from "./leader_requests.ts";
+import type { Positions } from "./positions.ts";
+import type { Waits } from "./waits.ts";
+
+/** The parts of a consumer that a response concerns. */
+export interface FetchParts {
+  readonly context: ConsumerContext;
+  readonly assignment: Assignment;
+  readonly positions: Positions;
+  readonly followers: Followers;
+  readonly waits: Waits;
+}
+
+/** Applies the responses of leaders and followers to the partitions, and decides what follows an error. */
+export class Responses {
+  readonly #parts: FetchParts;
+
+  constructor(parts: FetchParts) {
+    this.#parts = parts;
+  }
+
+  /**
+   * Passes each partition's result to `onResult`, unless it has moved or changed leaders meanwhile.
+   * `onResult` can return an error in its place.
+   *
+   * @param dueMs When the response should have arrived.
+   */
+  apply<Result>(
+    outcomes: readonly Outcome<Result>[],
+    dueMs: number,
+    onResult: (partition: AssignedPartition, result: Result) => ClientError | void,
+    isProgress?: (partition: AssignedPartition, result: Result) => boolean,
+  ): void {
+    const { context, assignment, followers, waits } = this.#parts;
+    const nowMs = context.clock.nowMs();
+    let retriedError: ClientError | undefined;
+    for (const [snapshot, result] of outcomes) {
+      const { partition } = snapshot;
+      if (isTransient(result)) waits.add(partition, Math.min(dueMs, nowMs), result);
+      else if (result instanceof ClientError || (isProgress?.(partition, result) ?? true)) {
+        waits.delete(partition);
+      }
+      if (!partition.isUnchangedSince(snapshot)) {
+        assignment.noteChange(partition);
+        continue;
+      }
+      const error = result instanceof ClientError ? result : onResult(partition, result);
+      if (!error) continue;
+      assignment.noteChange(partition);
+      if (partition.replicas.follower) {
+        followers.abandon(partition, error, nowMs);
+        this.backOff(partition);
+      } else if (this.#handleError(partition, error)) {
+        retriedError ??= describeReadError(partition, error);
+      }
+    }
+    if (retriedError) context.emit({ type: "retrying", level: "debug", error: retriedError });
+  }
+
+  /** Applies the response to a Fetch that could wait for `maxWaitMs`. */
+  applyFetch(outcomes: readonly Outcome<FetchResult>[], dueMs: number, maxWaitMs: number): void {
+    const nowMs = this.#parts.context.clock.nowMs();
+    const isEmptyPoll = maxWaitMs === 0 && !outcomes.some(([, it]) => Object(it).records?.length);
+    this.apply(
+      outcomes,
+      dueMs,
+      (partition, result) => this.#handleFetchResult(partition, result, isEmptyPoll, nowMs),
+      (partition, result) => !isReferral(partition, result),
+    );
+  }
+
+  /** Delays the next request of a partition. */
+  backOff(partition: AssignedPartition): void {
+    const { context, assignment } = this.#parts;
+    const { replicas } = partition;
+    replicas.handleFailure(context.clock.nowMs() + context.getBackoffMs(replicas.failures));
+    assignment.noteChange(partition);
+  }
+
+  /** @param isEmptyPoll Whether `maxWaitMs` was 0, and the response has no records at all. */
+  #handleFetchResult(
+    partition: AssignedPartition,
+    result: FetchResult,
+    isEmptyPoll: boolean,
+    nowMs: number,
+  ): ClientError | void {
+    const { context: { counters, settings }, assignment, followers } = this.#parts;
+    const { highWatermark, lastStableOffset, preferredReadReplica, records } = result;
+    const isCommittedOnly = settings.isolationLevel === "read_committed";
+    const end = isCommittedOnly && lastStableOffset >= 0n ? lastStableOffset : highWatermark;
+    const buffer = partition.buffer!;
+    const { fetchOffset } = buffer;
+    partition.confirmTopic(nowMs);
+    if (records?.length) {
+      buffer.add(result, ({ partitionLeaderEpoch, baseOffset, bytes }) => {
+        counters.bytesReceived += bytes.length;
+        partition.epochs.add(partitionLeaderEpoch, baseOffset);
+      });
+      assignment.turns.add(partition);
+      assignment.noteChange(partition);
+    }
+    const { follower, sourceId } = partition.replicas;
+    if (follower) {
+      const lagError = followers.checkEnd(partition, end, nowMs);
+      if (lagError) return lagError;
+    } else {
+      partition.end.update(end, nowMs);
+      // A new leader may have lost the end of a reader's range, or only have a low high watermark.
+      if (end >= (partition.stopOffset ?? -1n)) partition.end.postponeRefresh(nowMs);
+    }
+    if (isReferral(partition, result)) {
+      assignment.noteChange(partition);
+      return followers.follow(partition, preferredReadReplica, nowMs);
+    }
+    if (
+      preferredReadReplica >= 0 && !records?.length &&
+      (partition.isBehind || preferredReadReplica !== sourceId)
+    ) {
+      const problem = `node ${sourceId} refers to node ${preferredReadReplica} for the records`;
+      const advice = "Check the broker's replica.selector.class.";
+      return new ClientError(problem, { reason: "PROTOCOL_ERROR", advice });
+    }
+    partition.handleFetch();
+    if (partition.isBehind) assignment.noteChange(partition);
+    // The same request would follow at once, and return at once. After compaction, a broker can have
+    // nothing new before the end, and it does not wait at an offset beyond its high watermark.
+    const isStuck = records?.length
+      ? buffer.fetchOffset === fetchOffset && !buffer.error
+      : fetchOffset > end || isEmptyPoll && partition.isBehind;
+    if (isStuck) this.backOff(partition);
+    else partition.replicas.handleSuccess();
+  }
+
+  /** Returns whether the request will be repeated. */
+  #handleError(partition: AssignedPartition, error: ClientError): boolean {
+    const { buffer, unfinished } = partition;
+    const isOutOfRange = error.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE && buffer !== undefined;
+    // The records that are buffered already are delivered first.
+    if (isOutOfRange && buffer.isEmpty) {
+      this.#parts.positions.handleOutOfRange(partition);
+      this.backOff(partition);
+      return false;
+    }
+    // Kafka marks CORRUPT_MESSAGE as retriable, but in a Fetch it means that the log is damaged.
+    const isCorrupt = error.errorCode === ErrorCode.CORRUPT_MESSAGE;
+    // The application may seek past the damage, which would drop the unfinished records.
+    const hasWork = buffer?.isEmpty === false || isCorrupt && !unfinished.isEmpty;
+    if (isOutOfRange || isTransient(error) && !isCorrupt || hasWork) {
+      this.backOff(partition);
+      return true;
+    }
+    partition.setError(describeReadError(partition, error, partition.position));
+    return false;
+  }
+}
+
+/** Returns whether a leader sends a partition to a follower, which may yet fail to return records. */
+function isReferral({ replicas }: AssignedPartition, result: FetchResult): boolean {
+  const { preferredReadReplica: nodeId } = result;
+  return !replicas.follower && nodeId >= 0 && nodeId !== replicas.leaderId;
+}

@@ -1,0 +1,26 @@
+// The errors for records that can no longer be committed.
+
+import { formatPartition } from "../../cluster/partitions.ts";
+import type { PartitionOffset } from "../../context/transaction_input.ts";
+import { ClientError } from "../../errors/client_error.ts";
+import type { Assignment } from "../assignment.ts";
+import type { AssignedPartition } from "../partition.ts";
+import { FetchedRecord } from "../shared/record.ts";
+
+/** Returns the partition of a record, or throws if the record has been lost or will come again. */
+export function getOwner(assignment: Assignment, record: FetchedRecord): AssignedPartition {
+  const partition = assignment.find(record);
+  if (!partition || partition.signal !== record.signal) {
+    throw createStaleError(record, "this consumer no longer owns the partition");
+  }
+  if (FetchedRecord.findOwner(record)) return partition;
+  throw createStaleError(record, "the consumer has moved back, and will deliver it again");
+}
+
+export function createStaleError(
+  { topic, partition, offset }: Omit<PartitionOffset, "leaderEpoch">,
+  problem: string,
+): ClientError {
+  const action = `commit offset ${offset} of ${formatPartition({ topic, partition })}`;
+  return new ClientError(problem, { reason: "NOT_ASSIGNED", action, topic, partition, offset });
+}
