@@ -233,7 +233,13 @@ class ConsumerImpl {
     await runHandlers(this.#delivery, traced, options);
   }
 
-  acknowledge(finished: Records): void {
+  acknowledge(finished: Records, type: unknown = "accept"): void {
+    // Code that was written for a share consumer must not finish what it means to release.
+    if (type !== "accept") {
+      throw new TypeError(
+        "Cannot acknowledge with a type: only a share consumer has those. To deliver a record again, call retry().",
+      );
+    }
     if (!this.#delivery.isExplicit) {
       const message = 'set it to "explicit" to call acknowledge()';
       throw new OptionsError([settingError("UNSUPPORTED", "acknowledgementMode", message)]);
@@ -330,11 +336,12 @@ class ConsumerImpl {
       const assigned = this.#assignment.find(it)!;
       const { loopPosition: position, commits: { committed } } = assigned;
       const end = assigned.end.findRecent(clock.nowMs(), settings.fetchMaxWaitMs);
-      const { offset = assigned.position } = [...assigned.unfinished].find((it) =>
-        it.record && it.state !== "started"
-      ) ?? {};
-      const isKnown = end !== undefined && position !== undefined;
-      const lag = isKnown ? end > offset! ? end - offset! : 0n : undefined;
+      const { finishedOffset: from } = assigned;
+      const lag = end === undefined || from === undefined
+        ? undefined
+        : end > from
+        ? end - from
+        : 0n;
       return { ...it, position, committed, lag, isPaused: this.#assignment.isPaused(assigned) };
     });
   }
@@ -349,7 +356,7 @@ class ConsumerImpl {
 
   #checkCommitted(partition: AssignedPartition, reason: ClientError): void {
     const committer = this.#context.settings.enableAutoCommit && this.#group?.committer;
-    if (!committer || !partition.hasUncommittedRecords || !committer.exists(partition)) return;
+    if (!committer || !partition.hasUncommittedRecords() || !committer.exists(partition)) return;
     const { topic, partition: index, key } = partition;
     const error = addContext(
       `commit the finished records of ${key} before closing`,
@@ -360,21 +367,8 @@ class ConsumerImpl {
   }
 
   async #shutDown(waitUntil: WaitInStage, deadlineMs: number): Promise<void> {
-    const delivery = this.#delivery;
     this.#fetcher.stop();
-    const nowMs = this.#context.clock.nowMs();
-    const lastStartMs = nowMs +
-      Math.max((deadlineMs - nowMs) / 2, deadlineMs - nowMs - LEAVE_TIMEOUT_MS) * 4 / 5;
-    let isDrained = false;
-    const limits = { lastStartMs, deadlineMs, isCancelled: () => isDrained };
-    this.#context.tasks.spawn(async () => {
-      await delivery.drain([...this.#assignment], limits);
-      isDrained = true;
-      delivery.notify();
-    });
-    // The handlers of lost partitions may still use what the application closes next.
-    await waitUntil("work", () => isDrained && (delivery.isIdle || delivery.isExplicit));
-    isDrained = true;
+    await waitUntil("work", () => !this.#delivery.hasWorkInProgress);
     await this.#rebalancer.close((condition) => waitUntil("commit", condition));
     await this.#group?.membership.leave(deadlineMs);
   }

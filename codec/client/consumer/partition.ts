@@ -14,7 +14,8 @@ import { FetchBuffer } from "./fetching/fetch_buffer.ts";
 import { type EpochOffset, LeaderEpochs } from "./fetching/leader_epochs.ts";
 import { LogEnd } from "./fetching/log_end.ts";
 import { Replicas } from "./fetching/replicas.ts";
-import { CommitState } from "./group/commit_state.ts";
+import { CommitState, type Progress } from "./group/commit_state.ts";
+import { clipRanges } from "./group/finished_offsets.ts";
 import type { RecordOrigin } from "./shared/record.ts";
 import type { Position } from "./types.ts";
 
@@ -199,13 +200,6 @@ export class AssignedPartition implements TopicPartition {
     return this.#buffer && (this.unfinished.oldestOffset ?? this.#buffer.position);
   }
 
-  /** Whether the next owner would repeat records that the application has finished. */
-  get hasUncommittedRecords(): boolean {
-    const { finishedOffset = -1n, commits: { committed = -1n } } = this;
-    const { firstOffset = finishedOffset } = this.unfinished;
-    return finishedOffset > committed && finishedOffset > firstOffset;
-  }
-
   get isComplete(): boolean {
     return this.#stopOffset !== undefined && (this.finishedOffset ?? -1n) >= this.#stopOffset;
   }
@@ -249,11 +243,50 @@ export class AssignedPartition implements TopicPartition {
     this.#hasUsedOffset = true;
   }
 
+  // Committing
+
+  /** Returns the commit of all records that are finished now. It must have a position. */
+  selectFinished(): Progress {
+    const offset = this.finishedOffset!;
+    this.unfinished.markCommittable();
+    this.commits.raiseTarget(offset);
+    return this.#describeProgress(offset);
+  }
+
+  /**
+   * Returns the commit of the records that the application has passed to `commit`. It includes the
+   * transaction markers and gaps after them, but no later record that a loop has passed.
+   */
+  selectRequested(): Progress {
+    const { commits: { target, inherited }, unfinished, finishedOffset } = this;
+    if (finishedOffset !== undefined && unfinished.passedOffset < target) {
+      return this.#describeProgress(finishedOffset);
+    }
+    const { oldestOffset = target } = unfinished;
+    const offset = oldestOffset < target ? oldestOffset : target;
+    return { ...this.describeOffset(offset), finished: clipRanges(inherited, offset) };
+  }
+
+  /** Returns whether the next owner would repeat records that the application has finished. */
+  hasUncommittedRecords(): boolean {
+    const { firstOffset } = this.unfinished;
+    if (!this.#buffer || firstOffset === undefined) return false;
+    const progress = this.selectFinished();
+    const hasFinished = progress.offset > firstOffset || progress.finished.length > 0;
+    return hasFinished && this.commits.compare(progress) > 0n;
+  }
+
   /** Notes that a commit is being sent. Call the result if it succeeds. */
-  beginCommit(offset: bigint): () => void {
+  beginCommit(progress: Progress): () => void {
     const origin = this.#origin;
     this.#hasUsedOffset = true;
-    return () => this.commits.handleCommit(offset, origin === this.#origin);
+    return () => this.commits.handleCommit(progress, origin === this.#origin);
+  }
+
+  #describeProgress(finishedOffset: bigint): Progress {
+    const unread = clipRanges(this.commits.inherited, this.position!);
+    const finished = [...this.unfinished.listCommittable(), ...unread];
+    return { ...this.describeOffset(finishedOffset), finished };
   }
 
   // Moving
@@ -311,6 +344,7 @@ export class AssignedPartition implements TopicPartition {
     this.#error = undefined;
     this.#isSought = false;
     this.replicas.handleMove();
+    if (!isLookup) this.unfinished.handleMove(target.offset);
   }
 
   /** Makes it repeat the request that has failed. */

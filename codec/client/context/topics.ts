@@ -26,7 +26,9 @@ export function indexPartitions<Entry extends { readonly partitionIndex: number 
 }
 
 /** Returns the `topics` of an OffsetCommit or TxnOffsetCommit request. */
-export function toCommitTopics(offsets: Iterable<PartitionOffset>): {
+export function toCommitTopics(
+  offsets: Iterable<PartitionOffset & { readonly metadata?: string }>,
+): {
   name: string;
   topicId: string | undefined;
   partitions: {
@@ -36,10 +38,10 @@ export function toCommitTopics(offsets: Iterable<PartitionOffset>): {
     committedMetadata: string;
   }[];
 }[] {
-  return nestByTopic(offsets, ({ partition, offset, leaderEpoch }) => ({
+  return nestByTopic(offsets, ({ partition, offset, leaderEpoch, metadata = "" }) => ({
     partitionIndex: partition,
     committedOffset: offset,
     committedLeaderEpoch: leaderEpoch,
-    committedMetadata: "",
+    committedMetadata: metadata,
   }), (name, partitions, { topicId }) => ({ name, topicId, partitions }));
 }

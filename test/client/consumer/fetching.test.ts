@@ -601,7 +601,7 @@ describe("a leader that fails", () => {
       await t.sleep(1_000);
       fail(t, t.cluster.findLeader("orders", 0));
       t.append(2);
-      await t.until(() => reader.consumer.assignment()[0]!.lag === 2n, 45_000);
+      await t.until(() => reader.consumer.assignment()[0]!.lag === 3n, 45_000);
     });
   }
 });
@@ -729,7 +729,7 @@ describe("the lag", () => {
     t.append(90);
     t.append(7, 1);
     await t.sleep(6_000);
-    expect(reader.consumer.assignment().map(({ lag }) => lag)).toEqual([99n, 7n]);
+    expect(reader.consumer.assignment().map(({ lag }) => lag)).toEqual([100n, 7n]);
   });
 
   scenario("is unknown while the leader does not report the end", async (t) => {

@@ -246,29 +246,37 @@ describeGroups("a rebalance during concurrent processing", (group) => {
     const b = await t.start(group);
     await t.sleep(4_500);
     a.consumer.acknowledge(a.records.filter(({ offset }) => offset !== 1n));
-    await t.until(() => b.records.length === 2, 8_000);
-    expect(listDeliveries(b)).toEqual(["1#1", "2#1"]);
+    await t.until(() => t.committed(b.owned[0]) === 3, 15_000);
+    expect(listDeliveries(b)).toEqual(["1#1"]);
     const moved = a.records.filter(({ partition }) => partition === b.owned[0]);
     a.consumer.acknowledge(moved);
     a.consumer.retry(moved);
   });
+
+  scenario("waits for the acknowledgement that holds up a key, however long", async (t) => {
+    for (const partition of [0, 1]) t.append(1, partition);
+    const a = await t.start({ ...group, acknowledgementMode: "explicit" }, undefined, 5, "key");
+    await t.until(() => a.records.length === 2);
+    const b = await t.start(group);
+    await t.sleep(20_000);
+    expect(b.owned).toEqual([]);
+    a.consumer.acknowledge(a.records);
+    await t.until(() => b.owned.length === 1);
+    await t.sleep(2_000);
+    expect([b.records, a.events("abandoned")]).toEqual([[], []]);
+  });
 });
 
 describe("close during concurrent processing", () => {
-  scenario("starts the records below the highest started, and no others", async (t) => {
+  scenario("waits only for the running handlers, and the next owner does the rest", async (t) => {
     appendKeys(t, "aaabab");
     const reader = await t.start(EAGER, () => t.sleep(500), 2, "key");
     await t.until(() => reader.records.length > 0, 5_000);
-    await reader.consumer.close();
-    expect([reader.offsets(), t.committed()]).toEqual([[0, 3, 1, 2], 4]);
-  });
-
-  scenario("stops starting them in time for the last to finish", async (t) => {
-    appendKeys(t, `${"a".repeat(100)}b`);
-    const reader = await t.start(EAGER, () => t.sleep(700), 2, "key");
-    await t.until(() => reader.records.length > 0, 5_000);
-    expect(await t.measure(reader.consumer.close())).toBeLessThan(5_000);
-    expect(t.committed()).toBe(reader.records.length - 1);
+    expect(await t.measure(reader.consumer.close())).toBeLessThan(600);
+    expect([reader.offsets(), t.committed()]).toEqual([[0, 3], 1]);
+    const next = await t.start(EAGER);
+    await t.until(() => t.committed() === 6);
+    expect(next.offsets()).toEqual([1, 2, 4, 5]);
   });
 
   scenario("does not start a retry that is due", async (t) => {
@@ -293,21 +301,6 @@ describe("close during concurrent processing", () => {
     await end(0, new Error("no"));
     await expect(reading).rejects.toThrow("no");
     expect(await t.measure(reader.consumer.close())).toBeLessThan(1_000);
-  });
-
-  scenario("starts none above a record that waits for its retry", async (t) => {
-    appendKeys(t, "abbbc");
-    const reader = await t.start(
-      EAGER,
-      (record) => {
-        return record.offset ? t.sleep(500) : reader.consumer.retry(record, { delayMs: 60_000 });
-      },
-      5,
-      "key",
-    );
-    await t.until(() => reader.records.length > 0, 5_000);
-    expect(await t.measure(reader.consumer.close())).toBeLessThan(1_000);
-    expect([reader.offsets(), t.committed()]).toEqual([[0, 1, 4], 0]);
   });
 });
 
@@ -644,6 +637,26 @@ describe("explicit acknowledgement", () => {
       message,
       partitions: [P0],
     }]);
+  });
+
+  scenario("rejects the type of a share consumer, and finishes nothing", async (t) => {
+    t.append(1);
+    const reader = await t.start(EXPLICIT);
+    await t.until(() => reader.records.length === 1);
+    const args = [reader.records[0], "release"];
+    expect(() => Reflect.apply(reader.consumer.acknowledge, reader.consumer, args))
+      .toThrow(/only a share consumer/);
+    expect(await commit(t, reader)).toBe(0);
+  });
+
+  scenario("is awaited by close for as long as a handler would be", async (t) => {
+    appendKeys(t, "aa");
+    const acknowledgeLater = (record: ConsumerRecord) =>
+      void t.sleep(12_000).then(() => reader.consumer.acknowledge(record));
+    const reader = await t.start(EXPLICIT, acknowledgeLater, 5, "key");
+    await t.until(() => reader.records.length === 1, 5_000);
+    await reader.consumer.close({ timeoutMs: 30_000 });
+    expect([reader.offsets(), t.committed()]).toEqual([[0], 1]);
   });
 
   scenario("is awaited by close", async (t) => {

@@ -9,7 +9,10 @@ import type { Entry, FetchedRecord } from "../shared/record.ts";
 import { type Progress, type RecordRequest, RecordSource } from "../shared/record_source.ts";
 import type { ForEachOptions } from "../types.ts";
 
-/** How long a rebalance or `close` waits for acknowledgements, which may never come. */
+/**
+ * How long a rebalance waits for acknowledgements that no record waits for. An application that
+ * collects records may send them only in `onPartitionsRevoked`.
+ */
 const ACKNOWLEDGE_WAIT_MS = 5_000;
 
 /** The time during which a loop, or one handler at a time, processes records of one partition. */
@@ -38,7 +41,6 @@ export class Delivery extends RecordSource<Turn> {
   readonly #decoder: Decoder;
   /** By key, so that a partition that is lost and assigned again waits for its old handlers. */
   readonly #turns = new Map<string, Set<Turn>>();
-  readonly #drains = new Map<AssignedPartition, { lastStartMs: number; endOffset: bigint }>();
   #leaseEndMs = Infinity;
 
   constructor(context: ConsumerContext, assignment: Assignment, hooks: DeliveryHooks) {
@@ -76,7 +78,7 @@ export class Delivery extends RecordSource<Turn> {
 
   findUnacknowledged(): Progress | undefined {
     if (!this.isExplicit) return undefined;
-    return findOldest([...this.#assignment].map((it) => [it, listStarted(it)]));
+    return findOldest([...this.#assignment].map((it) => [it, it.unfinished.listStarted()]));
   }
 
   /** Loops that share the work start together. One that starts later may be inside another. */
@@ -106,32 +108,27 @@ export class Delivery extends RecordSource<Turn> {
     return turn && !isShared || !partition.error && partition.unfinished.isBlocked;
   }
 
-  /**
-   * Waits for the work on partitions that are about to be released. Until `lastStartMs`, `forEach` also
-   * starts the records that precede others that have started, so that the next owner repeats nothing.
-   */
-  async drain(
+  /** Whether any record is in progress. The handlers of lost partitions count too. */
+  get hasWorkInProgress(): boolean {
+    return [...this.#turns.keys()].some((key) => this.#isRunning(key)) ||
+      this.isExplicit && [...this.#assignment].some((it) => it.unfinished.findStarted());
+  }
+
+  /** Waits for the records in progress of partitions that are about to be released. */
+  async waitForRecords(
     partitions: readonly AssignedPartition[],
-    limits: { lastStartMs: number; deadlineMs: number; isCancelled(): boolean },
+    isCancelled: () => boolean,
   ): Promise<void> {
-    const { lastStartMs, deadlineMs, isCancelled } = limits;
     const { clock, tasks } = this.#context;
-    if (isCancelled()) return;
-    for (const partition of partitions) {
-      const started = [...partition.unfinished]
-        .filter(({ state }) => state !== "waiting" && state !== "returned");
-      this.#drains.set(partition, { lastStartMs, endOffset: started.at(-1)?.offset ?? -1n });
-    }
-    tasks.notify();
-    const isBusy = (partition: AssignedPartition) =>
-      [...this.#turns.get(partition.key) ?? []].some(({ isAwaited }) => isAwaited) ||
-      this.#mayDeliver(partition, clock.nowMs()) && !partition.unfinished.isBlocked;
-    const isDone = () => isCancelled() || !partitions.some(isBusy);
-    const isAcknowledged = () => isCancelled() || partitions.every((it) => !listStarted(it)[0]);
-    const acknowledgeMs = Math.min(clock.nowMs() + ACKNOWLEDGE_WAIT_MS, deadlineMs);
-    await tasks.waitUntil(() => isDone() && isAcknowledged(), acknowledgeMs);
-    await tasks.waitUntil(isDone, deadlineMs);
-    for (const partition of partitions) this.#drains.delete(partition);
+    const { schedule } = this.#assignment;
+    const isDone = () => isCancelled() || !partitions.some(({ key }) => this.#isRunning(key));
+    const isSettled = () =>
+      isCancelled() || isDone() && !partitions.some((it) => it.unfinished.findStarted());
+    // With an ordering, the next owner must not start a key that is still in progress here.
+    const isOrdered = () =>
+      this.hasLoop && (schedule.ordering === "key" || schedule.ordering === "partition");
+    await tasks.waitUntil(isSettled, clock.nowMs() + ACKNOWLEDGE_WAIT_MS);
+    await tasks.waitUntil(() => isSettled() || isDone() && !isOrdered());
   }
 
   async startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined> {
@@ -201,6 +198,11 @@ export class Delivery extends RecordSource<Turn> {
     this.#wake(this.#assignment.find(partition));
   }
 
+  #isRunning(key: string): boolean {
+    for (const { isAwaited } of this.#turns.get(key) ?? []) if (isAwaited) return true;
+    return false;
+  }
+
   get #isConcurrent(): boolean {
     const { ordering } = this.#assignment.schedule;
     return ordering === "key" || ordering === "unordered";
@@ -223,12 +225,9 @@ export class Delivery extends RecordSource<Turn> {
 
   /** Returns whether the group and the application allow a partition's next record to start. */
   #mayDeliver(partition: AssignedPartition, nowMs: number): boolean {
-    const { status, buffer, error, unfinished } = partition;
-    if (nowMs >= this.#leaseEndMs || this.#assignment.isPaused(partition)) return false;
-    if (status === "active" && !this.isStopped) return buffer !== undefined || error !== undefined;
-    const drain = this.#drains.get(partition);
-    return drain !== undefined && nowMs < drain.lastStartMs && this.forEachCount > 0 &&
-      buffer !== undefined && !error && unfinished.isWorthStarting(drain.endOffset);
+    return partition.status === "active" && !this.isStopped && nowMs < this.#leaseEndMs &&
+      (partition.buffer !== undefined || partition.error !== undefined) &&
+      !this.#assignment.isPaused(partition);
   }
 
   /** Returns whether a partition has a record or an error for a loop. */
@@ -299,11 +298,6 @@ export class Delivery extends RecordSource<Turn> {
 }
 
 type OwnedProgress = Progress & { readonly owner: AssignedPartition };
-
-/** Returns the records that the application has received, and has not settled. */
-export function listStarted({ unfinished }: AssignedPartition): Entry[] {
-  return [...unfinished].filter(({ state }) => state === "started");
-}
 
 function findOldest(lists: [AssignedPartition, readonly Entry[]][]): OwnedProgress | undefined {
   let oldest: OwnedProgress | undefined;

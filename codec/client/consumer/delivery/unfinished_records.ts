@@ -6,12 +6,14 @@
 //                            └──┴── returned           after its loop has ended
 //
 // They stay in the order of their offsets, whatever order they finish in, and the oldest is the offset
-// to commit. A seek or the loss of the partition makes any of them `dropped`.
+// to commit. One that a former owner has finished goes straight to `finished`. A seek or the loss of the partition makes any of them `dropped`.
 //
 // Whether a handler is running is separate from all this. A record can be acknowledged, retried or
 // dropped while its handler runs, and it holds up its key until that handler has returned too.
 
 import { crc32c } from "../../../protocol/records/crc32.ts";
+import type { CommitState } from "../group/commit_state.ts";
+import type { FinishedRange } from "../group/finished_offsets.ts";
 import type { FetchBuffer } from "../fetching/fetch_buffer.ts";
 import { type Entry, FetchedRecord, isIntact, type RecordOrigin } from "../shared/record.ts";
 import type { ForEachOptions } from "../types.ts";
@@ -35,12 +37,14 @@ export interface Schedule {
 }
 
 /** The partition that the records come from. */
-type Source = { readonly buffer: FetchBuffer | undefined; readonly origin: RecordOrigin };
+interface Source {
+  readonly buffer: FetchBuffer | undefined;
+  readonly origin: RecordOrigin;
+  readonly commits: CommitState;
+}
 
 /** Tracks a partition's unfinished records, and decides which record starts next. */
 export class UnfinishedRecords {
-  /** The offset of the first record that was delivered. */
-  firstOffset: bigint | undefined;
   readonly #partition: Source;
   readonly #schedule: Schedule;
   /** Called when a record may be able to start, other than because a handler has returned. */
@@ -56,6 +60,8 @@ export class UnfinishedRecords {
   readonly #keys = new Map<number, Entry[]>();
   /** The delayed entries, and how to cancel their timers. */
   readonly #timers = new Map<Entry, () => void>();
+  #firstOffset: bigint | undefined;
+  #passedOffset = -1n;
 
   constructor(partition: Source, schedule: Schedule, onChange: () => void) {
     this.#partition = partition;
@@ -73,6 +79,16 @@ export class UnfinishedRecords {
 
   get oldestOffset(): bigint | undefined {
     return this.#oldest?.offset;
+  }
+
+  /** The offset of the first record that was delivered. */
+  get firstOffset(): bigint | undefined {
+    return this.#firstOffset;
+  }
+
+  /** The highest offset that it has left behind, although the application has not committed it. */
+  get passedOffset(): bigint {
+    return this.#passedOffset;
   }
 
   /** The offset of the first record that the loops have yet to reach, if it has left the buffer. */
@@ -107,15 +123,48 @@ export class UnfinishedRecords {
       bytes >= maxBytes && this.#bytes * partitionCount >= maxBytes;
   }
 
-  /**
-   * Returns whether starting the next record spares the partition's next owner a repetition: it comes
-   * before `endOffset`, and that owner does not have to go back further for a retry anyway.
-   */
-  isWorthStarting(endOffset: bigint): boolean {
-    const next = this.nextReady;
-    if (!next || next.state === "due" || next.offset >= endOffset) return false;
-    for (const { offset } of this.#timers.keys()) if (offset < next.offset) return false;
-    return true;
+  /** Returns the first record that the application has received, and has not settled. */
+  findStarted(): Entry | undefined {
+    let entry = this.#oldest;
+    while (entry && entry.state !== "started") entry = entry.next;
+    return entry;
+  }
+
+  listStarted(): Entry[] {
+    return [...this].filter(({ state }) => state === "started");
+  }
+
+  /** Returns the finished records that a commit may name. */
+  listCommittable(): FinishedRange[] {
+    const ranges: { first: bigint; last: bigint; leaderEpoch: number }[] = [];
+    let range: typeof ranges[number] | undefined;
+    // The next owner must not repeat a key's older record, and then skip its newer one.
+    const repeatedKeys = new Set<number | undefined>();
+    for (const { offset, leaderEpoch, keyHash, isCommittable } of this) {
+      if (!isCommittable || repeatedKeys.has(keyHash)) {
+        if (keyHash !== undefined) repeatedKeys.add(keyHash);
+        range = undefined;
+      } else if (range?.leaderEpoch === leaderEpoch) range.last = offset;
+      else ranges.push(range = { first: offset, last: offset, leaderEpoch });
+    }
+    return ranges;
+  }
+
+  /** Lets commits name all records that are finished now. */
+  markCommittable(): void {
+    for (const entry of this) entry.isCommittable = entry.state === "finished";
+  }
+
+  /** Finishes a record unless that delivery of it has ended, and lets commits name it. */
+  commit(record: FetchedRecord): void {
+    const entry = FetchedRecord.getEntry(record);
+    if (entry?.state === "finished" || findOpenEntry(record)) entry!.isCommittable = true;
+    this.settle(record, "finished");
+  }
+
+  /** Notes that the partition continues at an offset, without the records before it. */
+  handleMove(offset: bigint): void {
+    if (this.isEmpty) this.#passedOffset = offset - 1n;
   }
 
   /** Starts the next record, if there is one. Unless it continues a batch, check `isBlocked` first. */
@@ -127,7 +176,7 @@ export class UnfinishedRecords {
     entry.isRunning = true;
     entry.deliveredMs = nowMs;
     entry.batch = undefined;
-    this.firstOffset ??= entry.offset;
+    this.#firstOffset ??= entry.offset;
     return entry;
   }
 
@@ -195,6 +244,7 @@ export class UnfinishedRecords {
 
   /** Forgets the records from `offset` on. */
   dropFrom(offset: bigint): void {
+    if (offset <= this.#passedOffset) this.#passedOffset = offset - 1n;
     const entries = [...this];
     const dropped = entries.filter((entry) => entry.offset >= offset);
     this.#newest = entries[entries.length - dropped.length - 1];
@@ -209,14 +259,17 @@ export class UnfinishedRecords {
     this.#onChange();
   }
 
-  /** Takes records until one does not have to wait for its key. */
+  /** Takes records until one is unfinished, and does not have to wait for its key. */
   #takeFromBuffer(): Entry | undefined {
-    const { buffer } = this.#partition;
+    const { buffer, commits, origin } = this.#partition;
     while (buffer?.canTake()) {
       const entry = this.#append(buffer.take(), "waiting");
-      if (this.#claimKey(entry)) return entry;
+      if (commits.isInherited(entry.offset, entry.leaderEpoch)) {
+        entry.isCommittable = true;
+        this.#update(entry, "finished");
+      } else if (this.#claimKey(entry)) return entry;
       // A view would keep its whole response in memory for as long as it waits.
-      entry.record = FetchedRecord.copy(entry.record!, this.#partition.origin, 1);
+      else entry.record = FetchedRecord.copy(entry.record!, origin, 1);
       if (this.#isFull) break;
     }
     return undefined;
@@ -268,6 +321,7 @@ export class UnfinishedRecords {
     while (this.#oldest?.state === "finished") {
       const oldest = this.#oldest;
       if (!(this.#oldest = oldest.next)) this.#newest = undefined;
+      if (!oldest.isCommittable) this.#passedOffset = oldest.offset;
       this.#unlink(oldest);
     }
     this.#markReady(entry);

@@ -129,6 +129,7 @@ export class FetchBuffer {
         const size = this.#push(
           records instanceof Promise ? await records : records,
           origin,
+          batch.partitionLeaderEpoch,
           endOffset,
         );
         newBytes += size;
@@ -149,13 +150,14 @@ export class FetchBuffer {
   #push(
     records: readonly LogRecord[],
     origin: RecordOrigin,
+    leaderEpoch: number,
     endOffset: bigint | undefined,
   ): number {
     let size = 0;
     for (const record of records) {
       if (record.offset < this.#decodedOffset) continue;
       if (endOffset !== undefined && record.offset >= endOffset) break;
-      this.#records.push(new FetchedRecord(origin, record));
+      this.#records.push(new FetchedRecord(origin, record, 1, leaderEpoch));
       size += getSize(record);
     }
     return size;

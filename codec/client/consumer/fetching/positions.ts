@@ -8,6 +8,7 @@ import { ClientError, isTransient } from "../../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import type { Assignment } from "../assignment.ts";
 import { describeReadError, findEnds } from "./leader_requests.ts";
+import type { FinishedRange } from "../group/finished_offsets.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition, Lookup } from "../partition.ts";
 import type { EpochOffset } from "./leader_epochs.ts";
@@ -119,7 +120,11 @@ export class Positions {
   }
 
   /** Continues at the group's offset, which is negative if it has none. */
-  handleCommitted(partition: AssignedPartition, found: EpochOffset): void {
+  handleCommitted(
+    partition: AssignedPartition,
+    found: EpochOffset,
+    finished: readonly FinishedRange[],
+  ): void {
     const { input } = partition.lookup as Exclude<Lookup, LeaderLookup>;
     const { commits: { committed }, wasSought } = partition;
     if (input && found.offset !== input.end) return partition.continueWith(input.start);
@@ -130,7 +135,7 @@ export class Positions {
       return this.#fail(partition, problem, ADVICE.seek, input.start.offset);
     }
     partition.continueWith(found);
-    partition.commits.handleCommit(found.offset, true);
+    partition.commits.inherit({ offset: found.offset, finished });
   }
 
   /** Returns the `timestamp` of the next ListOffsets request for a lookup. */

@@ -1,22 +1,65 @@
+import type { PartitionOffset } from "../../context/transaction_input.ts";
+import { clipRanges, countOffsets, type FinishedRange } from "./finished_offsets.ts";
+
+/** What to commit for a partition: an offset, and the later records that are finished. */
+export interface Progress extends PartitionOffset {
+  readonly finished: readonly FinishedRange[];
+}
+
+type Extent = Pick<Progress, "offset" | "finished">;
+
 /** What has been committed for one partition, and what the application has asked to commit. */
 export class CommitState {
-  #committed: bigint | undefined;
+  #committed: Extent | undefined;
   #floor = -1n;
   #target = -1n;
+  #inherited: readonly FinishedRange[] = [];
+  /** The first inherited range that the records have not passed. */
+  #nextIndex = 0;
 
   /** The group's offset, as far as the consumer knows. */
   get committed(): bigint | undefined {
-    return this.#committed;
+    return this.#committed?.offset;
   }
 
-  /** The offsets up to here need no commit, because that would go back. A seek resets it. */
+  /** The offsets before this one need no commit, because that would go back. A seek resets it. */
   get floor(): bigint {
     return this.#floor;
   }
 
-  /** The offset after the highest record that the application has passed to `commit`. */
+  /** The offset after the highest record that the application has asked to commit. */
   get target(): bigint {
     return this.#target;
+  }
+
+  /** What former owners have finished. It keeps their epochs, as the log may have changed since. */
+  get inherited(): readonly FinishedRange[] {
+    return this.#inherited;
+  }
+
+  /** Returns a number above 0 if `progress` is ahead of the last commit, and 0 if it is the same. */
+  compare(progress: Extent): bigint {
+    return this.#committed ? compareProgress(progress, this.#committed) : 1n;
+  }
+
+  /** Takes the commit from which the consumer starts. */
+  inherit(commit: Extent): void {
+    this.#inherited = commit.finished;
+    this.#nextIndex = 0;
+    this.handleCommit(commit, true);
+  }
+
+  /** Returns whether a former owner has finished a record. Offsets must ascend, until a rewind. */
+  isInherited(offset: bigint, leaderEpoch: number): boolean {
+    const ranges = this.#inherited;
+    while (this.#nextIndex < ranges.length && ranges[this.#nextIndex]!.last < offset) {
+      this.#nextIndex++;
+    }
+    if (this.#nextIndex === ranges.length || offset < ranges[this.#nextIndex]!.first) return false;
+    if (leaderEpoch === ranges[this.#nextIndex]!.leaderEpoch) return true;
+    // The log was truncated, and this is another record.
+    this.#forgetFrom(offset);
+    return false;
   }
 
   raiseTarget(offset: bigint): void {
@@ -24,23 +67,35 @@ export class CommitState {
   }
 
   /** @param isCurrent Whether the partition has not moved back since the offset was chosen. */
-  handleCommit(offset: bigint, isCurrent: boolean): void {
-    this.#committed = offset;
-    if (isCurrent && offset > this.#floor) this.#floor = offset;
+  handleCommit(commit: Extent, isCurrent: boolean): void {
+    this.#committed = commit;
+    if (isCurrent && commit.offset > this.#floor) this.#floor = commit.offset;
   }
 
   /** Handles that the records from `offset` on will be delivered again. */
   handleRewind(offset: bigint): void {
     if (offset < this.#target) this.#target = offset;
     if (offset < this.#floor) this.#floor = -1n;
+    this.#forgetFrom(offset);
   }
 
   /** Handles a move to anywhere, which the next commit has to show even if it goes back. */
   handleMove(): void {
     this.#floor = -1n;
+    this.#forgetFrom(-1n);
   }
 
   handleNewTopic(): void {
     this.#committed = undefined;
   }
+
+  #forgetFrom(offset: bigint): void {
+    this.#inherited = clipRanges(this.#inherited, 0n, offset);
+    this.#nextIndex = 0;
+  }
+}
+
+/** Returns a number above 0 if `a` spares the next owner more than `b`, and 0 if neither does. */
+export function compareProgress(a: Extent, b: Extent): bigint {
+  return a.offset - b.offset || countOffsets(a.finished) - countOffsets(b.finished);
 }

@@ -20,6 +20,8 @@ import type { AssignedPartition } from "../partition.ts";
 import type { Fetcher } from "../fetching/fetcher.ts";
 import type { Positions } from "../fetching/positions.ts";
 import type { FetchedRecord } from "../shared/record.ts";
+import { CommitMetadata } from "./commit_metadata.ts";
+import { compareProgress, type Progress } from "./commit_state.ts";
 import { createStaleError, getOwner } from "./stale_records.ts";
 
 /** The first version of OffsetFetch that can wait for open transactions (KIP-447). */
@@ -31,7 +33,7 @@ const MAX_UNCONFIRMED_MS = 1_000;
 /** A commit that has not settled. */
 interface Commit {
   /** It is called for each attempt, because the consumer may have moved meanwhile. */
-  select(): readonly PartitionOffset[];
+  select(): readonly Progress[];
   readonly deadlineMs: number;
   resolve(): void;
   reject(error: unknown): void;
@@ -44,16 +46,16 @@ interface Commit {
  * next. It has the offsets of all pending commits, and each gets the result of its own partitions.
  */
 export class Committer {
-  /** Why the last attempt to commit has failed. */
-  lastError: ClientError | undefined;
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
   readonly #membership: Membership;
   readonly #positions: Positions;
   readonly #fetcher: Fetcher;
   readonly #groupId: string;
+  readonly #metadata: CommitMetadata;
   /** Oldest first. */
   readonly #pending = new Set<Commit>();
+  #lastError: ClientError | undefined;
 
   constructor(
     context: ConsumerContext,
@@ -68,9 +70,15 @@ export class Committer {
     this.#membership = membership;
     this.#positions = positions;
     this.#groupId = context.settings.groupId!;
+    this.#metadata = new CommitMetadata(this.#groupId);
     context.tasks.spawn(() => this.#fetchWhenNeeded());
     context.tasks.spawn(() => this.#commitWhenNeeded());
     if (context.settings.enableAutoCommit) context.tasks.spawn(() => this.#commitPeriodically());
+  }
+
+  /** Why the last attempt to commit has failed. */
+  get lastError(): ClientError | undefined {
+    return this.#lastError;
   }
 
   /** Commits the records that are finished now, and fails if a partition is lost meanwhile. */
@@ -82,11 +90,12 @@ export class Committer {
     });
     await this.#commit(() =>
       entries.filter(({ owner, origin, offset }) =>
-        owner.status !== "removed" && owner.origin === origin && offset >= owner.commits.floor
+        owner.status !== "removed" && owner.origin === origin && offset >= owner.commits.floor &&
+        this.exists(owner)
       )
     );
-    const lost = entries.find(({ owner, offset }) =>
-      owner.status === "removed" && (owner.commits.committed ?? -1n) < offset
+    const lost = entries.find((it) =>
+      it.owner.status === "removed" && it.owner.commits.compare(it) > 0n && this.exists(it)
     );
     if (lost) throw createStaleError(lost, "this consumer no longer owns the partition");
   }
@@ -96,10 +105,11 @@ export class Committer {
    * arrive, and undo a later commit. The exception is a partition that has not been fetched yet, whose
    * topic ID may be older than its offset. A deleted topic's offsets are gone with it.
    */
-  #listFinished(partitions: readonly AssignedPartition[]): PartitionOffset[] {
-    return partitions.filter((it) => it.finishedOffset !== undefined && this.exists(it))
-      .filter((it) => it.hasUsedOffset || it.finishedOffset !== it.commits.committed)
-      .map((it) => it.describeOffset(it.finishedOffset!));
+  #listFinished(partitions: readonly AssignedPartition[]): Progress[] {
+    return partitions.filter((it) => it.position !== undefined && this.exists(it)).flatMap((it) => {
+      const progress = it.selectFinished();
+      return it.hasUsedOffset || it.commits.compare(progress) !== 0n ? progress : [];
+    });
   }
 
   exists({ topic, partition }: TopicPartition): boolean {
@@ -111,17 +121,16 @@ export class Committer {
     const last = records.reduce((a, b) => a.offset > b.offset ? a : b);
     this.#positions.expectCommits(this.#assignment);
     const partition = getOwner(this.#assignment, last);
-    for (const record of records) partition.unfinished.settle(record, "finished");
+    for (const record of records) partition.unfinished.commit(record);
     // A later record may have been committed first, and have had to stop at this one.
     partition.commits.raiseTarget(last.offset + 1n);
     this.#assignment.markChanged([partition]);
     await this.#commit(() => {
-      const { commits: { target }, unfinished: { oldestOffset = target } } = getOwner(
-        this.#assignment,
-        last,
-      );
-      const offset = oldestOffset < target ? oldestOffset : target;
-      return offset > partition.commits.floor ? [partition.describeOffset(offset)] : [];
+      const progress = getOwner(this.#assignment, last).selectRequested();
+      const { commits } = partition;
+      const isAhead = progress.offset > commits.floor ||
+        progress.offset === commits.floor && commits.compare(progress) > 0n;
+      return isAhead ? [progress] : [];
     });
   }
 
@@ -177,7 +186,7 @@ export class Committer {
             const route = await this.#membership.findRoute(timeoutMs);
             await this.#send(attempted = this.#selectOffsets(), member, route, timeoutMs);
           } catch (error) {
-            throw this.lastError = toClientError(error);
+            throw this.#lastError = toClientError(error);
           }
         }, oldest.deadlineMs);
       } catch (error) {
@@ -209,8 +218,8 @@ export class Committer {
   }
 
   /** Returns the offsets of each pending commit, and settles those that need no request. */
-  #selectOffsets(): Map<Commit, readonly PartitionOffset[]> {
-    const selected = new Map<Commit, readonly PartitionOffset[]>();
+  #selectOffsets(): Map<Commit, readonly Progress[]> {
+    const selected = new Map<Commit, readonly Progress[]>();
     for (const commit of this.#pending) {
       try {
         const offsets = commit.select();
@@ -225,27 +234,29 @@ export class Committer {
 
   /** Makes one attempt. It throws if some commits have to try again. */
   async #send(
-    commits: ReadonlyMap<Commit, readonly PartitionOffset[]>,
+    commits: ReadonlyMap<Commit, readonly Progress[]>,
     member: MemberIdentity,
     route: Route,
     timeoutMs: number,
   ): Promise<void> {
-    const highest = new Map<string, PartitionOffset>();
+    const highest = new Map<string, Progress>();
     for (const it of [...commits.values()].flat()) {
-      const key = formatPartition(it);
-      if (it.offset > (highest.get(key)?.offset ?? -1n)) highest.set(key, it);
+      const other = highest.get(formatPartition(it));
+      if (!other || compareProgress(it, other) > 0n) highest.set(formatPartition(it), it);
     }
     if (highest.size === 0) return;
     const sent = Array.from(highest.values(), (it) => {
       const partition = this.#assignment.find(it)!;
-      return { partition, handleSuccess: partition.beginCommit(it.offset) };
+      return { partition, handleSuccess: partition.beginCommit(it) };
     });
-    const request = { ...member, topics: toCommitTopics(highest.values()) };
-    const response = await this.#context.call(OffsetCommit, request, route, timeoutMs);
-    const errors = new Map<string, ClientError>();
-    for (const failure of findFailures(response)) {
-      errors.set(formatPartition(failure as TopicPartition), createPartitionError(failure));
-    }
+    const errors = await this.#metadata.commit([...highest.values()], async (offsets) => {
+      const request = { ...member, topics: toCommitTopics(offsets) };
+      const response = await this.#context.call(OffsetCommit, request, route, timeoutMs);
+      return new Map(
+        findFailures(response)
+          .map((it) => [formatPartition(it as TopicPartition), createPartitionError(it)]),
+      );
+    });
     for (const { partition, handleSuccess } of sent) {
       if (errors.has(partition.key)) continue;
       handleSuccess();
@@ -254,7 +265,7 @@ export class Committer {
         this.#assignment.markChanged([partition]);
       }
     }
-    [this.lastError] = errors.values();
+    [this.#lastError] = errors.values();
     if (errors.size === 0) this.#context.counters.commits++;
     const isRetriable = (error: ClientError) =>
       isIdentityError(error) || isTransient(error) && this.exists(error as TopicPartition);
@@ -342,7 +353,8 @@ export class Committer {
         else partition.setError(describeReadError(partition, result));
       } else {
         const { committedOffset: offset, committedLeaderEpoch: leaderEpoch } = result;
-        this.#positions.handleCommitted(partition, { offset, leaderEpoch });
+        const finished = this.#metadata.read(partition.describeOffset(offset), result.metadata);
+        this.#positions.handleCommitted(partition, { offset, leaderEpoch }, finished);
       }
     }
     this.#assignment.markChanged();

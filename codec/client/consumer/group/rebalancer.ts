@@ -1,7 +1,7 @@
 import { ClientError } from "../../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import { type Assignment, listPartitions } from "../assignment.ts";
-import { type Delivery, listStarted } from "../delivery/delivery.ts";
+import type { Delivery } from "../delivery/delivery.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 import type { Consumer } from "../types.ts";
@@ -15,9 +15,6 @@ export interface RebalanceHooks {
   /** Completes the commits that are due. It does not throw if they fail. */
   commit(): Promise<void>;
 }
-
-/** For how long records still start in a revoked partition. The group may be waiting meanwhile. */
-const MAX_DRAIN_MS = 30_000;
 
 type Listener = "onPartitionsAssigned" | "onPartitionsRevoked" | "onPartitionsLost";
 
@@ -141,12 +138,7 @@ export class Rebalancer {
     const partitions = listPartitions(revoked);
     const isLost = () => revoked[0]!.status === "removed";
     for (const partition of revoked) partition.revoke();
-    const { clock, settings } = this.#context;
-    await this.#delivery.drain(revoked, {
-      lastStartMs: clock.nowMs() + Math.min(MAX_DRAIN_MS, settings.maxPollIntervalMs / 2),
-      deadlineMs: Infinity,
-      isCancelled: () => this.#isClosing || isLost(),
-    });
+    await this.#delivery.waitForRecords(revoked, () => this.#isClosing || isLost());
     // The listener comes first, because it may still have to store the results of finished records.
     if (!isLost()) await this.#call("onPartitionsRevoked", partitions);
     if (!isLost()) await this.#hooks.commit();
@@ -159,12 +151,12 @@ export class Rebalancer {
   }
 
   #reportAbandoned(revoked: readonly AssignedPartition[]): void {
-    const busy = revoked.filter((it) => listStarted(it).length > 0);
+    const busy = revoked.filter((it) => it.unfinished.findStarted());
     if (!busy[0] || this.#context.settings.groupId === undefined) return;
     const missing = this.#delivery.isExplicit ? "acknowledged" : "finished";
     const message =
-      `Offset ${listStarted(busy[0])[0]!.offset} of ${busy[0].key} was not ${missing} ` +
-      "in time. The partition's next owner repeats the records from there on.";
+      `Offset ${busy[0].unfinished.findStarted()!.offset} of ${busy[0].key} was not ${missing} ` +
+      "in time. The partition's next owner repeats it.";
     const partitions = listPartitions(busy);
     this.#context.emit({ type: "abandoned", level: "warn", message, partitions });
   }

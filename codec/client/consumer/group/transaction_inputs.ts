@@ -93,7 +93,10 @@ export class TransactionInputs {
         this.#assignment.markChanged([partition]);
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
         if (outcome === "committed") {
-          partition.commits.handleCommit(offset.offset, !!FetchedRecord.findOwner(last));
+          partition.commits.handleCommit(
+            { ...offset, finished: [] },
+            !!FetchedRecord.findOwner(last),
+          );
         } else if (outcome === "unknown") {
           const end = inputs.filter(({ group }) => group === input.group).map((it) => it.offset)
             .filter((it) => formatPartition(it) === partition.key)

@@ -138,7 +138,6 @@ export async function runHandlers<Turn>(
   };
 
   source.openLoop(ordering);
-  source.forEachCount++;
   try {
     while (await source.startTurn(request)) {
       await source.waitUntil(() => runningCount < concurrency);
@@ -146,7 +145,6 @@ export async function runHandlers<Turn>(
   } catch (error) {
     errors.push(error);
   }
-  source.forEachCount--;
   source.notify();
   await source.waitUntil(() => runningCount === 0).catch((error) => errors.push(error));
   if (errors.length === 0) return;

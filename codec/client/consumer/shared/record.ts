@@ -20,10 +20,13 @@ export interface RecordOrigin {
 /** What `UnfinishedRecords` knows about a record. Each delivery passes it on to the next. */
 export interface Entry {
   readonly offset: bigint;
+  readonly leaderEpoch: number;
   readonly size: number;
   state: "waiting" | "started" | "delayed" | "due" | "returned" | "finished" | "dropped";
   /** Whether a handler or the body of a loop has it. */
   isRunning: boolean;
+  /** Whether it is finished, and a commit may say so. */
+  isCommittable: boolean;
   /** Its current delivery, or the next if it is waiting, delayed or due. */
   record: FetchedRecord | undefined;
   /** The batch of that delivery. */
@@ -55,9 +58,16 @@ export class FetchedRecord implements ConsumerRecord {
   readonly headers: ConsumerRecord["headers"];
   readonly deliveryCount: number;
   readonly #origin: RecordOrigin;
+  /** That of its batch, or -1. With the offset, it identifies the record across truncations. */
+  readonly #leaderEpoch: number;
   #entry: Entry | undefined;
 
-  constructor(origin: RecordOrigin, record: Content, deliveryCount: number = 1) {
+  constructor(
+    origin: RecordOrigin,
+    record: Content,
+    deliveryCount: number = 1,
+    leaderEpoch: number = -1,
+  ) {
     this.topic = origin.owner.topic;
     this.partition = origin.owner.partition;
     this.offset = record.offset;
@@ -68,6 +78,7 @@ export class FetchedRecord implements ConsumerRecord {
     this.headers = record.headers as ConsumerRecord["headers"];
     this.deliveryCount = deliveryCount;
     this.#origin = origin;
+    this.#leaderEpoch = leaderEpoch;
   }
 
   /** Replaces a delivery with one that shares no memory with other records. */
@@ -76,7 +87,7 @@ export class FetchedRecord implements ConsumerRecord {
     const copy = (bytes: RecordBytes | null) => bytes && bytes.slice();
     const headers = record.headers.map(({ key, value }) => ({ key, value: copy(value) }));
     const content = { ...record, key: copy(record.key), value: copy(record.value), headers };
-    const delivery = new FetchedRecord(origin, content, deliveryCount);
+    const delivery = new FetchedRecord(origin, content, deliveryCount, record.#leaderEpoch);
     delivery.#entry = record.#entry;
     record.#entry = undefined;
     return delivery;
@@ -85,9 +96,11 @@ export class FetchedRecord implements ConsumerRecord {
   static createEntry(record: FetchedRecord, state: Entry["state"]): Entry {
     return record.#entry = {
       offset: record.offset,
+      leaderEpoch: record.#leaderEpoch,
       size: getSize(record),
       state,
       isRunning: false,
+      isCommittable: false,
       record,
       batch: undefined,
       deliveredMs: -Infinity,

@@ -41,8 +41,6 @@ export interface RecordRequest<Turn, Result> {
 export abstract class RecordSource<Turn> {
   /** Whether the application has received the result of `stop`. */
   hasReportedEnd = false;
-  /** The calls of `forEach` that can still start records. */
-  forEachCount = 0;
   /** When a loop last received or finished a record. */
   lastActiveMs: number;
   readonly isExplicit: boolean;

@@ -1,0 +1,77 @@
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { formatPartition } from "../../cluster/partitions.ts";
+import type { PartitionOffset } from "../../context/transaction_input.ts";
+import { toClientError } from "../../errors/causes.ts";
+import { type ClientError, hasErrorCode, isTransient } from "../../errors/client_error.ts";
+import type { Progress } from "./commit_state.ts";
+import {
+  decodeFinishedOffsets,
+  encodeFinishedOffsets,
+  type FinishedRange,
+  MAX_METADATA_LENGTH,
+} from "./finished_offsets.ts";
+import { isIdentityError } from "./membership.ts";
+
+/** After this many failed requests in a row, the metadata may be what a broker cannot handle. */
+const MAX_FAILURES = 3;
+
+/** The errors of an OffsetCommit response, by `formatPartition`. */
+type Errors = ReadonlyMap<string, ClientError>;
+type Send = (offsets: readonly (PartitionOffset & { metadata?: string })[]) => Promise<Errors>;
+
+/** Adds the finished offsets to a group's commits, and makes sure that no commit fails because of them. */
+export class CommitMetadata {
+  readonly #groupId: string;
+  #maxLength = MAX_METADATA_LENGTH;
+  #failures = 0;
+
+  constructor(groupId: string) {
+    this.#groupId = groupId;
+  }
+
+  read(committed: PartitionOffset, metadata: string | null): FinishedRange[] {
+    return decodeFinishedOffsets({ ...committed, groupId: this.#groupId }, metadata);
+  }
+
+  /** Makes one attempt to commit. If a broker may have rejected the metadata, it goes on without. */
+  async commit(progress: readonly Progress[], send: Send): Promise<Errors> {
+    const maxLength = this.#failures < MAX_FAILURES ? this.#maxLength : 0;
+    const offsets = progress.map((it) => ({
+      ...it,
+      metadata: encodeFinishedOffsets({ ...it, groupId: this.#groupId }, it.finished, maxLength),
+    }));
+    const errors = await send(offsets).catch((error) => {
+      if (mayBeAboutMetadata(toClientError(error))) this.#failures++;
+      throw error;
+    });
+    const suspects = [...errors].filter(([, error]) => mayBeAboutMetadata(error));
+    this.#failures = suspects.some(([, error]) => isTransient(error)) ? this.#failures + 1 : 0;
+    const rejected = new Map(suspects.filter(([, error]) => !isTransient(error)));
+    const longest = offsets.filter((it) => rejected.has(formatPartition(it)))
+      .reduce((max, { metadata }) => Math.max(max, metadata.length), 0);
+    if (longest === 0) return errors;
+    // A broker does not report its limit, which can be for one partition or for the whole request.
+    const { OFFSET_METADATA_TOO_LARGE, INVALID_COMMIT_OFFSET_SIZE } = ErrorCode;
+    const isTooLarge = (error: ClientError) =>
+      hasErrorCode(error, OFFSET_METADATA_TOO_LARGE, INVALID_COMMIT_OFFSET_SIZE);
+    if ([...rejected.values()].some(isTooLarge)) this.#maxLength = Math.floor(longest * 3 / 4);
+    return await send(
+      offsets.map((it) => rejected.has(formatPartition(it)) ? { ...it, metadata: "" } : it),
+    );
+  }
+}
+
+/** Returns `false` for the errors that any commit would have met. */
+function mayBeAboutMetadata(error: ClientError): boolean {
+  if (error.errorCode === undefined) return error.sent === "maybe";
+  return !isIdentityError(error) && !hasErrorCode(
+    error,
+    ErrorCode.NOT_COORDINATOR,
+    ErrorCode.COORDINATOR_NOT_AVAILABLE,
+    ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
+    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+    ErrorCode.UNKNOWN_TOPIC_ID,
+    ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+    ErrorCode.GROUP_AUTHORIZATION_FAILED,
+  );
+}

@@ -1,0 +1,397 @@
+// What a commit says about the records after its offset, and when the next owner skips them.
+
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import { FetchServer } from "kafka-wire/messages/fetch";
+import { MetadataServer } from "kafka-wire/messages/metadata";
+import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
+import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
+import {
+  decodeFinishedOffsets,
+  encodeFinishedOffsets,
+  type FinishedRange,
+  MAX_METADATA_LENGTH,
+} from "../../../codec/client/consumer/group/finished_offsets.ts";
+import {
+  describeGroups,
+  EAGER,
+  encodeOffsets,
+  LOADING,
+  MANUAL,
+  ONE_PARTITION,
+  P0,
+  range,
+  RARE_COMMITS,
+  type Reader,
+  replaceTopic,
+  type Scenario,
+  scenario,
+} from "./harness.ts";
+
+const SUBJECT = { groupId: "g", topicId: "AAAAAAAAAAAAAAAAAAAAAg", partition: 1, offset: 10n };
+
+const toRange = (first: number, last = first, leaderEpoch = 0): FinishedRange => (
+  { first: BigInt(first), last: BigInt(last), leaderEpoch }
+);
+const encode = (ranges: readonly FinishedRange[], maxLength = MAX_METADATA_LENGTH) =>
+  encodeFinishedOffsets(SUBJECT, ranges, maxLength);
+const roundTrip = (...args: Parameters<typeof encode>) =>
+  decodeFinishedOffsets(SUBJECT, encode(...args));
+
+/** Starts a member that keeps retrying the records at these offsets, and finishes the others. */
+async function startMember(t: Scenario, failing: number[], options?: ConsumerOptions) {
+  const handle = (record: ConsumerRecord) => {
+    if (failing.includes(Number(record.offset))) reader.consumer.retry(record, { delayMs: 1e6 });
+  };
+  const reader: Reader = await t.start({ ...EAGER, ...options }, handle, 10, "key");
+  await t.sleep(6_000);
+  return reader;
+}
+
+/** Runs such a member until it closes, and returns the offsets that it has received. */
+async function runMember(t: Scenario, failing: number[] = [], options?: ConsumerOptions) {
+  const reader = await startMember(t, failing, options);
+  await reader.consumer.close();
+  return reader.offsets();
+}
+
+function getMetadata(t: Scenario): string {
+  return t.cluster.offsets.get("g", "orders", 0)!.metadata;
+}
+
+describe("The metadata of finished offsets", () => {
+  const RANGES = [toRange(11, 20, 3), toRange(22, 22, 3), toRange(23, 1_000, 4)];
+
+  it("keeps its format, which running members of older versions read", () => {
+    expect(encode(RANGES)).toBe(
+      "kafka-wire/1 e771a4d8 AAAAAAAAAAAAAAAAAAAAAg 1 10 IhVVAHpA 84c24f50",
+    );
+  });
+
+  it("returns any ranges, with any gaps and epochs", () => {
+    const size = fc.oneof(fc.bigInt(0n, 3n), fc.bigInt(0n, 2n ** 50n));
+    const steps = fc.array(fc.tuple(size, size, fc.nat(1_000)), { maxLength: 50 });
+    fc.assert(fc.property(steps, (steps) => {
+      let previous = { first: 0n, last: SUBJECT.offset - 1n, leaderEpoch: 0 };
+      const ranges = steps.map(([gap, length, increase]) => {
+        const first = previous.last + 1n + gap;
+        const leaderEpoch = previous.leaderEpoch + increase;
+        return previous = { first, last: first + length, leaderEpoch };
+      });
+      expect(roundTrip(ranges)).toEqual(ranges);
+    }));
+  });
+
+  it("has space for 5,000 records of which every other one is finished", () => {
+    const ranges = range(0, 2_500).map((i) => toRange(11 + 2 * i));
+    expect(roundTrip(ranges)).toEqual(ranges);
+  });
+
+  it("keeps the lowest ranges that fit, and none after one that does not", () => {
+    const ranges = [toRange(11), toRange(2 ** 50), toRange(2 ** 50 + 2)];
+    for (const maxLength of range(0, encode(ranges).length)) {
+      const kept = roundTrip(ranges, maxLength);
+      expect(encode(ranges, maxLength).length).toBeLessThanOrEqual(maxLength);
+      expect(kept).toEqual(ranges.slice(0, Math.min(kept.length, 2)));
+    }
+  });
+
+  it("ends before a range without an epoch, or with a lower one", () => {
+    for (const leaderEpoch of [-1, 2]) {
+      const ranges = [toRange(11, 11, 3), toRange(13, 13, leaderEpoch), toRange(15, 15, 3)];
+      expect(roundTrip(ranges)).toEqual(ranges.slice(0, 1));
+    }
+    expect(encode([toRange(11, 11, -1)])).toBe("");
+  });
+
+  it("is ignored for another group, topic ID, partition or offset", () => {
+    const others = [{ groupId: "h" }, { topicId: ZERO_UUID }, { topicId: undefined }];
+    for (const other of [...others, { partition: 11 }, { offset: 1n }, { offset: 11n }]) {
+      expect(decodeFinishedOffsets({ ...SUBJECT, ...other }, encode(RANGES))).toEqual([]);
+    }
+  });
+
+  it("is ignored if any character is changed, or if it is cut short", () => {
+    const metadata = encode(RANGES);
+    for (const i of range(0, metadata.length)) {
+      const changed = metadata.slice(0, i) + (metadata[i] === "1" ? "2" : "1") +
+        metadata.slice(i + 1);
+      expect(decodeFinishedOffsets(SUBJECT, changed)).toEqual([]);
+      expect(decodeFinishedOffsets(SUBJECT, metadata.slice(0, i))).toEqual([]);
+    }
+  });
+});
+
+describeGroups("A handover", (group) => {
+  scenario("repeats only the unfinished records", async (t) => {
+    for (const partition of [0, 1]) t.append(10, partition);
+    await startMember(t, [2, 7], { ...group, ...RARE_COMMITS });
+    const next = await startMember(t, [], group);
+    await t.until(() => next.owned.length === 1);
+    const [moved] = next.owned;
+    await t.until(() => t.committed(moved) === 10);
+    expect(next.offsets(moved)).toEqual([2, 7]);
+  });
+});
+
+describe("Finished offsets", () => {
+  const test = (name: string, body: (t: Scenario) => Promise<void>) =>
+    scenario(name, body, ONE_PARTITION);
+
+  test("are not written by a consumer that finishes its records in order", async (t) => {
+    t.append(10);
+    const reader = await t.start({ ...EAGER, autoCommitIntervalMs: 50 }, () => t.sleep(100));
+    await t.until(() => t.committed() === 10);
+    const commits = reader.requests("OffsetCommit").map(({ topics }) => topics[0].partitions[0]);
+    expect([...new Set(commits.map((it) => it.committedMetadata))]).toEqual([""]);
+  });
+
+  test("leave a crash to repeat only what has finished since the last commit", async (t) => {
+    t.append(10);
+    const first = await startMember(t, [2], { sessionTimeoutMs: 6_000 });
+    await t.until(() => getMetadata(t));
+    first.isolate();
+    t.append(2);
+    const next = await t.start(EAGER);
+    await t.until(() => t.committed() === 12, 40_000);
+    expect(next.offsets()).toEqual([2, 10, 11]);
+  });
+
+  test("survive a chain of owners, and end with the last unfinished record", async (t) => {
+    t.append(10);
+    await runMember(t, [2, 5, 8]);
+    t.append(2);
+    expect(await runMember(t, [2, 8, 10])).toEqual([2, 5, 8, 10, 11]);
+    expect(await runMember(t, [8, 10])).toEqual([2, 8, 10]);
+    expect([t.committed(), await runMember(t)]).toEqual([8, [8, 10]]);
+    expect([t.committed(), getMetadata(t)]).toEqual([12, ""]);
+  });
+
+  for (const options of [EAGER, MANUAL]) {
+    const how = options === MANUAL ? "by hand" : "automatically";
+    test(`survive an owner that commits ${how} before it has read them`, async (t) => {
+      t.append(10);
+      await runMember(t, [2, 5]);
+      const consumer = await t.connectConsumer(options);
+      await consumer.forEach(async (record) => {
+        if (options === MANUAL) await consumer.commit(record);
+        void consumer.close();
+      });
+      expect([t.committed(), await runMember(t)]).toEqual([3, [5]]);
+    });
+  }
+
+  test("span the gaps of compaction and transactions", async (t) => {
+    const offsets = [0, 1_000, 1_001, 5_000_000, 5_000_100];
+    t.append(1);
+    t.on(FetchServer, (request, next) => {
+      const response = next(request)!;
+      const { fetchOffset } = request.topics[0]?.partitions[0] ?? {};
+      if (fetchOffset === undefined || fetchOffset > 5_000_100n) return null;
+      const end = { highWatermark: 5_000_101n, lastStableOffset: 5_000_101n, errorCode: 0 };
+      const records = encodeOffsets(offsets, { partitionLeaderEpoch: 0 });
+      const [topic] = response.responses;
+      const partitions = [{ ...topic!.partitions[0]!, ...end, records }];
+      return { ...response, responses: [{ ...topic!, partitions }] };
+    });
+    await runMember(t, [0, 5_000_000]);
+    expect(await runMember(t)).toEqual([0, 5_000_000]);
+  });
+
+  test("do not apply to the records that have replaced them after a truncation", async (t) => {
+    t.append(10);
+    await runMember(t, [2]);
+    t.cluster.truncate("orders", 0, 6n);
+    t.append(5);
+    expect(await runMember(t)).toEqual([2, 6, 7, 8, 9, 10]);
+  });
+
+  test("keep their epochs with an owner that only passes them on", async (t) => {
+    t.append(10);
+    await runMember(t, [2, 3]);
+    t.cluster.truncate("orders", 0, 6n);
+    t.append(4);
+    const consumer = await t.connectConsumer(EAGER);
+    await consumer.forEach(() => void consumer.close());
+    expect([t.committed(), await runMember(t)]).toEqual([3, [3, 6, 7, 8, 9]]);
+  });
+
+  test("keep the epochs of their records when the leader has changed since", async (t) => {
+    t.append(4);
+    t.moveLeader();
+    t.append(4);
+    const reader = await startMember(t, [1], RARE_COMMITS);
+    t.moveLeader();
+    await t.sleep(2_000);
+    await reader.consumer.close();
+    expect(await runMember(t)).toEqual([1]);
+  });
+
+  test("do not apply to a topic that has been created again", async (t) => {
+    t.append(10);
+    await runMember(t, [0]);
+    const committed = t.cluster.offsets.get("g", "orders", 0)!;
+    replaceTopic(t, 10);
+    t.cluster.offsets.commit("g", committed);
+    expect(await runMember(t)).toEqual(range(0, 10));
+  });
+
+  test("are forgotten if the topic is created again before they are read", async (t) => {
+    t.append(10);
+    await runMember(t, [0]);
+    const reader = await t.connect({ ...EAGER, metadataMaxAgeMs: 1_000 });
+    await t.sleep(6_000);
+    replaceTopic(t, 10);
+    await t.sleep(6_000);
+    reader.read();
+    await t.until(() => t.committed() === 10);
+    expect(reader.offsets()).toEqual(range(0, 10));
+  });
+
+  test("are not written without topic IDs", async (t) => {
+    t.on(MetadataServer, (request, next) => {
+      const response = next(request)!;
+      return { ...response, topics: response.topics.map((it) => ({ ...it, topicId: ZERO_UUID })) };
+    });
+    t.append(4);
+    await runMember(t, [1]);
+    expect([getMetadata(t), await runMember(t)]).toEqual(["", [1, 2, 3]]);
+  });
+
+  test("are forgotten by a seek, even to the committed offset", async (t) => {
+    t.append(5);
+    await runMember(t, [1]);
+    const reader = await t.connect(EAGER);
+    await t.until(() => reader.consumer.assignment()[0]?.committed === 1n);
+    reader.consumer.seek(P0, 1n);
+    await reader.consumer.close();
+    expect(await runMember(t)).toEqual([1, 2, 3, 4]);
+  });
+
+  test("are forgotten by the admin client's reset to the same offset", async (t) => {
+    t.append(5);
+    await runMember(t, [1]);
+    await (await t.connectAdmin()).resetOffsets("g", { topic: "orders", to: 1n });
+    expect(await runMember(t)).toEqual([1, 2, 3, 4]);
+  });
+
+  test("are forgotten when retention has deleted the committed offset", async (t) => {
+    t.append(6);
+    await runMember(t, [1]);
+    t.log().deleteBefore(3n);
+    expect(await runMember(t)).toEqual([3, 4, 5]);
+  });
+
+  for (
+    const name of ["OFFSET_METADATA_TOO_LARGE", "INVALID_REQUEST", "UNKNOWN_SERVER_ERROR"] as const
+  ) {
+    test(`are left out if the broker responds to them with ${name}`, async (t) => {
+      t.on(OffsetCommitServer, (request, next) => {
+        const { name: topic, topicId, partitions: [first] } = request.topics[0]!;
+        if (!first!.committedMetadata) return next(request);
+        const partitions = [{ partitionIndex: 0, errorCode: ErrorCode[name] }];
+        return {
+          ...next({ ...request, topics: [] })!,
+          topics: [{ name: topic, topicId, partitions }],
+        };
+      });
+      t.append(4);
+      const reader = await startMember(t, [1], RARE_COMMITS);
+      await reader.consumer.close();
+      expect([t.committed(), reader.events("commitFailed")]).toEqual([1, []]);
+    });
+  }
+
+  test("are still written after the coordinator has been unavailable", async (t) => {
+    t.append(4);
+    const reader = await startMember(t, [1], RARE_COMMITS);
+    t.fail("OffsetCommit", LOADING, 4);
+    await reader.consumer.close();
+    expect(await runMember(t)).toEqual([1]);
+  });
+
+  scenario("shrink to a limit that the broker has shown", async (t) => {
+    t.append(400);
+    const failing = range(0, 200).map((i) => 2 * i);
+    const reader = await startMember(t, failing, { autoCommitIntervalMs: 500 });
+    await t.until(() => getMetadata(t));
+    await reader.consumer.close();
+    const skipped = 400 - (await runMember(t)).length;
+    expect(skipped).toBeGreaterThan(0);
+    expect(skipped).toBeLessThan(200);
+  }, { ...ONE_PARTITION, defaultConfigs: { "offset.metadata.max.bytes": "100" } });
+
+  test("that cannot be committed make close reject", async (t) => {
+    t.append(1);
+    const reader = await startMember(t, [0]);
+    t.fail("OffsetCommit", LOADING, Infinity);
+    t.append(1);
+    await t.until(() => reader.records.length === 2);
+    await expect(reader.consumer.close()).rejects.toThrow(/will be delivered again/);
+  });
+});
+
+describe("commit(records)", () => {
+  const test = (name: string, body: (t: Scenario) => Promise<void>) =>
+    scenario(name, body, ONE_PARTITION);
+
+  test("names only the records that it was given", async (t) => {
+    t.append(6);
+    const { consumer, records } = await startMember(t, [0], MANUAL);
+    await consumer.commit(records[2]);
+    await consumer.commit([records[4]!]);
+    await consumer.close();
+    expect(await runMember(t)).toEqual([0, 1, 3, 5]);
+  });
+
+  test("leaves out a record whose key would be repeated from an older one", async (t) => {
+    t.cluster.appendRecords("orders", [..."abbc"].map((key) => ({ key })));
+    const { consumer, records } = await startMember(t, [0], MANUAL);
+    await consumer.commit(records.filter(({ offset }) => offset >= 2n));
+    await consumer.close();
+    expect((await runMember(t)).sort()).toEqual([0, 1, 2]);
+  });
+
+  test("keeps what commit() has named", async (t) => {
+    t.append(3);
+    const { consumer, records } = await startMember(t, [0], MANUAL);
+    await consumer.commit();
+    t.append(2);
+    await t.until(() => records.length === 5);
+    await consumer.commit(records[4]);
+    await consumer.close();
+    expect(await runMember(t)).toEqual([0, 3]);
+  });
+
+  test("does not pass the records that the loop has passed since", async (t) => {
+    t.append(6);
+    const { consumer, records } = await startMember(t, [], MANUAL);
+    await consumer.commit(records[2]);
+    expect([t.committed(), getMetadata(t)]).toEqual([3, ""]);
+  });
+
+  test("does not pass the records that a seek has passed since", async (t) => {
+    t.append(6);
+    const consumer = await t.connectConsumer(MANUAL);
+    for await (const record of consumer) {
+      consumer.seek(P0, 4n);
+      await consumer.commit(record);
+      break;
+    }
+    expect(t.committed()).toBe(1);
+  });
+
+  for (const maxPollRecords of [500]) {
+    test(`passes the markers after the last record (maxPollRecords ${maxPollRecords})`, async (t) => {
+      const producer = await t.connectProducer({ transactionalId: "shop" });
+      await producer.transaction((transaction) => transaction.send({ ...P0, value: "paid" }));
+      const consumer = await t.connectConsumer({ ...MANUAL, maxPollRecords });
+      for await (const record of consumer) {
+        await consumer.commit(record);
+        break;
+      }
+      expect(t.committed()).toBe(2);
+    });
+  }
+});
