@@ -314,8 +314,7 @@ class ConsumerImpl {
         partition,
       });
     }
-    assigned.seek(position);
-    this.#assignment.markChanged([assigned]);
+    this.#delivery.seek(assigned, position, target instanceof FetchedRecord ? target : undefined);
   }
 
   metrics(): ConsumerMetrics {

@@ -43,6 +43,8 @@ export type Lookup =
 /** Where a partition was before a seek. */
 interface BeforeSeek {
   readonly position: bigint | undefined;
+  /** Only a target beyond this offset is a seek forward. */
+  readonly deliveredEnd: bigint;
   readonly origin: RecordOrigin;
 }
 
@@ -296,27 +298,55 @@ export class AssignedPartition implements TopicPartition {
     if (this.#stopOffset === undefined || offset < this.#stopOffset) this.#stopOffset = offset;
   }
 
-  /** Continues at the application's choice. */
-  seek(position: Position): void {
-    const beforeSeek: BeforeSeek = Object(this.#lookup).beforeSeek ??
-      { position: this.loopPosition, origin: this.#origin };
-    if (typeof position === "bigint") {
-      this.completeSeek(beforeSeek, position);
-      this.restart({ offset: position, leaderEpoch: -1 }, position);
-    } else if (typeof position === "string") this.restart({ type: position });
-    else {
+  /**
+   * Continues at the application's choice. Concurrent handlers cannot know the position, so a target
+   * up to the end of the delivered records skips nothing: the records from there on come again, and
+   * the earlier ones still have to finish. Only a later target drops them.
+   *
+   * @param deliveredEnd The offset after the highest delivered record, or -1.
+   */
+  seek(position: Position, deliveredEnd: bigint = -1n): void {
+    const { loopPosition = -1n } = this;
+    const beforeSeek: BeforeSeek = Object(this.#lookup).beforeSeek ?? {
+      position: this.position,
+      deliveredEnd: loopPosition > deliveredEnd ? loopPosition : deliveredEnd,
+      origin: this.#origin,
+    };
+    this.#wasSought = true;
+    if (typeof position === "string") this.restart({ type: position });
+    else if (typeof position !== "bigint") {
       // Until the lookup shows which records remain, none can be committed.
       this.#endOrigin(-1n);
       this.continueWith({ type: "time", timestamp: BigInt(position.getTime()), beforeSeek });
+    } else if (position > beforeSeek.deliveredEnd || !this.#mayContinueBefore(position)) {
+      this.#dropForSeek(beforeSeek, position);
+      this.restart({ offset: position, leaderEpoch: -1 }, position);
+      this.#isSought = true;
     }
-    this.#isSought = typeof position === "bigint";
-    this.#wasSought = true;
+    // Otherwise an earlier seek has gone further back, and the target will come again anyway.
   }
 
-  /** A seek forward drops all unfinished records. Any other keeps those before its target. */
-  completeSeek({ position, origin }: BeforeSeek, target: bigint): void {
+  /** Continues at the offset that a seek to a time has found. */
+  completeSeek(beforeSeek: BeforeSeek, found: EpochOffset): void {
+    const { position = found.offset, deliveredEnd } = beforeSeek;
+    const wouldSkip = found.offset > position && found.offset <= deliveredEnd;
+    this.#dropForSeek(beforeSeek, found.offset);
+    this.continueWith(wouldSkip ? { offset: position, leaderEpoch: -1 } : found);
+  }
+
+  #dropForSeek({ deliveredEnd, origin }: BeforeSeek, target: bigint): void {
     for (let { end } = origin; end; end = end.next.end) end.offset = target;
-    this.unfinished.dropFrom(target > (position ?? target) ? -1n : target);
+    this.unfinished.dropFrom(target > deliveredEnd ? -1n : target);
+  }
+
+  /** Returns whether it is about to deliver, or may be, records from before an offset. */
+  #mayContinueBefore(offset: bigint): boolean {
+    const lookup = this.#lookup;
+    if (!lookup) return this.position! < offset;
+    if (this.#error) return false;
+    if (lookup.type === "committed") return (lookup.input?.start.offset ?? -1n) < offset;
+    const from = lookup.invalidOffset ?? lookup.beforeSeek?.position;
+    return from === undefined ? lookup.type !== "end" : from < offset;
   }
 
   /** Continues elsewhere. Delivered records from `validBefore` on can no longer be committed. */

@@ -5,9 +5,9 @@ import { Decoder } from "./decoder.ts";
 import { describeReadError } from "../fetching/leader_requests.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
-import type { Entry, FetchedRecord } from "../shared/record.ts";
+import { type Entry, FetchedRecord } from "../shared/record.ts";
 import { type Progress, type RecordRequest, RecordSource } from "../shared/record_source.ts";
-import type { ForEachOptions } from "../types.ts";
+import type { ForEachOptions, Position } from "../types.ts";
 
 /**
  * How long a rebalance waits for acknowledgements that no record waits for. An application that
@@ -106,6 +106,28 @@ export class Delivery extends RecordSource<Turn> {
     const [turn] = this.#turns.get(partition.key) ?? [];
     const isShared = this.#isConcurrent && turn?.partition === partition && !partition.error;
     return turn && !isShared || !partition.error && partition.unfinished.isBlocked;
+  }
+
+  /** Moves a partition. `record` is the one that the application has passed in its place, if any. */
+  seek(partition: AssignedPartition, position: Position, record?: FetchedRecord): void {
+    const { clock, settings } = this.#context;
+    const { unfinished } = partition;
+    let highest = unfinished.findHighestDelivered(clock.nowMs() - settings.maxPollIntervalMs);
+    // A handler that has outlasted an earlier assignment must not move this one forward either. Only
+    // `onPartitionsAssigned` can be told from it.
+    const turns = partition.status === "starting" ? [] : [...this.#turns.get(partition.key) ?? []];
+    const entries = turns.flatMap(({ entries }) => entries);
+    const lost = record?.signal.aborted && FetchedRecord.getEntry(record);
+    if (lost && lost.state === "dropped") entries.push(lost);
+    for (const { offset } of entries) if (offset > highest) highest = offset;
+
+    const isValid = !record || FetchedRecord.findOwner(record) === partition;
+    const unwanted = record?.offset ?? highest;
+    if (isValid && position === unwanted + 1n) unfinished.skip(unwanted, record);
+    partition.seek(position, highest < 0n ? -1n : highest + 1n);
+    if (record) unfinished.release(record);
+    this.#assignment.markChanged([partition]);
+    this.#wake(partition);
   }
 
   /** Whether any record is in progress. The handlers of lost partitions count too. */

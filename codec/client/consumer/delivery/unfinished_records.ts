@@ -60,6 +60,8 @@ export class UnfinishedRecords {
   readonly #keys = new Map<number, Entry[]>();
   /** The delayed entries, and how to cancel their timers. */
   readonly #timers = new Map<Entry, () => void>();
+  /** The deliveries that were dropped while the application had them, until it settles them. */
+  readonly #superseded = new Set<Entry>();
   #firstOffset: bigint | undefined;
   #passedOffset = -1n;
 
@@ -134,6 +136,35 @@ export class UnfinishedRecords {
     return [...this].filter(({ state }) => state === "started");
   }
 
+  /**
+   * Returns the offset of the highest delivered record, or -1. One that was dropped counts until the
+   * application settles it, unless it was delivered before `expiredMs`.
+   */
+  findHighestDelivered(expiredMs: number): bigint {
+    let highest = -1n;
+    for (const { state, offset } of this) if (state !== "waiting") highest = offset;
+    for (const entry of this.#superseded) {
+      if (entry.deliveredMs < expiredMs) this.#superseded.delete(entry);
+      else if (entry.offset > highest) highest = entry.offset;
+    }
+    return highest;
+  }
+
+  /** Finishes a record that the application does not want. One in progress stays, unless it is `named`. */
+  skip(offset: bigint, named?: FetchedRecord): void {
+    const entry = [...this].find((it) => it.offset === offset);
+    if (!entry?.record || entry.state === "waiting") return;
+    if (entry.state === "started" && entry.record !== named) return;
+    this.#cancelRetry(entry);
+    this.#update(entry, "finished");
+    this.#onChange();
+  }
+
+  /** Notes that the application is done with a delivery, in case a seek has dropped it. */
+  release(record: FetchedRecord): void {
+    if (this.#superseded.size > 0) this.#superseded.delete(FetchedRecord.getEntry(record)!);
+  }
+
   /** Returns the finished records that a commit may name. */
   listCommittable(): FinishedRange[] {
     const ranges: { first: bigint; last: bigint; leaderEpoch: number }[] = [];
@@ -183,13 +214,14 @@ export class UnfinishedRecords {
   /** Records that the handler has returned, and what that means if it has not settled its record. */
   stop(entry: Entry, outcome: "finished" | "started" | "returned"): void {
     entry.isRunning = false;
+    if (entry.state === "dropped" && outcome !== "started") this.#superseded.delete(entry);
     this.#update(entry, entry.state === "started" ? outcome : entry.state);
   }
 
   /** Finishes a record or makes it the next to be delivered, unless that delivery of it has ended. */
   settle(record: FetchedRecord, outcome: "finished" | "returned"): void {
     const entry = findOpenEntry(record);
-    if (!entry) return;
+    if (!entry) return this.release(record);
     this.#update(entry, outcome);
     this.#onChange();
   }
@@ -197,7 +229,7 @@ export class UnfinishedRecords {
   /** Delivers a record again when `setTimer` calls back, unless that delivery of it has ended. */
   retry(record: FetchedRecord, setTimer: SetTimer): void {
     const entry = findOpenEntry(record);
-    if (!entry) return;
+    if (!entry) return this.release(record);
     entry.record = this.#copyForRedelivery(entry.record!);
     entry.batch = undefined;
     entry.state = "delayed";
@@ -229,6 +261,7 @@ export class UnfinishedRecords {
    */
   reset(): void {
     this.#keys.clear();
+    this.#superseded.clear();
     this.#ready = [];
     for (const entry of this) {
       if (entry.state === "started") entry.state = "returned";
@@ -251,8 +284,8 @@ export class UnfinishedRecords {
     if (this.#newest) this.#newest.next = undefined;
     else this.#oldest = undefined;
     for (const entry of dropped) {
-      this.#timers.get(entry)?.();
-      this.#timers.delete(entry);
+      if (entry.state === "started") this.#superseded.add(entry);
+      this.#cancelRetry(entry);
       this.#unlink(entry);
       this.#update(entry, "dropped");
     }
@@ -273,6 +306,11 @@ export class UnfinishedRecords {
       if (this.#isFull) break;
     }
     return undefined;
+  }
+
+  #cancelRetry(entry: Entry): void {
+    this.#timers.get(entry)?.();
+    this.#timers.delete(entry);
   }
 
   #copyForRedelivery(record: FetchedRecord): FetchedRecord {

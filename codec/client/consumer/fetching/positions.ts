@@ -154,10 +154,11 @@ export class Positions {
       const problem = "that offset is beyond the end of the log";
       return this.#fail(partition, problem, ADVICE.seek, invalidOffset);
     }
+    const target = found.offset < 0n && end ? end : found;
+    if (lookup.beforeSeek) partition.completeSeek(lookup.beforeSeek, target);
     // Without topic IDs, only this shows that the delivered records belong to another log.
-    if (found.offset < (invalidOffset ?? -1n)) partition.restart(found);
-    else partition.continueWith(found.offset < 0n && end ? end : found);
-    if (lookup.beforeSeek) partition.completeSeek(lookup.beforeSeek, partition.position!);
+    else if (found.offset < (invalidOffset ?? -1n)) partition.restart(found);
+    else partition.continueWith(target);
     // This leader has just reported the offset.
     partition.replicas.confirmPosition();
     if (invalidOffset !== undefined) {

@@ -1,0 +1,194 @@
+// What a seek skips and repeats while several records are in progress.
+
+import { describe, expect } from "vitest";
+import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import {
+  EAGER,
+  ONE_PARTITION,
+  P0,
+  range,
+  type Reader,
+  type Scenario,
+  scenario,
+} from "./harness.ts";
+
+const EXPLICIT = { ...EAGER, acknowledgementMode: "explicit" } as const;
+
+function test(name: string, body: (t: Scenario) => Promise<void>): void {
+  scenario(name, body, ONE_PARTITION);
+}
+
+/** Starts a member whose handlers of the first `count` deliveries wait for `end`. */
+async function startHeld(t: Scenario, count: number, options: ConsumerOptions = EAGER) {
+  let end = () => {};
+  const ending = new Promise<void>((resolve) => end = resolve);
+  t.append(count);
+  const handle = () => reader.records.length <= count && ending;
+  const reader: Reader = await t.start(options, handle, count, "unordered");
+  await t.until(() => reader.records.length === count);
+  const listRepeated = async () => {
+    end();
+    await t.sleep(3_000);
+    return reader.offsets().slice(count);
+  };
+  return { consumer: reader.consumer, records: reader.records, listRepeated };
+}
+
+describe("Seeks of concurrent handlers", () => {
+  for (const form of ["the record", "its partition"]) {
+    const toTarget = (record: ConsumerRecord) => form === "the record" ? record : P0;
+
+    for (const order of [[1, 3, 2], [3, 2, 1], [2, 1, 3]]) {
+      test(`to ${form} at offsets ${order} repeat everything from the lowest`, async (t) => {
+        const { consumer, records, listRepeated } = await startHeld(t, 5);
+        for (const i of order) consumer.seek(toTarget(records[i]!), BigInt(i));
+        expect(await listRepeated()).toEqual([1, 2, 3, 4]);
+      });
+    }
+
+    test(`to ${form} skip nothing if the work outlasts the handlers`, async (t) => {
+      t.append(5);
+      const reader = await t.start(EXPLICIT, undefined, 5, "unordered");
+      await t.until(() => reader.records.length === 5);
+      for (const record of reader.records.splice(0)) {
+        reader.consumer.seek(toTarget(record), record.offset);
+      }
+      await t.sleep(3_000);
+      expect(reader.offsets()).toEqual(range(0, 5));
+    });
+  }
+
+  test("to the offset after the last record skip nothing after a seek back", async (t) => {
+    const { consumer, records, listRepeated } = await startHeld(t, 3);
+    consumer.seek(records[0]!, 0n);
+    consumer.seek(records[2]!, 3n);
+    expect(await listRepeated()).toEqual([0, 1, 2]);
+  });
+
+  for (const position of ["start", new Date(0)] as const) {
+    const name = position === "start" ? "the start" : "a time";
+    test(`do not undo a seek to ${name} that has gone further back`, async (t) => {
+      const { consumer, records, listRepeated } = await startHeld(t, 3);
+      consumer.seek(P0, position);
+      if (position !== "start") await t.sleep(1_000);
+      consumer.seek(records[2]!, 2n);
+      expect(await listRepeated()).toEqual([0, 1, 2]);
+    });
+  }
+
+  test("to a time within the delivered records skip nothing after a seek back", async (t) => {
+    t.cluster.appendRecords("orders", range(0, 3).map((i) => ({ timestamp: 1_000 * i })));
+    const reader: Reader = await t.start(EAGER, () => t.sleep(2_000), 3, "unordered");
+    await t.until(() => reader.records.length === 3, 5_000);
+    reader.consumer.seek(P0, 0n);
+    reader.consumer.seek(P0, new Date(2_000));
+    await t.sleep(5_000);
+    expect(reader.offsets().slice(3)).toEqual([0, 1, 2]);
+  });
+
+  test("come back from a seek to the end", async (t) => {
+    const { consumer, records, listRepeated } = await startHeld(t, 3);
+    consumer.seek(P0, "end");
+    consumer.seek(records[1]!, 1n);
+    expect(await listRepeated()).toEqual([1, 2]);
+  });
+
+  test("skip nothing after the partition was lost and assigned again", async (t) => {
+    const { consumer, records, listRepeated } = await startHeld(t, 3);
+    t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+    await t.until(() => records[0]!.signal.aborted && consumer.assignment()[0]?.position === 0n);
+    consumer.seek(P0, 2n);
+    expect(await listRepeated()).toEqual([0, 1, 2]);
+  });
+
+  test("skip nothing for an unacknowledged record of an earlier assignment", async (t) => {
+    t.append(3);
+    const { consumer, records } = await t.start(EXPLICIT);
+    await t.until(() => records.length === 3);
+    consumer.pause();
+    t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+    await t.until(() => records[0]!.signal.aborted && consumer.assignment()[0]?.position === 0n);
+    consumer.seek(records[2]!, 2n);
+    expect(consumer.assignment()[0]!.position).toBe(0n);
+  });
+});
+
+describe("A seek to the offset after a record", () => {
+  test("finishes that record, and keeps those that wait for a retry or a key", async (t) => {
+    t.cluster.appendRecords("orders", [..."aab"].map((key) => ({ key })));
+    const reader: Reader = await t.start(
+      EXPLICIT,
+      (record) => {
+        if (record.offset === 2n) reader.consumer.seek(record, 3n);
+        else if (reader.records.length === 1) reader.consumer.retry(record);
+        else reader.consumer.acknowledge(record);
+      },
+      5,
+      "key",
+    );
+    await t.until(() => t.committed() === 3);
+    expect(reader.offsets()).toEqual([0, 2, 0, 1]);
+  });
+
+  test("gives up that record if it waits for a retry, or its handler has thrown", async (t) => {
+    t.append(3);
+    const reader = await t.connect(EAGER);
+    const handle = (record: ConsumerRecord) => {
+      if (record.offset === 0n) reader.consumer.retry(record, { delayMs: 60_000 });
+      else if (record.offset === 1n) {
+        return t.sleep(100).then(() => Promise.reject(new Error("no")));
+      }
+    };
+    await expect(reader.read(handle, 5, "unordered")).rejects.toThrow("no");
+    for (const i of [1, 0]) reader.consumer.seek(reader.records[i]!, BigInt(i + 1));
+    reader.read();
+    await t.until(() => t.committed() === 3);
+    expect(reader.offsets().slice(3)).toEqual([1, 2]);
+  });
+
+  test("keeps that record if it is in progress, and only its partition is named", async (t) => {
+    t.append(1);
+    const { consumer, records } = await t.start(EXPLICIT);
+    await t.until(() => records.length === 1);
+    consumer.seek(P0, 1n);
+    await consumer.commit();
+    expect(t.committed()).toBe(0);
+  });
+});
+
+describe("A seek forward", () => {
+  test("drops the unfinished records", async (t) => {
+    const { consumer } = await startHeld(t, 3);
+    t.append(3);
+    consumer.seek(P0, 4n);
+    await consumer.commit();
+    expect(t.committed()).toBe(4);
+  });
+
+  for (const end of ["its handler returns", "it is acknowledged", "it is retried", "it expires"]) {
+    test(`can pass a record from before a seek back once ${end}`, async (t) => {
+      const isExplicit = end !== "its handler returns";
+      const options = { ...isExplicit ? EXPLICIT : EAGER, maxPollIntervalMs: 20_000 };
+      const { consumer, records, listRepeated } = await startHeld(t, 3, options);
+      consumer.pause();
+      consumer.seek(P0, 0n);
+      await listRepeated();
+      if (end === "it is acknowledged") consumer.acknowledge(records);
+      else if (end === "it is retried") consumer.retry(records);
+      else if (end === "it expires") await t.sleep(20_000);
+      consumer.seek(P0, 2n);
+      expect(consumer.assignment()[0]!.position).toBe(2n);
+    });
+  }
+
+  test("works in onPartitionsAssigned while a handler of a lost assignment is running", async (t) => {
+    let count = 0;
+    const onPartitionsAssigned: ConsumerOptions["onPartitionsAssigned"] = (_, consumer) => {
+      if (++count === 2) consumer.seek(P0, 2n);
+    };
+    const { listRepeated } = await startHeld(t, 3, { ...EAGER, onPartitionsAssigned });
+    t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+    await t.until(() => count === 2);
+    expect(await listRepeated()).toEqual([2]);
+  });
+});
