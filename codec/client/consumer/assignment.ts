@@ -2,7 +2,7 @@ import type { ClientError } from "../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { AssignedPartition } from "./partition.ts";
 import { TurnOrder } from "./delivery/turn_order.ts";
-import type { Limits } from "./shared/memory_budget.ts";
+import type { MemoryBudget } from "./shared/memory_budget.ts";
 import type { PauseTarget } from "./types.ts";
 import type { Schedule } from "./delivery/unfinished_records.ts";
 
@@ -16,7 +16,8 @@ interface AssignmentHooks {
 /** The partitions that a consumer owns, and which partitions the application has paused. */
 export class Assignment implements Iterable<AssignedPartition> {
   readonly turns: TurnOrder<AssignedPartition> = new TurnOrder();
-  readonly schedule: Schedule;
+  readonly schedule: Schedule = { ordering: undefined };
+  readonly budget: MemoryBudget;
   readonly #hooks: AssignmentHooks;
   readonly #partitions = new Map<string, AssignedPartition>();
   /** The partitions that may need a request, until the fetcher has seen them. */
@@ -25,15 +26,9 @@ export class Assignment implements Iterable<AssignedPartition> {
   /** Overrides `#isAllPaused` for a topic (`"all"`), which its partitions can override in turn. */
   readonly #pauses = new Map<string, Map<number | "all", boolean>>();
 
-  constructor({ maxRecordsAhead, maxUnfinishedBytes }: Limits, hooks: AssignmentHooks) {
+  constructor(budget: MemoryBudget, hooks: AssignmentHooks) {
+    this.budget = budget;
     this.#hooks = hooks;
-    this.schedule = {
-      ordering: undefined,
-      bytes: 0,
-      maxBytes: maxUnfinishedBytes / 2,
-      maxRecords: maxRecordsAhead,
-      partitionCount: 0,
-    };
   }
 
   [Symbol.iterator](): Iterator<AssignedPartition> {
@@ -80,18 +75,17 @@ export class Assignment implements Iterable<AssignedPartition> {
   add(partition: TopicPartition): AssignedPartition {
     const added: AssignedPartition = new AssignedPartition(
       partition,
+      this.budget.open(),
       this.schedule,
       () => this.turns.add(added),
     );
     this.#partitions.set(added.key, added);
-    this.schedule.partitionCount = this.size;
     return added;
   }
 
   remove(partition: AssignedPartition, reason: ClientError): void {
     this.#hooks.onRemove(partition, reason);
     this.#partitions.delete(partition.key);
-    this.schedule.partitionCount = this.size;
     partition.remove(reason);
     this.turns.delete(partition);
     this.markChanged([partition]);

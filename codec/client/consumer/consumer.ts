@@ -69,6 +69,7 @@ import type {
   PauseTarget,
   Position,
 } from "./types.ts";
+import { describeLimit } from "./delivery/limits.ts";
 import { findOpenEntry } from "./delivery/unfinished_records.ts";
 
 const MEMBERSHIPS = { classic: ClassicMembership, consumer: ConsumerMembership };
@@ -163,7 +164,7 @@ class ConsumerImpl {
       },
     });
     const delivery: Delivery = this.#delivery = new Delivery(context, assignment, {
-      onBufferSpace: () => fetcher.handleBufferSpace(),
+      onBufferChange: () => fetcher.handleBufferChange(),
       onIdleLoop: () => fetcher.handleIdleLoop(),
       isComplete: () => until !== undefined && this.#closeIfComplete(),
     });
@@ -321,10 +322,7 @@ class ConsumerImpl {
     const { counters, client } = this.#context;
     const { recordsConsumed, recordRetries, bytesReceived, rebalances, commits, commitErrors } =
       counters;
-    let bufferedBytes = 0;
-    for (const { buffer } of this.#assignment) {
-      if (buffer) bufferedBytes += Math.round(buffer.size);
-    }
+    const { bufferedBytes } = this.#assignment.budget;
     const records = { recordsConsumed, recordRetries, bytesReceived, bufferedBytes };
     return { ...records, rebalances, commits, commitErrors, ...client.requestMetrics };
   }
@@ -404,8 +402,9 @@ class ConsumerImpl {
   #checkAcknowledgements(): number {
     // The next loop receives the unacknowledged records again.
     if (!this.#delivery.hasLoop) return this.#context.settings.maxPollIntervalMs;
-    const advice = "Call acknowledge() or retry() for every record. A partition delivers at most " +
-      `${this.#assignment.schedule.maxRecords} records from its oldest unacknowledged one on.`;
+    const stopped = [...this.#assignment].find(describeLimit);
+    const advice = "Call acknowledge() or retry() for every record." +
+      (stopped ? ` Without that, ${stopped.key} has stopped at ${describeLimit(stopped)}.` : "");
     return this.#delivery.checkAcknowledgements(advice);
   }
 

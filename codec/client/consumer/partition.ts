@@ -16,6 +16,7 @@ import { LogEnd } from "./fetching/log_end.ts";
 import { Replicas } from "./fetching/replicas.ts";
 import { CommitState, type Progress } from "./group/commit_state.ts";
 import { clipRanges } from "./group/finished_offsets.ts";
+import type { MemoryAccount } from "./shared/memory_budget.ts";
 import type { RecordOrigin } from "./shared/record.ts";
 import type { Position } from "./types.ts";
 
@@ -67,6 +68,7 @@ export class AssignedPartition implements TopicPartition {
   readonly replicas: Replicas = new Replicas();
   readonly end: LogEnd = new LogEnd();
   readonly commits: CommitState = new CommitState();
+  readonly memory: MemoryAccount;
   readonly unfinished: UnfinishedRecords;
   #status: Status = "starting";
   #lookup: Lookup | undefined = { type: "committed" };
@@ -82,10 +84,16 @@ export class AssignedPartition implements TopicPartition {
   #controller = createSharedController();
   #origin: RecordOrigin = { owner: this, signal: this.signal };
 
-  constructor({ topic, partition }: TopicPartition, schedule: Schedule, onChange: () => void) {
+  constructor(
+    { topic, partition }: TopicPartition,
+    memory: MemoryAccount,
+    schedule: Schedule,
+    onChange: () => void,
+  ) {
     this.topic = topic;
     this.partition = partition;
     this.key = formatPartition(this);
+    this.memory = memory;
     this.unfinished = new UnfinishedRecords(this, schedule, onChange);
   }
 
@@ -118,8 +126,10 @@ export class AssignedPartition implements TopicPartition {
 
   remove(reason: ClientError): void {
     this.#status = "removed";
+    this.#buffer?.discard();
     this.#lookup = this.#buffer = this.#error = undefined;
     this.unfinished.dropFrom(-1n);
+    this.memory.close();
     this.#controller.abort(reason);
   }
 
@@ -369,7 +379,8 @@ export class AssignedPartition implements TopicPartition {
   continueWith(target: EpochOffset | Lookup): void {
     const isLookup = "type" in target;
     this.#lookup = isLookup ? target : undefined;
-    this.#buffer = isLookup ? undefined : new FetchBuffer(target.offset);
+    this.#buffer?.discard();
+    this.#buffer = isLookup ? undefined : new FetchBuffer(target.offset, this.memory);
     this.#epochs = new LeaderEpochs(isLookup ? undefined : target);
     this.#error = undefined;
     this.#isSought = false;
@@ -386,7 +397,13 @@ export class AssignedPartition implements TopicPartition {
   /** Drops the buffered records, and fetches again from `offset`. */
   refetch(offset: bigint): void {
     this.#lookup = undefined;
-    this.#buffer = new FetchBuffer(offset);
+    this.#buffer?.discard();
+    this.#buffer = new FetchBuffer(offset, this.memory);
+  }
+
+  /** Drops the buffered records beyond `maxBytes`, to fetch them again when they are needed. */
+  trimBuffer(maxBytes: number): void {
+    this.#buffer = this.#buffer?.trim(maxBytes, this.#origin);
   }
 
   #endOrigin(offset: bigint): void {

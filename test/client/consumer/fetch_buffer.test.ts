@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { encodeBatch, encodePlainBatch } from "kafka-wire/records";
 import { FetchBuffer } from "../../../codec/client/consumer/fetching/fetch_buffer.ts";
+import { MemoryBudget } from "../../../codec/client/consumer/shared/memory_budget.ts";
 import type { FetchedRecord } from "../../../codec/client/consumer/shared/record.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import { encodeOffsets, P0, range } from "./harness.ts";
@@ -27,7 +28,7 @@ async function drainOffsets(buffer: FetchBuffer): Promise<number[]> {
 
 describe("FetchBuffer", () => {
   it("returns each record once if responses overlap, and then counts no bytes", async () => {
-    const buffer = new FetchBuffer(3n);
+    const buffer = new FetchBuffer(3n, new MemoryBudget(1).open());
     const [a, b, c, d] = [0, 2, 4, 6].map((first) => encodeOffsets([first, first + 1]));
     add(buffer, a!, b!, c!.subarray(0, 30));
     add(buffer, a!);
@@ -38,7 +39,7 @@ describe("FetchBuffer", () => {
   });
 
   it("drops what follows a batch that it cannot decode, and then counts no bytes", async () => {
-    const buffer = new FetchBuffer(0n);
+    const buffer = new FetchBuffer(0n, new MemoryBudget(1).open());
     const records = [{ timestamp: 0n }];
     const compressors = { gzip: () => Uint8Array.of(1) };
     const damaged = await encodeBatch({ baseOffset: 1n, records, codec: "gzip" }, { compressors });
@@ -49,7 +50,7 @@ describe("FetchBuffer", () => {
   });
 
   it("does not keep a large response alive for each of a slow partition's records", async () => {
-    const buffer = new FetchBuffer(0n);
+    const buffer = new FetchBuffer(0n, new MemoryBudget(1).open());
     const responseBytes = 100_000;
     for (const i of range(0, 50)) {
       const records = [{ timestamp: 0n, value: Uint8Array.of(i) }];

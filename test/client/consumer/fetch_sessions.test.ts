@@ -131,7 +131,7 @@ describe("a fetch session", () => {
     await t.until(() => reader.records.length === 1, 100);
   }, { topics: [{ name: "orders", assignments: [[1, 2]] }] });
 
-  scenario("lowers the limit of an idle partition only while the buffers are full", async (t) => {
+  scenario("does not list an idle partition again when the buffers fill and empty", async (t) => {
     const options = { fetchMaxBytes: 10_000, maxPartitionFetchBytes: 8_000 };
     const reader = await t.start(options, () => t.sleep(1_000), 2);
     await t.sleep(1_000);
@@ -139,7 +139,7 @@ describe("a fetch session", () => {
     await t.sleep(5_000);
     const limits = reader.requests("Fetch").flatMap(({ topics }) => topics[0]?.partitions ?? [])
       .filter(({ partition }) => partition === 1).map((it) => it.partitionMaxBytes);
-    expect([limits[0], limits[1], limits.at(-1)]).toEqual([8_000, 5_000, 8_000]);
+    expect(limits).toEqual([8_000]);
   }, ONE_BROKER);
 
   scenario("follows a seek, also to an offset that the broker has no news for", async (t) => {

@@ -667,13 +667,14 @@ describe("compressed batches", () => {
     const producer = await t.connectProducer({ compressionType: "lz4" });
     const headers = Array(100_000).fill({ key: "", value: null });
     const large = encodeRecords([{ timestamp: 0n, headers }]);
-    for (const partition of range(0, 8)) await producer.send({ ...P0, partition, value: null });
+    for (const partition of range(0, 12)) await producer.send({ ...P0, partition, value: null });
     const lz4 = () => large;
-    const reader = await t.start({ decompressors: { lz4 } }, () => t.sleep(2_000), 8);
-    await t.sleep(1_000);
-    expect(reader.records.length).toBeLessThanOrEqual(4);
-    await t.until(() => reader.records.length === 8);
-  }, { topics: [{ name: "orders", partitions: 8 }] });
+    const reader = await t.start({ decompressors: { lz4 } }, () => t.sleep(2_000), 12);
+    await t.sleep(1_900);
+    // Each counts as 20 MB, and unfinished records can take 128 MiB.
+    expect(reader.records.length).toBeLessThanOrEqual(7);
+    await t.until(() => reader.records.length === 12);
+  }, { topics: [{ name: "orders", partitions: 12 }] });
 
   scenario("are decompressed one at a time, however many loops wait", async (t) => {
     const producer = await t.connectProducer({ compressionType: "lz4" });
@@ -709,7 +710,7 @@ describe("compressed batches", () => {
     await Promise.all(range(0, 400).map((i) => producer.send({ ...P0, partition: i % 20, value })));
     let decompressed = 0;
     const lz4 = (block: Uint8Array) => (decompressed++, decompressLz4(block));
-    const options = { fetchMaxBytes: 300_000, decompressors: { lz4 } };
+    const options = { fetchMaxBytes: 600_000, decompressors: { lz4 } };
     const reader = await t.start(options, () => t.sleep(200));
     await t.until(() => reader.records.length >= 30);
     expect(decompressed).toBeLessThanOrEqual(4);

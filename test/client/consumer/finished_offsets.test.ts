@@ -382,7 +382,7 @@ describe("commit(records)", () => {
     expect(t.committed()).toBe(1);
   });
 
-  for (const maxPollRecords of [500]) {
+  for (const maxPollRecords of [1, 500]) {
     test(`passes the markers after the last record (maxPollRecords ${maxPollRecords})`, async (t) => {
       const producer = await t.connectProducer({ transactionalId: "shop" });
       await producer.transaction((transaction) => transaction.send({ ...P0, value: "paid" }));

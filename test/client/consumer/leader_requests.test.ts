@@ -224,25 +224,6 @@ describe("the buffer of a partition", () => {
     reader.read();
     await t.until(() => reader.offsets(1).length === 5, 100);
   });
-
-  scenario("gets only its share once all together have reached fetchMaxBytes", async (t) => {
-    t.append(40, 0, { bytes: 1_000 });
-    const reader = await t.start({ fetchMaxBytes: 10_000 }, hang, 2);
-    await t.sleep(2_000);
-    const fetches = reader.requests("Fetch").flatMap(({ topics }) => topics).map((it) =>
-      it.partitions
-    );
-    expect(fetches[0]).toMatchObject(Array(2).fill({ partitionMaxBytes: 1 << 20 }));
-    expect(fetches.at(-1)).toMatchObject([{ partition: 1, partitionMaxBytes: 5_000 }]);
-  }, ONE_BROKER);
-
-  scenario("is not filled beyond fetchMaxBytes unless a loop has nothing to do", async (t) => {
-    t.append(40, 0, { bytes: 1_000 });
-    const options = { fetchMaxBytes: 10_000 };
-    const busy = await t.start(options, hang);
-    await t.sleep(2_000);
-    expect(busy.requests("Fetch")).toHaveLength(1);
-  }, ONE_BROKER);
 });
 
 describe("a partition without a leader", () => {

@@ -198,17 +198,6 @@ describe("a partition with a stuck record", () => {
     const reader = await t.start({}, handler, 2, "unordered");
     await t.until(() => reader.records.length === 5_002, 1_000);
   });
-
-  scenario("gets 64 MiB ahead of it, and the other partitions keep their share", async (t) => {
-    const value = new Uint8Array(1 << 19);
-    for (const _ of range(0, 140)) t.cluster.appendRecords("orders", [{ partition: 0, value }]);
-    // The two records before it no longer count.
-    const reader = await t.start({}, ({ offset }) => offset === 2n && hang(), 10, "unordered");
-    await t.sleep(5_000);
-    t.append(10, 1);
-    await t.sleep(5_000);
-    expect([reader.offsets(0).length, reader.offsets(1).length]).toEqual([130, 10]);
-  });
 });
 
 describeGroups("a rebalance during concurrent processing", (group) => {

@@ -1,6 +1,7 @@
 import type { ClientError } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
 import { toBatchError } from "../shared/batch_limits.ts";
+import { findRetryStall } from "./limits.ts";
 import { Decoder } from "./decoder.ts";
 import { describeReadError } from "../fetching/leader_requests.ts";
 import type { ConsumerContext } from "../options.ts";
@@ -22,11 +23,13 @@ export interface Turn {
   readonly entries: Entry[];
   /** Whether a rebalance waits for it without a limit. A stream that reads ahead may be stuck. */
   readonly isAwaited: boolean;
+  /** Whether its records are copies, because many large batches could otherwise stay in memory. */
+  readonly isCopied: boolean;
 }
 
 interface DeliveryHooks {
-  /** Is called when a buffer has more free space. */
-  onBufferSpace(): void;
+  /** Is called when a buffer has grown or shrunk, or may be fetched again. */
+  onBufferChange(): void;
   /** Is called when a loop has found no record. */
   onIdleLoop(): void;
   /** Is checked while a loop waits. If it returns `true`, the consumer is about to stop. */
@@ -49,6 +52,7 @@ export class Delivery extends RecordSource<Turn> {
     this.#context = context;
     this.#assignment = assignment;
     this.#decoder = new Decoder(context.settings);
+    context.client.stalls.watch((overdueMs) => findRetryStall(assignment, overdueMs));
   }
 
   /** When the application received the oldest record that a loop has, or last waited for one. */
@@ -101,11 +105,14 @@ export class Delivery extends RecordSource<Turn> {
     this.#assignment.markChanged();
   }
 
-  /** Returns whether a partition's records have to wait for the application. */
-  isBlocked(partition: AssignedPartition): boolean {
-    const [turn] = this.#turns.get(partition.key) ?? [];
-    const isShared = this.#isConcurrent && turn?.partition === partition && !partition.error;
-    return turn && !isShared || !partition.error && partition.unfinished.isBlocked;
+  /** Whether a loop is waiting, and no partition can give it a record. */
+  get hasIdleHandler(): boolean {
+    return this.isWaiting && !this.#findReadable();
+  }
+
+  /** Returns whether the next record of a partition could start now, if it were in its buffer. */
+  mayStart(partition: AssignedPartition): boolean {
+    return this.#mayDeliver(partition, this.#context.clock.nowMs()) && !this.#isBlocked(partition);
   }
 
   /** Moves a partition. `record` is the one that the application has passed in its place, if any. */
@@ -170,10 +177,7 @@ export class Delivery extends RecordSource<Turn> {
           await tasks.waitUntil(hasNews).catch(() => {});
           continue;
         }
-        const isAllowed = () => this.#mayDecode;
-        if (await this.#decoder.decode(partition, request.maxRecords, isAllowed)) {
-          this.#hooks.onBufferSpace();
-        }
+        if (await this.#decoder.decode(partition, request.maxRecords)) this.#hooks.onBufferChange();
         const turn = request.isCancelled() ? undefined : this.#tryTurn(partition, request);
         if (turn) return request.onTurn(turn);
       }
@@ -193,13 +197,13 @@ export class Delivery extends RecordSource<Turn> {
     return partition.status === "removed";
   }
 
-  continueTurn({ partition, entries }: Turn): FetchedRecord | undefined {
+  continueTurn({ partition, entries, isCopied }: Turn): FetchedRecord | undefined {
     const { unfinished } = partition;
     const nowMs = this.#context.clock.nowMs();
     unfinished.stop(entries[0]!, this.isExplicit ? "started" : "finished");
     const mayStart = !this.mustYield(nowMs) && !partition.error &&
       this.#mayDeliver(partition, nowMs) && !unfinished.isBlocked;
-    const entry = mayStart ? unfinished.start(nowMs) : undefined;
+    const entry = mayStart ? unfinished.start(nowMs, isCopied) : undefined;
     if (!entry) return void entries.pop();
     entries[0] = entry;
     this.#context.counters.recordsConsumed++;
@@ -230,14 +234,8 @@ export class Delivery extends RecordSource<Turn> {
     return ordering === "key" || ordering === "unordered";
   }
 
-  get #mayDecode(): boolean {
-    return this.isIdle || this.#decoder.bytes < this.#assignment.schedule.maxBytes;
-  }
-
   #releaseDecoded({ buffer }: AssignedPartition): void {
-    if (!buffer?.decodedBytes || buffer.decodedCount > 0) return;
-    buffer.decodedBytes = 0;
-    this.#hooks.onBufferSpace();
+    if (buffer?.releaseDecoded()) this.#hooks.onBufferChange();
   }
 
   #wake(partition: AssignedPartition | undefined): void {
@@ -252,36 +250,40 @@ export class Delivery extends RecordSource<Turn> {
       !this.#assignment.isPaused(partition);
   }
 
+  /** Returns whether a partition's records have to wait for the application. */
+  #isBlocked(partition: AssignedPartition): boolean {
+    const [turn] = this.#turns.get(partition.key) ?? [];
+    const isShared = this.#isConcurrent && turn?.partition === partition && !partition.error;
+    return turn && !isShared || !partition.error && partition.unfinished.isBlocked;
+  }
+
   /** Returns whether a partition has a record or an error for a loop. */
   #hasWork(partition: AssignedPartition): boolean {
     const { error, buffer, unfinished } = partition;
-    if (this.isBlocked(partition)) return false;
+    if (this.#isBlocked(partition)) return false;
     if (error || unfinished.nextReady || buffer?.isEmpty === false) return true;
     // The application may seek past a damaged batch, so the records before it are finished first.
     return buffer?.error !== undefined && unfinished.isEmpty;
   }
 
-  /**
-   * Returns the partition whose turn it is. Decompression can multiply the size of a buffer, so while
-   * the decoded records exceed `fetchMaxBytes`, the partitions that have some come first.
-   */
+  /** Returns the partition whose turn it is. */
   #findReadable(): AssignedPartition | undefined {
     const { turns } = this.#assignment;
     const nowMs = this.#context.clock.nowMs();
-    if (this.#decoder.bytes >= this.#context.settings.fetchMaxBytes) {
-      for (const partition of this.#decoder.partitions) {
-        const isAvailable = this.#hasWork(partition) && this.#mayDeliver(partition, nowMs);
-        if (isAvailable && partition.buffer!.decodedCount > 0) return partition;
+    return turns.find((partition) => {
+      const { buffer, error, unfinished, memory } = partition;
+      if (this.#hasWork(partition) && !this.#assignment.isPaused(partition)) {
+        const needsDecoding = !error && !unfinished.nextReady && buffer!.decodedCount === 0 &&
+          buffer!.hasBatches;
+        return this.#mayDeliver(partition, nowMs) &&
+          !(needsDecoding && memory.decodableBytes === 0);
       }
-    }
-    for (const partition of turns) {
-      // Whatever gives it work or resumes it adds it again, so that it does not slow this search down.
-      if (!this.#hasWork(partition) || this.#assignment.isPaused(partition)) {
-        turns.delete(partition);
-      } else if (!this.#mayDeliver(partition, nowMs)) continue;
-      else if (partition.unfinished.nextReady || this.#mayDecode) return partition;
-    }
-    return undefined;
+      // Whatever gives it work or resumes it adds it again, so that it does not slow this search
+      // down. The exception is memory, which any other partition can free.
+      if (memory.mayTake) turns.delete(partition);
+      if (buffer?.isTrimmed && buffer.isEmpty && memory.mayTake) this.#hooks.onBufferChange();
+      return false;
+    });
   }
 
   /** Takes decoded records, unless the partition has none or has changed meanwhile. */
@@ -295,12 +297,20 @@ export class Delivery extends RecordSource<Turn> {
     }
     if (this.mustYield(nowMs)) return undefined;
     const entries: Entry[] = [];
-    for (let entry; entries.length < request.maxRecords && (entry = unfinished.start(nowMs));) {
+    const isCopied = (this.isExplicit || !this.isIdle) && !partition.memory.batchFitsReserve;
+    while (entries.length < request.maxRecords) {
+      const entry = unfinished.start(nowMs, isCopied);
+      if (!entry) break;
       entries.push(entry);
     }
     if (entries.length === 0) return void this.#releaseDecoded(partition);
     this.#context.counters.recordsConsumed += entries.length;
-    const turn = { partition, entries, isAwaited: request.hasHandler || !this.isExplicit };
+    const turn = {
+      partition,
+      entries,
+      isAwaited: request.hasHandler || !this.isExplicit,
+      isCopied,
+    };
     this.#turns.set(key, (this.#turns.get(key) ?? new Set<Turn>()).add(turn));
     return turn;
   }

@@ -1,21 +1,40 @@
-/** The partitions that may have records or an error to deliver, in the order of their turns. */
-export class TurnOrder<Partition> implements Iterable<Partition> {
+/**
+ * The partitions that may have records or an error to deliver, in the order of their turns.
+ *
+ * They take turns, but every other turn goes to a partition that had been waiting for new records. So
+ * a live record does not wait for a whole round of backlogs, and cannot hold those up either.
+ */
+export class TurnOrder<Partition> {
   readonly #partitions = new Set<Partition>();
-
-  [Symbol.iterator](): Iterator<Partition> {
-    return this.#partitions.values();
-  }
+  /** Those of them that have had no turn since their new records arrived. */
+  readonly #live = new Set<Partition>();
+  #prefersLive = true;
 
   add(partition: Partition): void {
     this.#partitions.add(partition);
   }
 
+  addLive(partition: Partition): void {
+    this.#partitions.add(partition);
+    this.#live.add(partition);
+  }
+
   delete(partition: Partition): void {
     this.#partitions.delete(partition);
+    this.#live.delete(partition);
+  }
+
+  /** Returns the first partition that passes a test, which may delete it. */
+  find(test: (partition: Partition) => boolean): Partition | undefined {
+    if (this.#prefersLive) { for (const it of this.#live) if (test(it)) return it; }
+    for (const it of this.#partitions) if (test(it)) return it;
+    return undefined;
   }
 
   /** Moves a partition that has had its turn to the end. */
   rotate(partition: Partition): void {
+    const wasLive = this.#live.delete(partition);
+    this.#prefersLive = !(wasLive && this.#prefersLive);
     if (this.#partitions.delete(partition)) this.#partitions.add(partition);
   }
 }

@@ -16,6 +16,7 @@ import type { CommitState } from "../group/commit_state.ts";
 import type { FinishedRange } from "../group/finished_offsets.ts";
 import type { FetchBuffer } from "../fetching/fetch_buffer.ts";
 import { type Entry, FetchedRecord, isIntact, type RecordOrigin } from "../shared/record.ts";
+import type { MemoryAccount } from "../shared/memory_budget.ts";
 import type { ForEachOptions } from "../types.ts";
 
 /** Starts the delay of a retry, and returns a function that cancels it. */
@@ -28,12 +29,6 @@ const retries = /* @__PURE__ */ new WeakMap<FetchedRecord, SetTimer>();
 export interface Schedule {
   /** Without one, records are delivered in order, but none waits for an acknowledgement. */
   ordering: ForEachOptions["ordering"];
-  /** The size of all partitions' records, from their oldest unfinished ones on. */
-  bytes: number;
-  /** Above this, each partition is limited to its share. */
-  readonly maxBytes: number;
-  readonly maxRecords: number;
-  partitionCount: number;
 }
 
 /** The partition that the records come from. */
@@ -41,6 +36,7 @@ interface Source {
   readonly buffer: FetchBuffer | undefined;
   readonly origin: RecordOrigin;
   readonly commits: CommitState;
+  readonly memory: MemoryAccount;
 }
 
 /** Tracks a partition's unfinished records, and decides which record starts next. */
@@ -53,13 +49,14 @@ export class UnfinishedRecords {
   #oldest: Entry | undefined;
   #newest: Entry | undefined;
   #count = 0;
-  #bytes = 0;
   /** The entries that start before any further record is taken from the buffer, by offset. */
   #ready: Entry[] = [];
   /** The entries with the same hash of their key. Only the first can start. */
   readonly #keys = new Map<number, Entry[]>();
   /** The delayed entries, and how to cancel their timers. */
   readonly #timers = new Map<Entry, () => void>();
+  /** When the entries that have been retried were first delivered in vain. */
+  readonly #failedMs = new WeakMap<Entry, number>();
   /** The deliveries that were dropped while the application had them, until it settles them. */
   readonly #superseded = new Set<Entry>();
   #firstOffset: bigint | undefined;
@@ -115,14 +112,23 @@ export class UnfinishedRecords {
   get isBlocked(): boolean {
     const { ordering } = this.#schedule;
     const next = this.nextReady;
-    if (ordering === "partition") return next !== this.#oldest;
-    return ordering === undefined && this.#timers.size > 0 || !next && this.#isFull;
+    const mustWait = ordering === "partition"
+      ? next !== this.#oldest
+      : ordering === undefined && this.#timers.size > 0;
+    return mustWait || !next && this.limit !== undefined;
   }
 
-  get #isFull(): boolean {
-    const { bytes, maxBytes, partitionCount } = this.#schedule;
-    return this.#count >= this.#schedule.maxRecords ||
-      bytes >= maxBytes && this.#bytes * partitionCount >= maxBytes;
+  /** The limit that keeps further records in the buffer, if any does. */
+  get limit(): "records" | "bytes" | undefined {
+    const { memory } = this.#partition;
+    if (this.#count >= memory.budget.maxRecordsAhead) return "records";
+    return memory.mayTake ? undefined : "bytes";
+  }
+
+  /** Returns the offset of the oldest record that has been failing since `sinceMs` or earlier. */
+  findRetried(sinceMs: number): bigint | undefined {
+    return [...this].find((it) => it.record && (this.#failedMs.get(it) ?? Infinity) <= sinceMs)
+      ?.offset;
   }
 
   /** Returns the first record that the application has received, and has not settled. */
@@ -198,9 +204,13 @@ export class UnfinishedRecords {
     if (this.isEmpty) this.#passedOffset = offset - 1n;
   }
 
-  /** Starts the next record, if there is one. Unless it continues a batch, check `isBlocked` first. */
-  start(nowMs: number): Entry | undefined {
-    const entry = this.nextReady ? this.#ready.shift() : this.#takeFromBuffer();
+  /**
+   * Starts the next record, if there is one. Unless it continues a batch, check `isBlocked` first.
+   *
+   * @param isCopied Whether a record from the buffer must not keep its batch in memory.
+   */
+  start(nowMs: number, isCopied: boolean): Entry | undefined {
+    const entry = this.nextReady ? this.#ready.shift() : this.#takeFromBuffer(isCopied);
     if (!entry) return undefined;
     if (entry.state === "returned") entry.record = this.#copyForRedelivery(entry.record!);
     entry.state = "started";
@@ -234,6 +244,7 @@ export class UnfinishedRecords {
     entry.batch = undefined;
     entry.state = "delayed";
     retries.set(record, setTimer);
+    if (!this.#failedMs.has(entry)) this.#failedMs.set(entry, entry.deliveredMs);
     const onDue = () => {
       this.#timers.delete(entry);
       this.#update(entry, "due");
@@ -293,17 +304,20 @@ export class UnfinishedRecords {
   }
 
   /** Takes records until one is unfinished, and does not have to wait for its key. */
-  #takeFromBuffer(): Entry | undefined {
+  #takeFromBuffer(isCopied: boolean): Entry | undefined {
     const { buffer, commits, origin } = this.#partition;
     while (buffer?.canTake()) {
       const entry = this.#append(buffer.take(), "waiting");
       if (commits.isInherited(entry.offset, entry.leaderEpoch)) {
         entry.isCommittable = true;
         this.#update(entry, "finished");
-      } else if (this.#claimKey(entry)) return entry;
-      // A view would keep its whole response in memory for as long as it waits.
-      else entry.record = FetchedRecord.copy(entry.record!, origin, 1);
-      if (this.#isFull) break;
+      } else {
+        const canStart = this.#claimKey(entry);
+        // A view would keep its whole response in memory for as long as it waits.
+        if (isCopied || !canStart) entry.record = FetchedRecord.copy(entry.record!, origin, 1);
+        if (canStart) return entry;
+      }
+      if (this.limit) break;
     }
     return undefined;
   }
@@ -322,8 +336,7 @@ export class UnfinishedRecords {
     if (this.#newest) this.#newest.next = entry;
     else this.#oldest = entry;
     this.#count++;
-    this.#bytes += entry.size;
-    this.#schedule.bytes += entry.size;
+    this.#partition.memory.addUnfinished(entry.size);
     return this.#newest = entry;
   }
 
@@ -331,8 +344,6 @@ export class UnfinishedRecords {
     // The application may keep its record, which must not keep all later ones in memory.
     entry.next = undefined;
     this.#count--;
-    this.#bytes -= entry.size;
-    this.#schedule.bytes -= entry.size;
   }
 
   #enqueue(entry: Entry): void {
@@ -355,7 +366,10 @@ export class UnfinishedRecords {
   /** Sets an entry's state, and removes the finished entries from the start of the list. */
   #update(entry: Entry, state: Entry["state"]): void {
     entry.state = state;
-    if (state === "finished" || state === "dropped") entry.record = entry.batch = undefined;
+    if (entry.record && (state === "finished" || state === "dropped")) {
+      entry.record = entry.batch = undefined;
+      this.#partition.memory.removeUnfinished(entry.size);
+    }
     while (this.#oldest?.state === "finished") {
       const oldest = this.#oldest;
       if (!(this.#oldest = oldest.next)) this.#newest = undefined;

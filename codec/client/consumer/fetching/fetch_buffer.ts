@@ -3,6 +3,7 @@ import { type FetchedPartition, scanBatches } from "../../../protocol/records/fe
 import { decompressAndRead } from "../../../protocol/records/open_batch.ts";
 import type { OpenBatchOptions } from "../../../protocol/records/options.ts";
 import { RecordBytes } from "../../context/record_data.ts";
+import type { MemoryAccount } from "../shared/memory_budget.ts";
 import {
   FetchedRecord,
   getSize,
@@ -19,15 +20,41 @@ const RESPONSE_OVERHEAD = 4096;
  */
 const MAX_SHARED_RESPONSES = 2;
 
+type ScannedBatch = { readonly batch: Batch; readonly isVisible: boolean };
+
 /** The batches of one partition in one Fetch response. */
-interface Response {
+class Response {
+  /** The offset after the last one that is complete and valid. */
+  readonly endOffset: bigint;
+  #fetched: FetchedPartition;
   /**
    * Parses them a second time when they are needed. A parsed batch can be much larger than its bytes:
    * with one small record in each, keeping them takes 2.5 times the process's memory.
    */
-  readonly batches: ReturnType<typeof scanBatches>;
-  /** The offset after the last one that is complete and valid. */
-  readonly endOffset: bigint;
+  #batches: Iterator<ScannedBatch, undefined> | undefined;
+  #next: ScannedBatch | undefined;
+
+  constructor({ records, abortedTransactions = null }: FetchedPartition, endOffset: bigint) {
+    this.#fetched = { records, abortedTransactions };
+    this.endOffset = endOffset;
+  }
+
+  /** Returns the first batch that reaches `offset`, which must be below `endOffset`. */
+  findBatch(offset: bigint): ScannedBatch {
+    this.#batches ??= scanBatches(this.#fetched, { crc: "skip" });
+    while (!this.#next || this.#next.batch.lastOffset < offset) {
+      this.#next = this.#batches.next().value!;
+    }
+    return this.#next;
+  }
+
+  /** Copies the batches if they are a small part of the memory that they keep alive. */
+  detach(): void {
+    const records = this.#fetched.records!;
+    if (records.buffer.byteLength <= 2 * records.length) return;
+    this.#fetched = { ...this.#fetched, records: records.slice() };
+    this.#batches = this.#next = undefined;
+  }
 }
 
 /**
@@ -35,12 +62,12 @@ interface Response {
  * until they are needed. A seek replaces the whole buffer, so late responses go to the old one.
  */
 export class FetchBuffer {
-  /** The offset to fetch next. */
-  fetchOffset: bigint;
-  /** The size of the batches that have not been decoded. */
-  bytes = 0;
+  /** It is `undefined` once the buffer has been replaced. */
+  #memory: MemoryAccount | undefined;
+  #fetchOffset: bigint;
+  #bytes = 0;
   /** The size of the decoded batches after decompression, until their last record is finished. */
-  decodedBytes = 0;
+  #decodedBytes = 0;
   readonly #responses: Response[] = [];
   #records: FetchedRecord[] = [];
   #recordIndex = 0;
@@ -48,9 +75,18 @@ export class FetchBuffer {
   #decodedOffset: bigint;
   /** Why the batch after those in `#responses` cannot be read. */
   #error: { readonly cause: unknown } | undefined;
+  #isTrimmed = false;
+  /** The `fetchOffset` at the last call of `detachOld`. */
+  #oldOffset = -1n;
 
-  constructor(offset: bigint) {
-    this.fetchOffset = this.#decodedOffset = offset;
+  constructor(offset: bigint, memory: MemoryAccount) {
+    this.#fetchOffset = this.#decodedOffset = offset;
+    this.#memory = memory;
+  }
+
+  /** The offset to fetch next. */
+  get fetchOffset(): bigint {
+    return this.#fetchOffset;
   }
 
   /** The offset of the next record to deliver. It moves past markers and aborted records. */
@@ -63,9 +99,14 @@ export class FetchBuffer {
     return this.#records.length - this.#recordIndex;
   }
 
+  /** The size of the batches that have not been decoded. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
   /** The memory that it takes, in bytes. */
   get size(): number {
-    return this.bytes + this.decodedBytes;
+    return this.#bytes + this.#decodedBytes;
   }
 
   get hasBatches(): boolean {
@@ -74,6 +115,11 @@ export class FetchBuffer {
 
   get isEmpty(): boolean {
     return this.decodedCount === 0 && !this.hasBatches;
+  }
+
+  /** Whether `trim` has dropped records that have not been fetched again. */
+  get isTrimmed(): boolean {
+    return this.#isTrimmed;
   }
 
   /** Set if the buffer ends at a batch that cannot be read. */
@@ -88,26 +134,27 @@ export class FetchBuffer {
     const { fetchOffset } = this;
     try {
       for (const { batch } of scanBatches(fetched, {})) {
-        if (batch.lastOffset < this.fetchOffset) continue;
-        this.bytes += batch.bytes.length;
-        this.fetchOffset = batch.lastOffset + 1n;
+        if (batch.lastOffset < this.#fetchOffset) continue;
+        if (this.#bytes === 0) this.#memory?.expectBatch(batch.bytes.length);
+        this.#bytes += batch.bytes.length;
+        this.#fetchOffset = batch.lastOffset + 1n;
         onBatch(batch);
       }
     } catch (cause) {
       this.#error = { cause };
     }
-    if (this.fetchOffset === fetchOffset) return;
-    const { abortedTransactions = null } = fetched;
-    const isShared = this.#responses.length < MAX_SHARED_RESPONSES;
-    const records = isShared ? fetched.records : fetched.records!.slice();
-    const batches = scanBatches({ records, abortedTransactions }, { crc: "skip" });
-    this.#responses.push({ batches, endOffset: this.fetchOffset });
-    this.bytes += RESPONSE_OVERHEAD;
+    if (this.#fetchOffset === fetchOffset) return;
+    const response = new Response(fetched, this.#fetchOffset);
+    if (this.#responses.push(response) > MAX_SHARED_RESPONSES) response.detach();
+    this.#bytes += RESPONSE_OVERHEAD;
+    this.#isTrimmed = false;
+    this.#count();
   }
 
   /**
-   * Decodes batches until `count` records are available, or until the new ones take `maxBytes`.
-   * Records from `endOffset` on are dropped. Calls must not overlap.
+   * Decodes batches until `count` records are available, or until the new ones take `maxBytes`. It
+   * also passes the transaction markers after them. Records from `endOffset` on are dropped. Calls
+   * must not overlap.
    */
   async decode(
     origin: RecordOrigin,
@@ -116,34 +163,33 @@ export class FetchBuffer {
   ): Promise<void> {
     const { count, maxBytes, endOffset } = limits;
     // The records that are left over keep their share.
-    this.decodedBytes *= this.decodedCount / (this.#records.length || 1);
+    this.#decodedBytes = Math.ceil(
+      this.#decodedBytes * this.decodedCount / (this.#records.length || 1),
+    );
     this.#records = this.#records.slice(this.#recordIndex);
     this.#recordIndex = 0;
     let newBytes = 0;
     try {
-      while (this.hasBatches && this.decodedCount < count && newBytes < maxBytes) {
-        const response = this.#responses[0]!;
-        const { batch, isVisible } = response.batches.next().value!;
-        if (batch.lastOffset < this.#decodedOffset) continue;
-        const records = isVisible ? decompressAndRead(batch, options, RecordBytes) : [];
-        const size = this.#push(
-          records instanceof Promise ? await records : records,
-          origin,
-          batch.partitionLeaderEpoch,
-          endOffset,
-        );
+      for (let response; (response = this.#responses[0]);) {
+        const { batch, isVisible } = response.findBatch(this.#decodedOffset);
+        if (isVisible && (this.decodedCount >= count || newBytes >= maxBytes)) break;
+        const decoding = isVisible ? decompressAndRead(batch, options, RecordBytes) : [];
+        const records = decoding instanceof Promise ? await decoding : decoding;
+        const size = this.#push(records, origin, batch.partitionLeaderEpoch, endOffset);
         newBytes += size;
         this.#decodedOffset = batch.lastOffset + 1n;
         const isLast = this.#decodedOffset === response.endOffset;
         if (isLast) this.#responses.shift();
         const bytes = batch.bytes.length + (isLast ? RESPONSE_OVERHEAD : 0);
-        this.bytes -= bytes;
-        if (this.decodedCount > 0) this.decodedBytes += Math.max(bytes, size);
+        this.#bytes -= bytes;
+        if (this.decodedCount > 0) this.#decodedBytes += Math.max(bytes, size);
+        if (size > 0) this.#memory?.measureBatch(batch.bytes.length, size);
       }
     } catch (cause) {
       this.#error = { cause };
-      this.#responses.length = this.bytes = 0;
+      this.#responses.length = this.#bytes = 0;
     }
+    this.#count();
   }
 
   /** Adds the records of a batch that are in range, and returns their size. */
@@ -172,8 +218,9 @@ export class FetchBuffer {
     if (!record || isIntact(record)) return record !== undefined;
     this.#error = { cause: new TypeError(TRANSFERRED) };
     this.#decodedOffset = record.offset;
-    this.#records.length = this.#recordIndex = this.decodedBytes = 0;
-    this.#responses.length = this.bytes = 0;
+    this.#records.length = this.#recordIndex = this.#decodedBytes = 0;
+    this.#responses.length = this.#bytes = 0;
+    this.#count();
     return false;
   }
 
@@ -182,5 +229,54 @@ export class FetchBuffer {
     const record = this.#records[this.#recordIndex++]!;
     if (this.decodedCount === 0) this.#records.length = this.#recordIndex = 0;
     return record;
+  }
+
+  /** Stops counting the decoded batches if all their records are taken. Returns whether it did. */
+  releaseDecoded(): boolean {
+    if (this.#decodedBytes === 0 || this.decodedCount > 0) return false;
+    this.#decodedBytes = 0;
+    this.#count();
+    return true;
+  }
+
+  /** Copies what has been here since the last call, so that it keeps no large response alive. */
+  detachOld(origin: RecordOrigin): void {
+    const oldOffset = this.#oldOffset;
+    this.#oldOffset = this.#fetchOffset;
+    for (const response of this.#responses) if (response.endOffset <= oldOffset) response.detach();
+    const next = this.#records[this.#recordIndex];
+    if (!next || next.offset >= oldOffset) return;
+    const { byteLength = 0 } = (next.value ?? next.key)?.buffer ?? {};
+    if (byteLength > 2 * this.size) {
+      this.#records = this.#records.slice(this.#recordIndex)
+        .map((it) => isIntact(it) ? FetchedRecord.copy(it, origin, 1) : it);
+      this.#recordIndex = 0;
+    }
+  }
+
+  /** Returns its replacement, which has only the decoded records that fit into `maxBytes`. */
+  trim(maxBytes: number, origin: RecordOrigin): FetchBuffer {
+    const trimmed = new FetchBuffer(this.position, this.#memory!);
+    this.discard();
+    while (this.canTake()) {
+      const size = trimmed.#decodedBytes + getSize(this.#records[this.#recordIndex]!);
+      if (size > maxBytes) break;
+      trimmed.#records.push(FetchedRecord.copy(this.take(), origin, 1));
+      trimmed.#decodedBytes = size;
+    }
+    trimmed.#fetchOffset = trimmed.#decodedOffset = this.position;
+    trimmed.#isTrimmed = trimmed.#fetchOffset < this.#fetchOffset;
+    trimmed.#count();
+    return trimmed;
+  }
+
+  /** Stops counting its memory, because the partition has replaced it. */
+  discard(): void {
+    this.#memory?.setBuffered(0, 0);
+    this.#memory = undefined;
+  }
+
+  #count(): void {
+    this.#memory?.setBuffered(this.#bytes, this.#decodedBytes);
   }
 }

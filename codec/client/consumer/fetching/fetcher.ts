@@ -5,6 +5,7 @@ import type { Assignment } from "../assignment.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
+import { BufferSpace } from "./buffer_space.ts";
 import { FetchSession } from "./fetch_session.ts";
 import { Followers } from "./followers.ts";
 import { fetchRecords } from "./leader_requests.ts";
@@ -42,23 +43,17 @@ interface Broker {
  */
 export class Fetcher {
   readonly #parts: FetchParts;
-  readonly #delivery: Delivery;
+  readonly #space: BufferSpace;
   readonly #responses: Responses;
   readonly #lookups: Lookups;
   readonly #timer: DeadlineTimer;
   readonly #brokers = new Map<number, Broker>();
   /** The last session that each partition was added to. */
   readonly #sessions = new WeakMap<AssignedPartition, FetchSession>();
-  /** The partitions whose buffers may have records. */
-  readonly #filled = new Set<AssignedPartition>();
   #sweepMs = -Infinity;
   #isStopped = false;
   /** Whether a full buffer has kept a partition from being fetched. */
   #isHeldBack = false;
-  /** Whether it has stopped fetching altogether, because the loops have enough to do. */
-  #isSuspended = false;
-  /** Whether the buffers had space when it last fetched. That decides the limit of every partition. */
-  #hadSpace = true;
 
   /** Looks for work once the current code has finished. */
   readonly wake: () => void = coalesce(() => this.#run());
@@ -71,7 +66,7 @@ export class Fetcher {
   ) {
     const waits = new Waits(context, assignment);
     this.#parts = { context, assignment, positions, followers: new Followers(context), waits };
-    this.#delivery = delivery;
+    this.#space = new BufferSpace(context, assignment, delivery);
     this.#responses = new Responses(this.#parts);
     this.#lookups = new Lookups(this.#parts, this.#responses);
     this.#timer = new DeadlineTimer(context.clock, () => this.#run());
@@ -81,14 +76,16 @@ export class Fetcher {
   stop(): void {
     this.#isStopped = true;
     this.#timer.set(Infinity);
+    this.#space.stop();
   }
 
-  handleBufferSpace(): void {
+  handleBufferChange(): void {
+    this.#space.enforceLimit();
     if (this.#isHeldBack) this.wake();
   }
 
   handleIdleLoop(): void {
-    if (this.#isSuspended) this.wake();
+    this.#space.watchIdleHandlers();
   }
 
   /** Returns when the topic of a partition last had its ID for certain. */
@@ -102,13 +99,8 @@ export class Fetcher {
     if (this.#isStopped || tasks.isClosed) return;
     const nowMs = clock.nowMs();
     if (nowMs >= this.#sweepMs) this.#sweep(nowMs);
-    const hasSpace = this.#freeSpace();
-    this.#isHeldBack = !hasSpace;
-    this.#isSuspended = !hasSpace && !this.#isLoopStarved();
-    if (!this.#isSuspended && hasSpace !== this.#hadSpace) {
-      this.#hadSpace = hasSpace;
-      for (const partition of assignment) assignment.noteChange(partition);
-    }
+    this.#isHeldBack = false;
+    this.#space.watchIdleHandlers();
     assignment.takeChanges((changed) => {
       for (const partition of changed) this.#distribute(partition);
       // The conditions of `Assignment.watch` look at the same partitions.
@@ -116,9 +108,7 @@ export class Fetcher {
     });
     let wakeMs = this.#sweepMs;
     for (const broker of this.#brokers.values()) {
-      if (broker.dueMs === Infinity) {
-        wakeMs = Math.min(wakeMs, this.#serve(broker, nowMs, hasSpace));
-      }
+      if (broker.dueMs === Infinity) wakeMs = Math.min(wakeMs, this.#serve(broker, nowMs));
     }
     this.#timer.set(wakeMs);
   }
@@ -133,6 +123,7 @@ export class Fetcher {
     for (const partition of assignment) {
       const { replicas, end } = partition;
       const { follower } = replicas;
+      partition.buffer?.detachOld(partition.origin);
       if (follower) {
         followers.checkLease(partition, this.#getBroker(follower.nodeId).silentMs, nowMs);
       }
@@ -175,7 +166,7 @@ export class Fetcher {
   }
 
   /** Sends the most urgent request to a broker that has none in flight. Returns when to look again. */
-  #serve(broker: Broker, nowMs: number, hasSpace: boolean): number {
+  #serve(broker: Broker, nowMs: number): number {
     const { nodeId, session, pending } = broker;
     const lookups = this.#lookups;
     const ready: AssignedPartition[] = [];
@@ -208,55 +199,16 @@ export class Fetcher {
     } else if (unconfirmed.length > 0) {
       this.#occupy(broker, nowMs, lookups.validatePositions(nodeId, unconfirmed));
     } else if (outdated.length > 0) {
-      const { maxPartitionFetchBytes } = this.#parts.context.settings;
-      const isFull = (it: AssignedPartition) =>
-        !hasSpace || (it.buffer?.bytes ?? 0) >= maxPartitionFetchBytes;
+      const isFull = (it: AssignedPartition) => !!it.buffer && !this.#space.getPartitionBytes(it);
       this.#occupy(broker, nowMs, lookups.refreshEnds(nodeId, outdated, isFull));
-    } else if (!this.#isSuspended) {
-      return Math.min(wakeMs, this.#maybeFetch(broker, ready, nowMs, hasSpace));
-    }
+    } else return Math.min(wakeMs, this.#maybeFetch(broker, ready, nowMs));
     return wakeMs;
   }
 
-  /** Returns whether the buffers are below `fetchMaxBytes`, after dropping paused ones if needed. */
-  #freeSpace(): boolean {
-    const { context, assignment } = this.#parts;
-    let bytes = 0;
-    for (const partition of this.#filled) {
-      const size = partition.buffer?.size;
-      if (size) bytes += size;
-      else this.#filled.delete(partition);
-    }
-    const { fetchMaxBytes } = context.settings;
-    for (const partition of this.#filled) {
-      if (bytes < fetchMaxBytes) break;
-      if (!assignment.isPaused(partition)) continue;
-      bytes -= partition.buffer!.size;
-      partition.refetch(partition.position!);
-    }
-    return bytes < fetchMaxBytes;
-  }
-
-  /** Returns whether a loop has nothing to do, because all the buffered records have to wait. */
-  #isLoopStarved(): boolean {
-    return this.#delivery.isWaiting &&
-      [...this.#filled].every((it) => it.buffer!.isEmpty || this.#delivery.isBlocked(it));
-  }
-
-  /**
-   * Updates the session and sends a Fetch, or returns when to consider one again. If the buffers have
-   * no space, each partition without records gets only its share of `fetchMaxBytes`.
-   */
-  #maybeFetch(
-    broker: Broker,
-    partitions: AssignedPartition[],
-    nowMs: number,
-    hasSpace: boolean,
-  ): number {
-    const { context, assignment } = this.#parts;
+  /** Updates the session and sends a Fetch, or returns when to consider one again. */
+  #maybeFetch(broker: Broker, partitions: AssignedPartition[], nowMs: number): number {
+    const { context: { settings: { fetchMaxWaitMs } }, assignment } = this.#parts;
     const { nodeId, session, pending } = broker;
-    const { maxPartitionFetchBytes, fetchMaxBytes, fetchMaxWaitMs } = context.settings;
-    const share = hasSpace ? Infinity : Math.ceil(fetchMaxBytes / assignment.size);
     const open: AssignedPartition[] = [];
     let hasFull = false;
     for (const partition of partitions) {
@@ -264,8 +216,11 @@ export class Fetcher {
       if (!buffer || sourceId !== nodeId || isFetched || assignment.isPaused(partition)) {
         session.delete(partition);
         pending.delete(partition);
-      } else if (hasSpace ? buffer.bytes < maxPartitionFetchBytes : buffer.isEmpty) {
-        session.set(partition, Math.min(maxPartitionFetchBytes, share));
+        continue;
+      }
+      const maxBytes = this.#space.getPartitionBytes(partition);
+      if (maxBytes > 0) {
+        session.set(partition, maxBytes);
         this.#sessions.set(partition, session);
         open.push(partition);
       } else {
@@ -298,13 +253,16 @@ export class Fetcher {
       pending.delete(partition);
     }
     const rackId = followers.getRackId(nodeId, sentMs);
+    const active = [...this.#brokers.values()]
+      .filter((it) => it.nodeId >= 0 && (it.pending.size > 0 || !it.session.isEmpty));
+    const options = { maxWaitMs, maxBytes: this.#space.getResponseBytes(active.length), rackId };
     const request = session.createRequest();
-    const response = await fetchRecords(context, { node: nodeId }, request, maxWaitMs, rackId)
+    const response = await fetchRecords(context, { node: nodeId }, request, options)
       .catch(toClientError);
     const awaited = [...partitions, ...pending];
     const outcomes = session.handleResponse(response, awaited, context.clock.nowMs());
     this.#responses.applyFetch(outcomes, sentMs + maxWaitMs, maxWaitMs);
-    for (const [{ partition }] of outcomes) this.#filled.add(partition);
+    this.#space.enforceLimit();
     return "throttleTimeMs" in response ? response.throttleTimeMs : 0;
   }
 

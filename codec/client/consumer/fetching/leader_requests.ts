@@ -48,15 +48,14 @@ export function fetchRecords(
   context: ConsumerContext,
   route: Route,
   { sessionId, sessionEpoch, topics, forgottenTopicsData }: SessionRequest,
-  maxWaitMs: number,
-  rackId: string,
+  { maxWaitMs, maxBytes, rackId }: { maxWaitMs: number; maxBytes: number; rackId: string },
 ): Promise<FetchResponse> {
-  const { fetchMinBytes, fetchMaxBytes, receiveMaxFrameBytes, requestTimeoutMs } = context.settings;
+  const { fetchMinBytes, receiveMaxFrameBytes, requestTimeoutMs } = context.settings;
   const request = {
     maxWaitMs,
     minBytes: fetchMinBytes,
     // The limit counts only records, and a response has other fields too.
-    maxBytes: Math.min(fetchMaxBytes, receiveMaxFrameBytes >> 1),
+    maxBytes: Math.min(maxBytes, receiveMaxFrameBytes >> 1),
     isolationLevel: getIsolationLevel(context),
     sessionId,
     sessionEpoch,

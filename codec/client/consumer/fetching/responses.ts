@@ -95,14 +95,16 @@ export class Responses {
     const isCommittedOnly = settings.isolationLevel === "read_committed";
     const end = isCommittedOnly && lastStableOffset >= 0n ? lastStableOffset : highWatermark;
     const buffer = partition.buffer!;
-    const { fetchOffset } = buffer;
+    const { fetchOffset, isEmpty: wasEmpty } = buffer;
+    const wasWaiting = wasEmpty && !partition.isBehind;
     partition.confirmTopic(nowMs);
     if (records?.length) {
       buffer.add(result, ({ partitionLeaderEpoch, baseOffset, bytes }) => {
         counters.bytesReceived += bytes.length;
         partition.epochs.add(partitionLeaderEpoch, baseOffset);
       });
-      assignment.turns.add(partition);
+      if (wasWaiting) assignment.turns.addLive(partition);
+      else assignment.turns.add(partition);
       assignment.noteChange(partition);
     }
     const { follower, sourceId } = partition.replicas;

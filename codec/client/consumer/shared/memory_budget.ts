@@ -28,6 +28,8 @@ interface Totals {
   fetchedBytes: number;
   decodedBytes: number;
   unfinishedBytes: number;
+  /** That of the last batch of any account, which stands in for that of a new one. */
+  expansion: number;
 }
 
 /** Returns the most that one batch may take after decoding. */
@@ -40,7 +42,13 @@ export class MemoryBudget implements Limits {
   readonly maxBufferedBytes: number;
   readonly maxRecordsAhead: number;
   readonly maxUnfinishedBytes: number;
-  readonly #totals: Totals = { accounts: 0, fetchedBytes: 0, decodedBytes: 0, unfinishedBytes: 0 };
+  readonly #totals: Totals = {
+    accounts: 0,
+    fetchedBytes: 0,
+    decodedBytes: 0,
+    unfinishedBytes: 0,
+    expansion: 1,
+  };
 
   constructor(fetchMaxBytes: number, limits: Partial<Limits> = {}) {
     this.maxBufferedBytes = fetchMaxBytes;
@@ -61,9 +69,10 @@ export class MemoryBudget implements Limits {
     return this.maxBufferedBytes / 2 - this.bufferedBytes;
   }
 
-  /** Whether any partition may decode a batch. One always can, however low the limit is. */
+  /** Whether any partition may decode a batch. Fetched batches alone cannot prevent that. */
   get mayDecode(): boolean {
-    return this.bufferedBytes < this.maxBufferedBytes * 3 / 4 || this.#totals.decodedBytes === 0;
+    const quarter = this.maxBufferedBytes / 4;
+    return this.bufferedBytes < 3 * quarter || this.#totals.decodedBytes < quarter;
   }
 
   /** The buffered bytes that are reserved for each partition. */
@@ -85,11 +94,31 @@ export class MemoryAccount {
   #decodedBytes = 0;
   #unfinishedBytes = 0;
   #lastRecordBytes = 0;
+  /** The size of its next or last batch before decompression. */
+  #batchBytes = 0;
+  /** By how much decoding has multiplied the size of its last batch. */
+  #expansion: number | undefined;
 
   constructor(budget: MemoryBudget, totals: Totals) {
     this.budget = budget;
     this.#totals = totals;
     totals.accounts++;
+  }
+
+  /** The memory that its next batch is likely to take, or 0 before the first. */
+  get batchBytes(): number {
+    return this.#batchBytes * (this.#expansion ?? this.#totals.expansion);
+  }
+
+  get batchFitsReserve(): boolean {
+    return this.#batchBytes > 0 && this.batchBytes <= this.budget.reservedBytes;
+  }
+
+  /** After how many bytes it has to stop decoding further batches. It is 0 if it cannot start. */
+  get decodableBytes(): number {
+    const { mayDecode, maxBufferedBytes, bufferedBytes, reservedBytes } = this.budget;
+    if (mayDecode) return Math.max(maxBufferedBytes * 3 / 4 - bufferedBytes, reservedBytes);
+    return this.batchFitsReserve && this.#decodedBytes < reservedBytes ? reservedBytes : 0;
   }
 
   /** Whether another record may leave its buffer. */
@@ -107,6 +136,16 @@ export class MemoryAccount {
     this.#totals.decodedBytes += decodedBytes - this.#decodedBytes;
     this.#fetchedBytes = fetchedBytes;
     this.#decodedBytes = decodedBytes;
+  }
+
+  /** Takes the size of the next batch before decompression. */
+  expectBatch(bytes: number): void {
+    this.#batchBytes = bytes;
+  }
+
+  measureBatch(bytes: number, decodedBytes: number): void {
+    this.#batchBytes = bytes;
+    this.#expansion = this.#totals.expansion = Math.max(decodedBytes / bytes, 1);
   }
 
   addUnfinished(bytes: number): void {

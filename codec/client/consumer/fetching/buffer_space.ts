@@ -1,0 +1,102 @@
+// How the partitions share `fetchMaxBytes`
+//
+// While `MemoryBudget` has space, every partition fetches ahead. After that, only one without records
+// is fetched, and only if it has been keeping up or its batches fit into its reserve. The others take
+// turns as memory becomes free.
+//
+// Records that wait for a retry, a key, a slow handler or `resume` may not free it for a long time. So
+// if a handler is idle for want of memory, their buffers are trimmed, and fetched again later.
+
+import { DeadlineTimer } from "../../driver/clock.ts";
+import type { Assignment } from "../assignment.ts";
+import type { Delivery } from "../delivery/delivery.ts";
+import type { ConsumerContext } from "../options.ts";
+import type { AssignedPartition } from "../partition.ts";
+
+/** How long a handler is idle before buffers are trimmed. Fast handlers free the memory sooner. */
+const TRIM_DELAY_MS = 100;
+
+/** Decides how much the partitions may fetch, and takes memory back from those that cannot use it. */
+export class BufferSpace {
+  readonly #context: ConsumerContext;
+  readonly #assignment: Assignment;
+  readonly #delivery: Delivery;
+  readonly #timer: DeadlineTimer;
+  #isTimerSet = false;
+
+  constructor(context: ConsumerContext, assignment: Assignment, delivery: Delivery) {
+    this.#context = context;
+    this.#assignment = assignment;
+    this.#delivery = delivery;
+    this.#timer = new DeadlineTimer(context.clock, () => this.#trimForIdleHandler());
+  }
+
+  /** Returns how many bytes a partition may fetch now, or 0. */
+  getPartitionBytes(partition: AssignedPartition): number {
+    const { budget } = this.#assignment;
+    const { maxPartitionFetchBytes } = this.#context.settings;
+    const { bytes, isEmpty, isTrimmed } = partition.buffer!;
+    if (isTrimmed && !(isEmpty && this.#delivery.mayStart(partition))) return 0;
+    const hasSpace = budget.fetchableBytes > 0 && bytes < maxPartitionFetchBytes;
+    if (hasSpace || isEmpty && !partition.isBehind) return maxPartitionFetchBytes;
+    const mayUseReserve = isEmpty && partition.memory.batchFitsReserve;
+    return mayUseReserve ? Math.min(budget.reservedBytes, maxPartitionFetchBytes) : 0;
+  }
+
+  /** Returns the size limit of a response from one of this many brokers. */
+  getResponseBytes(brokerCount: number): number {
+    const { fetchableBytes, maxBufferedBytes } = this.#assignment.budget;
+    // Without a minimum, a consumer that is behind would send a request for every batch.
+    return Math.ceil(Math.max(fetchableBytes, maxBufferedBytes / 8) / brokerCount);
+  }
+
+  /** Keeps the buffers within their limit plus one batch, if batches were larger than expected. */
+  enforceLimit(): void {
+    const { budget } = this.#assignment;
+    if (budget.bufferedBytes <= budget.maxBufferedBytes) return;
+    const [largest, ...others] = this.#listLarge();
+    if (largest) this.#trim(others, budget.maxBufferedBytes + largest.memory.batchBytes);
+  }
+
+  /** Checks a little later whether a handler is idle for want of memory. */
+  watchIdleHandlers(): void {
+    const { clock } = this.#context;
+    if (this.#isTimerSet || this.#assignment.budget.fetchableBytes > 0) return;
+    if (!this.#delivery.isWaiting || this.#delivery.isStopped) return;
+    this.#isTimerSet = true;
+    this.#timer.set(clock.nowMs() + TRIM_DELAY_MS);
+  }
+
+  stop(): void {
+    this.#timer.set(Infinity);
+  }
+
+  #trimForIdleHandler(): void {
+    const delivery = this.#delivery;
+    this.#isTimerSet = false;
+    const needsMemory = (it: AssignedPartition) =>
+      it.buffer && delivery.mayStart(it) &&
+      (it.buffer.hasBatches || it.isBehind && !it.isFetched && this.getPartitionBytes(it) === 0);
+    if (!delivery.hasIdleHandler || ![...this.#assignment].some(needsMemory)) return;
+    const blocked = this.#listLarge().filter((it) => !delivery.mayStart(it));
+    this.#trim(blocked, this.#assignment.budget.maxBufferedBytes / 2);
+    delivery.notify();
+  }
+
+  /** Returns the partitions whose buffers exceed their reserve, largest first. */
+  #listLarge(): AssignedPartition[] {
+    const { reservedBytes } = this.#assignment.budget;
+    return [...this.#assignment].filter(({ buffer }) => buffer && buffer.size > reservedBytes)
+      .sort((a, b) => b.buffer!.size - a.buffer!.size);
+  }
+
+  /** Trims one buffer after another, until all together are below `maxBytes`. */
+  #trim(partitions: readonly AssignedPartition[], maxBytes: number): void {
+    const { budget } = this.#assignment;
+    for (const partition of partitions) {
+      if (budget.bufferedBytes < maxBytes) return;
+      partition.trimBuffer(budget.reservedBytes);
+      this.#assignment.markChanged([partition]);
+    }
+  }
+}

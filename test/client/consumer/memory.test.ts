@@ -1,0 +1,261 @@
+// How the partitions share memory and handlers when some of them are slow or stuck.
+
+import { describe, expect, it } from "vitest";
+import type { ConsumerOptions, ConsumerRecord } from "kafka-wire";
+import { TurnOrder } from "../../../codec/client/consumer/delivery/turn_order.ts";
+import { MemoryBudget } from "../../../codec/client/consumer/shared/memory_budget.ts";
+import {
+  EAGER,
+  hang,
+  ONE_PARTITION,
+  P0,
+  range,
+  type Reader,
+  type Scenario,
+  scenario,
+} from "./harness.ts";
+
+const MAIL_AND_ORDERS = { topics: [{ name: "mail", partitions: 10 }, { name: "orders" }] };
+const FETCH_MAX_BYTES = 1_000_000;
+const BOTH: ConsumerOptions = { topics: ["mail", "orders"], fetchMaxBytes: FETCH_MAX_BYTES };
+/** A partition's reserve holds about 20 kB. */
+const BATCH_SIZES = { small: 5, large: 100 };
+const RECORD_BYTES = 2_000;
+
+/** Appends `count` records of 2 kB to each partition of a topic. */
+function fill(t: Scenario, topic: string, count: number, batchSize: number): void {
+  const value = new Uint8Array(RECORD_BYTES);
+  for (const { index: partition } of t.cluster.topic(topic)!.partitions) {
+    for (const _ of range(0, count / batchSize)) {
+      t.cluster.appendRecords(topic, Array(batchSize).fill({ partition, value }));
+    }
+  }
+}
+
+/** Appends records of half a MiB to `orders`. */
+function fillLarge(t: Scenario, count: number, partition: number, key?: string): void {
+  const value = new Uint8Array(1 << 19);
+  for (const _ of range(0, count)) t.cluster.appendRecords("orders", [{ partition, key, value }]);
+}
+
+for (const [size, batchSize] of Object.entries(BATCH_SIZES)) {
+  describe(`Backlogs of ${size} batches`, () => {
+    const test = (name: string, body: (t: Scenario) => Promise<void>) =>
+      scenario(name, body, MAIL_AND_ORDERS);
+    const maxBufferedBytes = FETCH_MAX_BYTES + batchSize * (RECORD_BYTES + 200);
+
+    for (const cause of ["a retry", "a slow handler", "resume"]) {
+      test(`that wait for ${cause} hold up no other backlog, and lose nothing`, async (t) => {
+        fill(t, "mail", 200, batchSize);
+        const outage = t.sleep(20_000);
+        let peakBytes = 0;
+        const reader: Reader = await t.start(BOTH, (record) => {
+          peakBytes = Math.max(peakBytes, reader.consumer.metrics().bufferedBytes);
+          if (record.topic !== "mail" || record.offset > 0n || record.deliveryCount > 1) return;
+          if (cause === "a slow handler") return outage;
+          if (cause === "a retry") return reader.consumer.retry(record, { delayMs: 20_000 });
+          reader.consumer.pause(record);
+          void outage.then(() => reader.consumer.resume());
+        }, 20);
+        await t.sleep(3_000);
+        expect(reader.records).toHaveLength(10);
+        fill(t, "orders", 1_000, batchSize);
+        await t.until(() => reader.offsets().length === 1_000, 2_000);
+
+        // Nothing is fetched again while it waits.
+        const { bytesReceived } = reader.consumer.metrics();
+        await t.sleep(10_000);
+        expect(reader.consumer.metrics().bytesReceived).toBe(bytesReceived);
+        await t.until(() => range(0, 10).every((it) => reader.offsets(it, "mail").at(-1) === 199));
+        const expected = [...cause === "a retry" ? [0] : [], ...range(0, 200)];
+        for (const it of range(0, 10)) expect(reader.offsets(it, "mail")).toEqual(expected);
+        expect(peakBytes).toBeLessThanOrEqual(maxBufferedBytes);
+        expect(reader.consumer.metrics().bufferedBytes).toBe(0);
+      });
+    }
+
+    test("delay a live record in a slow loop by two turns at most", async (t) => {
+      fill(t, "mail", 200, batchSize);
+      const reader = await t.start(BOTH, () => t.sleep(1_000));
+      for (const count of range(1, 4)) {
+        await t.sleep(5_300);
+        t.append(1);
+        await t.until(() => reader.offsets().length === count, 3_000);
+      }
+      expect(reader.consumer.metrics().bufferedBytes).toBeLessThanOrEqual(maxBufferedBytes);
+    });
+
+    test("are fetched only once by a loop that keeps busy", async (t) => {
+      fill(t, "mail", 200, batchSize);
+      const reader = await t.start(BOTH, () => t.sleep(20));
+      await t.until(() => reader.records.length === 2_000, 42_000);
+      expect(reader.consumer.metrics().bytesReceived).toBeLessThan(2_000 * RECORD_BYTES * 1.02);
+    });
+
+    test("free their memory at a seek and a rebalance", async (t) => {
+      fill(t, "mail", 200, batchSize);
+      const { consumer } = await t.connect({ ...BOTH, ...EAGER });
+      await t.until(() => consumer.metrics().bufferedBytes > 0);
+      for (const it of consumer.assignment()) consumer.seek(it, "end");
+      expect(consumer.metrics().bufferedBytes).toBe(0);
+      for (const it of consumer.assignment()) consumer.seek(it, "start");
+      await t.until(() => consumer.metrics().bufferedBytes > 0);
+      await consumer.close();
+      expect(consumer.metrics().bufferedBytes).toBe(0);
+    });
+  });
+}
+
+describe("Large batches that arrive in many idle partitions", () => {
+  scenario("stay within fetchMaxBytes plus one, although no loop is running", async (t) => {
+    const reader = await t.connect(BOTH);
+    await t.sleep(1_000);
+    fill(t, "mail", 100, 100);
+    await t.sleep(5_000);
+    expect(reader.consumer.metrics().bufferedBytes).toBeLessThan(FETCH_MAX_BYTES + 210_000);
+    reader.read();
+    await t.until(() => reader.records.length === 1_000, 2_000);
+  }, MAIL_AND_ORDERS);
+});
+
+describe("The records of a slow partition", () => {
+  scenario("do not keep a response for many partitions in memory", async (t) => {
+    fill(t, "mail", 20, 10);
+    const reader = await t.start({ topics: ["mail"], maxPollRecords: 1 }, () => t.sleep(100));
+    await t.until(() => reader.records.length === 200, 30_000);
+    const retained = reader.records.slice(40).map(({ value }) => value!.buffer.byteLength);
+    expect(Math.max(...retained)).toBeLessThan(2 * 20 * RECORD_BYTES);
+  }, { ...MAIL_AND_ORDERS, brokers: 1 });
+
+  scenario("do not keep their large batches in memory while many are running", async (t) => {
+    fill(t, "mail", 100, 100);
+    const reader = await t.start(BOTH, hang, 10);
+    await t.until(() => reader.records.length === 10, 3_000);
+    const shared = reader.records.filter(({ value }) => value!.buffer.byteLength > RECORD_BYTES);
+    expect(shared).toHaveLength(1);
+  }, MAIL_AND_ORDERS);
+});
+
+describe("Records that wait for their key", () => {
+  const handle = ({ partition, offset }: ConsumerRecord) => !partition && !offset && hang();
+
+  scenario("take 64 MiB at most, and leave the rest to the other partitions", async (t) => {
+    fillLarge(t, 135, 0, "a");
+    t.cluster.appendRecords("orders", [{ partition: 0, key: "b" }]);
+    const reader = await t.start({}, handle, 10, "key");
+    await t.sleep(5_000);
+    fillLarge(t, 10, 1, "a");
+    await t.until(() => reader.offsets(1).length === 10, 2_000);
+    expect(reader.offsets(0)).toEqual([0]);
+  });
+
+  scenario("are all that counts, and not those that have finished", async (t) => {
+    fillLarge(t, 135, 0);
+    const reader = await t.start({}, handle, 10, "key");
+    await t.until(() => reader.offsets().length === 135, 5_000);
+  });
+});
+
+describe("A partition that has stopped at a limit", () => {
+  const test = (name: string, body: (t: Scenario) => Promise<void>) =>
+    scenario(name, body, ONE_PARTITION);
+
+  for (const [limit, text] of [["records", /5000 records/], ["bytes", /67108864 bytes/]] as const) {
+    const append = (t: Scenario) => {
+      if (limit === "bytes") fillLarge(t, 135, 0, "a");
+      else t.cluster.appendRecords("orders", Array(5_010).fill({ key: "a" }));
+    };
+
+    test(`of ${limit} behind a retry is stalled, and names that record`, async (t) => {
+      append(t);
+      let isDown = true;
+      const reader: Reader = await t.start(
+        EAGER,
+        (record) => {
+          if (record.offset === 2n && isDown) reader.consumer.retry(record);
+        },
+        10,
+        "key",
+      );
+      await t.sleep(8_000);
+      expect(reader.consumer.status().state).toBe("running");
+      await t.until(() => reader.consumer.status().state === "stalled");
+      const { error } = reader.consumer.status();
+      expect(error).toMatchObject({ ...P0, offset: 2n, message: expect.stringMatching(text) });
+      expect(reader.events("stalled")[0]!.message).toMatch(/offset 2 of orders-0 keeps being/);
+      reader.consumer.pause();
+      await t.until(() => reader.consumer.status().state === "running", 2_000);
+      reader.consumer.resume();
+      await t.until(() => reader.consumer.status().state === "stalled", 2_000);
+      isDown = false;
+      await t.until(() => reader.events("recovered").length === 2, 3_000);
+    });
+
+    test(`of ${limit} without acknowledgements names that limit`, async (t) => {
+      append(t);
+      const reader = await t.connect({ acknowledgementMode: "explicit", maxPollIntervalMs: 5_000 });
+      await expect(reader.read()).rejects.toThrow(text);
+    });
+  }
+
+  test("is not stalled behind a slow handler, or with nothing more to deliver", async (t) => {
+    t.cluster.appendRecords("orders", Array(5_000).fill({}));
+    const retrying: Reader = await t.start(
+      {},
+      (record) => {
+        if (record.offset === 0n) retrying.consumer.retry(record);
+      },
+      10,
+      "unordered",
+    );
+    await t.sleep(15_000);
+    expect(retrying.consumer.status().state).toBe("running");
+    t.append(1);
+    const slow = await t.start({}, ({ offset }) => offset === 0n && hang(), 10, "unordered");
+    await t.sleep(15_000);
+    expect([retrying, slow].map((it) => it.consumer.status().state)).toEqual([
+      "stalled",
+      "running",
+    ]);
+  });
+});
+
+describe("MemoryBudget", () => {
+  it("keeps half for any record, a quarter for first ones, and a quarter for small ones", () => {
+    const budget = new MemoryBudget(1, { maxUnfinishedBytes: 4_000 });
+    const accounts = range(0, 10).map(() => budget.open());
+    const takeAll = (index: number, bytes: number) => {
+      while (accounts[index]!.mayTake) accounts[index]!.addUnfinished(bytes);
+      return budget.unfinishedBytes;
+    };
+    // A partition's previous record stands in for its next.
+    accounts[3]!.addUnfinished(500);
+    accounts[3]!.removeUnfinished(500);
+    expect([takeAll(0, 10), takeAll(1, 500), takeAll(2, 500), takeAll(3, 500), takeAll(4, 10)])
+      .toEqual([2_000, 2_500, 3_000, 3_000, 3_100]);
+    expect([takeAll(5, 900), takeAll(6, 10)]).toEqual([4_000, 4_000]);
+  });
+
+  it("divides the reserve among the partitions that remain", () => {
+    const budget = new MemoryBudget(4_000);
+    const [first] = [budget.open(), budget.open()];
+    expect(budget.reservedBytes).toBe(500);
+    first.close();
+    expect(budget.reservedBytes).toBe(1_000);
+  });
+});
+
+describe("TurnOrder", () => {
+  it("gives every other turn to a live partition", () => {
+    const turns = new TurnOrder<string>();
+    for (const it of "ab") turns.add(it);
+    for (const it of "XYZ") turns.addLive(it);
+    const order = range(0, 6).map(() => {
+      const next = turns.find(() => true)!;
+      turns.rotate(next);
+      if (next < "a") turns.delete(next);
+      return next;
+    });
+    expect(order.join("")).toBe("XaYbZa");
+  });
+});
