@@ -32,6 +32,22 @@ function countFull(reader: Reader): number {
 }
 
 describe("a fetch session", () => {
+  scenario("is closed by close()", async (t) => {
+    t.append(3, 0, { bytes: 1_000 });
+    const reader = await t.connect({ partitions: [P0], maxPartitionFetchBytes: 1_000 });
+    await t.sleep(1_000);
+    await reader.consumer.close();
+    await t.sleep(100);
+    expect(reader.requests("Fetch").at(-1)).toMatchObject({ sessionId: 1, sessionEpoch: -1 });
+  }, ONE_BROKER);
+
+  scenario("does not make close() wait for its long poll", async (t) => {
+    const reader = await t.start({ fetchMaxWaitMs: 5_000 });
+    t.append(1);
+    await t.sleep(1_000);
+    expect(await t.measure(reader.consumer.close())).toBeLessThan(100);
+  });
+
   scenario("lists only the partitions that have moved", async (t) => {
     const reader = await t.start();
     await t.sleep(1_000);

@@ -21,7 +21,7 @@ import type { AssignedPartition, Snapshot } from "../partition.ts";
 
 /** Makes a request a full one, which closes the session with its ID and requests a new one. */
 const INITIAL_EPOCH = 0;
-/** Makes a request a full one that creates no session. */
+/** Makes a request a full one that closes the session with its ID, and creates none. */
 const FINAL_EPOCH = -1;
 const MAX_EPOCH = 2 ** 31 - 1;
 
@@ -133,6 +133,14 @@ export class FetchSession {
       (topic, partitions, { topicId }) => ({ topic, topicId, partitions }),
     );
     return { sessionId: this.#id, sessionEpoch: this.#epoch, topics, forgottenTopicsData };
+  }
+
+  /** Returns the session's part of the request that closes it, if the broker has one. */
+  createFinalRequest(): SessionRequest | undefined {
+    const sessionId = this.#id;
+    this.#id = 0;
+    if (sessionId === 0) return undefined;
+    return { sessionId, sessionEpoch: FINAL_EPOCH, topics: [], forgottenTopicsData: [] };
   }
 
   /**

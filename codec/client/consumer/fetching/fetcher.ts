@@ -73,10 +73,20 @@ export class Fetcher {
     context.watch(() => this.#isStopped ? [] : waits.list((it) => this.#getBroker(it).dueMs));
   }
 
+  /**
+   * Stops fetching, and closes the fetch sessions, of which a broker has only so many. It does not wait
+   * for that, because a long poll may be ahead on the connection.
+   */
   stop(): void {
     this.#isStopped = true;
     this.#timer.set(Infinity);
     this.#space.stop();
+    for (const { nodeId, session } of this.#brokers.values()) {
+      const request = session.createFinalRequest();
+      if (!request) continue;
+      const options = { maxWaitMs: 0, maxBytes: 0, rackId: "" };
+      fetchRecords(this.#parts.context, { node: nodeId }, request, options).catch(() => {});
+    }
   }
 
   handleBufferChange(): void {
