@@ -69,6 +69,13 @@ describe("imports", () => {
     expect(violations).toEqual([]);
   });
 
+  it("of the share consumer use only the consumer's shared parts, options and types", () => {
+    const violations = files.filter((file) => file.startsWith("codec/client/share_consumer/"))
+      .flatMap((file) => imports.get(file)!)
+      .filter((target) => /\/consumer\/(?!shared\/|options\.ts|types\.ts)/.test(target));
+    expect(violations).toEqual([]);
+  });
+
   it("of the library name no package and no Node module", () => {
     const violations = libraryFiles.flatMap((file) =>
       imports.get(file)!

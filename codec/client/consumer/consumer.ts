@@ -1,14 +1,17 @@
 // How the consumer works
 //
-//   Subscription        the topics to read
-//   Membership          joins the group and sends heartbeats, with one subclass for each protocol
-//   Rebalancer          adds and releases partitions, and calls the application's listeners
-//   AssignedPartition   the position, the buffer and the progress of one partition
-//   UnfinishedRecords   its records in progress, and which of them can start
-//   Committer           reads and writes the group's offsets
-//   Positions           decides where a partition starts, and where it continues after a gap
-//   Fetcher             fills the buffers, through a FetchSession with each leader or follower
-//   Delivery and Loop   hand the records to the application
+//   AssignedPartition     the position in one partition
+//   group/
+//     Membership          joins the group and sends heartbeats, with one subclass for each protocol
+//     Rebalancer          adds and releases partitions, and calls the application's listeners
+//     Committer           reads and writes the group's offsets, with the finished ones after them
+//   fetching/
+//     Positions           decides where a partition starts, and where it continues after a gap
+//     Fetcher             fills the buffers, through a FetchSession with each leader or follower
+//   delivery/
+//     Delivery            gives the partitions turns at the application's loops
+//     UnfinishedRecords   a partition's records in progress, and which of them can start
+//   shared/               the records, the loops, the memory budget and closing, as in a share consumer
 //
 // Each part that talks to a broker runs its own task, so a slow handler delays none of them.
 

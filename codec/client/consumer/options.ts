@@ -101,11 +101,12 @@ export interface ConsumerOptions extends CommonOptions {
   /** How long a broker waits for `fetchMinBytes`. Default 500 ms. */
   readonly fetchMaxWaitMs?: number;
   /**
-   * The size of a response, and the buffered bytes at which fetching stops. Default 50 MiB. Above
-   * 64 MiB, it also raises the limit for one batch after decompression.
+   * The memory for records that have been fetched and not delivered, which one batch can exceed. It
+   * also limits a response. Default 50 MiB. Above 64 MiB, it also raises the limits for one batch after
+   * decompression, and for the records in progress.
    */
   readonly fetchMaxBytes?: number;
-  /** The same limit for one partition. A larger batch is still returned. Default 1 MiB. */
+  /** How much it fetches of one partition at a time. A larger batch is still returned. Default 1 MiB. */
   readonly maxPartitionFetchBytes?: number;
   /** Adds to or replaces the default decompressors. zstd has one only if the runtime does. */
   readonly decompressors?: { readonly [codec in Codec]?: Decompress };

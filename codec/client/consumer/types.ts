@@ -126,8 +126,8 @@ export interface PartitionProgress extends TopicPartition {
   /** The group's committed offset. */
   readonly committed: bigint | undefined;
   /**
-   * The offsets from `position`, or from an earlier record that waits for its key or a retry, to the
-   * readable end. It is known only if a leader has reported that end in the last 10 s.
+   * The offsets from the oldest unfinished record to the readable end. It is known only if a leader
+   * has reported that end in the last 10 s.
    */
   readonly lag: bigint | undefined;
   /** Whether `pause` applies to it. */
@@ -152,11 +152,12 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Calls `handler` for each record, until the consumer is closed. A record is finished when its
    * handler resolves. If one throws, no more start, and `forEach` waits for the others and rejects with
-   * that error, unless the partition was lost meanwhile. It does not wait for handlers that outlast
-   * `close`.
+   * that error, unless the partition was lost meanwhile. Each such record is a `handlerFailed` event.
+   * It does not wait for handlers that outlast `close`.
    *
-   * The committed offset is that of a partition's oldest unfinished record. The partition gets at most
-   * 5,000 records ahead of that, and a crash repeats those.
+   * The committed offset is that of a partition's oldest unfinished record, and the partition gets at
+   * most 5,000 records ahead of that. The commit's metadata lets the next owner skip those that are
+   * finished.
    */
   forEach(handler: (record: ConsumerRecord) => unknown, options?: ForEachOptions): Promise<void>;
   /**
@@ -165,6 +166,7 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * `maxPollIntervalMs`, the consumer closes and its loop throws.
    *
    * @throws {OptionsError} In implicit mode.
+   * @throws {TypeError} If it is called with a share consumer's `"release"` or `"reject"`.
    */
   acknowledge(finished: ConsumerRecord | readonly ConsumerRecord[] | ConsumerBatch): void;
   /**
@@ -201,9 +203,12 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   resume(targets?: PauseTarget | readonly PauseTarget[]): void;
   /**
    * Continues a partition at another position. In a group, call it from `onPartitionsAssigned` or
-   * from the loop. A seek forward skips the unfinished records. A seek back keeps those before its
-   * target, and delivers the others again. After concurrent handlers, only a seek beyond the next
-   * new record goes forward.
+   * from the loop. A seek back delivers everything from its target again.
+   *
+   * A seek to a delivered record, or to the offset after it, skips no other record, even if other
+   * handlers seek too. `seek(record, record.offset)` repeats that record, and
+   * `seek(record, record.offset + 1n)` gives it up. Only a seek beyond the offset after the highest
+   * delivered record drops the unfinished ones.
    *
    * @throws {ClientError} If the partition is not assigned.
    */
@@ -218,7 +223,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * Ends the loop, commits the finished records, leaves the group and closes the connections, all
    * within `timeoutMs` (default 10000). It first waits for the records in progress, for half of that
    * time or until 5 seconds are left. So inside the loop or a listener, call it without `await`: the
-   * loop then ends as soon as its current record is finished and committed.
+   * loop then ends as soon as its current record is finished and committed. In explicit mode, a record
+   * is in progress until it is acknowledged. A second call with `timeoutMs` can shorten the limit.
    *
    * @throws {ClientError} If the last automatic commit fails, and finished records will be repeated.
    * @throws The error that has stopped the consumer, unless a loop has thrown it before this call. A

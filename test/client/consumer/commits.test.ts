@@ -420,3 +420,15 @@ describe("a commit that the broker rejects for good", () => {
       .toMatchObject([{ status: "fulfilled" }, { status: "rejected" }]);
   });
 });
+
+describe("commit() with a topic that has just been deleted", () => {
+  scenario("commits the other topics", async (t) => {
+    t.append(1);
+    t.append(1, 0, { topic: "refunds" });
+    const reader = await t.start({ ...MANUAL, topics: [/^(orders|refunds)$/] });
+    await t.until(() => reader.records.length === 2);
+    t.cluster.deleteTopic("refunds");
+    expect(await t.measure(reader.consumer.commit())).toBeLessThan(5_000);
+    expect(t.committed()).toBe(1);
+  }, TWO_TOPICS);
+});

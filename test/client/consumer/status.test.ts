@@ -226,3 +226,74 @@ describe("a consumer's status and warnings", () => {
     expect(warnings).toEqual(Array(2).fill(expect.stringMatching(/^kafka-wire: Cannot commit/)));
   });
 });
+
+describe("a consumer without a loop", () => {
+  scenario("is stalled from when forEach rejects until the next loop", async (t) => {
+    t.append(1);
+    const reader = await t.connect();
+    const cause = await reader.read(() => Promise.reject(new Error("secret"))).catch((it) => it);
+    expect(reader.consumer.status()).toMatchObject({ state: "stalled", error: { cause } });
+    await t.sleep(12_000);
+    expect(listWarnings(t, reader)).toEqual([
+      "The handler of offset 0 of orders-0 has thrown.",
+      expect.stringMatching(/^Cannot consume .* its loop has ended with an error/),
+    ]);
+    reader.read();
+    await t.until(() => getState(reader) === "running", 2_000);
+  });
+
+  scenario("is stalled after its loop has thrown the error of a partition", async (t) => {
+    const consumer = await t.connectConsumer({ ...EAGER, autoOffsetReset: "none" });
+    await expect(consumer[Symbol.asyncIterator]().next()).rejects.toThrow(/no committed offset/);
+    expect(consumer.status().state).toBe("stalled");
+    await consumer.close();
+    expect(consumer.status().state).toBe("closed");
+  });
+
+  for (const [options, state] of [[EAGER, "stalled"], [{}, "running"]] as const) {
+    scenario(
+      `is ${state} ten seconds after a break, with ${JSON.stringify(options)}`,
+      async (t) => {
+        t.append(1);
+        const reader = await t.connect(options);
+        for await (const _ of reader.consumer) break;
+        await t.sleep(8_000);
+        expect(getState(reader)).toBe("running");
+        await t.sleep(4_000);
+        expect(getState(reader)).toBe(state);
+      },
+    );
+  }
+});
+
+describe("handlers that throw", () => {
+  scenario("are each reported with their record, and forEach rejects with the first", async (t) => {
+    t.append(3);
+    const errors = [new Error("first"), new Error("second")];
+    const reader = await t.connect();
+    const reading = reader.read(
+      async ({ offset }) => {
+        await t.sleep(10 + Number(offset));
+        if (offset > 0n) throw errors[Number(offset) - 1];
+      },
+      3,
+      "unordered",
+    );
+    await expect(reading).rejects.toBe(errors[0]);
+    await t.sleep(1);
+    expect(reader.events("handlerFailed"))
+      .toMatchObject(errors.map((cause, i) => ({ ...P0, offset: BigInt(i + 1), cause })));
+  });
+
+  scenario("cause no warning if their partition was lost", async (t) => {
+    t.append(1);
+    const reader = await t.start(EAGER, async ({ signal }) => {
+      await t.sleep(5_000);
+      signal.throwIfAborted();
+    });
+    await t.until(() => reader.records.length === 1);
+    t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+    await t.until(() => reader.records.length === 2);
+    expect(reader.events("handlerFailed")).toMatchObject([{ level: "debug" }]);
+  });
+});

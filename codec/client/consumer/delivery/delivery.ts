@@ -120,8 +120,8 @@ export class Delivery extends RecordSource<Turn> {
     const { clock, settings } = this.#context;
     const { unfinished } = partition;
     let highest = unfinished.findHighestDelivered(clock.nowMs() - settings.maxPollIntervalMs);
-    // A handler that has outlasted an earlier assignment must not move this one forward either. Only
-    // `onPartitionsAssigned` can be told from it.
+    // A handler that has outlasted an earlier assignment must not move this one forward either. But
+    // while the partition is starting, the seek is likely to come from `onPartitionsAssigned`.
     const turns = partition.status === "starting" ? [] : [...this.#turns.get(partition.key) ?? []];
     const entries = turns.flatMap(({ entries }) => entries);
     const lost = record?.signal.aborted && FetchedRecord.getEntry(record);

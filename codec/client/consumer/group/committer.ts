@@ -34,6 +34,8 @@ const MAX_UNCONFIRMED_MS = 1_000;
 interface Commit {
   /** It is called for each attempt, because the consumer may have moved meanwhile. */
   select(): readonly Progress[];
+  /** Whether the application has named its records. Any other commit leaves out deleted topics. */
+  readonly hasRecords: boolean;
   readonly deadlineMs: number;
   resolve(): void;
   reject(error: unknown): void;
@@ -131,7 +133,7 @@ export class Committer {
       const isAhead = progress.offset > commits.floor ||
         progress.offset === commits.floor && commits.compare(progress) > 0n;
       return isAhead ? [progress] : [];
-    });
+    }, true);
   }
 
   /** Commits the finished records if that is enabled, and waits for the application's commits. */
@@ -159,14 +161,14 @@ export class Committer {
     }
   }
 
-  #commit(select: Commit["select"]): Promise<void> {
+  #commit(select: Commit["select"], hasRecords = false): Promise<void> {
     const context = this.#context;
     const deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
     return new Promise((resolve, reject) => {
       if (context.tasks.isClosed) {
         throw new ClientError("the consumer is closed", { reason: "CLOSED" });
       }
-      this.#pending.add({ select, deadlineMs, resolve, reject });
+      this.#pending.add({ select, hasRecords, deadlineMs, resolve, reject });
       context.tasks.notify();
     });
   }
@@ -271,7 +273,8 @@ export class Committer {
       isIdentityError(error) || isTransient(error) && this.exists(error as TopicPartition);
     let retriedError: ClientError | undefined;
     for (const [commit, offsets] of commits) {
-      const own = offsets.flatMap((it) => errors.get(formatPartition(it)) ?? []);
+      const own = offsets.filter((it) => commit.hasRecords || this.exists(it))
+        .flatMap((it) => errors.get(formatPartition(it)) ?? []);
       const retriable = own.find(isRetriable);
       if (retriable) retriedError = retriable;
       else this.#settle(commit, own[0]);

@@ -1,0 +1,21 @@
+import process from "node:process";
+import { setImmediate } from "node:timers/promises";
+import { describe, expect, it } from "vitest";
+import { range, Scenario } from "./harness.ts";
+
+describe("The signal of a record", () => {
+  it("can have a listener for each of many handlers without a warning", async () => {
+    const warnings: string[] = [];
+    const onWarning = ({ name }: Error) => void warnings.push(name);
+    process.on("warning", onWarning);
+    await new Scenario({}).run(async (t) => {
+      t.append(1);
+      const { records } = await t.start();
+      await t.until(() => records.length === 1);
+      for (const _ of range(0, 1_000)) records[0]!.signal.addEventListener("abort", () => {});
+    });
+    await setImmediate();
+    process.off("warning", onWarning);
+    expect(warnings).not.toContain("MaxListenersExceededWarning");
+  });
+});
