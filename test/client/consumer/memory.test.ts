@@ -132,7 +132,7 @@ describe("The records of a slow partition", () => {
     const reader = await t.start(BOTH, hang, 10);
     await t.until(() => reader.records.length === 10, 3_000);
     const shared = reader.records.filter(({ value }) => value!.buffer.byteLength > RECORD_BYTES);
-    expect(shared).toHaveLength(1);
+    expect(shared.length * 100 * RECORD_BYTES).toBeLessThan(FETCH_MAX_BYTES);
   }, MAIL_AND_ORDERS);
 });
 

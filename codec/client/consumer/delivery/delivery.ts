@@ -23,7 +23,7 @@ export interface Turn {
   readonly entries: Entry[];
   /** Whether a rebalance waits for it without a limit. A stream that reads ahead may be stuck. */
   readonly isAwaited: boolean;
-  /** Whether its records are copies, because many large batches could otherwise stay in memory. */
+  /** Whether its records are copies, because it could keep one large batch too many in memory. */
   readonly isCopied: boolean;
 }
 
@@ -297,7 +297,8 @@ export class Delivery extends RecordSource<Turn> {
     }
     if (this.mustYield(nowMs)) return undefined;
     const entries: Entry[] = [];
-    const isCopied = (this.isExplicit || !this.isIdle) && !partition.memory.batchFitsReserve;
+    const { batchBytes, budget } = partition.memory;
+    const isCopied = this.#turns.size * batchBytes > budget.maxBufferedBytes / 2;
     while (entries.length < request.maxRecords) {
       const entry = unfinished.start(nowMs, isCopied);
       if (!entry) break;
