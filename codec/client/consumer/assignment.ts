@@ -1,10 +1,10 @@
-import type { ClientError } from "../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
-import { AssignedPartition } from "./partition.ts";
+import type { ClientError } from "../errors/client_error.ts";
 import { TurnOrder } from "./delivery/turn_order.ts";
+import type { Schedule } from "./delivery/unfinished_records.ts";
+import { AssignedPartition } from "./partition.ts";
 import type { MemoryBudget } from "./shared/memory_budget.ts";
 import type { PauseTarget } from "./types.ts";
-import type { Schedule } from "./delivery/unfinished_records.ts";
 
 interface AssignmentHooks {
   /** Is called by `markChanged`. */
@@ -15,7 +15,7 @@ interface AssignmentHooks {
 
 /** The partitions that a consumer owns, and which partitions the application has paused. */
 export class Assignment implements Iterable<AssignedPartition> {
-  readonly turns: TurnOrder<AssignedPartition> = new TurnOrder();
+  readonly turnOrder: TurnOrder<AssignedPartition> = new TurnOrder();
   readonly schedule: Schedule = { ordering: undefined };
   readonly budget: MemoryBudget;
   readonly #hooks: AssignmentHooks;
@@ -77,7 +77,7 @@ export class Assignment implements Iterable<AssignedPartition> {
       partition,
       this.budget.open(),
       this.schedule,
-      () => this.turns.add(added),
+      () => this.turnOrder.add(added),
     );
     this.#partitions.set(added.key, added);
     return added;
@@ -87,7 +87,7 @@ export class Assignment implements Iterable<AssignedPartition> {
     this.#hooks.onRemove(partition, reason);
     this.#partitions.delete(partition.key);
     partition.remove(reason);
-    this.turns.delete(partition);
+    this.turnOrder.delete(partition);
     this.markChanged([partition]);
   }
 
@@ -115,7 +115,7 @@ export class Assignment implements Iterable<AssignedPartition> {
     const affected = targets?.every((it) => "partition" in it)
       ? targets.flatMap((it) => this.find(it) ?? [])
       : this;
-    for (const partition of affected) this.turns.add(partition);
+    for (const partition of affected) this.turnOrder.add(partition);
     this.markChanged(affected);
   }
 }

@@ -16,6 +16,7 @@
 // Each part that talks to a broker runs its own task, so a slow handler delays none of them.
 
 import { groupBy } from "../../protocol/group_by.ts";
+import { OptionsError } from "../../protocol/options/options_error.ts";
 import {
   aFunction,
   anInteger,
@@ -24,29 +25,30 @@ import {
   required,
   validateOptions,
 } from "../../protocol/options/validate.ts";
-import { OptionsError } from "../../protocol/options/options_error.ts";
-import { ADVICE } from "../errors/advice.ts";
-import { ClientError } from "../errors/client_error.ts";
+import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
-import { Context } from "../context/context.ts";
-import { addContext } from "../errors/causes.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
+import { Context } from "../context/context.ts";
 import type { CloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
 import { transactionInputs } from "../context/transaction_input.ts";
+import { ADVICE } from "../errors/advice.ts";
+import { addContext } from "../errors/causes.ts";
+import { ClientError } from "../errors/client_error.ts";
 import { timerDelayMs } from "../machine/machine.ts";
 import { settingError } from "../machine/options.ts";
-import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { Assignment, listPartitions } from "./assignment.ts";
+import { Delivery, type Turn } from "./delivery/delivery.ts";
+import { describeLimit } from "./delivery/limits.ts";
+import { findOpenEntry } from "./delivery/unfinished_records.ts";
+import { Fetcher } from "./fetching/fetcher.ts";
+import { Positions } from "./fetching/positions.ts";
 import { ClassicMembership } from "./group/classic_membership.ts";
 import { Committer } from "./group/committer.ts";
 import { ConsumerMembership } from "./group/consumer_membership.ts";
-import { type Limits, MemoryBudget } from "./shared/memory_budget.ts";
-import { Delivery, type Turn } from "./delivery/delivery.ts";
-import { limitDisconnects } from "./shared/disconnects.ts";
-import { Fetcher } from "./fetching/fetcher.ts";
-import { Loop, runHandlers } from "./shared/loops.ts";
 import type { Membership } from "./group/membership.ts";
+import { Rebalancer } from "./group/rebalancer.ts";
+import { TransactionInputs } from "./group/transaction_inputs.ts";
 import {
   aPosition,
   CONSUMER_OPTIONS,
@@ -55,9 +57,9 @@ import {
   findConsumerConflicts,
 } from "./options.ts";
 import type { AssignedPartition } from "./partition.ts";
-import { Positions } from "./fetching/positions.ts";
-import { Rebalancer } from "./group/rebalancer.ts";
-import { TransactionInputs } from "./group/transaction_inputs.ts";
+import { limitDisconnects } from "./shared/disconnects.ts";
+import { Loop, runHandlers } from "./shared/loops.ts";
+import { type Limits, MemoryBudget } from "./shared/memory_budget.ts";
 import { FetchedBatch, FetchedRecord } from "./shared/record.ts";
 import { LEAVE_TIMEOUT_MS, Shutdown, type WaitInStage } from "./shared/shutdown.ts";
 import { Subscription } from "./shared/subscription.ts";
@@ -72,8 +74,6 @@ import type {
   PauseTarget,
   Position,
 } from "./types.ts";
-import { describeLimit } from "./delivery/limits.ts";
-import { findOpenEntry } from "./delivery/unfinished_records.ts";
 
 const MEMBERSHIPS = { classic: ClassicMembership, consumer: ConsumerMembership };
 /** How often the same work may exceed `maxPollIntervalMs` before the consumer fails. */

@@ -13,6 +13,7 @@ import {
 } from "../../protocol/options/validate.ts";
 import type { Codec, Decompress } from "../../protocol/records/batch.ts";
 import { codecFunctions } from "../../protocol/records/options.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
 import type { Context } from "../context/context.ts";
 import { COMMON_OPTIONS, type CommonOptions, type CommonSettings } from "../context/options.ts";
@@ -26,7 +27,6 @@ import {
   withDefault,
 } from "../machine/options.ts";
 import type { Assignor } from "./group/assignors.ts";
-import type { TopicPartition } from "../cluster/partitions.ts";
 import type { Consumer, Position } from "./types.ts";
 
 /** Is called when the assignment changes, and is awaited. If it throws, so does the loop. */

@@ -14,7 +14,7 @@ import { FetchBuffer } from "./fetching/fetch_buffer.ts";
 import { type EpochOffset, LeaderEpochs } from "./fetching/leader_epochs.ts";
 import { LogEnd } from "./fetching/log_end.ts";
 import { Replicas } from "./fetching/replicas.ts";
-import { CommitState, type Progress } from "./group/commit_state.ts";
+import { CommitState, type PartitionCommit } from "./group/commit_state.ts";
 import { clipRanges } from "./group/finished_offsets.ts";
 import type { MemoryAccount } from "./shared/memory_budget.ts";
 import type { RecordOrigin } from "./shared/record.ts";
@@ -258,21 +258,21 @@ export class AssignedPartition implements TopicPartition {
   // Committing
 
   /** Returns the commit of all records that are finished now. It must have a position. */
-  selectFinished(): Progress {
+  selectFinished(): PartitionCommit {
     const offset = this.finishedOffset!;
     this.unfinished.markCommittable();
     this.commits.raiseTarget(offset);
-    return this.#describeProgress(offset);
+    return this.#describeCommit(offset);
   }
 
   /**
    * Returns the commit of the records that the application has passed to `commit`. It includes the
    * transaction markers and gaps after them, but no later record that a loop has passed.
    */
-  selectRequested(): Progress {
+  selectRequested(): PartitionCommit {
     const { commits: { target, inherited }, unfinished, finishedOffset } = this;
     if (finishedOffset !== undefined && unfinished.passedOffset < target) {
-      return this.#describeProgress(finishedOffset);
+      return this.#describeCommit(finishedOffset);
     }
     const { oldestOffset = target } = unfinished;
     const offset = oldestOffset < target ? oldestOffset : target;
@@ -289,13 +289,13 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /** Notes that a commit is being sent. Call the result if it succeeds. */
-  beginCommit(progress: Progress): () => void {
+  beginCommit(progress: PartitionCommit): () => void {
     const origin = this.#origin;
     this.#hasUsedOffset = true;
     return () => this.commits.handleCommit(progress, origin === this.#origin);
   }
 
-  #describeProgress(finishedOffset: bigint): Progress {
+  #describeCommit(finishedOffset: bigint): PartitionCommit {
     const unread = clipRanges(this.commits.inherited, this.position!);
     const finished = [...this.unfinished.listCommittable(), ...unread];
     return { ...this.describeOffset(finishedOffset), finished };

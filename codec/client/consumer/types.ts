@@ -1,10 +1,10 @@
 // The consumer's public interface.
 
+import type { TopicPartition } from "../cluster/partitions.ts";
+import type { AsyncDisposal, RequestMetrics } from "../cluster_client/client.ts";
 import type { CloseOptions } from "../context/options.ts";
 import type { RecordBytes } from "../context/record_data.ts";
-import type { AsyncDisposal, RequestMetrics } from "../cluster_client/client.ts";
 import type { ClientStatus } from "../context/status.ts";
-import type { TopicPartition } from "../cluster/partitions.ts";
 
 /** A consumed record. Its bytes are views of a whole response, so copy those that you keep. */
 export interface ConsumerRecord extends TopicPartition {

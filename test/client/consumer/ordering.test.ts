@@ -648,6 +648,19 @@ describe("explicit acknowledgement", () => {
     expect([reader.offsets(), t.committed()]).toEqual([[0], 1]);
   });
 
+  scenario("is awaited by close although a rebalance comes meanwhile", async (t) => {
+    t.append(1);
+    const reader = await t.start(EXPLICIT, (record) => {
+      t.sleep(15_000).then(() => reader.consumer.acknowledge(record));
+    });
+    await t.until(() => reader.records.length === 1, 5_000);
+    const closing = reader.consumer.close({ timeoutMs: 30_000 });
+    const next = await t.start(EAGER);
+    await closing;
+    await t.sleep(5_000);
+    expect([t.committed(), next.records]).toEqual([1, []]);
+  });
+
   scenario("is awaited by close", async (t) => {
     t.append(2);
     const reader = await t.start(EXPLICIT, (record) => {

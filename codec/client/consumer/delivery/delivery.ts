@@ -1,14 +1,14 @@
 import type { ClientError } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
-import { toBatchError } from "../shared/batch_limits.ts";
-import { findRetryStall } from "./limits.ts";
-import { Decoder } from "./decoder.ts";
 import { describeReadError } from "../fetching/leader_requests.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
+import { toBatchError } from "../shared/batch_limits.ts";
 import { type Entry, FetchedRecord } from "../shared/record.ts";
 import { type Progress, type RecordRequest, RecordSource } from "../shared/record_source.ts";
 import type { ForEachOptions, Position } from "../types.ts";
+import { Decoder } from "./decoder.ts";
+import { findRetryStall } from "./limits.ts";
 
 /**
  * How long a rebalance waits for acknowledgements that no record waits for. An application that
@@ -153,11 +153,13 @@ export class Delivery extends RecordSource<Turn> {
     const isDone = () => isCancelled() || !partitions.some(({ key }) => this.#isRunning(key));
     const isSettled = () =>
       isCancelled() || isDone() && !partitions.some((it) => it.unfinished.findStarted());
-    // With an ordering, the next owner must not start a key that is still in progress here.
-    const isOrdered = () =>
+    // With an ordering, the next owner must not start a key that is still in progress here. And a
+    // rebalance must not shorten the wait of `close`.
+    const isPatient = () =>
+      this.isStopped ||
       this.hasLoop && (schedule.ordering === "key" || schedule.ordering === "partition");
     await tasks.waitUntil(isSettled, clock.nowMs() + ACKNOWLEDGE_WAIT_MS);
-    await tasks.waitUntil(() => isSettled() || isDone() && !isOrdered());
+    await tasks.waitUntil(() => isSettled() || isDone() && !isPatient());
   }
 
   async startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined> {
@@ -239,7 +241,7 @@ export class Delivery extends RecordSource<Turn> {
   }
 
   #wake(partition: AssignedPartition | undefined): void {
-    if (partition) this.#assignment.turns.add(partition);
+    if (partition) this.#assignment.turnOrder.add(partition);
     this.#context.tasks.notify();
   }
 
@@ -268,9 +270,9 @@ export class Delivery extends RecordSource<Turn> {
 
   /** Returns the partition whose turn it is. */
   #findReadable(): AssignedPartition | undefined {
-    const { turns } = this.#assignment;
+    const { turnOrder } = this.#assignment;
     const nowMs = this.#context.clock.nowMs();
-    return turns.find((partition) => {
+    return turnOrder.find((partition) => {
       const { buffer, error, unfinished, memory } = partition;
       if (this.#hasWork(partition) && !this.#assignment.isPaused(partition)) {
         const needsDecoding = !error && !unfinished.nextReady && buffer!.decodedCount === 0 &&
@@ -280,7 +282,7 @@ export class Delivery extends RecordSource<Turn> {
       }
       // Whatever gives it work or resumes it adds it again, so that it does not slow this search
       // down. The exception is memory, which any other partition can free.
-      if (memory.mayTake) turns.delete(partition);
+      if (memory.mayTake) turnOrder.delete(partition);
       if (buffer?.isTrimmed && buffer.isEmpty && memory.mayTake) this.#hooks.onBufferChange();
       return false;
     });
@@ -290,7 +292,7 @@ export class Delivery extends RecordSource<Turn> {
   #tryTurn(partition: AssignedPartition, request: RecordRequest<Turn, unknown>): Turn | undefined {
     const { key, buffer, unfinished } = partition;
     const nowMs = this.#context.clock.nowMs();
-    this.#assignment.turns.rotate(partition);
+    this.#assignment.turnOrder.rotate(partition);
     if (!this.#hasWork(partition) || !this.#mayDeliver(partition, nowMs)) return undefined;
     if (partition.error || !unfinished.nextReady && buffer!.isEmpty) {
       throw this.#takeError(partition);

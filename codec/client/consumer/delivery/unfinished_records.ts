@@ -12,11 +12,11 @@
 // dropped while its handler runs, and it holds up its key until that handler has returned too.
 
 import { crc32c } from "../../../protocol/records/crc32.ts";
+import type { FetchBuffer } from "../fetching/fetch_buffer.ts";
 import type { CommitState } from "../group/commit_state.ts";
 import type { FinishedRange } from "../group/finished_offsets.ts";
-import type { FetchBuffer } from "../fetching/fetch_buffer.ts";
-import { type Entry, FetchedRecord, isIntact, type RecordOrigin } from "../shared/record.ts";
 import type { MemoryAccount } from "../shared/memory_budget.ts";
+import { type Entry, FetchedRecord, isIntact, type RecordOrigin } from "../shared/record.ts";
 import type { ForEachOptions } from "../types.ts";
 
 /** Starts the delay of a retry, and returns a function that cancels it. */

@@ -23,7 +23,7 @@ const MAX_SHARED_RESPONSES = 2;
 type ScannedBatch = { readonly batch: Batch; readonly isVisible: boolean };
 
 /** The batches of one partition in one Fetch response. */
-class Response {
+class ResponseBatches {
   /** The offset after the last one that is complete and valid. */
   readonly endOffset: bigint;
   #fetched: FetchedPartition;
@@ -68,7 +68,7 @@ export class FetchBuffer {
   #bytes = 0;
   /** The size of the decoded batches after decompression, until their last record is finished. */
   #decodedBytes = 0;
-  readonly #responses: Response[] = [];
+  readonly #responses: ResponseBatches[] = [];
   #records: FetchedRecord[] = [];
   #recordIndex = 0;
   /** The offset after the last decoded batch. */
@@ -144,7 +144,7 @@ export class FetchBuffer {
       this.#error = { cause };
     }
     if (this.#fetchOffset === fetchOffset) return;
-    const response = new Response(fetched, this.#fetchOffset);
+    const response = new ResponseBatches(fetched, this.#fetchOffset);
     if (this.#responses.push(response) > MAX_SHARED_RESPONSES) response.detach();
     this.#bytes += RESPONSE_OVERHEAD;
     this.#isTrimmed = false;

@@ -11,13 +11,13 @@ import { formatPartition, type TopicPartition } from "../../cluster/partitions.t
 import { nestByTopic } from "../../context/topics.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import { createResponseError } from "../../errors/response_errors.ts";
+import type { AssignedPartition, Snapshot } from "../partition.ts";
 import {
   type FetchResult,
   type Outcome,
   type SessionRequest,
   toResult,
 } from "./leader_requests.ts";
-import type { AssignedPartition, Snapshot } from "../partition.ts";
 
 /** Makes a request a full one, which closes the session with its ID and requests a new one. */
 const INITIAL_EPOCH = 0;

@@ -150,7 +150,7 @@ export class Fetcher {
     if (groupId === undefined && partition.lookup?.type === "committed" && !partition.error) {
       positions.startWithoutOffset(partition);
     }
-    if (partition.error || partition.buffer?.error) assignment.turns.add(partition);
+    if (partition.error || partition.buffer?.error) assignment.turnOrder.add(partition);
     const { leaderId, sourceId } = partition.replicas;
     const session = this.#sessions.get(partition);
     if (session?.nodeId !== sourceId) session?.delete(partition);

@@ -1,6 +1,7 @@
 // The requests that a consumer sends to partition leaders and followers. Each function makes one
 // attempt. Most return the response's entries by `formatPartition`.
 
+import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { IsolationLevel, OffsetSpec } from "../../../protocol/enums.ts";
 import {
   Fetch,
@@ -9,17 +10,16 @@ import {
 } from "../../../protocol/messages/fetch.ts";
 import { ListOffsets } from "../../../protocol/messages/list-offsets.ts";
 import { OffsetForLeaderEpoch } from "../../../protocol/messages/offset-for-leader-epoch.ts";
-import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
-import { ClientError } from "../../errors/client_error.ts";
 import type { Route } from "../../cluster/inputs.ts";
-import { addContext, toClientError } from "../../errors/causes.ts";
-import { indexPartitions, nestByTopic } from "../../context/topics.ts";
 import {
   describePartition,
   formatPartition,
   groupByLeader,
   type TopicPartition,
 } from "../../cluster/partitions.ts";
+import { indexPartitions, nestByTopic } from "../../context/topics.ts";
+import { addContext, toClientError } from "../../errors/causes.ts";
+import { ClientError } from "../../errors/client_error.ts";
 import { createResponseError } from "../../errors/response_errors.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition, Snapshot } from "../partition.ts";

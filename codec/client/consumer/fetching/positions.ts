@@ -3,15 +3,15 @@
 import { OffsetSpec } from "../../../protocol/enums.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import { ZERO_UUID } from "../../../protocol/wire/mod.ts";
+import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import { ADVICE } from "../../errors/advice.ts";
 import { ClientError, isTransient } from "../../errors/client_error.ts";
-import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import type { Assignment } from "../assignment.ts";
-import { describeReadError, findEnds } from "./leader_requests.ts";
 import type { FinishedRange } from "../group/finished_offsets.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition, Lookup } from "../partition.ts";
 import type { EpochOffset } from "./leader_epochs.ts";
+import { describeReadError, findEnds } from "./leader_requests.ts";
 
 type LeaderLookup = Exclude<Lookup, { readonly type: "committed" }>;
 

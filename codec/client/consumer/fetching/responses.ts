@@ -103,8 +103,8 @@ export class Responses {
         counters.bytesReceived += bytes.length;
         partition.epochs.add(partitionLeaderEpoch, baseOffset);
       });
-      if (wasWaiting) assignment.turns.addLive(partition);
-      else assignment.turns.add(partition);
+      if (wasWaiting) assignment.turnOrder.addLive(partition);
+      else assignment.turnOrder.add(partition);
       assignment.noteChange(partition);
     }
     const { follower, sourceId } = partition.replicas;

@@ -6,14 +6,14 @@ import { JoinGroup, type JoinGroupResponse } from "../../../protocol/messages/jo
 import { LeaveGroup } from "../../../protocol/messages/leave-group.ts";
 import { SyncGroup } from "../../../protocol/messages/sync-group.ts";
 import { quote } from "../../../protocol/wire/escape.ts";
-import { formatPartition } from "../../cluster/partitions.ts";
-import { SOFTWARE } from "../../connection/version_negotiator.ts";
-import { ADVICE } from "../../errors/advice.ts";
-import { followDynamicConfig } from "../../context/dynamic_config.ts";
-import { ClientError, hasErrorCode, isTransient } from "../../errors/client_error.ts";
 import type { Route } from "../../cluster/inputs.ts";
+import { formatPartition } from "../../cluster/partitions.ts";
 import { aTopicName } from "../../cluster/validate_input.ts";
+import { SOFTWARE } from "../../connection/version_negotiator.ts";
+import { followDynamicConfig } from "../../context/dynamic_config.ts";
 import type { ConfigFollower } from "../../dynamic_config/follow_config.ts";
+import { ADVICE } from "../../errors/advice.ts";
+import { ClientError, hasErrorCode, isTransient } from "../../errors/client_error.ts";
 import { createResponseError, throwOnError } from "../../errors/response_errors.ts";
 import {
   assignPartitions,

@@ -3,7 +3,7 @@ import { formatPartition } from "../../cluster/partitions.ts";
 import type { PartitionOffset } from "../../context/transaction_input.ts";
 import { toClientError } from "../../errors/causes.ts";
 import { type ClientError, hasErrorCode, isTransient } from "../../errors/client_error.ts";
-import type { Progress } from "./commit_state.ts";
+import type { PartitionCommit } from "./commit_state.ts";
 import {
   decodeFinishedOffsets,
   encodeFinishedOffsets,
@@ -34,7 +34,7 @@ export class CommitMetadata {
   }
 
   /** Makes one attempt to commit. If a broker may have rejected the metadata, it goes on without. */
-  async commit(progress: readonly Progress[], send: Send): Promise<Errors> {
+  async commit(progress: readonly PartitionCommit[], send: Send): Promise<Errors> {
     const maxLength = this.#failures < MAX_FAILURES ? this.#maxLength : 0;
     const offsets = progress.map((it) => ({
       ...it,

@@ -2,11 +2,11 @@ import type { PartitionOffset } from "../../context/transaction_input.ts";
 import { clipRanges, countOffsets, type FinishedRange } from "./finished_offsets.ts";
 
 /** What to commit for a partition: an offset, and the later records that are finished. */
-export interface Progress extends PartitionOffset {
+export interface PartitionCommit extends PartitionOffset {
   readonly finished: readonly FinishedRange[];
 }
 
-type Extent = Pick<Progress, "offset" | "finished">;
+type Extent = Pick<PartitionCommit, "offset" | "finished">;
 
 /** What has been committed for one partition, and what the application has asked to commit. */
 export class CommitState {
@@ -39,7 +39,7 @@ export class CommitState {
 
   /** Returns a number above 0 if `progress` is ahead of the last commit, and 0 if it is the same. */
   compare(progress: Extent): bigint {
-    return this.#committed ? compareProgress(progress, this.#committed) : 1n;
+    return this.#committed ? compareCommits(progress, this.#committed) : 1n;
   }
 
   /** Takes the commit from which the consumer starts. */
@@ -96,6 +96,6 @@ export class CommitState {
 }
 
 /** Returns a number above 0 if `a` spares the next owner more than `b`, and 0 if neither does. */
-export function compareProgress(a: Extent, b: Extent): bigint {
+export function compareCommits(a: Extent, b: Extent): bigint {
   return a.offset - b.offset || countOffsets(a.finished) - countOffsets(b.finished);
 }

@@ -1,27 +1,27 @@
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { OffsetCommit } from "../../../protocol/messages/offset-commit.ts";
 import { OffsetFetch } from "../../../protocol/messages/offset-fetch.ts";
-import { ClientError, isTransient } from "../../errors/client_error.ts";
 import type { Route } from "../../cluster/inputs.ts";
-import { addContext, toClientError } from "../../errors/causes.ts";
+import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import { indexPartitions, nestByTopic, toCommitTopics } from "../../context/topics.ts";
 import type { MemberIdentity, PartitionOffset } from "../../context/transaction_input.ts";
-import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
+import { addContext, toClientError } from "../../errors/causes.ts";
+import { ClientError, isTransient } from "../../errors/client_error.ts";
 import {
   createPartitionError,
   createResponseError,
   findFailures,
 } from "../../errors/response_errors.ts";
 import type { Assignment } from "../assignment.ts";
+import type { Fetcher } from "../fetching/fetcher.ts";
 import { describeReadError, getResult } from "../fetching/leader_requests.ts";
-import { isIdentityError, type Membership } from "./membership.ts";
+import type { Positions } from "../fetching/positions.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
-import type { Fetcher } from "../fetching/fetcher.ts";
-import type { Positions } from "../fetching/positions.ts";
 import type { FetchedRecord } from "../shared/record.ts";
 import { CommitMetadata } from "./commit_metadata.ts";
-import { compareProgress, type Progress } from "./commit_state.ts";
+import { compareCommits, type PartitionCommit } from "./commit_state.ts";
+import { isIdentityError, type Membership } from "./membership.ts";
 import { createStaleError, getOwner } from "./stale_records.ts";
 
 /** The first version of OffsetFetch that can wait for open transactions (KIP-447). */
@@ -33,7 +33,7 @@ const MAX_UNCONFIRMED_MS = 1_000;
 /** A commit that has not settled. */
 interface Commit {
   /** It is called for each attempt, because the consumer may have moved meanwhile. */
-  select(): readonly Progress[];
+  select(): readonly PartitionCommit[];
   /** Whether the application has named its records. Any other commit leaves out deleted topics. */
   readonly hasRecords: boolean;
   readonly deadlineMs: number;
@@ -107,7 +107,7 @@ export class Committer {
    * arrive, and undo a later commit. The exception is a partition that has not been fetched yet, whose
    * topic ID may be older than its offset. A deleted topic's offsets are gone with it.
    */
-  #listFinished(partitions: readonly AssignedPartition[]): Progress[] {
+  #listFinished(partitions: readonly AssignedPartition[]): PartitionCommit[] {
     return partitions.filter((it) => it.position !== undefined && this.exists(it)).flatMap((it) => {
       const progress = it.selectFinished();
       return it.hasUsedOffset || it.commits.compare(progress) !== 0n ? progress : [];
@@ -220,8 +220,8 @@ export class Committer {
   }
 
   /** Returns the offsets of each pending commit, and settles those that need no request. */
-  #selectOffsets(): Map<Commit, readonly Progress[]> {
-    const selected = new Map<Commit, readonly Progress[]>();
+  #selectOffsets(): Map<Commit, readonly PartitionCommit[]> {
+    const selected = new Map<Commit, readonly PartitionCommit[]>();
     for (const commit of this.#pending) {
       try {
         const offsets = commit.select();
@@ -236,15 +236,15 @@ export class Committer {
 
   /** Makes one attempt. It throws if some commits have to try again. */
   async #send(
-    commits: ReadonlyMap<Commit, readonly Progress[]>,
+    commits: ReadonlyMap<Commit, readonly PartitionCommit[]>,
     member: MemberIdentity,
     route: Route,
     timeoutMs: number,
   ): Promise<void> {
-    const highest = new Map<string, Progress>();
+    const highest = new Map<string, PartitionCommit>();
     for (const it of [...commits.values()].flat()) {
       const other = highest.get(formatPartition(it));
-      if (!other || compareProgress(it, other) > 0n) highest.set(formatPartition(it), it);
+      if (!other || compareCommits(it, other) > 0n) highest.set(formatPartition(it), it);
     }
     if (highest.size === 0) return;
     const sent = Array.from(highest.values(), (it) => {

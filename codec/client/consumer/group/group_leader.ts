@@ -9,7 +9,9 @@ import {
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { JoinGroupResponse } from "../../../protocol/messages/join-group.ts";
 import { DecodeError } from "../../../protocol/wire/mod.ts";
+import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import { nestByTopic } from "../../context/topics.ts";
+import type { ConsumerSettings } from "../options.ts";
 import {
   type Assignor,
   assignRange,
@@ -17,9 +19,7 @@ import {
   type GroupMember,
   type MemberAssignment,
 } from "./assignors.ts";
-import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import { assignSticky } from "./sticky_assignor.ts";
-import type { ConsumerSettings } from "../options.ts";
 
 /** An assignor with the name under which it is offered in JoinGroup. */
 export interface Protocol {

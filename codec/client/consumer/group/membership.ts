@@ -1,14 +1,14 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
-import { ClientError, hasErrorCode, isTransient } from "../../errors/client_error.ts";
 import type { Route } from "../../cluster/inputs.ts";
-import { addContext, describeCause, toClientError } from "../../errors/causes.ts";
 import type { Wait, Work } from "../../context/status.ts";
 import type { CommitAuthority, MemberIdentity } from "../../context/transaction_input.ts";
+import { addContext, describeCause, toClientError } from "../../errors/causes.ts";
+import { ClientError, hasErrorCode, isTransient } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { ConsumerContext } from "../options.ts";
-import type { Rebalancer } from "./rebalancer.ts";
 import type { Subscription } from "../shared/subscription.ts";
+import type { Rebalancer } from "./rebalancer.ts";
 
 /** The parts of a consumer that a group protocol uses. */
 export interface MembershipParts {

@@ -1,5 +1,5 @@
-import { ClientError } from "../../errors/client_error.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
+import { ClientError } from "../../errors/client_error.ts";
 import { type Assignment, listPartitions } from "../assignment.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { ConsumerContext } from "../options.ts";

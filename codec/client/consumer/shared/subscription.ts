@@ -1,12 +1,12 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
-import { ADVICE } from "../../errors/advice.ts";
-import { ClientError } from "../../errors/client_error.ts";
 import { isFatalLookupError } from "../../cluster/error_codes.ts";
-import { addContext, addLastFailure } from "../../errors/causes.ts";
 import { describePartition, type TopicPartition } from "../../cluster/partitions.ts";
 import type { Context } from "../../context/context.ts";
 import type { ContextSettings } from "../../context/options.ts";
 import type { Wait, Work } from "../../context/status.ts";
+import { ADVICE } from "../../errors/advice.ts";
+import { addContext, addLastFailure } from "../../errors/causes.ts";
+import { ClientError } from "../../errors/client_error.ts";
 import { createResponseError } from "../../errors/response_errors.ts";
 import type { ConsumerSettings } from "../options.ts";
 
