@@ -47,6 +47,10 @@ interface BeforeSeek {
   /** Only a target beyond this offset is a seek forward. */
   readonly deliveredEnd: bigint;
   readonly origin: RecordOrigin;
+  /** They still apply after a seek back, and show whether the delivered records get truncated. */
+  readonly epochs: LeaderEpochs | undefined;
+  /** The lowest record that a handler has gone back to while the seek is being looked up. */
+  repeatFrom?: bigint;
 }
 
 /** The state of a partition that a request is based on. */
@@ -274,8 +278,7 @@ export class AssignedPartition implements TopicPartition {
     if (finishedOffset !== undefined && unfinished.passedOffset < target) {
       return this.#describeCommit(finishedOffset);
     }
-    const { oldestOffset = target } = unfinished;
-    const offset = oldestOffset < target ? oldestOffset : target;
+    const offset = min(target, unfinished.oldestOffset);
     return { ...this.describeOffset(offset), finished: clipRanges(inherited, offset) };
   }
 
@@ -296,8 +299,9 @@ export class AssignedPartition implements TopicPartition {
   }
 
   #describeCommit(finishedOffset: bigint): PartitionCommit {
-    const unread = clipRanges(this.commits.inherited, this.position!);
-    const finished = [...this.unfinished.listCommittable(), ...unread];
+    const { unfinished, commits } = this;
+    const unread = clipRanges(commits.inherited, unfinished.endOffset ?? finishedOffset);
+    const finished = [...unfinished.listCommittable(unread.length > 0), ...unread];
     return { ...this.describeOffset(finishedOffset), finished };
   }
 
@@ -321,6 +325,7 @@ export class AssignedPartition implements TopicPartition {
       position: this.position,
       deliveredEnd: loopPosition > deliveredEnd ? loopPosition : deliveredEnd,
       origin: this.#origin,
+      epochs: deliveredEnd < 0n ? undefined : this.#epochs,
     };
     this.#wasSought = true;
     if (typeof position === "string") this.restart({ type: position });
@@ -328,25 +333,34 @@ export class AssignedPartition implements TopicPartition {
       // Until the lookup shows which records remain, none can be committed.
       this.#endOrigin(-1n);
       this.continueWith({ type: "time", timestamp: BigInt(position.getTime()), beforeSeek });
-    } else if (position > beforeSeek.deliveredEnd || !this.#mayContinueBefore(position)) {
-      this.#dropForSeek(beforeSeek, position);
-      this.restart({ offset: position, leaderEpoch: -1 }, position);
-      this.#isSought = true;
-    }
+    } else if (position > beforeSeek.deliveredEnd) this.#seekTo(beforeSeek, position);
+    else if (Object(this.#lookup).beforeSeek && deliveredEnd >= 0n) {
+      beforeSeek.repeatFrom = min(position, beforeSeek.repeatFrom);
+    } else if (!this.#mayContinueBefore(position)) this.#seekTo(beforeSeek, position);
     // Otherwise an earlier seek has gone further back, and the target will come again anyway.
   }
 
   /** Continues at the offset that a seek to a time has found. */
   completeSeek(beforeSeek: BeforeSeek, found: EpochOffset): void {
-    const { position = found.offset, deliveredEnd } = beforeSeek;
-    const wouldSkip = found.offset > position && found.offset <= deliveredEnd;
-    this.#dropForSeek(beforeSeek, found.offset);
-    this.continueWith(wouldSkip ? { offset: position, leaderEpoch: -1 } : found);
+    const { position, deliveredEnd, repeatFrom } = beforeSeek;
+    const target = min(found.offset, repeatFrom);
+    const offset = target > deliveredEnd ? target : min(target, position);
+    this.#moveForSeek(beforeSeek, offset === found.offset ? found : { offset, leaderEpoch: -1 });
   }
 
-  #dropForSeek({ deliveredEnd, origin }: BeforeSeek, target: bigint): void {
-    for (let { end } = origin; end; end = end.next.end) end.offset = target;
-    this.unfinished.dropFrom(target > deliveredEnd ? -1n : target);
+  #seekTo(beforeSeek: BeforeSeek, offset: bigint): void {
+    this.#endOrigin(offset);
+    this.#moveForSeek(beforeSeek, { offset, leaderEpoch: -1 });
+    this.#isSought = true;
+  }
+
+  #moveForSeek({ deliveredEnd, origin, epochs }: BeforeSeek, target: EpochOffset): void {
+    const isForward = target.offset > deliveredEnd;
+    for (let { end } = origin; end; end = end.next.end) end.offset = target.offset;
+    this.unfinished.dropFrom(isForward ? -1n : target.offset);
+    this.commits.handleMove();
+    this.continueWith(target);
+    if (epochs && !isForward) this.#epochs = epochs;
   }
 
   /** Returns whether it is about to deliver, or may be, records from before an offset. */
@@ -355,8 +369,7 @@ export class AssignedPartition implements TopicPartition {
     if (!lookup) return this.position! < offset;
     if (this.#error) return false;
     if (lookup.type === "committed") return (lookup.input?.start.offset ?? -1n) < offset;
-    const from = lookup.invalidOffset ?? lookup.beforeSeek?.position;
-    return from === undefined ? lookup.type !== "end" : from < offset;
+    return lookup.type === "start";
   }
 
   /** Continues elsewhere. Delivered records from `validBefore` on can no longer be committed. */
@@ -371,8 +384,7 @@ export class AssignedPartition implements TopicPartition {
   rewind(offset: bigint): void {
     this.#endOrigin(offset);
     this.unfinished.dropFrom(offset);
-    const { position = offset } = this;
-    this.refetch(position < offset ? position : offset);
+    this.refetch(min(offset, this.position));
   }
 
   /** Continues at an offset, or with a lookup that finds one. */
@@ -412,4 +424,8 @@ export class AssignedPartition implements TopicPartition {
     this.#origin = next;
     this.commits.handleRewind(offset);
   }
+}
+
+function min(a: bigint, b: bigint = a): bigint {
+  return a < b ? a : b;
 }

@@ -6,6 +6,7 @@ import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire
 import { FetchServer } from "kafka-wire/messages/fetch";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
+import { encodePlainBatch } from "kafka-wire/records";
 import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
 import {
   decodeFinishedOffsets,
@@ -54,6 +55,28 @@ async function runMember(t: Scenario, failing: number[] = [], options?: Consumer
   const reader = await startMember(t, failing, options);
   await reader.consumer.close();
   return reader.offsets();
+}
+
+function test(name: string, body: (t: Scenario) => Promise<void>): void {
+  scenario(name, body, ONE_PARTITION);
+}
+
+/** Appends one record for each key. Fetches leave out the offsets in the result, as after compaction. */
+function appendCompactable(t: Scenario, keys: string): Set<number> {
+  const removed = new Set<number>();
+  t.cluster.appendRecords("orders", [...keys].map((key) => ({ key })));
+  t.on(FetchServer, (request, next) => {
+    const response = next(request);
+    if (!response?.responses[0]?.partitions[0]?.records?.length) return response;
+    const kept = [...keys].map((key, i) => (
+      { offset: BigInt(i), timestamp: 0n, key: new TextEncoder().encode(key) }
+    )).filter((_, i) => !removed.has(i));
+    const records = encodePlainBatch({ baseOffset: 0n, partitionLeaderEpoch: 0, records: kept });
+    const [topic] = response.responses;
+    const partitions = [{ ...topic!.partitions[0]!, records }];
+    return { ...response, responses: [{ ...topic!, partitions }] };
+  });
+  return removed;
 }
 
 function getMetadata(t: Scenario): string {
@@ -136,9 +159,6 @@ describeGroups("A handover", (group) => {
 });
 
 describe("Finished offsets", () => {
-  const test = (name: string, body: (t: Scenario) => Promise<void>) =>
-    scenario(name, body, ONE_PARTITION);
-
   test("are not written by a consumer that finishes its records in order", async (t) => {
     t.append(10);
     const reader = await t.start({ ...EAGER, autoCommitIntervalMs: 50 }, () => t.sleep(100));
@@ -226,6 +246,35 @@ describe("Finished offsets", () => {
     await t.sleep(2_000);
     await reader.consumer.close();
     expect(await runMember(t)).toEqual([1]);
+  });
+
+  test("keep the epoch of the committed offset after a seek back", async (t) => {
+    t.append(8);
+    const reader: Reader = await t.start(
+      EAGER,
+      (record) => {
+        if (record.offset === 5n) reader.consumer.retry(record, { delayMs: 1e6 });
+        if (reader.records.length === 8) reader.consumer.seek(record, record.offset);
+      },
+      10,
+      "unordered",
+    );
+    await t.sleep(6_000);
+    await reader.consumer.close();
+    t.cluster.truncate("orders", 0, 2n);
+    t.append(6);
+    expect(await runMember(t)).toEqual(range(2, 8));
+  });
+
+  test("are not extended by a seek past a record that a former assignment has retried", async (t) => {
+    t.append(4);
+    const { consumer, records } = await startMember(t, [0, 2]);
+    consumer.pause();
+    t.fail("Heartbeat", ErrorCode.REBALANCE_IN_PROGRESS);
+    await t.until(() => records[0]!.signal.aborted && consumer.assignment()[0]?.position === 0n);
+    consumer.seek(records[2]!, 3n);
+    await consumer.close();
+    expect(await runMember(t)).toContain(0);
   });
 
   test("do not apply to a topic that has been created again", async (t) => {
@@ -333,9 +382,6 @@ describe("Finished offsets", () => {
 });
 
 describe("commit(records)", () => {
-  const test = (name: string, body: (t: Scenario) => Promise<void>) =>
-    scenario(name, body, ONE_PARTITION);
-
   test("names only the records that it was given", async (t) => {
     t.append(6);
     const { consumer, records } = await startMember(t, [0], MANUAL);
@@ -351,6 +397,16 @@ describe("commit(records)", () => {
     await consumer.commit(records.filter(({ offset }) => offset >= 2n));
     await consumer.close();
     expect((await runMember(t)).sort()).toEqual([0, 1, 2]);
+  });
+
+  test("is sent although compaction has removed inherited finished records", async (t) => {
+    const removed = appendCompactable(t, "xyzaaaa");
+    await runMember(t, [0, 1, 2]);
+    for (const offset of [3, 4, 5]) removed.add(offset);
+    const { consumer, records } = await startMember(t, [0, 2], MANUAL);
+    await consumer.commit(records[1]);
+    await consumer.close();
+    expect(await runMember(t)).toEqual([0, 2]);
   });
 
   test("keeps what commit() has named", async (t) => {
@@ -394,4 +450,52 @@ describe("commit(records)", () => {
       expect(t.committed()).toBe(2);
     });
   }
+});
+
+describe("The next owner does not repeat a key's older record and skip its newer one", () => {
+  test("after commit(record) in a loop without an ordering", async (t) => {
+    t.cluster.appendRecords("orders", [..."xaa"].map((key) => ({ key })));
+    const consumer = await t.connectConsumer({ ...MANUAL, acknowledgementMode: "explicit" });
+    for await (const record of consumer) {
+      if (record.offset === 0n) continue;
+      consumer.acknowledge(record);
+      if (record.offset !== 2n) continue;
+      await consumer.commit(record);
+      break;
+    }
+    await consumer.close();
+    expect(await runMember(t)).toEqual([0, 1, 2]);
+  });
+
+  test("after commit([last]) in a batch", async (t) => {
+    t.cluster.appendRecords("orders", [..."aa"].map((key) => ({ key })));
+    const consumer = await t.connectConsumer(MANUAL);
+    for await (const { records } of consumer.batches()) {
+      await consumer.commit(records.slice(-1));
+      break;
+    }
+    await consumer.close();
+    expect(await runMember(t)).toEqual([0, 1]);
+  });
+
+  test("if its replica is less compacted", async (t) => {
+    const removed = appendCompactable(t, "xaa").add(1);
+    expect(await runMember(t, [0])).toEqual([0, 2]);
+    removed.clear();
+    expect(await runMember(t)).toEqual([0]);
+  });
+
+  test("if it reads aborted records", async (t) => {
+    const producer = await t.connectProducer({ transactionalId: "shop" });
+    t.cluster.appendRecords("orders", [{ key: "x" }]);
+    await producer.transaction(async (transaction) => {
+      await transaction.send({ ...P0, key: "a", value: "old" });
+      await t.sleep(500);
+      throw new Error("no");
+    }).catch(() => {});
+    t.cluster.appendRecords("orders", [{ key: "a" }]);
+    expect(await runMember(t, [0], { isolationLevel: "read_committed" })).toEqual([0, 3]);
+    const offsets = await runMember(t, [], { isolationLevel: "read_uncommitted" });
+    expect(offsets).toEqual([0]);
+  });
 });

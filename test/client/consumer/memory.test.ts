@@ -106,6 +106,30 @@ for (const [size, batchSize] of Object.entries(BATCH_SIZES)) {
   });
 }
 
+describe("Backlogs", () => {
+  for (const isPaused of [true, false]) {
+    const name = `of large batches get a turn beside one of small batches (paused: ${isPaused})`;
+    scenario(name, async (t) => {
+      const add = (partition: number, count: number, batchSize: number) => {
+        const value = new Uint8Array(2_000);
+        for (const _ of range(0, count / batchSize)) {
+          t.cluster.appendRecords("orders", Array(batchSize).fill({ partition, value }));
+        }
+      };
+      add(0, 400, 100);
+      const reader = await t.connect({ fetchMaxBytes: 1_000_000 });
+      await t.sleep(1_000);
+      if (isPaused) reader.consumer.pause(P0);
+      add(1, 3_000, 5);
+      add(2, 300, 100);
+      await t.sleep(1_000);
+      reader.read(() => t.sleep(20));
+      await t.sleep(40_000);
+      expect(reader.offsets(2).length, `${reader.offsets(1).length} small`).toBe(300);
+    }, { topics: [{ name: "orders", partitions: 3 }] });
+  }
+});
+
 describe("Large batches that arrive in many idle partitions", () => {
   scenario("stay within fetchMaxBytes plus one, although no loop is running", async (t) => {
     const reader = await t.connect(BOTH);

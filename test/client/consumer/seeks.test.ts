@@ -4,10 +4,12 @@ import { describe, expect } from "vitest";
 import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
 import {
   EAGER,
+  MANUAL,
   ONE_PARTITION,
   P0,
   range,
   type Reader,
+  replaceTopic,
   type Scenario,
   scenario,
 } from "./harness.ts";
@@ -70,7 +72,6 @@ describe("Seeks of concurrent handlers", () => {
     test(`do not undo a seek to ${name} that has gone further back`, async (t) => {
       const { consumer, records, listRepeated } = await startHeld(t, 3);
       consumer.seek(P0, position);
-      if (position !== "start") await t.sleep(1_000);
       consumer.seek(records[2]!, 2n);
       expect(await listRepeated()).toEqual([0, 1, 2]);
     });
@@ -190,5 +191,57 @@ describe("A seek forward", () => {
     t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
     await t.until(() => count === 2);
     expect(await listRepeated()).toEqual([2]);
+  });
+});
+
+describe("A seek to a delivered record", () => {
+  test("still detects a later truncation", async (t) => {
+    t.append(5);
+    const reader: Reader = await t.start(EAGER, (record) => {
+      if (reader.records.length === 5) reader.consumer.seek(record, record.offset + 1n);
+    });
+    await t.sleep(6_000);
+    t.cluster.truncate("orders", 0, 2n);
+    t.append(5);
+    await t.until(() => t.committed() === 7);
+    expect(reader.offsets().slice(5)).toEqual([2, 3, 4, 5, 6]);
+  });
+
+  test("of a deleted topic skips nothing in the new one", async (t) => {
+    t.append(8);
+    const reader: Reader = await t.start({ ...EAGER, metadataMaxAgeMs: 1_000 }, async (record) => {
+      if (reader.records.length !== 6) return;
+      await new Promise((resolve) => record.signal.addEventListener("abort", resolve));
+      reader.consumer.seek(record, record.offset);
+    });
+    await t.until(() => reader.records.length === 6);
+    replaceTopic(t, 10);
+    await t.until(() => t.committed() === 10);
+    expect(reader.offsets().slice(6)).toEqual(range(0, 10));
+  });
+
+  test("skips nothing if it follows one to an earlier failed record", async (t) => {
+    t.append(3);
+    const reader = await t.connect(EAGER);
+    const fail = () => t.sleep(100).then(() => Promise.reject(new Error("no")));
+    await expect(reader.read(fail, 3, "unordered")).rejects.toThrow("no");
+    for (const record of reader.records.splice(0)) reader.consumer.seek(record, record.offset);
+    reader.read();
+    await t.until(() => t.committed() === 3);
+    expect(reader.offsets()).toEqual([0, 1, 2]);
+  });
+
+  test("gives that record up after its transaction has aborted", async (t) => {
+    t.append(2);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer(MANUAL);
+    const offsets: number[] = [];
+    for await (const input of consumer.batches({ maxRecords: 1 })) {
+      const record = input.records[0]!;
+      if (offsets.push(Number(record.offset)) === 5 || record.offset === 1n) break;
+      await producer.transaction(() => Promise.reject(new Error("poison")), { input })
+        .catch(() => consumer.seek(record, record.offset + 1n));
+    }
+    expect(offsets).toEqual([0, 1]);
   });
 });

@@ -9,6 +9,7 @@ import { type Progress, type RecordRequest, RecordSource } from "../shared/recor
 import type { ForEachOptions, Position } from "../types.ts";
 import { Decoder } from "./decoder.ts";
 import { findRetryStall } from "./limits.ts";
+import { findOpenEntry } from "./unfinished_records.ts";
 
 /**
  * How long a rebalance waits for acknowledgements that no record waits for. An application that
@@ -115,6 +116,12 @@ export class Delivery extends RecordSource<Turn> {
     return this.#mayDeliver(partition, this.#context.clock.nowMs()) && !this.#isBlocked(partition);
   }
 
+  /** Returns whether a partition is waiting for something other than a handler, such as a retry. */
+  isSuspended(partition: AssignedPartition): boolean {
+    return this.#assignment.isPaused(partition) ||
+      !this.#turns.has(partition.key) && partition.unfinished.isBlocked;
+  }
+
   /** Moves a partition. `record` is the one that the application has passed in its place, if any. */
   seek(partition: AssignedPartition, position: Position, record?: FetchedRecord): void {
     const { clock, settings } = this.#context;
@@ -123,12 +130,19 @@ export class Delivery extends RecordSource<Turn> {
     // A handler that has outlasted an earlier assignment must not move this one forward either. But
     // while the partition is starting, the seek is likely to come from `onPartitionsAssigned`.
     const turns = partition.status === "starting" ? [] : [...this.#turns.get(partition.key) ?? []];
-    const entries = turns.flatMap(({ entries }) => entries);
-    const lost = record?.signal.aborted && FetchedRecord.getEntry(record);
-    if (lost && lost.state === "dropped") entries.push(lost);
-    for (const { offset } of entries) if (offset > highest) highest = offset;
+    for (const { offset } of turns.flatMap(({ entries }) => entries)) {
+      if (offset > highest) highest = offset;
+    }
+    // Nor must a seek for a record that has never finished, however long ago it was delivered.
+    const isForRecord = record && (position === record.offset || position === record.offset + 1n);
+    if (
+      isForRecord && FetchedRecord.getEntry(record)?.state !== "finished" && record.offset > highest
+    ) {
+      highest = record.offset;
+    }
 
-    const isValid = !record || FetchedRecord.findOwner(record) === partition;
+    const isValid = !record || FetchedRecord.findOwner(record) === partition ||
+      findOpenEntry(record);
     const unwanted = record?.offset ?? highest;
     if (isValid && position === unwanted + 1n) unfinished.skip(unwanted, record);
     partition.seek(position, highest < 0n ? -1n : highest + 1n);

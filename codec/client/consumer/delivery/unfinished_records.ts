@@ -80,6 +80,11 @@ export class UnfinishedRecords {
     return this.#oldest?.offset;
   }
 
+  /** The offset after the newest record, unless all are finished. */
+  get endOffset(): bigint | undefined {
+    return this.#newest && this.#newest.offset + 1n;
+  }
+
   /** The offset of the first record that was delivered. */
   get firstOffset(): bigint | undefined {
     return this.#firstOffset;
@@ -171,20 +176,31 @@ export class UnfinishedRecords {
     if (this.#superseded.size > 0) this.#superseded.delete(FetchedRecord.getEntry(record)!);
   }
 
-  /** Returns the finished records that a commit may name. */
-  listCommittable(): FinishedRange[] {
+  /**
+   * Returns the offsets that a commit may name as finished. The next owner must not repeat a key's
+   * older record, and then skip its newer one. So they include the gaps, in which another replica can
+   * still have records that compaction has removed here.
+   *
+   * @param hasMore Whether the commit names later offsets too.
+   */
+  listCommittable(hasMore: boolean): FinishedRange[] {
     const ranges: { first: bigint; last: bigint; leaderEpoch: number }[] = [];
-    let range: typeof ranges[number] | undefined;
-    // The next owner must not repeat a key's older record, and then skip its newer one.
     const repeatedKeys = new Set<number | undefined>();
-    for (const { offset, leaderEpoch, keyHash, isCommittable } of this) {
-      if (!isCommittable || repeatedKeys.has(keyHash)) {
-        if (keyHash !== undefined) repeatedKeys.add(keyHash);
-        range = undefined;
-      } else if (range?.leaderEpoch === leaderEpoch) range.last = offset;
-      else ranges.push(range = { first: offset, last: offset, leaderEpoch });
+    let first = this.oldestOffset!;
+    let neededCount = 0;
+    for (const { offset, leaderEpoch, keyHash, isCommittable, batch, record } of this) {
+      const isListed = isCommittable && !repeatedKeys.has(keyHash);
+      const last = isListed ? offset : offset - 1n;
+      const range = ranges.at(-1);
+      if (range?.last === first - 1n && range.leaderEpoch === leaderEpoch) range.last = last;
+      else if (first <= last) ranges.push({ first, last, leaderEpoch });
+      first = offset + 1n;
+      if (isListed) neededCount = ranges.length;
+      // A batch is in order too, even if the application commits only its last record.
+      const hash = batch ? hashKey(record!) : keyHash;
+      if (!isListed && hash !== undefined) repeatedKeys.add(hash);
     }
-    return ranges;
+    return hasMore ? ranges : ranges.slice(0, neededCount);
   }
 
   /** Lets commits name all records that are finished now. */
@@ -353,9 +369,7 @@ export class UnfinishedRecords {
 
   /** Puts an entry in the queue of its key, and returns whether it is the first there. */
   #claimKey(entry: Entry): boolean {
-    const key = this.#schedule.ordering === "key" && entry.record!.key;
-    // Two keys with the same hash only wait for each other.
-    entry.keyHash = key ? crc32c(key) : undefined;
+    entry.keyHash = this.#schedule.ordering === "key" ? hashKey(entry.record!) : undefined;
     if (entry.keyHash === undefined) return true;
     const queue = this.#keys.get(entry.keyHash);
     if (queue) queue.push(entry);
@@ -367,6 +381,10 @@ export class UnfinishedRecords {
   #update(entry: Entry, state: Entry["state"]): void {
     entry.state = state;
     if (entry.record && (state === "finished" || state === "dropped")) {
+      // A commit can name it before the oldest record, and needs its key for that.
+      if (entry !== this.#oldest && this.#schedule.ordering !== "unordered") {
+        entry.keyHash ??= hashKey(entry.record);
+      }
       entry.record = entry.batch = undefined;
       this.#partition.memory.removeUnfinished(entry.size);
     }
@@ -392,6 +410,11 @@ export class UnfinishedRecords {
       this.#ready.splice(index, 0, next);
     }
   }
+}
+
+/** Two keys with the same hash only wait for each other. */
+function hashKey({ key }: FetchedRecord): number | undefined {
+  return key ? crc32c(key) : undefined;
 }
 
 function isPending({ state, isRunning }: Entry): boolean {

@@ -4,8 +4,9 @@
 // is fetched, and only if it has been keeping up or its batches fit into its reserve. The others take
 // turns as memory becomes free.
 //
-// Records that wait for a retry, a key, a slow handler or `resume` may not free it for a long time. So
-// if a handler is idle for want of memory, their buffers are trimmed, and fetched again later.
+// Records that wait for a retry or `resume` may not free it for a long time. So if another partition
+// needs the memory, their buffers are trimmed, and fetched again later. So are the buffers behind
+// running handlers, but only for a handler that would otherwise be idle.
 
 import { DeadlineTimer } from "../../driver/clock.ts";
 import type { Assignment } from "../assignment.ts";
@@ -13,7 +14,7 @@ import type { Delivery } from "../delivery/delivery.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 
-/** How long a handler is idle before buffers are trimmed. Fast handlers free the memory sooner. */
+/** How long memory is short before buffers are trimmed. Fast handlers free the memory sooner. */
 const TRIM_DELAY_MS = 100;
 
 /** Decides how much the partitions may fetch, and takes memory back from those that cannot use it. */
@@ -28,7 +29,7 @@ export class BufferSpace {
     this.#context = context;
     this.#assignment = assignment;
     this.#delivery = delivery;
-    this.#timer = new DeadlineTimer(context.clock, () => this.#trimForIdleHandler());
+    this.#timer = new DeadlineTimer(context.clock, () => this.#trimBlocked());
   }
 
   /** Returns how many bytes a partition may fetch now, or 0. */
@@ -58,11 +59,11 @@ export class BufferSpace {
     if (largest) this.#trim(others, budget.maxBufferedBytes + largest.memory.batchBytes);
   }
 
-  /** Checks a little later whether a handler is idle for want of memory. */
-  watchIdleHandlers(): void {
+  /** Checks a little later whether a partition is waiting for memory that others cannot use. */
+  watch(): void {
     const { clock } = this.#context;
     if (this.#isTimerSet || this.#assignment.budget.fetchableBytes > 0) return;
-    if (!this.#delivery.isWaiting || this.#delivery.isStopped) return;
+    if (this.#delivery.isStopped) return;
     this.#isTimerSet = true;
     this.#timer.set(clock.nowMs() + TRIM_DELAY_MS);
   }
@@ -71,14 +72,18 @@ export class BufferSpace {
     this.#timer.set(Infinity);
   }
 
-  #trimForIdleHandler(): void {
+  #trimBlocked(): void {
     const delivery = this.#delivery;
     this.#isTimerSet = false;
     const needsMemory = (it: AssignedPartition) =>
-      it.buffer && delivery.mayStart(it) &&
-      (it.buffer.hasBatches || it.isBehind && !it.isFetched && this.getPartitionBytes(it) === 0);
-    if (!delivery.hasIdleHandler || ![...this.#assignment].some(needsMemory)) return;
-    const blocked = this.#listLarge().filter((it) => !delivery.mayStart(it));
+      it.buffer?.decodedCount === 0 && delivery.mayStart(it) &&
+      (it.buffer.hasBatches
+        ? it.memory.decodableBytes === 0
+        : it.isBehind && !it.isFetched && this.getPartitionBytes(it) === 0);
+    if (![...this.#assignment].some(needsMemory)) return;
+    const { hasIdleHandler } = delivery;
+    const blocked = this.#listLarge()
+      .filter((it) => hasIdleHandler ? !delivery.mayStart(it) : delivery.isSuspended(it));
     this.#trim(blocked, this.#assignment.budget.maxBufferedBytes / 2);
     delivery.notify();
   }
@@ -93,10 +98,13 @@ export class BufferSpace {
   /** Trims one buffer after another, until all together are below `maxBytes`. */
   #trim(partitions: readonly AssignedPartition[], maxBytes: number): void {
     const { budget } = this.#assignment;
-    for (const partition of partitions) {
-      if (budget.bufferedBytes < maxBytes) return;
-      partition.trimBuffer(budget.reservedBytes);
-      this.#assignment.markChanged([partition]);
+    // The more each keeps, the less often its batch is fetched again.
+    for (const keptBytes of [2 * budget.reservedBytes, budget.reservedBytes]) {
+      for (const partition of partitions.filter(({ buffer }) => buffer!.size > keptBytes)) {
+        if (budget.bufferedBytes < maxBytes) return;
+        partition.trimBuffer(keptBytes);
+        this.#assignment.markChanged([partition]);
+      }
     }
   }
 }

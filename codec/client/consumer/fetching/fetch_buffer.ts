@@ -175,6 +175,8 @@ export class FetchBuffer {
         if (isVisible && (this.decodedCount >= count || newBytes >= maxBytes)) break;
         const decoding = isVisible ? decompressAndRead(batch, options, RecordBytes) : [];
         const records = decoding instanceof Promise ? await decoding : decoding;
+        // `canTake` has ended the buffer at an earlier record meanwhile.
+        if (this.#responses[0] !== response) break;
         const size = this.#push(records, origin, batch.partitionLeaderEpoch, endOffset);
         newBytes += size;
         this.#decodedOffset = batch.lastOffset + 1n;
@@ -265,7 +267,7 @@ export class FetchBuffer {
       trimmed.#decodedBytes = size;
     }
     trimmed.#fetchOffset = trimmed.#decodedOffset = this.position;
-    trimmed.#isTrimmed = trimmed.#fetchOffset < this.#fetchOffset;
+    trimmed.#isTrimmed = this.#isTrimmed || trimmed.#fetchOffset < this.#fetchOffset;
     trimmed.#count();
     return trimmed;
   }

@@ -95,7 +95,7 @@ export class Fetcher {
   }
 
   handleIdleLoop(): void {
-    this.#space.watchIdleHandlers();
+    this.#space.watch();
   }
 
   /** Returns when the topic of a partition last had its ID for certain. */
@@ -110,7 +110,7 @@ export class Fetcher {
     const nowMs = clock.nowMs();
     if (nowMs >= this.#sweepMs) this.#sweep(nowMs);
     this.#isHeldBack = false;
-    this.#space.watchIdleHandlers();
+    this.#space.watch();
     assignment.takeChanges((changed) => {
       for (const partition of changed) this.#distribute(partition);
       // The conditions of `Assignment.watch` look at the same partitions.

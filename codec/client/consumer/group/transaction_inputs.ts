@@ -46,6 +46,7 @@ export class TransactionInputs {
     // A batch with retried records can leave out others between them.
     const hasGap = records.slice(1)
       .some((it, i) => FetchedRecord.getEntry(records[i]!)!.next!.record !== it);
+    const { origin } = partition;
     const start = partition.describeOffset(first.offset);
     const offset = partition.describeOffset(nextOffset);
     const input: TransactionInput = {
@@ -105,10 +106,12 @@ export class TransactionInputs {
         } else if (last.offset >= partition.commits.floor) {
           const isWhole = start.offset >= partition.commits.floor;
           const canKeep = isWhole && FetchedRecord.findOwner(last) && records.every(isIntact);
+          // After a truncation, the offsets of the markers can have records.
+          const resumeOffset = partition.origin === origin ? nextOffset : last.offset + 1n;
           partition.rewind(isWhole ? start.offset : partition.commits.floor);
           // Unlike fetching the batch again, this counts its deliveries and lets `retry` delay it.
           if (canKeep && !hasGap) {
-            partition.refetch(nextOffset);
+            partition.refetch(resumeOffset);
             partition.unfinished.restore(records);
           }
         }
