@@ -1,4 +1,4 @@
-// Mutation testing of the producer and the consumer. docs/contributing.md describes its use.
+// Mutation testing of codec/client. docs/contributing.md describes its use.
 //
 // Each test first runs without a mutant, and records the mutants that would have made a difference
 // to it. Each mutant then runs against only those tests, the most promising first, until one fails.
@@ -11,15 +11,28 @@ import { parseArgs } from "node:util";
 import { instrument, type Mutant } from "./instrument.ts";
 import { bundle, Runner } from "./runner.ts";
 
-const SOURCES = ["producer", "consumer", "context"]
-  .flatMap((folder) => listFiles(`codec/client/${folder}`, /\.ts$/));
-const TESTS = [
-  "test/client",
-  "test/client/producer",
-  "test/client/consumer",
-  "test/client/deployment",
-]
-  .flatMap((folder) => listFiles(folder, /(?<!\.node|\.slow)\.test\.ts$/));
+const SOURCES = listFiles("codec/client", /\.ts$/);
+/** The tests that need Node.js, but no more of Vitest than worker.ts provides. */
+const NODE_TESTS = [
+  "test/client/cluster_client/credentials.node.test.ts",
+  "test/client/connection/credentials.node.test.ts",
+  "test/client/properties.node.test.ts",
+  "test/client/tracing.node.test.ts",
+];
+const TESTS = [...listFiles("test/client", /(?<!\.node|\.slow)\.test\.ts$/), ...NODE_TESTS];
+/**
+ * The folders whose code only some tests run, and the folders in test/client that have those tests.
+ * The first match counts. Every client is built from the other folders, so they need all tests.
+ */
+const TEST_FOLDERS: Readonly<Record<string, readonly string[]>> = {
+  "admin": ["admin"],
+  "consumer/shared": ["consumer", "deployment", "producer", "share_consumer"],
+  "consumer": ["consumer", "deployment", "java_vectors", "producer"],
+  "dynamic_config": ["dynamic_config"],
+  "producer": ["consumer", "deployment", "java_vectors", "producer"],
+  "properties": [],
+  "share_consumer": ["share_consumer"],
+};
 const CLOCK = "codec/testing/virtual_clock.ts";
 const OUTPUT = "build/mutation";
 
@@ -55,8 +68,11 @@ if (!(budgetMs > 0 && Number(options.workers) >= 1)) {
 }
 const isTestPath = (path: string) => /^test\/|\.test\.ts$/.test(path);
 const files = select(SOURCES, positionals.filter((path) => !isTestPath(path)));
-const testFiles = select(TESTS, positionals.filter(isTestPath));
-const hasAllTests = testFiles.length === TESTS.length && !options.name;
+const ownTests = TESTS.filter((test) => files.some((file) => isTestOf(file, test)));
+const testFiles = positionals.some(isTestPath)
+  ? select(TESTS, positionals.filter(isTestPath))
+  : ownTests;
+const hasAllTests = ownTests.every((test) => testFiles.includes(test)) && !options.name;
 
 const mutants: Mutant[] = [];
 const sources = new Map([...SOURCES, CLOCK].map((file) => [
@@ -189,9 +205,17 @@ function readResults(file: string): Result[] {
   return existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : [];
 }
 
+/** The files directly in test/client span several clients, so they count for every source. */
+function isTestOf(source: string, test: string): boolean {
+  const [, folders] = Object.entries(TEST_FOLDERS)
+    .find(([folder]) => source.startsWith(`codec/client/${folder}/`)) ?? [];
+  return !folders || dirname(test) === "test/client" ||
+    folders.some((folder) => test.startsWith(`test/client/${folder}/`));
+}
+
 function listFiles(folder: string, pattern: RegExp): string[] {
-  return readdirSync(folder).filter((name) => pattern.test(name)).sort()
-    .map((name) => `${folder}/${name}`);
+  return readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((name) => pattern.test(name)).sort().map((name) => `${folder}/${name}`);
 }
 
 /** Returns the files whose paths contain one of `parts`, or all files if there are no parts. */

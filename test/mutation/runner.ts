@@ -4,6 +4,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import process from "node:process";
+import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
 import { alias } from "../support/alias.ts";
 import type { Job, Outcome } from "./worker.ts";
@@ -42,8 +43,10 @@ export async function bundle(
           { path: alias.find(({ find }) => find.test(path))?.replacement ?? WORKER }
         ));
         plugin.onLoad({ filter: /\.ts$/ }, ({ path }) => {
-          const contents = edited.get(path);
-          return contents === undefined ? undefined : { contents, loader: "ts" };
+          // Tests find their fixtures relative to their own files, and not to the bundle.
+          const contents = (edited.get(path) ?? readFileSync(path, "utf8"))
+            .replaceAll("import.meta.url", JSON.stringify(pathToFileURL(path)));
+          return { contents, loader: "ts" };
         });
       },
     }],

@@ -23,6 +23,7 @@ export interface Outcome {
 
 const tests: { readonly name: string; readonly body: () => unknown }[] = [];
 const suiteNames: string[] = [];
+const cleanUps: (() => unknown)[] = [];
 const reached = new Set<number>();
 let mutant: number | undefined;
 let maxSteps = Infinity;
@@ -66,6 +67,10 @@ export function it(name: string, body: () => unknown): void {
   tests.push({ name: [...suiteNames, name].join(" > "), body });
 }
 
+export function onTestFinished(cleanUp: () => unknown): void {
+  cleanUps.push(cleanUp);
+}
+
 /** Sends the names of the tests, and then the outcome of each job. */
 export function serve(): void {
   let error: string | undefined;
@@ -88,6 +93,7 @@ export function serve(): void {
       Promise.resolve().then(tests[job.test]!.body).then(() => resolve(), fail);
     });
     process.channel?.ref();
+    while (cleanUps.length > 0) await Promise.resolve().then(cleanUps.pop()).catch(fail);
     await setImmediate(); // Unhandled rejections belong to this test.
     if (steps > maxSteps) error = "Too many steps.";
     const cpuMs = process.cpuUsage(start).user / 1_000;
