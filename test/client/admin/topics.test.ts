@@ -194,6 +194,15 @@ describe("the admin client's configs", () => {
     expect(error.message).toMatch(/^Cannot change the configs of topic "orders": .*retention/);
   });
 
+  scenario("can be set to an empty string, which does not restore the default", async (site) => {
+    const admin = await site.connectAdmin();
+    const resource = { topic: "orders" };
+    const name = "leader.replication.throttled.replicas";
+    await admin.alterConfigs(resource, { [name]: "" });
+    const configs = await admin.describeConfigs(resource);
+    expect(configs[name]).toMatchObject({ value: "", isDefault: false });
+  });
+
   scenario("are not repeated by the error for an invalid argument", async (site) => {
     const admin = await site.connectAdmin();
     for (const configs of ["ssl.key.password=4711", { "ssl.key.password": 4711 }]) {

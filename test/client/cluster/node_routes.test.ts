@@ -50,6 +50,25 @@ describe("Leader hints (KIP-951)", () => {
     });
   }
 
+  /** Returns the leader after a hint that is valid apart from `fields`. */
+  function sendHint(fields: object): number {
+    const h = startCluster();
+    const { topicId, ...currentLeader } = {
+      topicId: h.view.topicIdOf("t")!,
+      leaderId: 2,
+      leaderEpoch: 1,
+      ...fields,
+    };
+    const partitionResponses = [{ index: 0, errorCode: 6, baseOffset: -1n, currentLeader }];
+    h.broker(1).on(ProduceServer, () => ({ responses: [{ topicId, partitionResponses }] }));
+    // The response has only the ID. As after a recreated topic, the request says that it is "t".
+    const { message } = produce();
+    const topicData = [{ ...message.topicData[0], topicId }];
+    const id = h.call({ node: 1 }, { api: Produce, message: { ...message, topicData } });
+    expect(h.servedBy(id)).toBe(1);
+    return getLeader(h);
+  }
+
   const IGNORED = {
     "an epoch that is not newer": { leaderEpoch: 0 },
     "another topic ID": { topicId: "AAAAAAAAAAAAAAAAAAAABw" },
@@ -57,18 +76,7 @@ describe("Leader hints (KIP-951)", () => {
   };
   for (const [name, fields] of Object.entries(IGNORED)) {
     it(`are ignored for ${name}`, () => {
-      const h = startCluster();
-      const { topicId, ...currentLeader } = {
-        topicId: h.view.topicIdOf("t")!,
-        leaderId: 2,
-        leaderEpoch: 1,
-        ...fields,
-      };
-      const partitionResponses = [{ index: 0, errorCode: 6, baseOffset: -1n, currentLeader }];
-      h.broker(1).on(ProduceServer, () => ({
-        responses: [{ name: "t", topicId, partitionResponses }],
-      }));
-      expect([h.servedBy(h.call({ node: 1 }, produce())), getLeader(h)]).toEqual([1, 1]);
+      expect([sendHint({}), sendHint(fields)]).toEqual([2, 1]);
     });
   }
 
