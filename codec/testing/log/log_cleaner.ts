@@ -1,7 +1,7 @@
 // Retention and compaction. Kafka applies them to closed segments in the background. The fake
 // applies them on demand, and treats every batch as a closed segment.
 
-import type { Batch, LogRecord } from "../../protocol/records/batch.ts";
+import type { Batch } from "../../protocol/records/batch.ts";
 import { encodePlainBatch } from "../../protocol/records/encode_batch.ts";
 import { V2_HEADER_SIZE } from "../../protocol/records/layout.ts";
 import { readBatches } from "../../protocol/records/read_batches.ts";
@@ -34,22 +34,25 @@ export function compactLog(log: PartitionLog, configs: FakeConfigValues, nowMs: 
   const retentionMs = BigInt(configs.getString("delete.retention.ms")!);
   const horizonMs = BigInt.asIntN(64, BigInt(nowMs) + retentionMs);
   const reader = new BatchDecoder();
-  const committed = new Map<Batch, readonly LogRecord[]>();
+  // Each batch is decoded twice, because the records of a whole log may not fit in memory.
+  const readCommitted = (batch: Batch) =>
+    log.isAborted(batch.baseOffset)
+      ? []
+      : reader.read(batch).records.filter(({ key }) => key !== null);
+  const batches: Batch[] = [];
   const lastOffsets = new Map<string, bigint>();
   for (const batch of readBatches(log.read(log.startOffset, { endOffset: log.lastStableOffset }))) {
     if (minLagMs > 0 && Number(batch.maxTimestamp) > nowMs - minLagMs) break;
     if (batch.isControl) continue;
-    const isAborted = log.isAborted(batch.baseOffset);
-    const records = isAborted ? [] : reader.read(batch).records.filter(({ key }) => key !== null);
-    for (const { key, offset } of records) lastOffsets.set(key!.join(), offset);
-    committed.set(batch, records);
+    for (const { key, offset } of readCommitted(batch)) lastOffsets.set(key!.join(), offset);
+    batches.push(batch);
   }
 
   const replacements = new Map<bigint, Uint8Array | null>();
-  for (const [batch, all] of committed) {
+  for (const batch of batches) {
     const { codec, deleteHorizonMs, maxTimestamp, ...header } = batch;
     const keepsTombstones = deleteHorizonMs === null || nowMs < deleteHorizonMs;
-    const records = all.filter(({ key, value, offset }) =>
+    const records = readCommitted(batch).filter(({ key, value, offset }) =>
       lastOffsets.get(key!.join()) === offset && (value !== null || keepsTombstones)
     );
     // The last batch remains even if it is empty, so that consumers reach the end of the log.

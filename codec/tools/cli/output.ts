@@ -16,6 +16,14 @@ const ERASE_LINE = "\r\x1b[K";
 const MIN_TEXT_WIDTH = 80;
 const MAX_PROSE_WIDTH = 100;
 
+/** A line without its line feed. One that could be too long for memory is made in parts. */
+export type Line = string | Uint8Array | Iterable<string | Uint8Array>;
+
+/** Returns whether a line is in one piece. */
+export function isWhole(line: Line): line is string | Uint8Array {
+  return typeof line === "string" || ArrayBuffer.isView(line);
+}
+
 /**
  * Buffers standard output, and erases the progress line on standard error before other text is
  * written.
@@ -45,8 +53,15 @@ export class Output {
 
   /** Buffers a line for standard output. Returns `true` if the caller should now flush. */
   append(line: string | Uint8Array): boolean {
-    const isText = typeof line === "string";
-    const capacity = this.#length + (isText ? MAX_BYTES_PER_CHARACTER : 1) * line.length + 1;
+    this.#appendPart(line);
+    this.#buffer[this.#length++] = LINE_FEED;
+    return this.#length >= FLUSH_BYTES;
+  }
+
+  /** Buffers a part of a line, and leaves room for a line feed. */
+  #appendPart(part: string | Uint8Array): void {
+    const isText = typeof part === "string";
+    const capacity = this.#length + (isText ? MAX_BYTES_PER_CHARACTER : 1) * part.length + 1;
     if (capacity > this.#buffer.length) {
       const buffered = this.#buffer.subarray(0, this.#length);
       this.#buffer = new Uint8Array(capacity + Math.max(this.#length, 2 * FLUSH_BYTES));
@@ -54,18 +69,26 @@ export class Output {
     }
     // Encoding each line is up to five times as fast as joining them first, because one character
     // outside Latin-1 would put the whole text on the encoder's slow path.
-    if (isText) this.#length += UTF8.encodeInto(line, this.#buffer.subarray(this.#length)).written;
+    if (isText) this.#length += UTF8.encodeInto(part, this.#buffer.subarray(this.#length)).written;
     else {
-      this.#buffer.set(line, this.#length);
-      this.#length += line.length;
+      this.#buffer.set(part, this.#length);
+      this.#length += part.length;
     }
-    this.#buffer[this.#length++] = LINE_FEED;
-    return this.#length >= FLUSH_BYTES;
   }
 
   /** Writes lines to standard output, after any that are buffered. */
-  async print(lines: Iterable<string | Uint8Array>): Promise<void> {
-    for (const line of lines) if (this.append(line)) await this.flush();
+  async print(lines: Iterable<Line>): Promise<void> {
+    for (const line of lines) {
+      if (isWhole(line)) this.append(line);
+      else {
+        for (const part of line) {
+          this.#appendPart(part);
+          if (this.#length >= FLUSH_BYTES) await this.flush();
+        }
+        this.append("");
+      }
+      if (this.#length >= FLUSH_BYTES) await this.flush();
+    }
     await this.flush();
   }
 

@@ -354,6 +354,21 @@ describe("kafka-wire consume", () => {
   });
 });
 
+it("kafka-wire consume prints a record of several megabytes as it prints a small one", async () => {
+  const { cluster, consume } = await setUp({
+    topics: [{ name: "orders", configs: { "max.message.bytes": "9000000" } }],
+  });
+  const value = `${'😀"'.repeat(20_000)}\u202e${"a".repeat(1 << 20)}`;
+  const headers = { a: null, b: Uint8Array.of(0xff) };
+  cluster.appendRecords("orders", [{ key: "", value, headers, timestamp: 7 }]);
+  const json = JSON.stringify({
+    ...{ topic: "orders", partition: 0, offset: 0, timestamp: 7, key: "", value },
+    headers: [{ key: "a", value: null }, { key: "b", valueBase64: "/w==" }],
+  });
+  const { out } = await consume("-t orders --until-end --ndjson");
+  expect(out === `${json.replace("\u202e", "\\u202e")}\n`).toBe(true);
+});
+
 describe("kafka-wire consume --tail", () => {
   it("prints the last records of each partition, however few there are", async () => {
     const { cluster, consume } = await setUp({ topics: [{ name: "orders", partitions: 3 }] });

@@ -9,6 +9,7 @@ import { concatBytes } from "../../../protocol/records/concat_bytes.ts";
 import { formatBase64, parseBase64 } from "../../../protocol/wire/base64.ts";
 import { describeUnknown } from "../arguments.ts";
 import { CliError } from "../errors.ts";
+import type { Line } from "../output.ts";
 
 /** A record from standard input. The command may supply its topic. */
 type InputRecord = Omit<ProducerRecord, "topic"> & { readonly topic?: string | undefined };
@@ -23,6 +24,11 @@ const RECORD_FIELDS = [
   ...HEADER_FIELDS,
 ];
 
+/** Escaping makes text up to six times as long, so a larger record is formatted in parts. */
+const MAX_WHOLE_BYTES = 1 << 20;
+/** Matches a part of a text. It does not split a surrogate pair. */
+const TEXT_PART = /[^]{1,16384}/gu;
+
 const strictUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 const lenientUtf8 = new TextDecoder();
 /** Kafka's console consumer prints a missing key or value like this. */
@@ -33,12 +39,28 @@ export function formatPlainRecord(
   { key, value }: ConsumerRecord,
   separator: Uint8Array | undefined,
   isTerminal: boolean,
-): string | Uint8Array {
+): Line {
   if (!isTerminal) {
     return separator ? concatBytes([key ?? NULL, separator, value ?? NULL]) : value ?? NULL;
   }
-  const show = (bytes: Uint8Array | null) => escapeControls(lenientUtf8.decode(bytes ?? NULL));
-  return separator ? show(key) + lenientUtf8.decode(separator) + show(value) : show(value);
+  return formatForTerminal(key, separator, value);
+}
+
+function* formatForTerminal(
+  key: Uint8Array | null,
+  separator: Uint8Array | undefined,
+  value: Uint8Array | null,
+): Generator<string> {
+  if (separator) {
+    yield* escapeInParts(key);
+    yield lenientUtf8.decode(separator);
+  }
+  yield* escapeInParts(value);
+}
+
+function* escapeInParts(bytes: Uint8Array | null): Generator<string> {
+  const text = lenientUtf8.decode(bytes ?? NULL);
+  for (const [part] of text.matchAll(TEXT_PART)) yield escapeControls(part);
 }
 
 /** @throws {CliError} If the line lacks the separator. */
@@ -50,9 +72,9 @@ export function parsePlainRecord(line: Uint8Array, separator: Uint8Array | undef
 }
 
 /** Returns a record as one line of JSON. */
-export function formatJsonRecord(record: ConsumerRecord): string {
+export function formatJsonRecord(record: ConsumerRecord): Line {
   const { topic, partition, offset, timestamp, key, value, headers } = record;
-  return escapeControls(JSON.stringify({
+  const json = {
     topic,
     partition,
     offset: convertInt64(offset),
@@ -60,7 +82,37 @@ export function formatJsonRecord(record: ConsumerRecord): string {
     ...formatData("key", key),
     ...formatData("value", value),
     headers: headers.map(({ key, value }) => ({ key, ...formatData("value", value) })),
-  }));
+  };
+  let size = (key?.length ?? 0) + (value?.length ?? 0);
+  for (const header of headers) size += header.key.length + (header.value?.length ?? 0);
+  return size > MAX_WHOLE_BYTES ? stringifyInParts(json) : stringify(json);
+}
+
+function stringify(json: unknown): string {
+  return escapeControls(JSON.stringify(json));
+}
+
+/** Yields the same text as `stringify` returns. */
+function* stringifyInParts(json: unknown): Generator<string> {
+  if (typeof json === "string") {
+    yield '"';
+    for (const [part] of json.matchAll(TEXT_PART)) yield stringify(part).slice(1, -1);
+    yield '"';
+  } else if (Array.isArray(json)) {
+    yield "[";
+    for (const [i, element] of json.entries()) {
+      if (i > 0) yield ",";
+      yield* stringifyInParts(element);
+    }
+    yield "]";
+  } else if (typeof json === "object" && json !== null) {
+    yield "{";
+    for (const [i, [field, value]] of Object.entries(json).entries()) {
+      yield `${i > 0 ? "," : ""}"${field}":`;
+      yield* stringifyInParts(value);
+    }
+    yield "}";
+  } else yield stringify(json);
 }
 
 function formatData(field: string, bytes: Uint8Array | null): JsonObject {

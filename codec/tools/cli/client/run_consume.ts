@@ -34,6 +34,9 @@ export function runConsume(args: Arguments, io: CliIo, output: Output): Promise<
   const format = args.has("ndjson")
     ? formatJsonRecord
     : (record: ConsumerRecord) => formatPlainRecord(record, separator, io.isTerminal.output);
+  function* formatEach(records: readonly ConsumerRecord[]) {
+    for (const record of records) yield format(record);
+  }
   const session = new Session(io, output, args.has("verbose"));
 
   return runInterruptibly(async (stop) => {
@@ -42,7 +45,7 @@ export function runConsume(args: Arguments, io: CliIo, output: Output): Promise<
     if (tail === undefined) {
       await read(options, async (batch, consumer) => {
         const records = batch.records.slice(0, remaining);
-        await output.print(records.map(format));
+        await output.print(formatEach(records));
         remaining -= records.length;
         if (remaining === 0 && commits) await consumer.commit(records.at(-1));
         return remaining === 0;
@@ -52,9 +55,9 @@ export function runConsume(args: Arguments, io: CliIo, output: Output): Promise<
         await read(options, handle);
         if (stop.signal.aborted) throw new CliError("Stopped before the last records were found.");
       };
-      const records = await readTail(session, readAll, options, tail);
-      if (records.length === 0) output.printError("There are no records.");
-      await Promise.race([output.print(records.map(format)), waitForAbort(stop.signal)]);
+      const lines = await readTail(session, readAll, options, tail, format);
+      if (lines.length === 0) output.printError("There are no records.");
+      await Promise.race([output.print(lines), waitForAbort(stop.signal)]);
     }
     return ExitStatus.SUCCESS;
   });
