@@ -1,5 +1,5 @@
 import type { Program } from "../../support/program.ts";
-import type { Broker } from "../broker.ts";
+import type { Broker, Cluster } from "../broker.ts";
 
 /** Runs the commands of Clients.java, which share one JVM. */
 export class JavaClients {
@@ -7,9 +7,10 @@ export class JavaClients {
   /** The function that receives the output of each command. Its index is the command's ID. */
   readonly #listeners: ((line: string) => void)[] = [];
 
-  constructor(broker: Broker) {
+  constructor(nodes: Broker | Cluster) {
     const source = "test/interop/mixed_groups/Clients.java";
-    this.#program = broker.startTool(source, `127.0.0.1:${broker.port}`);
+    const port = "port" in nodes ? nodes.port : nodes.ports[0];
+    this.#program = nodes.startTool(source, `127.0.0.1:${port}`);
     this.#program.onLine = (line) => {
       const [, id, text] = /^(\d+) (.*)/.exec(line) ?? [];
       this.#listeners[Number(id)]?.(text!);
