@@ -7,7 +7,6 @@ import {
   connectAdmin,
   connectConsumer,
   connectProducer,
-  connectShareConsumer,
   type Consumer,
   type ConsumerOptions,
   type Producer,
@@ -15,6 +14,8 @@ import {
   type ShareConsumer,
   type ShareConsumerOptions,
 } from "../../mod.ts";
+import type { Limits } from "../../codec/client/consumer/shared/memory_budget.ts";
+import { connectWithLimits as connectShareConsumer } from "../../codec/client/share_consumer/share_consumer.ts";
 import { FakeCluster, type FakeClusterOptions, VirtualClock } from "../../codec/testing/mod.ts";
 import { Network } from "./network.ts";
 
@@ -47,9 +48,14 @@ export class Deployment {
     return this.#connect((common) => connectAdmin({ ...common, ...options }));
   }
 
-  connectShareConsumer(options: Partial<ShareConsumerOptions> = {}): Promise<ShareConsumer> {
+  connectShareConsumer(
+    options: Partial<ShareConsumerOptions> = {},
+    limits: Partial<Limits> = {},
+  ): Promise<ShareConsumer> {
     const defaults = { groupId: "g", topics: ["orders"] };
-    return this.#connect((common) => connectShareConsumer({ ...common, ...defaults, ...options }));
+    return this.#connect((common) =>
+      connectShareConsumer({ ...common, ...defaults, ...options }, limits)
+    );
   }
 
   /** Lets virtual time pass. Unlike `clock.advance`, it is for code inside `run`. */

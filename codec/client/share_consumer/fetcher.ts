@@ -1,6 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
+import type { MemoryBudget } from "../consumer/shared/memory_budget.ts";
 import { ClientError } from "../errors/client_error.ts";
 import type { ShareMembership } from "./membership.ts";
 import type { ShareContext } from "./options.ts";
@@ -8,10 +9,8 @@ import { createLossError } from "./partition.ts";
 import type { Queue } from "./queue.ts";
 import { type SessionParts, ShareSession } from "./session.ts";
 
-/** How often the locks are checked for expiry and renewal. */
+/** How often the locks are checked for expiry, renewal and release. */
 const CHECK_INTERVAL_MS = 250;
-/** For how long the records requested from one broker are not requested from the others. */
-const RESERVATION_MS = 500;
 
 /** Keeps a share session with the leader of each assigned partition, which share the fetching. */
 export class ShareFetcher implements SessionParts {
@@ -19,6 +18,7 @@ export class ShareFetcher implements SessionParts {
   readonly queue: Queue;
   readonly memberId: string;
   readonly onFailure: (error: ClientError) => void;
+  readonly #budget: MemoryBudget;
   readonly #membership: ShareMembership;
   readonly #sessions = new Map<number, ShareSession>();
   /** An assigned partition whose topic or leader is not in the metadata. */
@@ -27,6 +27,7 @@ export class ShareFetcher implements SessionParts {
   constructor(
     context: ShareContext,
     queue: Queue,
+    budget: MemoryBudget,
     membership: ShareMembership,
     onFailure: (error: ClientError) => void,
   ) {
@@ -34,6 +35,7 @@ export class ShareFetcher implements SessionParts {
     this.queue = queue;
     this.memberId = membership.memberId;
     this.onFailure = onFailure;
+    this.#budget = budget;
     this.#membership = membership;
     context.watch(() => [...this.#sessions.values()].flatMap(({ waiting }) => waiting));
     context.client.observe((event) => {
@@ -53,16 +55,17 @@ export class ShareFetcher implements SessionParts {
    * long poll for one record, which shows that it has some again.
    */
   countRecords(session: ShareSession): number {
-    let wanted = this.queue.countWanted();
-    if (wanted === 0 || !session.isBusy) return Math.min(wanted, 1);
-    const nowMs = this.context.clock.nowMs();
-    let sharers = 0;
-    for (const { isBusy, fetching } of this.#sessions.values()) {
-      if (!isBusy) continue;
-      if (!fetching) sharers++;
-      else if (nowMs < fetching.sentMs + RESERVATION_MS) wanted -= fetching.count;
-    }
-    return Math.max(Math.ceil(wanted / sharers), 0);
+    const sessions = [...this.#sessions.values()];
+    const wanted = this.queue.countWanted(!sessions.some((it) => it.expectsRedeliveries));
+    if (wanted <= 0 || !session.isBusy) return wanted > 0 ? 1 : 0;
+    const unreserved = wanted - this.queue.countReserved(this.context.clock.nowMs());
+    const sharers = sessions.filter((it) => it.isBusy && !it.isFetching).length;
+    return Math.max(Math.ceil(unreserved / sharers), 0);
+  }
+
+  /** A broker returns a whole batch however few bytes are requested, except for 0. */
+  countBytes(): number {
+    return Math.max(Math.floor(this.#budget.fetchableBytes / this.#sessions.size), 1);
   }
 
   /** Applies the assignment and the metadata. */
@@ -100,6 +103,8 @@ export class ShareFetcher implements SessionParts {
     for (;;) {
       await tasks.sleep(CHECK_INTERVAL_MS);
       for (const session of this.#sessions.values()) session.checkLocks(clock.nowMs());
+      this.queue.releaseWaiting();
+      this.queue.forgetLost();
       tasks.notify();
     }
   }

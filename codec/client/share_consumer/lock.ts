@@ -1,9 +1,10 @@
 import type { AcknowledgeType } from "../../protocol/enums.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
-import type { FetchedRecord, RecordOrigin } from "../consumer/shared/record.ts";
+import type { RecordOrigin } from "../consumer/shared/record.ts";
 import type { ClientError } from "../errors/client_error.ts";
 
-export type Outcome = typeof AcknowledgeType["ACCEPT" | "RELEASE" | "REJECT"];
+/** A gap is an acquired offset that has no record for the application. */
+export type Outcome = typeof AcknowledgeType["GAP" | "ACCEPT" | "RELEASE" | "REJECT"];
 
 /** The locks that one share session has in one partition. */
 export interface LockOwner extends TopicPartition {
@@ -12,7 +13,7 @@ export interface LockOwner extends TopicPartition {
 }
 
 /**
- * The acquisition lock of one record, from its fetch until the broker has its outcome. It stands in
+ * The acquisition lock of one offset, from its fetch until the broker has its outcome. It stands in
  * for the record's partition, so that `FetchedRecord.findOwner` returns it.
  */
 export class Lock implements RecordOrigin, TopicPartition {
@@ -20,30 +21,49 @@ export class Lock implements RecordOrigin, TopicPartition {
   readonly partition: number;
   readonly offset: bigint;
   readonly holder: LockOwner;
-  record!: FetchedRecord;
+  readonly deliveryCount: number;
   /** The earliest time at which the broker can take it back, counted from when a request was sent. */
   expiresMs: number;
-  /** When the record was delivered, or else fetched. */
-  sinceMs: number;
-  isDelivered = false;
   /** It is `"ended"` once the broker has rejected a renewal. */
   renewal: "none" | "requested" | "ended" = "none";
+  #sinceMs: number;
+  #isDelivered = false;
   #outcome: Outcome | undefined;
   #loss: ClientError | undefined;
   /** Most handlers never read the signal, and it is expensive to create. */
   #controller: AbortController | undefined;
 
-  constructor(holder: LockOwner, offset: bigint, sinceMs: number, expiresMs: number) {
+  constructor(
+    holder: LockOwner,
+    offset: bigint,
+    deliveryCount: number,
+    sinceMs: number,
+    expiresMs: number,
+  ) {
     this.topic = holder.topic;
     this.partition = holder.partition;
     this.offset = offset;
     this.holder = holder;
-    this.sinceMs = sinceMs;
+    this.deliveryCount = deliveryCount;
+    this.#sinceMs = sinceMs;
     this.expiresMs = expiresMs;
   }
 
   get owner(): this {
     return this;
+  }
+
+  get isRedelivery(): boolean {
+    return this.deliveryCount > 1;
+  }
+
+  /** When the record was delivered, or else fetched. */
+  get sinceMs(): number {
+    return this.#sinceMs;
+  }
+
+  get isDelivered(): boolean {
+    return this.#isDelivered;
   }
 
   get outcome(): Outcome | undefined {
@@ -63,6 +83,12 @@ export class Lock implements RecordOrigin, TopicPartition {
     this.#controller ??= new AbortController();
     if (this.#loss) this.#controller.abort(this.#loss);
     return this.#controller.signal;
+  }
+
+  /** Notes that the application has received the record. */
+  deliver(nowMs: number): void {
+    this.#isDelivered = true;
+    this.#sinceMs = nowMs;
   }
 
   /** Gives it an outcome, unless it has one or is lost. */

@@ -1,17 +1,21 @@
 import { AcknowledgeType } from "../../protocol/enums.ts";
 import type { ShareFetchResponse } from "../../protocol/messages/share-fetch.ts";
+import type { Batch } from "../../protocol/records/batch.ts";
 import { scanBatches } from "../../protocol/records/fetched_records.ts";
-import { decompressAndRead } from "../../protocol/records/open_batch.ts";
 import { describePartition, formatPartition } from "../cluster/partitions.ts";
 import { getBatchOptions, toBatchError } from "../consumer/shared/batch_limits.ts";
-import { FetchedRecord } from "../consumer/shared/record.ts";
-import { RecordBytes } from "../context/record_data.ts";
 import { addContext } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { Lock, type LockOwner } from "./lock.ts";
-import type { ShareContext } from "./options.ts";
+import type { ShareContext, ShareSettings } from "./options.ts";
 
 type Fetched = ShareFetchResponse["responses"][number]["partitions"][number];
+
+/** A batch, and the locks of the offsets up to its end that no earlier batch has. */
+export interface AcquiredBatch {
+  readonly batch: Batch;
+  readonly locks: readonly Lock[];
+}
 
 /** An entry of the `acknowledgementBatches` of a request. One type applies to all its offsets. */
 interface Range {
@@ -29,12 +33,14 @@ export interface Acknowledgements {
 
 /** The callbacks from a partition to its session. */
 export interface PartitionListener {
-  onSettled(): void;
+  onSettled(lock: Lock): void;
   /** Called if the acceptance or rejection of a record has failed. */
   onFailure(error: ClientError): void;
 }
 
 const COUNTERS = [undefined, "recordsAccepted", "recordsReleased", "recordsRejected"] as const;
+/** Far more than Kafka locks in a partition. It keeps a faulty response from exhausting the heap. */
+const MAX_ACQUIRED_OFFSETS = 100_000;
 
 /** The locks that a share session holds in one partition, and its unsent acknowledgements. */
 export class SharePartition implements LockOwner {
@@ -48,8 +54,6 @@ export class SharePartition implements LockOwner {
   readonly #context: ShareContext;
   readonly #listener: PartitionListener;
   #settled: Lock[] = [];
-  /** Acquired offsets that have no record for the application. */
-  #gaps: Range[] = [];
 
   constructor(
     context: ShareContext,
@@ -64,68 +68,26 @@ export class SharePartition implements LockOwner {
   }
 
   get hasAcknowledgements(): boolean {
-    return this.#settled.length > 0 || this.#gaps.length > 0;
+    return this.#settled.length > 0;
   }
 
   handleSettled(lock: Lock): void {
-    if (this.#settled.push(lock) === 1) this.#listener.onSettled();
+    this.#settled.push(lock);
+    this.#listener.onSettled(lock);
   }
 
-  /**
-   * Returns a lock for each acquired record. A response has whole batches, of which other members
-   * may have acquired the rest.
-   *
-   * @throws {ClientError} If a batch cannot be read. Closing the session releases its records.
-   */
-  async acquire({ records, acquiredRecords }: Fetched, expiresMs: number): Promise<Lock[]> {
-    const { settings, counters, clock } = this.#context;
-    const nowMs = clock.nowMs();
+  /** Returns a lock for each acquired offset, in ascending order. */
+  acquire({ acquiredRecords }: Fetched, expiresMs: number): Lock[] {
+    const nowMs = this.#context.clock.nowMs();
     const ranges = [...acquiredRecords].sort((a, b) => Number(a.firstOffset - b.firstOffset));
     const locks: Lock[] = [];
-    /** The first offset that is not accounted for, which is in or before `ranges[0]`. */
-    let next = ranges[0]?.firstOffset ?? 0n;
-    const skipTo = (end: bigint, type: number) => {
-      for (let range; (range = ranges[0]) && next < end;) {
-        const lastOffset = range.lastOffset < end ? range.lastOffset : end - 1n;
-        if (next <= lastOffset) {
-          this.#gaps.push({ firstOffset: next, lastOffset, acknowledgeTypes: [type] });
-        }
-        next = lastOffset + 1n;
-        if (next > range.lastOffset) next = (ranges.shift(), ranges[0]?.firstOffset ?? end);
+    for (const { firstOffset, lastOffset, deliveryCount } of ranges) {
+      const previous = locks.at(-1)?.offset ?? -1n;
+      let offset = firstOffset > previous ? firstOffset : previous + 1n;
+      while (offset <= lastOffset && locks.length < MAX_ACQUIRED_OFFSETS) {
+        locks.push(new Lock(this, offset++, deliveryCount, nowMs, expiresMs));
       }
-    };
-    try {
-      const options = getBatchOptions(settings);
-      for (const { batch, isVisible } of scanBatches({ records }, options)) {
-        if (ranges.length === 0) break;
-        counters.bytesReceived += batch.bytes.length;
-        const decoded = isVisible && batch.lastOffset >= next
-          ? await decompressAndRead(batch, options, RecordBytes)
-          : [];
-        const first = locks.length;
-        for (const record of decoded) {
-          skipTo(record.offset, AcknowledgeType.GAP);
-          if (record.offset !== next || !ranges[0]) continue;
-          const lock = new Lock(this, next++, nowMs, expiresMs);
-          lock.record = new FetchedRecord(lock, record, ranges[0].deliveryCount);
-          locks.push(lock);
-          if (next > ranges[0].lastOffset) next = (ranges.shift(), ranges[0]?.firstOffset ?? next);
-        }
-        skipTo(batch.lastOffset + 1n, AcknowledgeType.GAP);
-        // A few records must not keep a large batch in memory.
-        for (const lock of 2 * (locks.length - first) < decoded.length ? locks.slice(first) : []) {
-          lock.record = FetchedRecord.copy(lock.record, lock, lock.record.deliveryCount);
-        }
-      }
-    } catch (cause) {
-      const { topic, partition } = this;
-      const action = `read ${describePartition(this)} at offset ${next}`;
-      const error = toBatchError(cause as Error, settings);
-      const advice = error.reason === "CORRUPT_BATCH" ? undefined : error.advice;
-      throw addContext(action, error, { topic, partition, offset: next, advice });
     }
-    // Nothing shows that the offsets after the last batch have no records.
-    skipTo(2n ** 63n, AcknowledgeType.RELEASE);
     const repeated = locks.flatMap(({ offset }) => this.locks.get(offset) ?? []);
     // The broker can be the first to notice that a lock has expired.
     this.expire(repeated, nowMs);
@@ -134,7 +96,30 @@ export class SharePartition implements LockOwner {
     return locks;
   }
 
-  /** Removes and returns the outcomes and the gaps. */
+  /** Finds the batch of each lock from `acquire`. A batch that is damaged stops the consumer. */
+  findBatches({ records }: Fetched, locks: readonly Lock[]): AcquiredBatch[] {
+    const { settings, counters, tasks } = this.#context;
+    const batches: AcquiredBatch[] = [];
+    let index = 0;
+    try {
+      for (const { batch, isVisible } of scanBatches({ records }, getBatchOptions(settings))) {
+        counters.bytesReceived += batch.bytes.length;
+        const start = index;
+        while (index < locks.length && locks[index]!.offset <= batch.lastOffset) index++;
+        const own = locks.slice(start, index);
+        if (isVisible) batches.push({ batch, locks: own });
+        else for (const lock of own) lock.settle(AcknowledgeType.GAP);
+        if (index === locks.length) break;
+      }
+    } catch (cause) {
+      tasks.fail(createReadError(locks[index]!, cause, settings));
+    }
+    // Nothing shows that the offsets after the last batch have no records.
+    for (const lock of locks.slice(index)) lock.settle(AcknowledgeType.RELEASE);
+    return batches;
+  }
+
+  /** Removes and returns the outcomes. */
   takeAcknowledgements(nowMs: number): Acknowledgements {
     // One offset that is no longer locked would make the broker reject all of them.
     this.expire(this.#settled, nowMs);
@@ -142,11 +127,12 @@ export class SharePartition implements LockOwner {
     // From now on, only the response can tell whether they were in time.
     for (const lock of locks) lock.expiresMs = Infinity;
     return {
-      ranges: toRanges(this.#gaps.splice(0), locks, (lock) => lock.outcome!),
+      ranges: toRanges(locks, (lock) => lock.outcome!),
       handleResult: (error) => {
         if (error) return this.lose(locks, error);
         for (const { offset, outcome } of locks) {
-          if (this.locks.delete(offset)) this.#context.counters[COUNTERS[outcome!]]++;
+          const counter = COUNTERS[outcome!];
+          if (this.locks.delete(offset) && counter) this.#context.counters[counter]++;
         }
       },
     };
@@ -156,7 +142,7 @@ export class SharePartition implements LockOwner {
   takeRenewals(expiresMs: number): Acknowledgements {
     const locks = [...this.locks.values()].filter((it) => it.isOpen && it.renewal === "requested");
     return {
-      ranges: toRanges([], locks, () => AcknowledgeType.RENEW),
+      ranges: toRanges(locks, () => AcknowledgeType.RENEW),
       handleResult: (error) => {
         for (const lock of locks) {
           lock.renewal = error ? "ended" : "none";
@@ -186,12 +172,14 @@ export class SharePartition implements LockOwner {
   loseAll(cause: ClientError): void {
     this.lose([...this.locks.values()], cause);
     this.#settled = [];
-    this.#gaps = [];
   }
 
   /** Aborts the signals of these records, and reports them in one event. */
   lose(candidates: readonly Lock[], cause: ClientError): void {
-    const locks = candidates.filter(({ isLost }) => !isLost);
+    const held = candidates.filter(({ isLost }) => !isLost);
+    for (const { offset } of held) this.locks.delete(offset);
+    for (const lock of held) if (lock.outcome === AcknowledgeType.GAP) lock.lose(cause);
+    const locks = held.filter(({ isLost }) => !isLost);
     if (locks.length === 0) return;
     const { topic, partition } = this;
     const offsets = locks.map(({ offset }) => offset);
@@ -199,10 +187,7 @@ export class SharePartition implements LockOwner {
     const action = `keep the locks of offset ${offsets[0]}${more} in ${formatPartition(this)}`;
     const outcome = "The records may be delivered again.";
     const error = addContext(action, cause, { topic, partition, offset: offsets[0], outcome });
-    for (const lock of locks) {
-      lock.lose(error);
-      this.locks.delete(lock.offset);
-    }
+    for (const lock of locks) lock.lose(error);
     this.#context.counters.locksLost += locks.length;
     this.#context.emit({ type: "lockLost", level: "warn", topic, partition, offsets, error });
     const isFinished = ({ outcome }: Lock) => outcome && outcome !== AcknowledgeType.RELEASE;
@@ -215,15 +200,23 @@ export function createLossError(problem: string, advice?: string): ClientError {
   return new ClientError(problem, { reason: "LOCK_LOST", advice });
 }
 
+/** Returns the error for a batch that cannot be read, from the offset of this lock on. */
+export function createReadError(lock: Lock, cause: unknown, settings: ShareSettings): ClientError {
+  const { topic, partition, offset } = lock;
+  const action = `read ${describePartition(lock)} at offset ${offset}`;
+  const error = toBatchError(cause as Error, settings);
+  const advice = error.reason === "CORRUPT_BATCH" ? undefined : error.advice;
+  return addContext(action, error, { topic, partition, offset, advice });
+}
+
 /** Returns ranges in the ascending order that the broker requires, and joins adjacent ones. */
 function toRanges(
-  gaps: readonly Range[],
   locks: readonly Lock[],
   getType: (lock: Lock) => number,
 ): Range[] {
   const all = locks.map((lock): Range => (
     { firstOffset: lock.offset, lastOffset: lock.offset, acknowledgeTypes: [getType(lock)] }
-  )).concat(gaps).sort((a, b) => a.firstOffset < b.firstOffset ? -1 : 1);
+  )).sort((a, b) => a.firstOffset < b.firstOffset ? -1 : 1);
   const joined: Range[] = [];
   for (const range of all) {
     const last = joined.at(-1);

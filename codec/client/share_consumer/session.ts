@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AcknowledgeType } from "../../protocol/enums.ts";
 import { ShareAcknowledge } from "../../protocol/messages/share-acknowledge.ts";
 import {
   ShareFetch,
@@ -13,8 +14,14 @@ import type { Wait, Work } from "../context/status.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { type ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 import { createResponseError } from "../errors/response_errors.ts";
+import type { Lock } from "./lock.ts";
 import type { ShareContext } from "./options.ts";
-import { type Acknowledgements, createLossError, SharePartition } from "./partition.ts";
+import {
+  type Acknowledgements,
+  type AcquiredBatch,
+  createLossError,
+  SharePartition,
+} from "./partition.ts";
 import type { Queue } from "./queue.ts";
 
 /** What the sessions of one consumer share. */
@@ -24,6 +31,8 @@ export interface SessionParts {
   readonly memberId: string;
   /** Returns how many records a session should request now. */
   countRecords(session: ShareSession): number;
+  /** Returns how many bytes a session may request now. */
+  countBytes(): number;
   /** Called if the acceptance or rejection of a record has failed. */
   onFailure(error: ClientError): void;
 }
@@ -45,6 +54,10 @@ const LINGER_MS = 50;
 const BUSY_WAIT_MS = 20;
 /** The `maxWaitMs` of a request that acknowledgements, and thereby `close`, may have to wait for. */
 const LOCKED_WAIT_MS = 500;
+/** For how long the records requested from a busy broker are not requested from the others. */
+const RESERVATION_MS = 500;
+/** The same for redeliveries. It includes the time to connect, as a new consumer expects them. */
+const REDELIVERY_RESERVATION_MS = 2_000;
 const MISSING = "the response lacks the partition";
 
 /**
@@ -55,15 +68,20 @@ const MISSING = "the response lacks the partition";
  */
 export class ShareSession {
   readonly nodeId: number;
-  /** Whether its last fetch has acquired records, so that the next is likely to return at once. */
-  isBusy = false;
-  /** The records that its fetch in flight has requested, and when. */
-  fetching: { readonly count: number; readonly sentMs: number } | undefined;
   readonly #running: Promise<void>;
   readonly #parts: SessionParts;
   /** By `getKey`. */
   readonly #partitions = new Map<string, SharePartition>();
   #assignedCount = 0;
+  /** The locks that its last fetch has acquired. It is `undefined` during a fetch. */
+  #acquired: readonly Lock[] | undefined = [];
+  /** How many offsets the latest fetches have acquired, as long as all of them were gaps. */
+  #gapCount = 0;
+  /**
+   * How many responses in a row have had only first deliveries. An empty one counts as infinite. A new
+   * streak replaces the object, so that the response to an earlier request does not count for it.
+   */
+  #freshStreak = { count: 0 };
   #epoch = OPEN_EPOCH;
   /** The first response has the real value. */
   #lockTimeoutMs = 4 * LOCKED_WAIT_MS;
@@ -86,13 +104,42 @@ export class ShareSession {
     return this.#wait ? [{ ...work, ...this.#wait }] : [];
   }
 
+  get isFetching(): boolean {
+    return this.#acquired === undefined;
+  }
+
+  /** Whether its next fetch is likely to return at once. */
+  get isBusy(): boolean {
+    return this.#hasBacklog || this.expectsRedeliveries;
+  }
+
+  /**
+   * Whether its broker may have records that were delivered before. A broker returns those of a
+   * partition first, and begins each response with another partition. So they are over after an empty
+   * response, or once every partition has had its turn. A broker that fails holds up no other.
+   */
+  get expectsRedeliveries(): boolean {
+    if (this.#freshStreak.count >= 2 * this.#assignedCount) return false;
+    if (!this.#wait) return true;
+    const nowMs = this.#parts.context.clock.nowMs();
+    return !this.#wait.error && nowMs < this.#wait.sinceMs + REDELIVERY_RESERVATION_MS;
+  }
+
+  get #hasBacklog(): boolean {
+    return this.#assignedCount > 0 && (this.#acquired?.length ?? 0) > 0;
+  }
+
   /** Replaces the partitions to fetch. */
   assign(targets: readonly Pick<SharePartition, "topic" | "topicId" | "partition">[]): void {
     const { context, onFailure } = this.#parts;
-    const onSettled = () => {
-      this.#settledMs = Math.min(this.#settledMs, context.clock.nowMs());
+    const onSettled = ({ outcome }: Lock) => {
+      if (outcome === AcknowledgeType.RELEASE) this.#freshStreak = { count: 0 };
+      if (this.#settledMs < Infinity) return;
+      this.#settledMs = context.clock.nowMs();
       context.tasks.notify();
     };
+    const hasNew = targets.some((it) => !this.#partitions.get(getKey(it))?.isAssigned);
+    if (hasNew) this.#freshStreak = { count: 0 };
     for (const partition of this.#partitions.values()) partition.isAssigned = false;
     for (const target of targets) {
       const key = getKey(target);
@@ -102,7 +149,6 @@ export class ShareSession {
       this.#partitions.set(key, partition);
     }
     this.#assignedCount = targets.length;
-    if (targets.length === 0) this.isBusy = false;
   }
 
   /** Loses the locks that have expired, and requests a renewal of those that are half over. */
@@ -124,7 +170,9 @@ export class ShareSession {
   reset(cause: ClientError): void {
     this.#epoch = OPEN_EPOCH;
     this.#settledMs = Infinity;
-    this.#hasRenewals = this.isBusy = false;
+    this.#hasRenewals = false;
+    this.#acquired &&= [];
+    this.#freshStreak = { count: 0 };
     for (const partition of this.#partitions.values()) partition.loseAll(cause);
   }
 
@@ -168,7 +216,7 @@ export class ShareSession {
         this.#wait = { sinceMs, error };
         context.emit({ type: "retrying", level: "debug", error });
         context.cluster.refreshMetadata().catch(() => {});
-        const backoffMs = this.isBusy ? 0 : context.getBackoffMs(failures++);
+        const backoffMs = this.#hasBacklog ? 0 : context.getBackoffMs(failures++);
         await tasks.waitUntil(() => this.#isClosing, clock.nowMs() + backoffMs);
       }
     }
@@ -189,10 +237,28 @@ export class ShareSession {
     return Math.min(limitMs, fetchMaxWaitMs, this.#lockTimeoutMs >> 2);
   }
 
-  async #fetch(maxRecords: number, maxWaitMs: number): Promise<void> {
+  /** Every offset counts towards `maxRecords`, so it doubles while compaction has left only gaps. */
+  #chooseMaxRecords(wanted: number): number {
+    const acquired = this.#acquired!;
+    const hasOnlyGaps = this.#hasBacklog &&
+      acquired.every(({ outcome }) => outcome === AcknowledgeType.GAP);
+    this.#gapCount = hasOnlyGaps ? this.#gapCount + acquired.length : 0;
+    if (wanted === 0 || this.expectsRedeliveries) return wanted;
+    return Math.max(wanted, Math.min(this.#gapCount, this.#parts.context.settings.maxPollRecords));
+  }
+
+  async #fetch(wanted: number, maxWaitMs: number): Promise<void> {
     const { context, queue } = this.#parts;
-    const { fetchMaxBytes, receiveMaxFrameBytes } = context.settings;
     const sentMs = context.clock.nowMs();
+    const maxRecords = this.#chooseMaxRecords(wanted);
+    const { expectsRedeliveries, isBusy } = this;
+    const reservedMs = expectsRedeliveries
+      ? REDELIVERY_RESERVATION_MS
+      : isBusy
+      ? RESERVATION_MS
+      : 0;
+    const fetch = { maxRecords, expectsRedeliveries, reservedUntilMs: sentMs + reservedMs };
+    const streak = this.#freshStreak;
     const sent = this.#takeAcknowledgements();
     const assigned = [...this.#partitions.values()].filter((it) => it.isAssigned);
     const forgotten = [...this.#partitions.values()].filter((it) => !it.isAssigned);
@@ -200,14 +266,17 @@ export class ShareSession {
     const request = {
       maxWaitMs,
       minBytes: 1,
-      maxBytes: Math.min(fetchMaxBytes, receiveMaxFrameBytes >> 1),
+      maxBytes: Math.min(this.#parts.countBytes(), context.settings.receiveMaxFrameBytes >> 1),
       maxRecords,
       batchSize: maxRecords,
       shareAcquireMode: RECORD_LIMIT_MODE,
       topics: toTopics(assigned, (it) => describeAcknowledgements(it, sent)),
       forgottenTopicsData: toTopics(forgotten, (it) => it.partition),
     };
-    this.fetching = { count: maxRecords, sentMs };
+    let locks: Lock[] = [];
+    let batches: AcquiredBatch[] = [];
+    this.#acquired = undefined;
+    queue.beginFetch(fetch);
     try {
       const results = await this.#call(ShareFetch, request, maxWaitMs);
       for (const [partition, { handleResult }] of sent) {
@@ -216,7 +285,6 @@ export class ShareSession {
         handleResult(checkResult(partition, errorCode, acknowledgeErrorMessage));
       }
       let failure: ClientError | undefined;
-      this.isBusy = false;
       for (const it of assigned) {
         const result = results.get(getKey(it));
         const error = result && checkResult(it, result.errorCode, result.errorMessage);
@@ -225,16 +293,17 @@ export class ShareSession {
           failure = addContext(`read ${describePartition(it)}`, error, { topic, partition });
         }
         if (error || !result?.acquiredRecords.length) continue;
-        this.isBusy = true;
-        queue.add(await it.acquire(result, sentMs + this.#lockTimeoutMs));
-        // The connection can end while a batch is decompressed.
-        if (this.#epoch === OPEN_EPOCH) it.loseAll(createLossError("the session has ended"));
-        if (it.hasAcknowledgements) this.#settledMs = Math.min(this.#settledMs, sentMs);
+        const acquired = it.acquire(result, sentMs + this.#lockTimeoutMs);
+        locks = locks.concat(acquired);
+        batches = batches.concat(it.findBatches(result, acquired));
       }
+      if (locks.some(({ isRedelivery }) => isRedelivery)) streak.count = 0;
+      else if (locks.length > 0) streak.count++;
+      else if (maxRecords > 0 && !failure) streak.count = Infinity;
       if (failure) throw failure;
     } finally {
-      this.fetching = undefined;
-      context.tasks.notify();
+      this.#acquired = locks;
+      queue.endFetch(fetch, batches);
     }
   }
 

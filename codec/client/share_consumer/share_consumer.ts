@@ -2,7 +2,8 @@
 //
 //   ShareMembership   joins the group, and learns which partitions to fetch
 //   ShareFetcher      has a ShareSession with each leader, which fetches, acknowledges and renews
-//   SharePartition    turns a response into a Lock for each record, and their outcomes into ranges
+//   SharePartition    turns a response into a Lock for each offset, and their outcomes into ranges
+//   ShareBuffer       keeps the acquired batches, and decodes each when a handler needs it
 //   Queue             hands the records to the consumer's loops, and decides how many to fetch
 
 import { AcknowledgeType } from "../../protocol/enums.ts";
@@ -18,7 +19,7 @@ import { resolveClientOptions } from "../cluster_client/options.ts";
 import { limitDisconnects } from "../consumer/shared/disconnects.ts";
 import { Loop, runHandlers } from "../consumer/shared/loops.ts";
 import { FetchedRecord } from "../consumer/shared/record.ts";
-import { MemoryBudget } from "../consumer/shared/memory_budget.ts";
+import { type Limits, MemoryBudget } from "../consumer/shared/memory_budget.ts";
 import { Shutdown, type WaitInStage } from "../consumer/shared/shutdown.ts";
 import { Subscription } from "../consumer/shared/subscription.ts";
 import { traceHandler } from "../consumer/shared/tracing.ts";
@@ -62,30 +63,38 @@ import type { ShareConsumer, ShareConsumerMetrics } from "./types.ts";
  * });
  * ```
  */
-export async function connectShareConsumer(options: ShareConsumerOptions): Promise<ShareConsumer> {
+export function connectShareConsumer(options: ShareConsumerOptions): Promise<ShareConsumer> {
+  return connectWithLimits(options, {});
+}
+
+/** Like `connectShareConsumer`, for tests that lower the limits which have no option. */
+export async function connectWithLimits(
+  options: ShareConsumerOptions,
+  limits: Partial<Limits>,
+): Promise<ShareConsumer> {
   const settings = resolveClientOptions(options, SHARE_CONSUMER_OPTIONS);
   return await Context.open(settings, async (context: ShareContext) => {
     await context.retryConnect(() => ShareMembership.checkSupport(context));
     limitDisconnects(context);
     const subscription = new Subscription(context);
     await context.retryConnect(() => subscription.load());
-    return new ShareConsumerImpl(context, subscription);
+    const budget = new MemoryBudget(settings.fetchMaxBytes, limits);
+    return new ShareConsumerImpl(context, budget, subscription);
   });
 }
 
 class ShareConsumerImpl {
   readonly #context: ShareContext;
+  readonly #budget: MemoryBudget;
   readonly #queue: Queue;
   readonly #membership: ShareMembership;
   readonly #fetcher: ShareFetcher;
   readonly #shutdown: Shutdown;
 
-  constructor(context: ShareContext, subscription: Subscription) {
+  constructor(context: ShareContext, budget: MemoryBudget, subscription: Subscription) {
     this.#context = context;
-    const queue = this.#queue = new Queue(
-      context,
-      new MemoryBudget(context.settings.fetchMaxBytes),
-    );
+    this.#budget = budget;
+    const queue = this.#queue = new Queue(context, budget);
     const membership: ShareMembership = this.#membership = new ShareMembership(
       context,
       subscription,
@@ -96,7 +105,7 @@ class ShareConsumerImpl {
       abandon: () => fetcher.abandon(),
     });
     const onFailure = (error: unknown) => shutdown.hasBegun && shutdown.addFailure(error);
-    const fetcher = this.#fetcher = new ShareFetcher(context, queue, membership, onFailure);
+    const fetcher = this.#fetcher = new ShareFetcher(context, queue, budget, membership, onFailure);
     context.cluster.observe(() => {
       const error = subscription.update();
       if (error) context.tasks.fail(error);
@@ -149,7 +158,7 @@ class ShareConsumerImpl {
     const { counters, client: { requestMetrics } } = this.#context;
     const { recordsConsumed, recordsAccepted, recordsReleased, recordsRejected } = counters;
     const { locksLost, bytesReceived, rebalances } = counters;
-    const { bufferedBytes } = this.#queue;
+    const { bufferedBytes } = this.#budget;
     const records = { recordsConsumed, recordsAccepted, recordsReleased, recordsRejected };
     return { ...records, locksLost, bytesReceived, bufferedBytes, rebalances, ...requestMetrics };
   }
@@ -163,9 +172,8 @@ class ShareConsumerImpl {
   }
 
   async #finish(waitUntil: WaitInStage, deadlineMs: number): Promise<void> {
-    const queue = this.#queue;
-    const isDone = () => queue.isIdle && !queue.findUnacknowledged();
-    await waitUntil("work", isDone);
+    await waitUntil("work", () => this.#queue.isDrained);
+    this.#queue.abandon();
     // A broker that does not respond must not keep the partitions from the other members.
     await Promise.all([this.#fetcher.close(), this.#membership.close(deadlineMs)]);
   }
@@ -173,6 +181,10 @@ class ShareConsumerImpl {
   /** Without this, the broker would drop every record after its last delivery. */
   async #enforceAcknowledgements(): Promise<never> {
     const advice = "Call acknowledge() for every record, even if its loop has ended.";
-    for (;;) await this.#context.tasks.sleep(this.#queue.checkAcknowledgements(advice));
+    for (;;) {
+      const limit = this.#queue.findLimit();
+      const note = limit ? ` Delivery has stopped at the limit of ${limit}.` : "";
+      await this.#context.tasks.sleep(this.#queue.checkAcknowledgements(advice + note));
+    }
   }
 }

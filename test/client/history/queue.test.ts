@@ -96,9 +96,26 @@ describe("checkQueue", () => {
     expect(check([{ ...loop, maxWaiting: 0 }, ACCEPTED])).toEqual(["tooManyWaiting"]);
   });
 
-  it("lets only closing waste a delivery if nothing fails", () => {
-    const wasted = [fetch(2), send("release")];
-    expect(check(wasted, { isUndisturbed: true })).toEqual(["wastedDelivery"]);
-    expect(check([{ type: "closing", client: "a" }, wasted], { isUndisturbed: true })).toEqual([]);
+  const UNDISTURBED = { isUndisturbed: true, deliveryLimit: 5, hasStopped: true };
+  const CLOSING = { type: "closing", client: "a" } as const;
+  const releaseAt = (atMs: number): Step => {
+    const acknowledgements = [{ ...RANGE, type: "release" as const }];
+    return { type: "requested", client: "a", request: "s", maxRecords: 0, acknowledgements, atMs };
+  };
+
+  it("lets only closing or a long wait waste a first delivery if nothing fails", () => {
+    expect(check([fetch(), releaseAt(1_000)], UNDISTURBED)).toEqual(["wastedDelivery"]);
+    expect(check([CLOSING, fetch(), releaseAt(1_000)], UNDISTURBED)).toEqual([]);
+    expect(check([fetch(), releaseAt(2_500)], UNDISTURBED)).toEqual([]);
+    expect(check([fetch(), releaseAt(5_000)], UNDISTURBED)).toEqual(["hoarded"]);
+  });
+
+  it("wants a redelivery started, unless its loop has been left", () => {
+    const wasted = [CLOSING, fetch(2), releaseAt(5_000)];
+    expect(check(wasted, UNDISTURBED)).toEqual(["wastedDelivery"]);
+    const left = [{ type: "loopLeft", client: "a" }, wasted] as const;
+    expect(check([left], UNDISTURBED)).toEqual([]);
+    const states = [{ ...PLACE, state: "exhausted" }];
+    expect(check([left, fetch(5)], { ...UNDISTURBED, states })).toEqual(["droppedUnseen"]);
   });
 });

@@ -11,6 +11,12 @@ import type {
   Range,
 } from "./queue_history.ts";
 
+/** How long a first delivery waits for a handler before it is released. */
+const MAX_WAIT_MS = 2_000;
+/** The release can have to wait for a timer, a long poll and a renewal on a slow link. */
+const RELEASE_DELAY_MS = 2_000;
+const DEFAULT_DELIVERY_LIMIT = 5;
+
 type EventOf<Type> = QueueEvent & { readonly type: Type };
 
 /** What is known about one offset. */
@@ -23,13 +29,22 @@ interface Item {
   confirmedMs: number;
   /** The highest count that a client has seen. */
   deliveryCount: number;
+  hasReachedHandler?: boolean;
+}
+
+interface Acquisition {
+  readonly deliveryCount: number;
+  readonly requestedMs: number;
+  readonly respondedMs: number;
+  /** When the client released it without having delivered it. */
+  releasedMs?: number;
 }
 
 /** What one client has done with one offset. After a change of leader, it can have two locks. */
 interface Holding {
   readonly item: Item;
   /** The acquisitions that have not been delivered. */
-  readonly undelivered: { deliveryCount: number; requestedMs: number; expiresMs: number }[];
+  readonly undelivered: Acquisition[];
   /** By when its last lock has certainly expired. */
   expiresMs: number;
   /** When the client reported the loss of its last lock. */
@@ -56,6 +71,7 @@ class Client {
   handlerCount = 0;
   concurrency: number | undefined;
   maxWaiting = Infinity;
+  hasLeftLoop = false;
   closingMs = Infinity;
   isClosed = false;
 
@@ -101,6 +117,10 @@ class QueueChecker {
       case "loopStarted":
         client.concurrency = event.concurrency;
         client.maxWaiting = event.maxWaiting ?? Infinity;
+        client.hasLeftLoop = false;
+        return;
+      case "loopLeft":
+        client.hasLeftLoop = true;
         return;
       case "delivered":
         return this.#deliver(client, event);
@@ -137,6 +157,7 @@ class QueueChecker {
     client.deliveries.set(event.delivery, delivery);
     client.waiting.delete(holding);
     holding.deliveries.push(delivery);
+    item.hasReachedHandler = true;
     item.deliveryCount = Math.max(item.deliveryCount, event.deliveryCount);
     if (item.record && item.record.id !== event.id) {
       this.#report("unknownRecord", `${what} as ${event.id}, but it is ${item.record.id}`);
@@ -148,6 +169,7 @@ class QueueChecker {
 
     const index = holding.undelivered.findIndex((it) => it.deliveryCount === event.deliveryCount);
     const [acquisition] = index < 0 ? [] : holding.undelivered.splice(index, 1);
+    if (acquisition) this.#checkWait(event, item, acquisition);
     // A former leader's response can still be on its way, or wait in a buffer.
     const mayBeStale = acquisition && !this.#history.isUndisturbed;
     if ((mayBeStale ? acquisition.requestedMs : event.atMs) > item.confirmedMs) {
@@ -185,8 +207,20 @@ class QueueChecker {
         if (delivery) delivery.isSent = true;
         if (type === "release") client.waiting.delete(holding);
         else if (!delivery) this.#report("acceptedEarly", `${what}, before the application did`);
+        const acquisition = holding.undelivered.at(-1);
+        if (delivery || !acquisition) continue;
+        acquisition.releasedMs ??= event.atMs;
+        this.#checkWait(event, item, acquisition);
       }
     }
+  }
+
+  /** Is called when a record stops waiting for a handler. */
+  #checkWait({ client, atMs }: QueueEvent, item: Item, acquisition: Acquisition): void {
+    const waitedMs = atMs - acquisition.respondedMs;
+    if (!this.#history.isUndisturbed || acquisition.deliveryCount > 1) return;
+    if (waitedMs <= MAX_WAIT_MS + RELEASE_DELAY_MS) return;
+    this.#report("hoarded", `${client} has kept ${item.name} for ${waitedMs} ms, until ${atMs} ms`);
   }
 
   #respond(client: Client, event: EventOf<"responded">): void {
@@ -210,7 +244,7 @@ class QueueChecker {
         const holding = client.getHolding(item);
         holding.expiresMs = expiresMs;
         holding.lostMs = undefined;
-        holding.undelivered.push({ deliveryCount, requestedMs, expiresMs });
+        holding.undelivered.push({ deliveryCount, requestedMs, respondedMs: event.atMs });
         item.deliveryCount = Math.max(item.deliveryCount, deliveryCount);
         if (this.#isVisible(item)) client.waiting.add(holding);
       }
@@ -231,10 +265,16 @@ class QueueChecker {
     }
     if (!this.#history.isUndisturbed) return;
     for (const { item, undelivered, expiresMs } of client.holdings.values()) {
-      // Closing has to release what was fetched ahead.
-      const allowedCount = client.closingMs <= expiresMs ? 1 : 0;
-      if (!this.#isVisible(item) || undelivered.length <= allowedCount) continue;
-      this.#report("wastedDelivery", `${name} has acquired ${item.name}, but not delivered it`);
+      for (const { deliveryCount, respondedMs, releasedMs } of undelivered) {
+        // Closing has to release what was fetched ahead.
+        const isClosing = client.closingMs <= (releasedMs ?? expiresMs);
+        const isExcused = deliveryCount === 1
+          ? isClosing || (releasedMs ?? 0) >= respondedMs + MAX_WAIT_MS
+          : isClosing && client.hasLeftLoop;
+        if (isExcused || !this.#isVisible(item)) continue;
+        const what = `delivery ${deliveryCount} of ${item.name} at ${respondedMs} ms`;
+        this.#report("wastedDelivery", `${name} has acquired ${what}, but not started it`);
+      }
     }
   }
 
@@ -244,6 +284,10 @@ class QueueChecker {
     // Each of these may have used up a delivery that no client has seen.
     const unseenCount = [...this.#clients.values()]
       .flatMap(({ requests }) => [...requests.values()]).filter((it) => it.maxRecords > 0).length;
+    // A loop that is left may have fetched ahead what another member has just released.
+    const mustReachHandler = this.#history.isUndisturbed &&
+      (deliveryLimit >= DEFAULT_DELIVERY_LIMIT || this.#history.hasOneMember ||
+        ![...this.#clients.values()].some(({ hasLeftLoop }) => hasLeftLoop));
     for (const item of this.#items.values()) {
       if (!this.#isVisible(item)) continue;
       const { name, sent, deliveryCount } = item;
@@ -255,6 +299,9 @@ class QueueChecker {
         available: hasStopped,
         acquired: hasStopped,
       };
+      if (mustReachHandler && state === "exhausted" && !item.hasReachedHandler) {
+        this.#report("droppedUnseen", `${name} has used up its deliveries without a handler`);
+      }
       if (states && !isExplained[state as keyof typeof isExplained]) {
         this.#report("lost", `${name} is ${state} after ${deliveryCount} deliveries`);
       } else if (!Object.values(isExplained).some(Boolean)) {

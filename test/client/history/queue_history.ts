@@ -38,6 +38,8 @@ export type QueueObservation =
     /** Record it just before `acknowledge`, or before the end of the handler settles the record. */
     | { readonly type: "settled"; readonly delivery: number; readonly outcome: Outcome }
     | { readonly type: "handlerEnded" }
+    /** A `for await` loop has ended with `break` or an exception, and can start no more records. */
+    | { readonly type: "loopLeft" }
     | { readonly type: "lockLost"; readonly partition: number; readonly offsets: readonly number[] }
     /** Before the call of `close`, and after it has settled. A killed process records no `closed`. */
     | { readonly type: "closing" | "closed" }
@@ -73,6 +75,8 @@ export interface QueueHistory {
   readonly hasStopped?: boolean;
   /** Whether nothing has failed or paused, and no handler has outlasted its lock. */
   readonly isUndisturbed?: boolean;
+  /** Whether the group has had only one member at a time. */
+  readonly hasOneMember?: boolean;
   /** The result of the fake's `listDeliveries`. A real broker does not tell. */
   readonly states?: readonly (Place & { readonly state: string })[];
 }
@@ -88,6 +92,8 @@ export interface QueueViolation {
     | "unreported"
     | "tooManyHandlers"
     | "tooManyWaiting"
-    | "wastedDelivery";
+    | "wastedDelivery"
+    | "droppedUnseen"
+    | "hoarded";
   readonly message: string;
 }

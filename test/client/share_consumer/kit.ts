@@ -1,4 +1,5 @@
 import type { ClientEvent, ConsumerRecord, ShareConsumerOptions } from "kafka-wire";
+import type { Limits } from "../../../codec/client/consumer/shared/memory_budget.ts";
 import type { Scenario } from "../consumer/harness.ts";
 
 export const LOCK_MS = 30_000;
@@ -11,8 +12,12 @@ export async function configure(site: Scenario, configs: Record<string, string> 
 }
 
 /** Connects a share consumer. `read` runs `forEach`, and records each delivery. */
-export async function connect(site: Scenario, options: ShareConsumerOptions = {}) {
-  const consumer = await site.connectShareConsumer(options);
+export async function connect(
+  site: Scenario,
+  options: ShareConsumerOptions = {},
+  limits: Partial<Limits> = {},
+) {
+  const consumer = await site.connectShareConsumer(options, limits);
   const network = site.networks.get(consumer)!;
   const records: ConsumerRecord[] = [];
   return {

@@ -3,11 +3,14 @@
 import {
   ClientError,
   type ClientStatus,
-  connectShareConsumer,
   type ConsumerRecord,
   type ShareConsumer,
   type ShareConsumerOptions,
 } from "../../../mod.ts";
+import type { Limits } from "../../../codec/client/consumer/shared/memory_budget.ts";
+import { getSize } from "../../../codec/client/consumer/shared/record.ts";
+import { connectWithLimits } from "../../../codec/client/share_consumer/share_consumer.ts";
+import { readBatches } from "../../../codec/protocol/records/read_batches.ts";
 import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
 import { decompressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
 import type { Log } from "../history/history.ts";
@@ -33,6 +36,8 @@ import {
 
 /** How many requests in a second may neither acknowledge nor acquire anything. */
 const MAX_IDLE_REQUESTS = 100;
+/** More than a record of a run takes on average, after decoding. */
+const MAX_RECORD_BYTES = 400;
 
 type WithoutClient<Observation> = Observation extends unknown ? Omit<Observation, "client"> : never;
 
@@ -42,11 +47,22 @@ export class WorkQueue {
   hasStopped = false;
   /** The usual time of a handler. */
   readonly handlerMs: number;
+  /** Whether a few records take a thousand times as long, and workers are restarted all the time. */
+  readonly isUneven: boolean;
+  /** Whether a record can wait for long without losing its lock. */
+  readonly renewsLocks: boolean;
+  /** In uneven work, the records whose offsets are a multiple of this always throw. */
+  readonly poisonInterval: number;
   readonly #world: World;
   readonly #deliveryLimit: number;
   readonly #readsUncommitted: boolean;
+  readonly #hasOneMember: boolean;
 
-  constructor(world: World, { handlers, renewsLocks }: Plan) {
+  constructor(world: World, plan: Plan) {
+    const { handlers } = plan;
+    this.#hasOneMember = plan.memberCount === 1;
+    this.isUneven = handlers === "uneven";
+    const renewsLocks = this.renewsLocks = plan.renewsLocks || this.isUneven;
     const { random } = this.#world = world;
     const lockMs = random.one([4_000, 4_000, 15_000]);
     world.note(`renewal:${renewsLocks ? "on" : "off"}`);
@@ -55,7 +71,8 @@ export class WorkQueue {
     const slowMs = renewsLocks || !world.isUndisturbed
       ? random.one([0.3, 1.5]) * lockMs
       : lockMs / 6;
-    this.handlerMs = { fast: 0, medium: 40, slow: slowMs }[handlers];
+    this.handlerMs = { fast: 0, medium: 40, slow: slowMs, uneven: 2 }[handlers];
+    this.poisonInterval = random.one([7, 31, Infinity]);
     this.#deliveryLimit = random.one([2, 5, 5]);
     this.#readsUncommitted = random.chance(30);
     const configs = {
@@ -75,10 +92,30 @@ export class WorkQueue {
   runMember(): Promise<void> {
     const world = this.#world;
     return supervise(world, "consumer", async (process) => {
-      const worker = new Worker(world, process, this);
-      await process.connect((common) => worker.connect(common));
-      while (process.isRunning && world.phase !== "end") await worker.runLoop();
+      if (this.isUneven && world.choose("shareLink", ["fast", "fast", "slow"]) === "slow") {
+        process.network.jittersMs = [0, 200];
+      }
+      const isRunning = () => process.isRunning && world.phase !== "end";
+      for (let life = 0; isRunning(); life++) {
+        const worker = new Worker(world, process, this, `${process.name}.${life}`);
+        await process.connect((common) => worker.connect(common));
+        if (this.isUneven && world.phase === "faults") void this.#restartSoon(worker);
+        while (isRunning() && !worker.isClosing) await worker.runLoop();
+        await worker.closed;
+      }
     });
+  }
+
+  /** Gives a worker a backlog, and closes it while it is busy with that. */
+  async #restartSoon(worker: Worker): Promise<void> {
+    const world = this.#world;
+    const { random, cluster } = world;
+    const target = random.one(cluster.topic(INPUT)?.partitions ?? []);
+    for (let i = random.one([0, 1, 4]); i > 0 && target && target.leaderId >= 0; i--) {
+      world.append(target.index, 10);
+    }
+    await world.sleep(random.one([500, 2_000, 8_000]));
+    if (world.phase === "faults") worker.restart();
   }
 
   /** Describes a record that is not finished, or a marker that keeps the lag above zero. */
@@ -108,6 +145,7 @@ export class WorkQueue {
       deliveryLimit: this.#deliveryLimit,
       readsUncommitted: this.#readsUncommitted,
       isUndisturbed: world.isUndisturbed,
+      hasOneMember: this.#hasOneMember,
       hasStopped: this.hasStopped,
       states,
     });
@@ -120,21 +158,26 @@ export class WorkQueue {
 }
 
 class Worker {
+  /** Settles when the first call of `close` has. */
+  closed: Promise<void> | undefined;
+  readonly #name: string;
   readonly #world: World;
   readonly #process: Process;
   readonly #queue: WorkQueue;
   readonly #options: ShareConsumerOptions & { readonly maxPollRecords: number };
+  readonly #limits: Partial<Limits>;
   readonly #isExplicit: boolean;
   #consumer!: ShareConsumer;
   #deliveryCount = 0;
   #maxConcurrency = 1;
   /** When the records were delivered that are in progress, or may have exceeded `maxPollIntervalMs`. */
   readonly #startsMs = new Map<ConsumerRecord, number>();
-  #isClosing = false;
+  readonly #unfinished = new Set<ConsumerRecord>();
   #idle = { sinceMs: 0, count: 0 };
 
-  constructor(world: World, process: Process, queue: WorkQueue) {
+  constructor(world: World, process: Process, queue: WorkQueue, name: string) {
     const { random } = this.#world = world;
+    this.#name = name;
     this.#process = process;
     this.#queue = queue;
     const acknowledgementMode = world.choose("share", ["implicit", "explicit"]);
@@ -148,29 +191,36 @@ class Worker {
       maxPollRecords: random.one([2, 10, 500]),
       maxPollIntervalMs: world.isUndisturbed ? 300_000 : random.one([MIN_POLL_INTERVAL_MS, 60_000]),
       fetchMaxWaitMs: random.one([500, 5_000, 20_000]),
-      fetchMaxBytes: random.one([300, 1 << 20, 1 << 20]),
+      fetchMaxBytes: random.one([300, 3_000, 1 << 20, 1 << 20]),
       decompressors: {
         snappy: (bytes) => process.sleep(random.below(30)).then(() => decompressSnappy(bytes)),
       },
     };
-    world.trace(() => `${process.name} connects with ${toJson(this.#options)}`);
+    const hasLowLimits = queue.renewsLocks &&
+      world.choose("shareLimits", ["default", "default", "low"]) === "low";
+    this.#limits = hasLowLimits ? { maxRecordsAhead: 12, maxUnfinishedBytes: 4_000 } : {};
+    world.trace(() => `${name} connects with ${toJson([this.#options, this.#limits])}`);
+  }
+
+  get isClosing(): boolean {
+    return this.closed !== undefined;
   }
 
   async connect(
     { enableDynamicConfig: _, ...common }: ShareConsumerOptions & { enableDynamicConfig?: unknown },
   ): Promise<this> {
-    const { name, network } = this.#process;
-    this.#consumer = await connectShareConsumer({
+    const { network } = this.#process;
+    this.#consumer = await connectWithLimits({
       ...common,
       ...this.#options,
-      dialer: tapShareRequests(network.dial, name, (it) => this.#record(it)),
+      dialer: tapShareRequests(network.dial, this.#name, (it) => this.#record(it)),
       onEvent: (event) => {
         common.onEvent!(event);
         if (event.type !== "lockLost") return;
         const { type, partition, offsets } = event;
         this.#record({ type, partition, offsets: offsets.map(Number) });
       },
-    });
+    }, this.#limits);
     return this;
   }
 
@@ -178,11 +228,19 @@ class Worker {
     return this.#consumer.status();
   }
 
-  async close(options?: { timeoutMs?: number }): Promise<void> {
-    this.#isClosing = true;
+  close(options?: { timeoutMs?: number }): Promise<void> {
     this.#record({ type: "closing" });
-    await this.#consumer.close(options).catch((error) => this.#checkError(error))
+    const closed = this.#consumer.close(options).catch((error) => this.#checkError(error))
       .finally(() => this.#record({ type: "closed" }));
+    this.closed ??= closed;
+    return closed;
+  }
+
+  /** Closes it with all the time that it needs. Its process then connects another. */
+  restart(): void {
+    if (this.isClosing) return;
+    this.#world.note("shareRestarted");
+    this.close({ timeoutMs: 300_000 }).catch((error) => this.#process.checkError(error));
   }
 
   async runLoop(): Promise<void> {
@@ -208,7 +266,12 @@ class Worker {
         );
       } else for await (const record of this.#consumer) await handle(record);
     } catch (error) {
-      if (error instanceof ApplicationError) return world.note("shareHandlerThrew");
+      if (error instanceof ApplicationError) {
+        world.note("shareHandlerThrew");
+        if (!isForEach) this.#record({ type: "loopLeft" });
+        if (this.#queue.isUneven && random.chance(70)) this.restart();
+        return;
+      }
       this.#checkError(error);
       void this.#process.close();
     }
@@ -223,7 +286,10 @@ class Worker {
     const place = { partition, offset: Number(offset), id: parseValue(value).id };
     this.#record({ type: "delivered", delivery, deliveryCount, ...place });
     this.#startsMs.set(record, clock.nowMs());
-    const failure = await this.#work().catch((error) => error as ApplicationError);
+    this.#unfinished.add(record);
+    this.#checkMemory();
+    const failure = await this.#work(record).catch((error) => error as ApplicationError);
+    this.#unfinished.delete(record);
     if (clock.nowMs() < this.#startsMs.get(record)! + MIN_POLL_INTERVAL_MS) {
       this.#startsMs.delete(record);
     }
@@ -238,19 +304,45 @@ class Worker {
     if (!world.isUndisturbed && random.chance(5)) await this.#process.sleep(300);
   }
 
-  async #work(): Promise<void> {
+  async #work({ offset }: ConsumerRecord): Promise<void> {
     const world = this.#world;
-    const { handlerMs } = this.#queue;
+    const { handlerMs, isUneven, poisonInterval } = this.#queue;
     if (world.phase !== "faults") return;
+    if (isUneven && (Number(offset) + 1) % poisonInterval === 0) throw new ApplicationError();
+    if (isUneven && world.random.chance(4)) await this.#process.sleep(handlerMs * 3_000);
     if (handlerMs > 0) await this.#process.sleep((handlerMs + world.random.below(handlerMs)) >> 1);
     if (!world.isUndisturbed && world.random.chance(30)) await work(world, this.#process);
+  }
+
+  /** A limit can be exceeded by one record, or by one decoded batch and the last responses. */
+  #checkMemory(): void {
+    const world = this.#world;
+    const report = (what: string) =>
+      world.reportProblem(`${this.#name} has too much memory in ${what}`);
+    const sizes = [...this.#unfinished].filter(({ signal }) => !signal.aborted).map(getSize);
+    const unfinishedBytes = sizes.slice(0, -1).reduce((sum, size) => sum + size, 0);
+    if (unfinishedBytes > (this.#limits.maxUnfinishedBytes ?? Infinity)) {
+      report(`${sizes.length} unfinished records`);
+    }
+    const { bufferedBytes } = this.#consumer.metrics();
+    const excess = bufferedBytes - this.#options.fetchMaxBytes!;
+    if (excess <= 0 || world.hasReplacedRecords) return;
+    const logs = world.cluster.topic(INPUT)!.partitions.map((
+      { log },
+    ) => [...readBatches(log.read(0n))]);
+    const maxBytes = Math.max(...logs.flat().map(({ bytes }) => bytes.length));
+    const maxCount = Math.max(...logs.flat().map(({ count }) => count ?? 1));
+    // A broker returns at least one batch of each partition.
+    if (excess > maxCount * MAX_RECORD_BYTES + logs.length * maxBytes) {
+      report(`a buffer of ${bufferedBytes} bytes`);
+    }
   }
 
   /** Throws an error, unless it is a correct report of what has happened to a record. */
   #checkError(error: unknown): void {
     if (!(error instanceof ClientError)) throw error;
     const { reason, action, partition, offset } = error;
-    if (this.#isClosing && action?.startsWith("keep the locks")) {
+    if (this.isClosing && action?.startsWith("keep the locks")) {
       return this.#world.note("shareCloseFailed");
     }
     const overdueMs = this.#world.clock.nowMs() - MIN_POLL_INTERVAL_MS;
@@ -265,7 +357,7 @@ class Worker {
     const process = this.#process;
     if (process.state === "crashed") return;
     const atMs = world.clock.nowMs();
-    const event = { ...observation, client: process.name, atMs };
+    const event = { ...observation, client: this.#name, atMs };
     this.#queue.events.push(event);
     world.trace(() => toJson(event));
 

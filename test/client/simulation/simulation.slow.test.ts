@@ -32,6 +32,7 @@ const EXPECTED = [
     tail:pause tail:seek tail:recreate
     share:implicit share:explicit shareLoop:records shareLoop:forEach renewal:on renewal:off
     handlers:fast handlers:medium handlers:slow shareHandlerThrew shareCloseFailed event:lockLost
+    handlers:uneven shareRestarted shareLink:slow shareLimits:low
     acknowledged:gap acknowledged:renew state:accepted state:rejected state:exhausted
   `.trim().split(/\s+/),
 ];

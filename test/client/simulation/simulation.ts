@@ -107,17 +107,17 @@ export function createPlan(seed: number) {
     changes: pick([0, 0, 1, 2, 3, 5], [...Object.keys(CHANGES), ...FREQUENT_CHANGES]),
     isUndisturbed: false,
     // Only for a share group.
-    handlers: "fast" as "fast" | "medium" | "slow",
+    handlers: "fast" as "fast" | "medium" | "slow" | "uneven",
     renewsLocks: true,
   };
   if (plan.reader === "none" && random.chance(80)) {
     const share = {
       ...plan,
       reader: "share" as Reader,
-      handlers: random.one(["fast", "medium", "slow"] as const),
+      handlers: random.one(["fast", "medium", "slow", "uneven", "uneven"] as const),
       renewsLocks: random.chance(65),
     };
-    if (random.chance(25)) return { ...share, ...UNDISTURBED };
+    if (random.chance(share.handlers === "uneven" ? 60 : 25)) return { ...share, ...UNDISTURBED };
     const own = ["busyGroup", ...Object.keys(SHARE_INCIDENTS)];
     const count = Math.ceil(plan.incidents.length / 3);
     const incidents = [...plan.incidents, ...pick([count], own), ...pick([count], ["busyGroup"])];

@@ -1,0 +1,190 @@
+import { AcknowledgeType } from "../../protocol/enums.ts";
+import type { Batch, LogRecord } from "../../protocol/records/batch.ts";
+import { decompressAndRead } from "../../protocol/records/open_batch.ts";
+import type { OpenBatchOptions } from "../../protocol/records/options.ts";
+import { isBytes } from "../../protocol/wire/mod.ts";
+import { getBatchOptions } from "../consumer/shared/batch_limits.ts";
+import type { MemoryAccount } from "../consumer/shared/memory_budget.ts";
+import { FetchedRecord, getSize, isIntact, TRANSFERRED } from "../consumer/shared/record.ts";
+import { RecordBytes } from "../context/record_data.ts";
+import type { Lock } from "./lock.ts";
+import type { ShareContext } from "./options.ts";
+import { type AcquiredBatch, createReadError } from "./partition.ts";
+
+/** A record that has left the buffer, and the memory that it takes. */
+export interface Job {
+  readonly lock: Lock;
+  readonly record: FetchedRecord;
+  readonly size: number;
+}
+
+/** An acquired offset. It has its batch until that is decoded, and then its record. */
+interface Entry {
+  readonly lock: Lock;
+  content: EncodedBatch | FetchedRecord | undefined;
+  /** The size of its record, or its share of its batch. */
+  size: number;
+}
+
+interface EncodedBatch {
+  readonly batch: Batch;
+  readonly entries: Entry[];
+}
+
+/**
+ * The acquired records that wait for a handler. Those with the fewest deliveries left come first.
+ *
+ * A batch stays compressed until a handler needs one of its records, because decoding can multiply
+ * its size by 100,000. Batches are decoded one at a time, as their size is known only afterwards.
+ */
+export class ShareBuffer {
+  readonly #context: ShareContext;
+  readonly #account: MemoryAccount;
+  readonly #options: OpenBatchOptions;
+  /** From `#nextIndex` on. An entry whose lock has ended stays until it is first, or until `release`. */
+  #entries: Entry[] = [];
+  #nextIndex = 0;
+  #fetchedBytes = 0;
+  #decodedBytes = 0;
+  #isDecoding = false;
+
+  constructor(context: ShareContext, account: MemoryAccount) {
+    this.#context = context;
+    this.#account = account;
+    this.#options = getBatchOptions(context.settings);
+  }
+
+  /** How many offsets are waiting. Some of them may turn out to be gaps. */
+  get count(): number {
+    return this.#findFirst() ? this.#entries.length - this.#nextIndex : 0;
+  }
+
+  get hasRedeliveries(): boolean {
+    return this.#findFirst()?.lock.isRedelivery ?? false;
+  }
+
+  add(batches: readonly AcquiredBatch[]): void {
+    this.#entries = this.#entries.slice(this.#nextIndex);
+    this.#nextIndex = 0;
+    for (const { batch, locks } of batches) {
+      const encoded: EncodedBatch = { batch, entries: [] };
+      for (const lock of locks) {
+        const entry = { lock, content: undefined, size: 0 };
+        this.#setContent(entry, encoded, Math.ceil(batch.bytes.length / locks.length));
+        encoded.entries.push(entry);
+        this.#entries.push(entry);
+      }
+    }
+    this.#entries.sort((a, b) => b.lock.deliveryCount - a.lock.deliveryCount);
+  }
+
+  /** Returns whether `take` would return a record, or begin to decode one. */
+  canTake(onlyRedeliveries: boolean): boolean {
+    return this.#findNext(onlyRedeliveries) !== undefined;
+  }
+
+  /** Removes and returns the next record. If that has to be decompressed, a `notify` follows. */
+  take(onlyRedeliveries: boolean, nowMs: number): Job | undefined {
+    for (let entry; (entry = this.#findNext(onlyRedeliveries));) {
+      const { lock, content, size } = entry;
+      // A renewal may be on its way, and would keep the record locked without a handler.
+      if (lock.expiresMs <= nowMs) this.#release(entry);
+      else if (!(content instanceof FetchedRecord)) this.#decode(content!);
+      else if (!isIntact(content)) this.#fail([entry], new TypeError(TRANSFERRED));
+      else {
+        this.#setContent(entry, undefined, 0);
+        return { lock, record: content, size };
+      }
+    }
+    return undefined;
+  }
+
+  /** Releases some of the records, and forgets those whose locks have ended. */
+  release(shouldRelease: (lock: Lock) => boolean): void {
+    for (const entry of this.#entries.slice(this.#nextIndex)) {
+      if (entry.content && (!entry.lock.isOpen || shouldRelease(entry.lock))) this.#release(entry);
+    }
+    this.#entries = this.#entries.filter(({ content }) => content);
+    this.#nextIndex = 0;
+  }
+
+  #findFirst(): Entry | undefined {
+    for (let entry; (entry = this.#entries[this.#nextIndex]); this.#nextIndex++) {
+      if (entry.content && entry.lock.isOpen) return entry;
+      this.#setContent(entry, undefined, 0);
+    }
+    return undefined;
+  }
+
+  #findNext(onlyRedeliveries: boolean): Entry | undefined {
+    let entry = this.#findFirst();
+    if (entry && !isDecoded(entry)) {
+      if (this.#isDecoding) return undefined;
+      // Redeliveries have overtaken decoded records, which have to make room.
+      if (!this.#account.budget.mayDecode) entry = this.#entries.find(isDecoded);
+    }
+    return !onlyRedeliveries || entry?.lock.isRedelivery ? entry : undefined;
+  }
+
+  #decode({ batch, entries }: EncodedBatch): void {
+    const { tasks } = this.#context;
+    const decode = async () => {
+      this.#isDecoding = true;
+      try {
+        // Its records would be missing, and be acknowledged as gaps.
+        if (!isBytes(batch.bytes)) throw new TypeError(TRANSFERRED);
+        const records = decompressAndRead(batch, this.#options, RecordBytes);
+        this.#fill(entries, records instanceof Promise ? await records : records);
+      } catch (cause) {
+        this.#fail(entries, cause);
+      }
+      this.#isDecoding = false;
+      tasks.notify();
+    };
+    void decode();
+  }
+
+  /** Gives each entry its record. Other members may have acquired the rest of the batch. */
+  #fill(entries: readonly Entry[], records: readonly LogRecord[]): void {
+    // A few records must not keep a large batch in memory.
+    const shouldCopy = 2 * entries.length < records.length;
+    let index = 0;
+    for (const entry of entries) {
+      const { lock } = entry;
+      while (index < records.length && records[index]!.offset < lock.offset) index++;
+      if (records[index]?.offset !== lock.offset) lock.settle(AcknowledgeType.GAP);
+      if (!lock.isOpen) {
+        this.#setContent(entry, undefined, 0);
+        continue;
+      }
+      const view = new FetchedRecord(lock, records[index]!, lock.deliveryCount);
+      const record = shouldCopy ? FetchedRecord.copy(view, lock, lock.deliveryCount) : view;
+      this.#setContent(entry, record, getSize(record));
+    }
+  }
+
+  #fail(entries: readonly Entry[], cause: unknown): void {
+    const { lock } = entries[0]!;
+    for (const entry of entries) this.#release(entry);
+    this.#context.tasks.fail(createReadError(lock, cause, this.#context.settings));
+  }
+
+  #release(entry: Entry): void {
+    this.#setContent(entry, undefined, 0);
+    entry.lock.settle(AcknowledgeType.RELEASE);
+  }
+
+  #setContent(entry: Entry, content: Entry["content"], size: number): void {
+    if (entry.content instanceof FetchedRecord) this.#decodedBytes -= entry.size;
+    else this.#fetchedBytes -= entry.size;
+    if (content instanceof FetchedRecord) this.#decodedBytes += size;
+    else this.#fetchedBytes += size;
+    entry.content = content;
+    entry.size = size;
+    this.#account.setBuffered(this.#fetchedBytes, this.#decodedBytes);
+  }
+}
+
+function isDecoded({ lock, content }: Entry): boolean {
+  return content instanceof FetchedRecord && lock.isOpen;
+}

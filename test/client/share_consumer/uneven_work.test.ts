@@ -1,0 +1,367 @@
+import { describe, expect } from "vitest";
+import type { ConsumerRecord } from "kafka-wire";
+import { ShareFetchServer } from "kafka-wire/messages";
+import { getError } from "../admin/kit.ts";
+import { hang, ONE_PARTITION, range, type Scenario, scenario } from "../consumer/harness.ts";
+import { configure, connect, readRest } from "./kit.ts";
+
+const THREE_LEADERS = { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] };
+const EXPLICIT = { acknowledgementMode: "explicit" } as const;
+const FAILURE = new Error("failed");
+
+/** Makes the brokers report these offsets of a partition as second deliveries. */
+function redeliver(site: Scenario, offsets: readonly number[], index = 0): void {
+  site.on(ShareFetchServer, (request, next) => {
+    const response = structuredClone(next(request)!);
+    for (const partition of response?.responses.flatMap(({ partitions }) => partitions) ?? []) {
+      if (partition.partitionIndex !== index) continue;
+      const acquiredRecords = partition.acquiredRecords.flatMap((it) =>
+        range(Number(it.firstOffset), Number(it.lastOffset) + 1).map((offset) => ({
+          firstOffset: BigInt(offset),
+          lastOffset: BigInt(offset),
+          deliveryCount: it.deliveryCount + (offsets.includes(offset) ? 1 : 0),
+        }))
+      );
+      Object.assign(partition, { acquiredRecords });
+    }
+    return response;
+  });
+}
+
+/** While `reachesBacklog` handles offset 50, the offsets 51 to 59 are fetched ahead. */
+async function connectToBacklog(site: Scenario, options = {}) {
+  await configure(site);
+  site.append(51);
+  redeliver(site, [57, 58]);
+  const worker = await connect(site, options);
+  const reachesBacklog = async ({ offset }: ConsumerRecord) => {
+    if (offset !== 50n) return false;
+    site.append(9);
+    await site.sleep(1_000);
+    return true;
+  };
+  return { ...worker, reachesBacklog, later: () => worker.deliveries().slice(51) };
+}
+
+function countUnseen(site: Scenario, seen: readonly ConsumerRecord[]): number {
+  return site.cluster.listDeliveries("g", "orders").filter(({ partition, offset, state }) =>
+    state === "exhausted" && !seen.some((it) => it.partition === partition && it.offset === offset)
+  ).length;
+}
+
+describe("a share consumer starts its redeliveries", () => {
+  scenario("before the first deliveries", async (site) => {
+    const { read, reachesBacklog, later } = await connectToBacklog(site);
+    read(reachesBacklog);
+    await site.sleep(5_000);
+    expect(later().slice(0, 3)).toEqual(["57#2", "58#2", "51#1"]);
+  }, ONE_PARTITION);
+
+  scenario("after the decoded records that have filled its memory", async (site) => {
+    await configure(site);
+    site.append(50);
+    redeliver(site, [0], 1);
+    const producer = await site.connectProducer({ compressionType: "lz4", batchSize: 100_000 });
+    const { read, records } = await connect(site, { fetchMaxBytes: 10_000 });
+    read(async ({ offset }) => {
+      if (offset === 51n) site.append(1, 1);
+      if (offset >= 50n) await site.sleep(30);
+    });
+    await site.until(() => records.length === 50);
+    const value = new Uint8Array(10_000);
+    await Promise.all(
+      range(0, 6).map(() => producer.send({ topic: "orders", partition: 0, value })),
+    );
+    await site.until(() => records.length === 57, 1_000);
+    expect(records.at(-1)!.partition).toBe(1);
+  }, THREE_LEADERS);
+
+  scenario("and no first delivery while it waits for them after an exception", async (site) => {
+    await configure(site);
+    site.append(1);
+    const { read, deliveries } = await connect(site);
+    await read(async () => {
+      await site.sleep(200);
+      site.clock.schedule(50, () => site.append(1, 1));
+      throw FAILURE;
+    }, 2).catch(() => {});
+    expect(site.cluster.listDeliveries("g", "orders")).toHaveLength(2);
+    expect(deliveries()).toEqual(["0#1"]);
+  }, THREE_LEADERS);
+
+  scenario("and no others after a handler has thrown", async (site) => {
+    const { read, reachesBacklog, later, requests } = await connectToBacklog(site);
+    let fetchCount = 0;
+    const reading = read(async (record) => {
+      if (!await reachesBacklog(record)) return record.offset > 50n && site.sleep(300);
+      fetchCount = requests("ShareFetch").length;
+      throw FAILURE;
+    });
+    await expect(reading).rejects.toBe(FAILURE);
+    await site.sleep(1_000);
+    expect([later(), requests("ShareFetch").length]).toEqual([["57#2", "58#2"], fetchCount]);
+  }, ONE_PARTITION);
+
+  for (const acknowledgementMode of ["implicit", "explicit"] as const) {
+    for (const loop of ["forEach", "for await"]) {
+      scenario(
+        `and no others in close, with ${loop} in ${acknowledgementMode} mode`,
+        async (site) => {
+          const worker = await connectToBacklog(site, { acknowledgementMode });
+          const { consumer, records } = worker;
+          const handle = async (record: ConsumerRecord) => {
+            if (await worker.reachesBacklog(record)) consumer.close();
+            consumer.acknowledge(record);
+          };
+          if (loop === "forEach") await worker.read(handle);
+          else for await (const record of consumer) await handle(records[records.length] = record);
+          expect(worker.later()).toEqual(["57#2", "58#2"]);
+          expect(consumer.metrics()).toMatchObject({ recordsAccepted: 53, recordsReleased: 7 });
+        },
+        ONE_PARTITION,
+      );
+    }
+  }
+
+  for (const end of ["close", "exception"]) {
+    scenario(`that a request in flight returns after the ${end}`, async (site) => {
+      await configure(site);
+      site.append(1);
+      redeliver(site, [1]);
+      const { consumer, read, deliveries } = await connect(site);
+      await read(async ({ offset }) => {
+        if (offset > 0n) return;
+        await site.sleep(100);
+        site.clock.schedule(100, () => site.append(1));
+        if (end === "exception") throw FAILURE;
+        consumer.close();
+      }, 2).catch(() => {});
+      expect(deliveries()).toEqual(["0#1", "1#2"]);
+    }, ONE_PARTITION);
+  }
+
+  scenario("only until the time for close is up", async (site) => {
+    const { consumer, read, reachesBacklog, later, network } = await connectToBacklog(site);
+    await read(async (record) => {
+      if (!await reachesBacklog(record)) return;
+      network.held.add("ShareAcknowledge");
+      consumer.close({ timeoutMs: 2_000 }).catch(() => {});
+      await site.sleep(1_500);
+    }).catch(() => {});
+    expect(later()).toEqual([]);
+  }, ONE_PARTITION);
+});
+
+describe("a share consumer whose for await loop ends early", () => {
+  for (
+    const [name, options] of Object.entries({
+      brokers: THREE_LEADERS,
+      partitions: {
+        topics: [{ name: "orders", assignments: [[1], [1], [1]] }],
+      },
+    })
+  ) {
+    scenario(`drops no neighbour unseen in three ${name}`, async (site) => {
+      await configure(site);
+      for (const partition of [0, 1, 2]) site.append(60, partition);
+      const seen: ConsumerRecord[] = [];
+      const isDone = () =>
+        site.cluster.listDeliveries("g", "orders")
+          .filter(({ state }) => state === "accepted" || state === "exhausted").length === 180;
+      while (!isDone()) {
+        const { consumer } = await connect(site);
+        const cancel = site.clock.schedule(3_000, () => consumer.close());
+        for await (const record of consumer) {
+          seen.push(record);
+          await site.sleep(1);
+          if (record.offset > 30n && record.offset % 5n === 0n) break;
+        }
+        cancel();
+        await consumer.close();
+      }
+      expect(countUnseen(site, seen)).toBe(0);
+    }, options);
+  }
+
+  scenario("lets no new record overtake a redelivery from a slow broker", async (site) => {
+    await configure(site);
+    site.append(1, 1);
+    redeliver(site, [0], 1);
+    const { consumer, network, requests } = await connect(site);
+    await site.sleep(2_000);
+    const { held } = network.listener("broker-2:9092");
+    held.add("ShareFetch");
+    const next = consumer[Symbol.asyncIterator]().next();
+    await site.until(() => requests("ShareFetch").length >= 2);
+    await site.sleep(100);
+    site.cluster.appendRecords("orders", [{ partition: 0 }]);
+    await site.sleep(1_000);
+    for (const socket of network.listOpenSockets()) socket.release();
+    expect((await next).value).toMatchObject({ partition: 1 });
+  }, { topics: [{ name: "orders", assignments: [[1], [2]] }] });
+});
+
+describe("a share consumer with uneven work", () => {
+  scenario(
+    "releases first deliveries after two seconds, and does not fetch them again",
+    async (site) => {
+      const { consumer, read, reachesBacklog } = await connectToBacklog(site);
+      read(async (record) => await reachesBacklog(record) && hang());
+      await site.until(() => consumer.metrics().recordsConsumed === 51);
+      await site.sleep(1_800);
+      expect(consumer.metrics().recordsReleased).toBe(0);
+      await site.sleep(1_200);
+      expect(consumer.metrics().recordsReleased).toBe(7);
+      await site.sleep(60_000);
+      const available = site.cluster.listDeliveries("g", "orders")
+        .filter(({ state }) => state === "available");
+      expect(available.map(({ deliveryCount }) => deliveryCount)).toEqual(Array(7).fill(1));
+    },
+    ONE_PARTITION,
+  );
+
+  scenario("does not fetch ahead what it has just released", async (site) => {
+    await configure(site);
+    site.append(100);
+    const { read } = await connect(site);
+    read(({ offset }) => offset === 50n && hang());
+    await site.sleep(20_000);
+    const acquired = site.cluster.listDeliveries("g", "orders")
+      .filter(({ state }) => state === "acquired");
+    expect(acquired).toMatchObject([{ offset: 50n }]);
+  }, ONE_PARTITION);
+
+  scenario("gives each new partition a turn before it fetches ahead", async (site) => {
+    const admin = await configure(site);
+    site.append(3_000);
+    const { read, requests } = await connect(site, { metadataMaxAgeMs: 1_000 });
+    read(() => site.sleep(2));
+    await site.sleep(500);
+    await admin.createPartitions([{ name: "orders", partitions: 3 }]);
+    await site.sleep(5_000);
+    const counts = requests("ShareFetch").filter(({ topics }) => topics[0].partitions.length === 3)
+      .map(({ maxRecords }) => maxRecords);
+    expect(counts.findIndex((count) => count > 1)).toBeGreaterThanOrEqual(3);
+  }, { ...ONE_PARTITION, brokers: 1 });
+
+  scenario("fetches no further ahead than its slow records are apart", async (site) => {
+    await configure(site);
+    site.append(1_000);
+    const { read, records, requests } = await connect(site);
+    read(({ offset }) => offset % 100n === 99n && site.sleep(500));
+    await site.until(() => records.length === 1_000);
+    const counts = requests("ShareFetch").map(({ maxRecords }) => maxRecords);
+    expect(Math.max(...counts)).toBeLessThanOrEqual(101);
+  }, ONE_PARTITION);
+
+  scenario("fetches ahead again once the redeliveries are over", async (site) => {
+    await configure(site);
+    site.append(1_000);
+    redeliver(site, range(0, 20));
+    const { read, records, requests } = await connect(site);
+    read();
+    await site.until(() => records.length === 1_000);
+    const counts = requests("ShareFetch").map(({ maxRecords }) => maxRecords);
+    expect([Math.max(...counts.slice(0, 20)), counts.length < 50]).toEqual([1, true]);
+  }, ONE_PARTITION);
+
+  scenario("crosses a gap with few requests", async (site) => {
+    const admin = await configure(site);
+    await admin.alterConfigs({ topic: "orders" }, { "cleanup.policy": "compact" });
+    site.cluster.appendRecords(
+      "orders",
+      range(0, 500).map((i) => ({ key: `${i > 0}`, value: "" })),
+    );
+    site.cluster.compact("orders");
+    const { read, records, requests } = await connect(site);
+    read(() => site.sleep(1_000));
+    await site.until(() => records.length === 2);
+    expect(requests("ShareFetch").length).toBeLessThan(15);
+  }, ONE_PARTITION);
+});
+
+describe("a share consumer's limits", () => {
+  const LIMITS = { maxRecordsAhead: 20, maxUnfinishedBytes: 100_000 };
+
+  scenario("keep batches compressed until a handler needs them", async (site) => {
+    await configure(site);
+    const producer = await site.connectProducer({ compressionType: "lz4" });
+    const value = new Uint8Array(100_000);
+    for (let i = 0; i < 60; i++) await producer.send({ topic: "orders", value });
+    const { consumer, read, records } = await connect(site);
+    read(({ offset }) => offset === 40n && hang());
+    await site.until(() => records.length === 41);
+    await site.sleep(500);
+    expect(consumer.metrics().bufferedBytes).toBeGreaterThan(0);
+    expect(consumer.metrics().bufferedBytes).toBeLessThan(value.length);
+  }, ONE_PARTITION);
+
+  scenario("stop fetching ahead at half of fetchMaxBytes", async (site) => {
+    await configure(site);
+    site.append(200, 0, { bytes: 5_000 });
+    const { consumer, read, records } = await connect(site, { fetchMaxBytes: 20_000 });
+    read(({ offset }) => offset === 100n && hang());
+    await site.until(() => records.length === 101);
+    await site.sleep(500);
+    expect(consumer.metrics().bufferedBytes).toBeLessThan(20_000);
+  }, ONE_PARTITION);
+
+  scenario("count the records of running handlers", async (site) => {
+    await configure(site);
+    site.append(100, 0, { bytes: 10_000 });
+    const { read, records } = await connect(site, {}, LIMITS);
+    read(() => site.sleep(1_000), 50);
+    await site.until(() => records.length > 0);
+    await site.sleep(500);
+    expect(records.length).toBeLessThanOrEqual(10);
+    await site.until(() => records.length === 100);
+  }, ONE_PARTITION);
+
+  for (const [limit, bytes] of [["20 records", 10], ["memory", 10_000]] as const) {
+    scenario(`are named when delivery stops at that of ${limit}`, async (site) => {
+      await configure(site);
+      site.append(100, 0, { bytes });
+      const options = { ...EXPLICIT, maxPollIntervalMs: 20_000 };
+      const { read, records } = await connect(site, options, LIMITS);
+      const { message } = await getError(read());
+      expect(message).toContain(`Delivery has stopped at the limit of ${limit}`);
+      expect(records.length).toBeLessThan(50);
+    }, ONE_PARTITION);
+
+    scenario(`let acknowledged records pass that of ${limit} behind an open one`, async (site) => {
+      await configure(site);
+      site.append(200, 0, { bytes });
+      const { consumer, read, records } = await connect(site, EXPLICIT, LIMITS);
+      read((record) => {
+        if (record.offset > 0n) site.clock.schedule(1, () => consumer.acknowledge(record));
+      });
+      // The timer that finds lost locks would take longer.
+      await site.until(() => records.length > 0);
+      await site.sleep(400);
+      expect(records.length).toBe(200);
+    }, ONE_PARTITION);
+  }
+
+  scenario("do not count lost locks behind an open one", async (site) => {
+    await configure(site);
+    site.append(1, 0);
+    const { read, records } = await connect(site, EXPLICIT, LIMITS);
+    read();
+    await site.until(() => records.length === 1);
+    site.append(5, 1, { bytes: 10_000 });
+    await site.until(() => records.length === 6);
+    site.cluster.broker(2).disconnect();
+    await site.until(() => records.length === 11, 5_000);
+  }, THREE_LEADERS);
+
+  scenario("do not turn a transferred batch into gaps", async (site) => {
+    await configure(site);
+    for (let i = 0; i < 100; i++) site.append(1);
+    const { read } = await connect(site);
+    const { message } = await getError(read(({ offset, value }) => {
+      if (offset === 50n) structuredClone(value, { transfer: [value!.buffer as ArrayBuffer] });
+    }));
+    expect(message).toContain("Transfer a copy");
+    expect(await readRest(site)).toHaveLength(49);
+  }, ONE_PARTITION);
+});
