@@ -4,7 +4,12 @@
 import { existsSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
-import { connectAdmin, connectProducer } from "../../mod.ts";
+import {
+  connectAdmin,
+  connectProducer,
+  connectShareConsumer,
+  type ConsumerRecord,
+} from "../../mod.ts";
 import { checkQueue } from "../client/history/queue.ts";
 import type { QueueEvent } from "../client/history/queue_history.ts";
 import { Program } from "../support/program.ts";
@@ -245,6 +250,79 @@ describe("share consumers on three nodes", () => {
     expect(records.filter(({ isCommitted }) => !isCommitted)).not.toEqual([]);
     expect([count("release"), count("reject"), lost.length]).not.toContain(0);
   });
+});
+
+describe("share consumers that are restarted all the time", () => {
+  const COUNT = 6_000;
+
+  for (const loop of ["forEach", "for await"]) {
+    it(`drop no record unseen with uneven work in ${loop}`, async () => {
+      const topic = `uneven-${loop.replace(" ", "-")}`;
+      const groupId = topic;
+      await admin.createTopics([{ name: topic, partitions: 3, replicationFactor: NODES.length }]);
+      await admin.alterConfigs({ group: groupId }, { "share.auto.offset.reset": "earliest" });
+      await using producer = await connectProducer({ bootstrapServers });
+      await Promise.all(
+        Array.from(
+          { length: COUNT },
+          (_, i) => producer.send({ topic, partition: i % 3, value: `${i}` }),
+        ),
+      );
+
+      const seen = new Set<string>();
+      const poison = new Error("Thrown on purpose.");
+      let isDone = false;
+      let restartCount = 0;
+      let maxFirstCount = 0;
+      const runWorker = async () => {
+        while (!isDone) {
+          const consumer = await connectShareConsumer({
+            bootstrapServers,
+            groupId,
+            topics: [topic],
+            onEvent() {},
+          });
+          const close = () => consumer.close();
+          let timer = setTimeout(close, 10_000);
+          let hasStarted = false;
+          const handle = async (record: ConsumerRecord) => {
+            if (!hasStarted) {
+              clearTimeout(timer);
+              timer = setTimeout(close, 1_500);
+            }
+            hasStarted = true;
+            const id = Number(record.text());
+            if (!seen.has(record.text())) {
+              maxFirstCount = Math.max(maxFirstCount, record.deliveryCount);
+            }
+            seen.add(record.text());
+            if (id % 499 === 498) throw poison;
+            if (id % 61 === 60) await sleep(1_000);
+          };
+          try {
+            if (loop === "forEach") await consumer.forEach(handle, { concurrency: 4 });
+            else for await (const record of consumer) await handle(record);
+          } catch (error) {
+            if (error !== poison) throw error;
+          }
+          clearTimeout(timer);
+          await close();
+          restartCount++;
+        }
+      };
+      const waitForEnd = waitFor(async () => {
+        const { offsets } = await admin.describeGroup(groupId).catch(() => ({ offsets: [] }));
+        return offsets.filter(({ lag }) => lag === 0n).length === 3 ? [] : ["a lag of 0"];
+      }).finally(() => isDone = true);
+      await Promise.all([waitForEnd, ...Array.from({ length: 4 }, runWorker)]);
+
+      console.log(
+        `${restartCount} restarts; a handler saw each record by delivery ${maxFirstCount}`,
+      );
+      expect(seen.size).toBe(COUNT);
+      expect(restartCount).toBeGreaterThan(20);
+    });
+  }
 });
 
 it("the test cluster shuts down and its directory is removed", async () => {
