@@ -367,7 +367,7 @@ class ConsumerImpl {
   }
 
   async #shutDown(waitUntil: WaitInStage, deadlineMs: number): Promise<void> {
-    this.#fetcher.stop();
+    await this.#fetcher.stop();
     await waitUntil("work", () => !this.#delivery.hasWorkInProgress);
     await this.#rebalancer.close((condition) => waitUntil("commit", condition));
     await this.#group?.membership.leave(deadlineMs);

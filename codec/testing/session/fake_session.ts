@@ -74,7 +74,8 @@ export interface FakeSession {
    */
   drive(perform: (action: FakeAction) => void, wake?: () => void): void;
   /**
-   * Notifies the broker that the connection has ended, which drops a waiting request.
+   * Notifies the broker that the connection has ended, which drops a waiting request. A Fetch
+   * behind it is still handled, because it may close a fetch session.
    *
    * @param closeReason Why the transport closed the connection on the broker's behalf.
    */
@@ -187,10 +188,26 @@ export class BrokerSession implements FakeSession {
 
   end(closeReason?: string): void {
     if (closeReason !== undefined) this.#origin.logClose(closeReason);
+    else if (this.#takeWaiting()) this.#handleLastFetch();
     this.#stop();
     this.#host.connections.delete(this);
     this.#origin.connection.onEnd?.();
     delete this.#origin.connection.onEnd;
+  }
+
+  /**
+   * Kafka reads the request behind a long poll although its client has gone. That is how a consumer
+   * closes its fetch session without waiting.
+   */
+  #handleLastFetch(): void {
+    try {
+      const frame = this.#reader.next();
+      if (frame && peekRequestFrame(frame).apiKey === ApiKey.Fetch) {
+        this.#handleRequest(frame, this.#sasl.nowMs);
+      }
+    } catch {
+      // No client is left to receive the error.
+    }
   }
 
   #stop(): void {

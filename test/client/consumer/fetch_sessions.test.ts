@@ -41,12 +41,17 @@ describe("a fetch session", () => {
     expect(reader.requests("Fetch").at(-1)).toMatchObject({ sessionId: 1, sessionEpoch: -1 });
   }, ONE_BROKER);
 
-  scenario("does not make close() wait for its long poll", async (t) => {
+  scenario("is closed behind a long poll, for which close() does not wait", async (t) => {
     const reader = await t.start({ fetchMaxWaitMs: 5_000 });
     t.append(1);
     await t.sleep(1_000);
     expect(await t.measure(reader.consumer.close())).toBeLessThan(100);
-  });
+    await t.sleep(100);
+    for (const { requests } of t.cluster.brokers) {
+      const last = requests.filter(({ apiName }) => apiName === "Fetch").at(-1);
+      expect(last?.body).toMatchObject({ sessionEpoch: -1 });
+    }
+  }, ONE_BROKER);
 
   scenario("lists only the partitions that have moved", async (t) => {
     const reader = await t.start();

@@ -74,19 +74,21 @@ export class Fetcher {
   }
 
   /**
-   * Stops fetching, and closes the fetch sessions, of which a broker has only so many. It does not wait
-   * for that, because a long poll may be ahead on the connection.
+   * Stops fetching, and closes the fetch sessions, of which a broker has only so many. It resolves
+   * without their responses, because a long poll may be ahead on the connection.
    */
-  stop(): void {
+  async stop(): Promise<void> {
+    const { context } = this.#parts;
     this.#isStopped = true;
     this.#timer.set(Infinity);
     this.#space.stop();
-    for (const { nodeId, session } of this.#brokers.values()) {
+    const options = { maxWaitMs: 0, maxBytes: 0, rackId: "" };
+    const closing = [...this.#brokers.values()].flatMap(({ nodeId, session }) => {
       const request = session.createFinalRequest();
-      if (!request) continue;
-      const options = { maxWaitMs: 0, maxBytes: 0, rackId: "" };
-      fetchRecords(this.#parts.context, { node: nodeId }, request, options).catch(() => {});
-    }
+      return request ? fetchRecords(context, { node: nodeId }, request, options) : [];
+    });
+    // A request that follows another in the same tick is written only in the next.
+    await context.tasks.waitFor(Promise.allSettled(closing), context.clock.nowMs() + 1);
   }
 
   handleBufferChange(): void {
