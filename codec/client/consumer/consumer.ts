@@ -32,7 +32,6 @@ import { Context } from "../context/context.ts";
 import type { CloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
 import { transactionInputs } from "../context/transaction_input.ts";
-import { ADVICE } from "../errors/advice.ts";
 import { addContext } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { timerDelayMs } from "../machine/machine.ts";
@@ -47,6 +46,7 @@ import { ClassicMembership } from "./group/classic_membership.ts";
 import { Committer } from "./group/committer.ts";
 import { ConsumerMembership } from "./group/consumer_membership.ts";
 import type { Membership } from "./group/membership.ts";
+import { enforceMaxPollInterval } from "./group/poll_interval.ts";
 import { Rebalancer } from "./group/rebalancer.ts";
 import { TransactionInputs } from "./group/transaction_inputs.ts";
 import {
@@ -61,7 +61,7 @@ import { limitDisconnects } from "./shared/disconnects.ts";
 import { Loop, runHandlers } from "./shared/loops.ts";
 import { type Limits, MemoryBudget } from "./shared/memory_budget.ts";
 import { FetchedBatch, FetchedRecord } from "./shared/record.ts";
-import { LEAVE_TIMEOUT_MS, Shutdown, type WaitInStage } from "./shared/shutdown.ts";
+import { Shutdown, type WaitInStage } from "./shared/shutdown.ts";
 import { Subscription } from "./shared/subscription.ts";
 import { traceHandler } from "./shared/tracing.ts";
 import type {
@@ -76,8 +76,6 @@ import type {
 } from "./types.ts";
 
 const MEMBERSHIPS = { classic: ClassicMembership, consumer: ConsumerMembership };
-/** How often the same work may exceed `maxPollIntervalMs` before the consumer fails. */
-const MAX_POLL_TIMEOUTS = 3;
 const DEFAULT_RETRY_DELAY_MS = 1_000;
 
 /**
@@ -169,7 +167,7 @@ class ConsumerImpl {
     const delivery: Delivery = this.#delivery = new Delivery(context, assignment, {
       onBufferChange: () => fetcher.handleBufferChange(),
       onIdleLoop: () => fetcher.handleIdleLoop(),
-      isComplete: () => until !== undefined && this.#closeIfComplete(),
+      closeIfComplete: () => until !== undefined && this.#closeIfComplete(),
     });
     const fetcher = this.#fetcher = new Fetcher(context, assignment, positions, delivery);
     const rebalancer = this.#rebalancer = new Rebalancer(context, assignment, delivery, {
@@ -208,7 +206,10 @@ class ConsumerImpl {
       const committer = new Committer(context, assignment, membership, positions, fetcher);
       const inputs = new TransactionInputs(context, assignment, membership, positions, committer);
       this.#group = { membership, committer, inputs };
-      context.tasks.spawn(() => this.#enforceMaxPollInterval(membership, committer));
+      const checkAcknowledgements = () => this.#checkAcknowledgements();
+      context.tasks.spawn(() =>
+        enforceMaxPollInterval({ ...parts, membership, committer, checkAcknowledgements })
+      );
     }
     context.cluster.observe(handleMetadata);
     handleMetadata();
@@ -336,12 +337,7 @@ class ConsumerImpl {
       const assigned = this.#assignment.find(it)!;
       const { loopPosition: position, commits: { committed } } = assigned;
       const end = assigned.end.findRecent(clock.nowMs(), settings.fetchMaxWaitMs);
-      const { finishedOffset: from } = assigned;
-      const lag = end === undefined || from === undefined
-        ? undefined
-        : end > from
-        ? end - from
-        : 0n;
+      const lag = end === undefined ? undefined : assigned.getLag(end);
       return { ...it, position, committed, lag, isPaused: this.#assignment.isPaused(assigned) };
     });
   }
@@ -356,7 +352,8 @@ class ConsumerImpl {
 
   #checkCommitted(partition: AssignedPartition, reason: ClientError): void {
     const committer = this.#context.settings.enableAutoCommit && this.#group?.committer;
-    if (!committer || !partition.hasUncommittedRecords() || !committer.exists(partition)) return;
+    if (!committer || !partition.buffer || !committer.exists(partition)) return;
+    if (!partition.needsCommit(partition.selectFinished())) return;
     const { topic, partition: index, key } = partition;
     const error = addContext(
       `commit the finished records of ${key} before closing`,
@@ -409,56 +406,6 @@ class ConsumerImpl {
     const advice = "Call acknowledge() or retry() for every record." +
       (stopped ? ` Without that, ${stopped.key} has stopped at ${describeLimit(stopped)}.` : "");
     return this.#delivery.checkAcknowledgements(advice);
-  }
-
-  /** Leaves the group while the application is stuck, so that other members take its partitions. */
-  async #enforceMaxPollInterval(membership: Membership, committer: Committer): Promise<void> {
-    const context = this.#context;
-    const { clock, settings: { maxPollIntervalMs } } = context;
-    const getRemainingMs = () =>
-      Math.min(this.#delivery.busySinceMs, this.#rebalancer.listenerSinceMs) + maxPollIntervalMs -
-      clock.nowMs();
-    const timeouts = new Map<string, number>();
-    for (;;) {
-      await context.tasks.sleep(getRemainingMs());
-      if (this.#shutdown.hasBegun) return;
-      if (getRemainingMs() > 0) continue;
-      // A missing acknowledgement expires at the same time, and is the better explanation.
-      this.#checkAcknowledgements();
-      const isInListener = this.#rebalancer.listenerSinceMs !== Infinity;
-      const busy = isInListener ? undefined : this.#delivery.findBusiest();
-      const record = busy?.owner.buffer && `offset ${busy.offset} of ${busy.owner.key}`;
-      const what = isInListener
-        ? "a rebalance listener has not returned"
-        : record
-        ? `${record} has not been processed`
-        : "no record has been requested";
-      const why = `${what} within ${maxPollIntervalMs} ms`;
-      const advice = ADVICE.pollTimeout;
-      // The listener may not have stored the results of the finished records yet.
-      if (!isInListener) {
-        await context.tasks.waitFor(committer.flush(), clock.nowMs() + LEAVE_TIMEOUT_MS);
-      }
-      membership.lose(why, undefined, advice);
-      // Joining again would only repeat the same work, and hold up the group each time.
-      const work = record ?? `${this.#delivery.lastActiveMs}`;
-      timeouts.set(work, (timeouts.get(work) ?? 0) + 1);
-      if (timeouts.get(work) === MAX_POLL_TIMEOUTS) {
-        const problem = `${why}, ${MAX_POLL_TIMEOUTS} times`;
-        throw new ClientError(problem, { reason: "NOT_ASSIGNED", action: "continue", advice });
-      }
-      await membership.leave(clock.nowMs() + LEAVE_TIMEOUT_MS);
-      // Nothing else shows a health check that the application's loop has ended for good.
-      const stall = new ClientError(why, {
-        reason: "STALLED",
-        action: "stay in the group",
-        advice,
-      });
-      const unwatch = context.client.stalls.watch(() => stall);
-      await context.tasks.waitUntil(() => getRemainingMs() > 0 && !this.#shutdown.hasBegun);
-      unwatch();
-      membership.resume();
-    }
   }
 }
 

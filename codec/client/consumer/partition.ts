@@ -1,6 +1,6 @@
 // Where a consumer is in one partition
 //
-//   committed <= finishedOffset <= position <= buffer.fetchOffset <= end.offset
+//   finishedOffset <= loopPosition <= position <= buffer.fetchOffset <= end.offset
 //
 // `finishedOffset` is that of the oldest unfinished record, or else `position`, so it never passes a
 // record that the application has not finished.
@@ -17,7 +17,7 @@ import { Replicas } from "./fetching/replicas.ts";
 import { CommitState, type PartitionCommit } from "./group/commit_state.ts";
 import { clipRanges } from "./group/finished_offsets.ts";
 import type { MemoryAccount } from "./shared/memory_budget.ts";
-import type { RecordOrigin } from "./shared/record.ts";
+import { FetchedRecord, type RecordOrigin } from "./shared/record.ts";
 import type { Position } from "./types.ts";
 
 /** What has to be requested before a partition has a position. */
@@ -36,7 +36,7 @@ export type Lookup =
     /** The position that has turned out to be out of range. */
     readonly invalidOffset?: bigint | undefined;
     /** Whether the application chose `invalidOffset`. */
-    readonly wasSought?: boolean;
+    readonly isSought?: boolean;
     /** For a seek to a time. */
     readonly beforeSeek?: BeforeSeek;
   };
@@ -81,7 +81,7 @@ export class AssignedPartition implements TopicPartition {
   #error: ClientError | undefined;
   #stopOffset: bigint | undefined;
   #isSought = false;
-  #wasSought = false;
+  #hasEverSought = false;
   #hasUsedOffset = false;
   #topicId: string | undefined;
   #confirmedMs = -Infinity;
@@ -193,8 +193,8 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /** Whether the application has ever moved it, perhaps before its committed offset was fetched. */
-  get wasSought(): boolean {
-    return this.#wasSought;
+  get hasEverSought(): boolean {
+    return this.#hasEverSought;
   }
 
   /** For `until: "end"`, the offset at which it is complete. */
@@ -207,7 +207,7 @@ export class AssignedPartition implements TopicPartition {
     return this.#buffer?.position;
   }
 
-  /** The position as the application sees it, which has not reached the last records taken. */
+  /** The offset of the next record that the application will receive, apart from retries. */
   get loopPosition(): bigint | undefined {
     return this.#buffer && (this.unfinished.position ?? this.#buffer.position);
   }
@@ -234,6 +234,11 @@ export class AssignedPartition implements TopicPartition {
   get needsValidation(): boolean {
     return this.#buffer !== undefined && this.replicas.hasNewLeader &&
       this.#epochs.findBefore(this.#buffer.fetchOffset) >= 0;
+  }
+
+  /** Returns the offsets from the oldest unfinished record to `end`, if it has a position. */
+  getLag(end: bigint): bigint | undefined {
+    return this.#buffer && max(end - this.finishedOffset!, 0n);
   }
 
   takeSnapshot(): Snapshot {
@@ -278,24 +283,24 @@ export class AssignedPartition implements TopicPartition {
     if (finishedOffset !== undefined && unfinished.passedOffset < target) {
       return this.#describeCommit(finishedOffset);
     }
+    // The records from `target` on have to come again, so only those of former owners can be listed.
     const offset = min(target, unfinished.oldestOffset);
     return { ...this.describeOffset(offset), finished: clipRanges(inherited, offset) };
   }
 
-  /** Returns whether the next owner would repeat records that the application has finished. */
-  hasUncommittedRecords(): boolean {
+  /** Returns whether the next owner would repeat finished records, unless this commit succeeds. */
+  needsCommit(commit: PartitionCommit): boolean {
     const { firstOffset } = this.unfinished;
-    if (!this.#buffer || firstOffset === undefined) return false;
-    const progress = this.selectFinished();
-    const hasFinished = progress.offset > firstOffset || progress.finished.length > 0;
-    return hasFinished && this.commits.compare(progress) > 0n;
+    if (firstOffset === undefined) return false;
+    const hasFinished = commit.offset > firstOffset || commit.finished.length > 0;
+    return hasFinished && this.commits.compare(commit) > 0n;
   }
 
   /** Notes that a commit is being sent. Call the result if it succeeds. */
-  beginCommit(progress: PartitionCommit): () => void {
+  beginCommit(commit: PartitionCommit): () => void {
     const origin = this.#origin;
     this.#hasUsedOffset = true;
-    return () => this.commits.handleCommit(progress, origin === this.#origin);
+    return () => this.commits.handleCommit(commit, origin === this.#origin);
   }
 
   #describeCommit(finishedOffset: bigint): PartitionCommit {
@@ -317,27 +322,39 @@ export class AssignedPartition implements TopicPartition {
    * up to the end of the delivered records skips nothing: the records from there on come again, and
    * the earlier ones still have to finish. Only a later target drops them.
    *
-   * @param deliveredEnd The offset after the highest delivered record, or -1.
+   * @param highestInProgress The highest offset that the application is working on, or -1.
+   * @param record The record that the application has passed in place of the partition, if any.
    */
-  seek(position: Position, deliveredEnd: bigint = -1n): void {
-    const { loopPosition = -1n } = this;
-    const beforeSeek: BeforeSeek = Object(this.#lookup).beforeSeek ?? {
+  seek(position: Position, highestInProgress: bigint = -1n, record?: FetchedRecord): void {
+    const { unfinished, loopPosition = -1n } = this;
+    let highest = max(highestInProgress, unfinished.highestDelivered);
+    const isForRecord = record && (position === record.offset || position === record.offset + 1n);
+    // A record that has never finished counts however long ago it was delivered.
+    if (isForRecord && FetchedRecord.getEntry(record)?.state !== "finished") {
+      highest = max(highest, record.offset);
+    }
+    if (typeof position === "bigint") unfinished.skipBefore(position, highest, record);
+    if (record) unfinished.release(record);
+
+    const hasDelivered = highest >= 0n;
+    const pending = this.#lookup?.type === "time" ? this.#lookup.beforeSeek : undefined;
+    const beforeSeek: BeforeSeek = pending ?? {
       position: this.position,
-      deliveredEnd: loopPosition > deliveredEnd ? loopPosition : deliveredEnd,
+      deliveredEnd: max(loopPosition, hasDelivered ? highest + 1n : -1n),
       origin: this.#origin,
-      epochs: deliveredEnd < 0n ? undefined : this.#epochs,
+      epochs: hasDelivered ? this.#epochs : undefined,
     };
-    this.#wasSought = true;
-    if (typeof position === "string") this.restart({ type: position });
-    else if (typeof position !== "bigint") {
+    this.#hasEverSought = true;
+    if (typeof position === "string") return this.restart({ type: position });
+    if (typeof position !== "bigint") {
       // Until the lookup shows which records remain, none can be committed.
       this.#endOrigin(-1n);
-      this.continueWith({ type: "time", timestamp: BigInt(position.getTime()), beforeSeek });
-    } else if (position > beforeSeek.deliveredEnd) this.#seekTo(beforeSeek, position);
-    else if (Object(this.#lookup).beforeSeek && deliveredEnd >= 0n) {
-      beforeSeek.repeatFrom = min(position, beforeSeek.repeatFrom);
-    } else if (!this.#mayContinueBefore(position)) this.#seekTo(beforeSeek, position);
-    // Otherwise an earlier seek has gone further back, and the target will come again anyway.
+      return this.continueWith({ type: "time", timestamp: BigInt(position.getTime()), beforeSeek });
+    }
+    if (position > beforeSeek.deliveredEnd) return this.#seekTo(beforeSeek, position);
+    if (pending && hasDelivered) pending.repeatFrom = min(position, pending.repeatFrom);
+    // After an earlier seek that has gone further back, the target will come again anyway.
+    else if (!this.#mayContinueBefore(position)) this.#seekTo(beforeSeek, position);
   }
 
   /** Continues at the offset that a seek to a time has found. */
@@ -428,4 +445,8 @@ export class AssignedPartition implements TopicPartition {
 
 function min(a: bigint, b: bigint = a): bigint {
   return a < b ? a : b;
+}
+
+function max(a: bigint, b: bigint): bigint {
+  return a > b ? a : b;
 }

@@ -182,8 +182,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
     options?: { readonly delayMs?: number },
   ): void;
   /**
-   * Finishes records, and commits their partitions up to them. An earlier record that is still
-   * unfinished holds that back until it is committed too. In implicit mode, a single record also
+   * Finishes records, and commits their partitions up to them. The committed offset stays at an
+   * earlier record that is unfinished. In implicit mode, a single record also
    * stands for those before it in its batch.
    * Without an argument, it commits the finished records of all partitions. Inside the loop,
    * that leaves out the current record or batch, so pass it. It also leaves out a partition
@@ -207,8 +207,9 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    *
    * A seek to a delivered record, or to the offset after it, skips no other record, even if other
    * handlers seek too. `seek(record, record.offset)` repeats that record, and
-   * `seek(record, record.offset + 1n)` gives it up. Only a seek beyond the offset after the highest
-   * delivered record drops the unfinished ones.
+   * `seek(record, record.offset + 1n)` skips it. Both repeat the later records, even finished ones.
+   * Only a seek to `"end"`, or beyond the offset after the highest delivered record, skips the
+   * unfinished records.
    *
    * @throws {ClientError} If the partition is not assigned.
    */
@@ -222,7 +223,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Ends the loop, commits the finished records, leaves the group and closes the connections, all
    * within `timeoutMs` (default 10000). It first waits for the records in progress, for half of that
-   * time or until 5 seconds are left. So inside the loop or a listener, call it without `await`: the
+   * time or until 5 seconds are left, whichever is longer.
+   * So inside the loop or a listener, call it without `await`: the
    * loop then ends as soon as its current record is finished and committed. In explicit mode, a record
    * is in progress until it is acknowledged. A second call with `timeoutMs` can shorten the limit.
    *

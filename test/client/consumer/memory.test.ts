@@ -206,7 +206,7 @@ describe("A partition that has stopped at a limit", () => {
       await t.until(() => reader.consumer.status().state === "stalled");
       const { error } = reader.consumer.status();
       expect(error).toMatchObject({ ...P0, offset: 2n, message: expect.stringMatching(text) });
-      expect(reader.events("stalled")[0]!.message).toMatch(/offset 2 of orders-0 keeps being/);
+      expect(reader.events("stalled")[0]!.message).toMatch(/offset 2 of orders-0 is being retried/);
       reader.consumer.pause();
       await t.until(() => reader.consumer.status().state === "running", 2_000);
       reader.consumer.resume();
@@ -219,6 +219,25 @@ describe("A partition that has stopped at a limit", () => {
       append(t);
       const reader = await t.connect({ acknowledgementMode: "explicit", maxPollIntervalMs: 5_000 });
       await expect(reader.read()).rejects.toThrow(text);
+    });
+  }
+
+  for (
+    const [count, bytes, state] of [[10, 1, "running"], [5_010, 1, "stalled"], [
+      10,
+      2_000,
+      "stalled",
+    ]] as const
+  ) {
+    test(`in order is ${state} behind a retry and ${count} records of ${bytes} bytes`, async (t) => {
+      for (const _ of range(0, 10)) {
+        t.cluster.appendRecords("orders", Array(count / 10).fill({ value: new Uint8Array(bytes) }));
+      }
+      const options = bytes > 1 ? { maxPartitionFetchBytes: 5_000 } : {};
+      const reader: Reader = await t.start(options, (record) => reader.consumer.retry(record));
+      await t.sleep(15_000);
+      const { state: actual, error } = reader.consumer.status();
+      expect([actual, error?.offset]).toEqual([state, state === "stalled" ? 0n : undefined]);
     });
   }
 

@@ -4,12 +4,11 @@ import { describeReadError } from "../fetching/leader_requests.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 import { toBatchError } from "../shared/batch_limits.ts";
-import { type Entry, FetchedRecord } from "../shared/record.ts";
+import type { Entry, FetchedRecord } from "../shared/record.ts";
 import { type Progress, type RecordRequest, RecordSource } from "../shared/record_source.ts";
 import type { ForEachOptions, Position } from "../types.ts";
 import { Decoder } from "./decoder.ts";
 import { findRetryStall } from "./limits.ts";
-import { findOpenEntry } from "./unfinished_records.ts";
 
 /**
  * How long a rebalance waits for acknowledgements that no record waits for. An application that
@@ -24,7 +23,7 @@ export interface Turn {
   readonly entries: Entry[];
   /** Whether a rebalance waits for it without a limit. A stream that reads ahead may be stuck. */
   readonly isAwaited: boolean;
-  /** Whether its records are copies, because it could keep one large batch too many in memory. */
+  /** Whether its records are copied, because each running turn would otherwise keep a whole batch in memory. */
   readonly isCopied: boolean;
 }
 
@@ -33,8 +32,8 @@ interface DeliveryHooks {
   onBufferChange(): void;
   /** Is called when a loop has found no record. */
   onIdleLoop(): void;
-  /** Is checked while a loop waits. If it returns `true`, the consumer is about to stop. */
-  isComplete(): boolean;
+  /** Is called while a loop waits. Returns whether the consumer has read all it should, and is closing. */
+  closeIfComplete(): boolean;
 }
 
 /** Hands the buffered records to the application's loops, and gives the partitions turns. */
@@ -125,28 +124,13 @@ export class Delivery extends RecordSource<Turn> {
   /** Moves a partition. `record` is the one that the application has passed in its place, if any. */
   seek(partition: AssignedPartition, position: Position, record?: FetchedRecord): void {
     const { clock, settings } = this.#context;
-    const { unfinished } = partition;
-    let highest = unfinished.findHighestDelivered(clock.nowMs() - settings.maxPollIntervalMs);
     // A handler that has outlasted an earlier assignment must not move this one forward either. But
     // while the partition is starting, the seek is likely to come from `onPartitionsAssigned`.
     const turns = partition.status === "starting" ? [] : [...this.#turns.get(partition.key) ?? []];
-    for (const { offset } of turns.flatMap(({ entries }) => entries)) {
-      if (offset > highest) highest = offset;
-    }
-    // Nor must a seek for a record that has never finished, however long ago it was delivered.
-    const isForRecord = record && (position === record.offset || position === record.offset + 1n);
-    if (
-      isForRecord && FetchedRecord.getEntry(record)?.state !== "finished" && record.offset > highest
-    ) {
-      highest = record.offset;
-    }
-
-    const isValid = !record || FetchedRecord.findOwner(record) === partition ||
-      findOpenEntry(record);
-    const unwanted = record?.offset ?? highest;
-    if (isValid && position === unwanted + 1n) unfinished.skip(unwanted, record);
-    partition.seek(position, highest < 0n ? -1n : highest + 1n);
-    if (record) unfinished.release(record);
+    const highestInProgress = turns.flatMap(({ entries }) => entries)
+      .concat(partition.unfinished.listSuperseded(clock.nowMs() - settings.maxPollIntervalMs))
+      .reduce((highest, { offset }) => offset > highest ? offset : highest, -1n);
+    partition.seek(position, highestInProgress, record);
     this.#assignment.markChanged([partition]);
     this.#wake(partition);
   }
@@ -189,7 +173,7 @@ export class Delivery extends RecordSource<Turn> {
           this.#hooks.onIdleLoop();
           const hasNews = () =>
             request.isCancelled() || !!this.#findReadable() ||
-            !this.isStopped && this.#hooks.isComplete();
+            !this.isStopped && this.#hooks.closeIfComplete();
           await tasks.waitUntil(hasNews).catch(() => {});
           continue;
         }
@@ -314,7 +298,7 @@ export class Delivery extends RecordSource<Turn> {
     if (this.mustYield(nowMs)) return undefined;
     const entries: Entry[] = [];
     const { batchBytes, budget } = partition.memory;
-    const isCopied = this.#turns.size * batchBytes > budget.maxBufferedBytes / 2;
+    const isCopied = this.#turns.size * batchBytes > budget.sharedBufferBytes;
     while (entries.length < request.maxRecords) {
       const entry = unfinished.start(nowMs, isCopied);
       if (!entry) break;

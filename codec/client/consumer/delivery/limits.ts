@@ -11,37 +11,40 @@ export function describeLimit(partition: AssignedPartition): string | undefined 
   if (!limit || !buffer || buffer.isEmpty && !partition.isBehind) return undefined;
   return limit === "records"
     ? `its limit of ${budget.maxRecordsAhead} records from the oldest unfinished one on`
-    : `the limit of ${Math.floor(budget.maxUnfinishedBytes / 2)} bytes for unfinished records`;
+    : `the limit of ${budget.sharedUnfinishedBytes} bytes for unfinished records`;
 }
 
 /** Returns the error for a partition that has stopped behind a record retried since `overdueMs`. */
 export function findRetryStall(assignment: Assignment, overdueMs: number): ClientError | undefined {
-  for (const stopped of assignment) {
-    const limit = describeLimit(stopped);
-    if (!limit || assignment.isPaused(stopped)) continue;
-    // The memory can be taken by other partitions.
-    const isOwnLimit = stopped.unfinished.limit === "records";
-    for (
-      const { topic, partition, key, unfinished } of isOwnLimit
-        ? [stopped]
-        : [stopped, ...assignment]
-    ) {
-      const offset = unfinished.findRetried(overdueMs);
-      if (offset === undefined || isOwnLimit && offset !== unfinished.oldestOffset) continue;
-      const problem = `it has reached ${limit}, and offset ${offset} of ${key} keeps being retried`;
-      const action = `continue ${describePartition(stopped)}`;
-      const advice = "Fix what makes that record fail, or move it to a dead letter topic.";
-      return new ClientError(problem, {
-        reason: "STALLED",
-        action,
-        advice,
-        topic,
-        partition,
-        offset,
-      });
-    }
-    // No partition has such a record.
-    if (!isOwnLimit) return undefined;
+  const stopped = [...assignment].filter((it) => describeStop(it) && !assignment.isPaused(it));
+  for (const partition of stopped) {
+    const offset = partition.unfinished.findRetried(overdueMs);
+    const isCause = offset !== undefined && offset === partition.unfinished.oldestOffset;
+    if (isCause) return createStall(partition, partition, offset);
+  }
+  // Memory can be taken by any record of any partition.
+  const starved = stopped.find(({ unfinished }) => unfinished.limit === "bytes");
+  for (const partition of starved ? assignment : []) {
+    const offset = partition.unfinished.findRetried(overdueMs);
+    if (offset !== undefined) return createStall(starved!, partition, offset);
   }
   return undefined;
+}
+
+/** Like `describeLimit`, but it counts the buffer too if the ordering keeps all records in there. */
+function describeStop(partition: AssignedPartition): string | undefined {
+  const { unfinished, buffer, memory: { budget: { maxRecordsAhead } } } = partition;
+  if (unfinished.limit || !unfinished.isBlocked || !buffer) return describeLimit(partition);
+  const count = buffer.fetchOffset - partition.finishedOffset!;
+  if (count > maxRecordsAhead) return `a backlog of more than ${maxRecordsAhead} records`;
+  return partition.isBehind ? "the limit of its buffer" : undefined;
+}
+
+function createStall(stopped: AssignedPartition, owner: AssignedPartition, offset: bigint) {
+  const { topic, partition, key } = owner;
+  const problem = `it has reached ${describeStop(stopped)}, and offset ${offset} of ${key} is ` +
+    "being retried";
+  const action = `continue ${describePartition(stopped)}`;
+  const advice = "Fix what makes that record fail, or move it to a dead letter topic.";
+  return new ClientError(problem, { reason: "STALLED", action, advice, topic, partition, offset });
 }

@@ -6,7 +6,8 @@
 //                            └──┴── returned           after its loop has ended
 //
 // They stay in the order of their offsets, whatever order they finish in, and the oldest is the offset
-// to commit. One that a former owner has finished goes straight to `finished`. A seek or the loss of the partition makes any of them `dropped`.
+// to commit. One that a former owner has finished goes straight to `finished`. A seek or the loss of
+// the partition makes any of them `dropped`.
 //
 // Whether a handler is running is separate from all this. A record can be acknowledged, retried or
 // dropped while its handler runs, and it holds up its key until that handler has returned too.
@@ -55,7 +56,7 @@ export class UnfinishedRecords {
   readonly #keys = new Map<number, Entry[]>();
   /** The delayed entries, and how to cancel their timers. */
   readonly #timers = new Map<Entry, () => void>();
-  /** When the entries that have been retried were first delivered in vain. */
+  /** When each retried record was first delivered. */
   readonly #failedMs = new WeakMap<Entry, number>();
   /** The deliveries that were dropped while the application had them, until it settles them. */
   readonly #superseded = new Set<Entry>();
@@ -100,7 +101,7 @@ export class UnfinishedRecords {
     const { ordering = "partition" } = this.#schedule;
     let position: bigint | undefined;
     for (const { offset, state } of this) {
-      // Otherwise, a seek past one failed record would go forward, and drop unrelated ones too.
+      // With concurrent handlers, the loop has got beyond a record that has failed.
       const isAhead = state === "waiting" || state === "returned" && ordering === "partition";
       position = isAhead ? position ?? offset : undefined;
     }
@@ -147,25 +148,36 @@ export class UnfinishedRecords {
     return [...this].filter(({ state }) => state === "started");
   }
 
-  /**
-   * Returns the offset of the highest delivered record, or -1. One that was dropped counts until the
-   * application settles it, unless it was delivered before `expiredMs`.
-   */
-  findHighestDelivered(expiredMs: number): bigint {
-    let highest = -1n;
-    for (const { state, offset } of this) if (state !== "waiting") highest = offset;
-    for (const entry of this.#superseded) {
-      if (entry.deliveredMs < expiredMs) this.#superseded.delete(entry);
-      else if (entry.offset > highest) highest = entry.offset;
-    }
-    return highest;
+  /** The offset of the highest record that has been delivered and not dropped, or -1. */
+  get highestDelivered(): bigint {
+    return [...this].filter(({ state }) => state !== "waiting").at(-1)?.offset ?? -1n;
   }
 
-  /** Finishes a record that the application does not want. One in progress stays, unless it is `named`. */
-  skip(offset: bigint, named?: FetchedRecord): void {
-    const entry = [...this].find((it) => it.offset === offset);
+  /** Returns the dropped deliveries that are still in progress, unless they are from before `sinceMs`. */
+  listSuperseded(sinceMs: number): Entry[] {
+    for (const it of this.#superseded) if (it.deliveredMs < sinceMs) this.#superseded.delete(it);
+    return [...this.#superseded];
+  }
+
+  /**
+   * Finishes the record before the target of a seek, if that seek means "not this one". That is certain
+   * if the application has passed the record. Otherwise, the seek may mean the target's record again.
+   */
+  skipBefore(target: bigint, highestDelivered: bigint, passed?: FetchedRecord): void {
+    const entry = [...this].find((it) => it.offset === target - 1n);
     if (!entry?.record || entry.state === "waiting") return;
-    if (entry.state === "started" && entry.record !== named) return;
+    if (passed) {
+      const isRetried = entry.state !== "started" && passed.offset === entry.offset &&
+        FetchedRecord.findOwner(passed) !== undefined;
+      if (entry.record !== passed && !isRetried) return;
+    } else {
+      const { offset, state = "finished" } = entry.next ?? {};
+      const isTargetOpen = offset === target && state !== "finished" && state !== "waiting" ||
+        [...this.#superseded].some((it) => it.offset === target);
+      const hasFailed = entry.state === "returned" && !isTargetOpen;
+      const isLast = entry.state !== "started" && entry.offset === highestDelivered;
+      if (!hasFailed && !isLast) return;
+    }
     this.#cancelRetry(entry);
     this.#update(entry, "finished");
     this.#onChange();

@@ -84,7 +84,7 @@ export class BufferSpace {
     const { hasIdleHandler } = delivery;
     const blocked = this.#listLarge()
       .filter((it) => hasIdleHandler ? !delivery.mayStart(it) : delivery.isSuspended(it));
-    this.#trim(blocked, this.#assignment.budget.maxBufferedBytes / 2);
+    this.#trim(blocked, this.#assignment.budget.sharedBufferBytes);
     delivery.notify();
   }
 

@@ -59,7 +59,7 @@ class ResponseBatches {
 
 /**
  * The records of one partition that have been fetched and not delivered. Batches stay compressed
- * until they are needed. A seek replaces the whole buffer, so late responses go to the old one.
+ * until they are needed. A seek or `trim` replaces the whole buffer, so late responses go to the old one.
  */
 export class FetchBuffer {
   /** It is `undefined` once the buffer has been replaced. */
@@ -148,7 +148,7 @@ export class FetchBuffer {
     if (this.#responses.push(response) > MAX_SHARED_RESPONSES) response.detach();
     this.#bytes += RESPONSE_OVERHEAD;
     this.#isTrimmed = false;
-    this.#count();
+    this.#updateAccount();
   }
 
   /**
@@ -191,7 +191,7 @@ export class FetchBuffer {
       this.#error = { cause };
       this.#responses.length = this.#bytes = 0;
     }
-    this.#count();
+    this.#updateAccount();
   }
 
   /** Adds the records of a batch that are in range, and returns their size. */
@@ -222,7 +222,7 @@ export class FetchBuffer {
     this.#decodedOffset = record.offset;
     this.#records.length = this.#recordIndex = this.#decodedBytes = 0;
     this.#responses.length = this.#bytes = 0;
-    this.#count();
+    this.#updateAccount();
     return false;
   }
 
@@ -237,7 +237,7 @@ export class FetchBuffer {
   releaseDecoded(): boolean {
     if (this.#decodedBytes === 0 || this.decodedCount > 0) return false;
     this.#decodedBytes = 0;
-    this.#count();
+    this.#updateAccount();
     return true;
   }
 
@@ -268,7 +268,7 @@ export class FetchBuffer {
     }
     trimmed.#fetchOffset = trimmed.#decodedOffset = this.position;
     trimmed.#isTrimmed = this.#isTrimmed || trimmed.#fetchOffset < this.#fetchOffset;
-    trimmed.#count();
+    trimmed.#updateAccount();
     return trimmed;
   }
 
@@ -278,7 +278,7 @@ export class FetchBuffer {
     this.#memory = undefined;
   }
 
-  #count(): void {
+  #updateAccount(): void {
     this.#memory?.setBuffered(this.#bytes, this.#decodedBytes);
   }
 }

@@ -36,7 +36,7 @@ interface Broker {
 /**
  * Decides which request each broker receives next, with one in flight to each. A
  * partition first gets a position, then has it confirmed by any new leader, and is then fetched
- * while its buffer is not full, whatever the application is doing.
+ * as far as `BufferSpace` allows.
  *
  * It looks only at the partitions that were passed to `Assignment.markChanged`, so that a Fetch costs
  * the same however many others are idle.

@@ -114,7 +114,7 @@ export class Positions {
     if (!stops?.size) return;
     for (const partition of assignment) {
       const isResumed = stops.has(partition.key) && partition.commits.committed === undefined;
-      if (isResumed && !partition.wasSought) partition.restart({ type: "committed" });
+      if (isResumed && !partition.hasEverSought) partition.restart({ type: "committed" });
     }
     assignment.markChanged();
   }
@@ -126,10 +126,10 @@ export class Positions {
     finished: readonly FinishedRange[],
   ): void {
     const { input } = partition.lookup as Exclude<Lookup, LeaderLookup>;
-    const { commits: { committed }, wasSought } = partition;
+    const { commits: { committed }, hasEverSought } = partition;
     if (input && found.offset !== input.end) return partition.continueWith(input.start);
     if (found.offset < 0n) return this.startWithoutOffset(partition);
-    if (input && (committed === undefined ? wasSought : committed === input.end)) {
+    if (input && (committed === undefined ? hasEverSought : committed === input.end)) {
       const problem = "the outcome of its transaction is unknown, and the group may have had " +
         `offset ${input.end} already before the consumer moved back`;
       return this.#fail(partition, problem, ADVICE.seek, input.start.offset);
@@ -150,7 +150,7 @@ export class Positions {
     const { type, end, invalidOffset } = lookup;
     const found = { offset: result.offset, leaderEpoch: result.leaderEpoch };
     if (type === "time" && !end) return partition.continueWith({ ...lookup, end: found });
-    if (lookup.wasSought && invalidOffset! > found.offset) {
+    if (lookup.isSought && invalidOffset! > found.offset) {
       const problem = "that offset is beyond the end of the log";
       return this.#fail(partition, problem, ADVICE.seek, invalidOffset);
     }
@@ -189,9 +189,9 @@ export class Positions {
     });
     const reason = describeReadError(partition, error, partition.position);
     if (partition.stopOffset === undefined) {
-      const { buffer, lookup, hasUsedOffset, wasSought } = partition;
+      const { buffer, lookup, hasUsedOffset, hasEverSought } = partition;
       partition.forgetTopic(reason);
-      if (this.#context.settings.groupId !== undefined && !hasUsedOffset && !wasSought) {
+      if (this.#context.settings.groupId !== undefined && !hasUsedOffset && !hasEverSought) {
         // The group may have been reading the new topic for a long time.
         partition.restart({ type: "committed" });
       } else if (buffer || lookup?.type === "committed") this.handleOutOfRange(partition, true);
@@ -208,7 +208,7 @@ export class Positions {
       return this.#fail(partition, problem, ADVICE.seekOrReset, invalidOffset);
     }
     const type = autoOffsetReset === "latest" && !isSought && !isNewTopic ? "end" : "start";
-    const lookup = { type, invalidOffset, wasSought: isSought && !isNewTopic } as const;
+    const lookup = { type, invalidOffset, isSought: isSought && !isNewTopic } as const;
     partition.restart(lookup, invalidOffset);
   }
 

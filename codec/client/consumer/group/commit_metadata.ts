@@ -34,9 +34,9 @@ export class CommitMetadata {
   }
 
   /** Makes one attempt to commit. If a broker may have rejected the metadata, it goes on without. */
-  async commit(progress: readonly PartitionCommit[], send: Send): Promise<Errors> {
+  async commit(commits: readonly PartitionCommit[], send: Send): Promise<Errors> {
     const maxLength = this.#failures < MAX_FAILURES ? this.#maxLength : 0;
-    const offsets = progress.map((it) => ({
+    const offsets = commits.map((it) => ({
       ...it,
       metadata: encodeFinishedOffsets({ ...it, groupId: this.#groupId }, it.finished, maxLength),
     }));

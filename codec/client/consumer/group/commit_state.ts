@@ -6,9 +6,15 @@ export interface PartitionCommit extends PartitionOffset {
   readonly finished: readonly FinishedRange[];
 }
 
+/** The part of a commit that decides what the next owner receives. */
 type Extent = Pick<PartitionCommit, "offset" | "finished">;
 
-/** What has been committed for one partition, and what the application has asked to commit. */
+/**
+ * What has been committed for one partition, and what the application has passed to `commit`.
+ *
+ * Suppose that it passes record 5 while 3 is unfinished. The `target` becomes 6, and the commit has
+ * offset 3 and lists 5 as finished. For the next owner, that list is `inherited`.
+ */
 export class CommitState {
   #committed: Extent | undefined;
   #floor = -1n;
@@ -27,7 +33,7 @@ export class CommitState {
     return this.#floor;
   }
 
-  /** The offset after the highest record that the application has asked to commit. */
+  /** The offset after the highest record that the application has passed to `commit`. */
   get target(): bigint {
     return this.#target;
   }
@@ -37,9 +43,9 @@ export class CommitState {
     return this.#inherited;
   }
 
-  /** Returns a number above 0 if `progress` is ahead of the last commit, and 0 if it is the same. */
-  compare(progress: Extent): bigint {
-    return this.#committed ? compareCommits(progress, this.#committed) : 1n;
+  /** Returns a number above 0 if `commit` is ahead of the last commit, and 0 if it is the same. */
+  compare(commit: Extent): bigint {
+    return this.#committed ? compareCommits(commit, this.#committed) : 1n;
   }
 
   /** Takes the commit from which the consumer starts. */

@@ -109,8 +109,8 @@ export class Committer {
    */
   #listFinished(partitions: readonly AssignedPartition[]): PartitionCommit[] {
     return partitions.filter((it) => it.position !== undefined && this.exists(it)).flatMap((it) => {
-      const progress = it.selectFinished();
-      return it.hasUsedOffset || it.commits.compare(progress) !== 0n ? progress : [];
+      const selected = it.selectFinished();
+      return it.hasUsedOffset || it.commits.compare(selected) !== 0n ? selected : [];
     });
   }
 
@@ -128,11 +128,11 @@ export class Committer {
     partition.commits.raiseTarget(last.offset + 1n);
     this.#assignment.markChanged([partition]);
     await this.#commit(() => {
-      const progress = getOwner(this.#assignment, last).selectRequested();
+      const selected = getOwner(this.#assignment, last).selectRequested();
       const { commits } = partition;
-      const isAhead = progress.offset > commits.floor ||
-        progress.offset === commits.floor && commits.compare(progress) > 0n;
-      return isAhead ? [progress] : [];
+      const isAhead = selected.offset > commits.floor ||
+        selected.offset === commits.floor && commits.compare(selected) > 0n;
+      return isAhead ? [selected] : [];
     }, true);
   }
 

@@ -8,8 +8,8 @@
 // last quarter is reserved in equal shares, so that partitions which wait for a retry, a key or
 // `resume` cannot take what the others need.
 //
-// The size of a batch or a record is known only once it is in memory. So a partition's previous one
-// stands in for it, and a limit can be exceeded by one.
+// The size of a batch or a record is known only once it is in memory. So it is estimated from the
+// partition's previous one, and a limit can be exceeded by one.
 
 /** The limits that have no option. Tests lower them, so that short runs reach them. */
 export interface Limits {
@@ -20,7 +20,7 @@ export interface Limits {
 }
 
 const MAX_RECORDS_AHEAD = 5_000;
-const MIN_BATCH_BYTES = 64 << 20;
+const DEFAULT_MAX_BATCH_BYTES = 64 << 20;
 
 /** The sums of all accounts of a budget. */
 interface Totals {
@@ -28,13 +28,13 @@ interface Totals {
   fetchedBytes: number;
   decodedBytes: number;
   unfinishedBytes: number;
-  /** That of the last batch of any account, which stands in for that of a new one. */
+  /** By how much decoding has last multiplied a batch. It applies to the accounts that have had none. */
   expansion: number;
 }
 
 /** Returns the most that one batch may take after decoding. */
 export function getMaxBatchBytes(fetchMaxBytes: number): number {
-  return Math.max(fetchMaxBytes, MIN_BATCH_BYTES);
+  return Math.max(fetchMaxBytes, DEFAULT_MAX_BATCH_BYTES);
 }
 
 /** Counts the memory of a consumer or a share consumer, and decides what may take more. */
@@ -64,9 +64,19 @@ export class MemoryBudget implements Limits {
     return this.#totals.unfinishedBytes;
   }
 
+  /** The part of `maxBufferedBytes` that any partition can fill. */
+  get sharedBufferBytes(): number {
+    return this.maxBufferedBytes / 2;
+  }
+
+  /** The part of `maxUnfinishedBytes` that any partition can fill. */
+  get sharedUnfinishedBytes(): number {
+    return Math.ceil(this.maxUnfinishedBytes / 2);
+  }
+
   /** How much any partition may still fetch. It is 0 or less if only the reserve is left. */
   get fetchableBytes(): number {
-    return this.maxBufferedBytes / 2 - this.bufferedBytes;
+    return this.sharedBufferBytes - this.bufferedBytes;
   }
 
   /** Whether any partition may decode a batch. Fetched batches alone cannot prevent that. */
@@ -125,7 +135,7 @@ export class MemoryAccount {
   get mayTake(): boolean {
     const { accounts, unfinishedBytes: total } = this.#totals;
     const limit = this.budget.maxUnfinishedBytes;
-    if (total < limit / 2) return true;
+    if (total < this.budget.sharedUnfinishedBytes) return true;
     const isReserved = this.#unfinishedBytes + this.#lastRecordBytes <= limit / 4 / accounts;
     return isReserved ? total < limit : this.#unfinishedBytes === 0 && total < limit * 3 / 4;
   }
