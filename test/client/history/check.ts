@@ -14,6 +14,7 @@ import {
   select,
   type Violation,
 } from "./history.ts";
+import { checkIdleHandlers } from "./idle_handlers.ts";
 
 /** Returns the violations of the guarantees of producers, groups and transactions. */
 export function checkHistory(unsorted: History): Violation[] {
@@ -26,6 +27,7 @@ export function checkHistory(unsorted: History): Violation[] {
     const inputs = history.logs.filter(({ topic }) => group.topics.includes(topic));
     const demands = inputs.flatMap((log) => checkReads(history, group, log, report));
     checkDeliveries(history.events, group, report);
+    checkIdleHandlers(history, group, report);
     if (group.copiesTo !== undefined) checkCopy(history, group, demands, report);
   }
   return violations;
@@ -103,6 +105,8 @@ interface Ownership {
   soughtOffset?: number;
   /** Whether its position is in a deleted topic, so that it must read the successor from its start. */
   isInOldTopic?: boolean;
+  /** The finished records that it must repeat, because it has repeated an older one with their key. */
+  readonly owed: Set<number>;
 }
 
 /** How often a group must have processed a record for good. */
@@ -129,7 +133,7 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
   const cutBack = (position: number) =>
     truncations.reduce((at, it) => at <= it.endOffset ? Math.min(at, it.offset) : at, position);
   const visible = log.records.filter((record) => record.isCommitted || group.readsUncommitted);
-  const unfinished = new Set(visible.map((record) => record.offset));
+  let unfinished = new Set(visible.map((record) => record.offset));
   const findUnfinished = (end: number, isRelevant = (_offset: number) => true) => {
     for (const offset of unfinished) {
       if (offset >= end) return;
@@ -147,7 +151,10 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
   const keys = new Map(select(events, "send").map(({ id, key }) => [id, key]));
   /** The members whose order within an assignment is left to `checkDeliveries`. */
   const orderings = new Map<string, Ordering>();
+  /** The records that were only ever finished after the older ones with their key. */
+  const isInKeyOrder = new Map<number, boolean>();
   let committed = 0;
+  let startOffset = 0;
   let deliveredEnd = 0;
   // A commit that names its topic can be meant for a predecessor, and mislead the next reader.
   const predecessorEnd = Math.max(
@@ -168,7 +175,12 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
     };
     switch (event.type) {
       case "assigned":
-        owners.set(client, { delivered: new Set(), floor: committed, hasPosition: false });
+        owners.set(client, {
+          delivered: new Set(),
+          owed: new Set(),
+          floor: committed,
+          hasPosition: false,
+        });
         skip(0, misleadingOffset);
         break;
       case "revoked":
@@ -191,8 +203,23 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
         Object.assign(owner, {
           floor: event.isBack ? Math.min(owner.floor, event.offset) : event.offset,
           hasPosition: true,
-          soughtOffset: event.offset,
+          soughtOffset: Math.min(
+            event.offset,
+            event.isBack ? owner.soughtOffset ?? Infinity : Infinity,
+          ),
         });
+        owner.owed.clear();
+        break;
+      case "reset": {
+        if (!lifetime.has(event)) break;
+        const from = Math.max(event.offset, startOffset);
+        unfinished = new Set(visible.map(({ offset }) => offset).filter((it) => it >= from));
+        break;
+      }
+      case "expired":
+        if (!lifetime.has(event)) break;
+        skip(0, startOffset = event.offset);
+        for (const it of owners.values()) it.owed.clear();
         break;
       case "delivered": {
         const record = records.get(event.offset);
@@ -233,14 +260,35 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
           const isNew = owner.hasPosition && !owner.delivered.has(event.offset);
           fail(isNew ? "reordered" : "duplicated", `but had reached offset ${owner.floor}`);
         }
+        const key = keys.get(event.id);
+        const hasKey = (offset: number) =>
+          mustFollow("key", key, keys.get(records.get(offset)!.id));
+        const passed = [...owner.owed].find((it) => it < event.offset && hasKey(it));
+        if (passed !== undefined) {
+          fail("skipped", `but not offset ${passed}, which has the same key`);
+        }
+        owner.owed.delete(event.offset);
+        if (owner.soughtOffset === undefined && isInKeyOrder.has(event.offset)) {
+          for (const [it, isInOrder] of isInKeyOrder) {
+            const isLater = it > event.offset && !owner.delivered.has(it);
+            if (isInOrder && isLater && hasKey(it)) owner.owed.add(it);
+          }
+        }
         owner.delivered.add(event.offset);
         deliveredEnd = Math.max(deliveredEnd, event.offset + 1);
         if (!ordering) owner.floor = event.offset + 1;
         owner.hasPosition = true;
         break;
       }
-      case "finished":
-        if (records.get(event.offset)?.id === event.id) unfinished.delete(event.offset);
+      case "finished": {
+        if (records.get(event.offset)?.id !== event.id) break;
+        unfinished.delete(event.offset);
+        const isOrdered = ["key", "partition"].includes(orderings.get(client) ?? "partition");
+        isInKeyOrder.set(event.offset, isOrdered && (isInKeyOrder.get(event.offset) ?? true));
+        break;
+      }
+      case "commitRequested":
+        if (records.get(event.offset)?.id === event.id) isInKeyOrder.set(event.offset, false);
         break;
       case "committed": {
         if (!lifetime.has(event)) break;
@@ -255,6 +303,12 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
         }
         if (offset !== undefined && !isMisleading) {
           fail("commitBeyondProcessed", `but ${offset} is unfinished`);
+        }
+        // With two owners, one has lost the partition, and the commit is the other's.
+        const [owed = []] = owners.size === 1 ? [...owners.values()].map((it) => it.owed) : [];
+        const passed = [...owed].find((it) => it < cutBack(event.offset));
+        if (passed !== undefined && !isMisleading) {
+          fail("skipped", `but ${passed} was not repeated after an older record with its key`);
         }
       }
     }

@@ -10,7 +10,7 @@ const KEYS = ["a", "a", "b", null, null];
 /** A number stands for a wait of that many milliseconds. */
 type Step = Observation | number | readonly Step[];
 
-function check(steps: Step, group = {}): string[] {
+function check(steps: Step, group = {}, beforeSends: Step = []): string[] {
   const records = KEYS.map((_, offset) => ({ offset, id: `${offset}`, isCommitted: true }));
   const sends = KEYS.map((key, i) => ({ type: "send", client: "p", id: `${i}`, key } as const));
   const events: HistoryEvent[] = [];
@@ -20,22 +20,22 @@ function check(steps: Step, group = {}): string[] {
     else if ("type" in step) events.push({ ...step, atMs });
     else step.forEach(add);
   };
-  add([sends, own("assigned"), steps]);
+  add([beforeSends, sends, own("assigned"), steps]);
   const groups = [{ name: "g", topics: ["in"], hasStopped: true, ...group }];
   const violations = checkHistory({ events, logs: [{ ...HERE, records }], groups });
   return [...new Set(violations.map(({ kind }) => kind))];
 }
 
-function own(type: "assigned" | "revoked"): Observation {
-  return { type, ...MEMBER, partitions: [HERE] };
+function own(type: "assigned" | "revoked", client = "c"): Observation {
+  return { type, ...MEMBER, client, partitions: [HERE] };
 }
 
-function loop(ordering: Ordering, concurrency?: number): Observation {
-  return { type: "loopStarted", ...MEMBER, ordering, concurrency };
+function loop(ordering: Ordering, concurrency?: number, client = "c"): Observation {
+  return { type: "loopStarted", ...MEMBER, client, ordering, concurrency };
 }
 
-function seek(offset: number, isBack: boolean): Observation {
-  return { type: "sought", ...MEMBER, ...HERE, offset, isBack };
+function seek(offset: number, isBack: boolean, client = "c"): Observation {
+  return { type: "sought", ...MEMBER, client, ...HERE, offset, isBack };
 }
 
 function commit(offset: number): Observation {
@@ -45,8 +45,8 @@ function commit(offset: number): Observation {
 let nextDelivery = 0;
 
 /** Returns what can happen to one delivery of a record. */
-function deliver(offset: number, deliveryCount = 1) {
-  const common = { ...MEMBER, ...HERE, offset, id: `${offset}`, delivery: nextDelivery++ };
+function deliver(offset: number, deliveryCount = 1, client = "c") {
+  const common = { ...MEMBER, client, ...HERE, offset, id: `${offset}`, delivery: nextDelivery++ };
   const start = { type: "delivered", ...common, deliveryCount } as const;
   const finish = { type: "finished", ...common } as const;
   const end = { type: "handlerEnded", ...common, hasFailed: false } as const;
@@ -56,6 +56,7 @@ function deliver(offset: number, deliveryCount = 1) {
     finish,
     end,
     retry,
+    commit: { type: "commitRequested", ...common } as const,
     fail: { ...end, hasFailed: true },
     all: [start, finish, end],
   };
@@ -119,19 +120,100 @@ describe("checkHistory, for a member that records its loops", () => {
     expect(check([started, seek(0, true), deliver(0).start])).toEqual(["startedEarly"]);
   });
 
-  it("finds a repetition after an undisturbed handover, unless it follows a retry", () => {
-    const handOver = (first: Step, isUndisturbed: boolean) =>
-      check([byKey, first, b2.all, own("revoked"), own("assigned"), b2.all], { isUndisturbed });
-    expect(handOver(a0.all, false)).toEqual([]);
-    expect(handOver(a0.all, true)).toEqual(["duplicated"]);
-    expect(handOver([a0.start, a0.retry, a0.end], true)).toEqual([]);
-  });
-
   it("finds an undisturbed member that leaves a record waiting", () => {
     const wait = (...steps: Step[]) => check([byKey, steps], { isUndisturbed: true });
     expect(wait(a0.all, 500, a1.start)).toEqual([]);
     expect(wait(a0.all, b2.all, 500, a1.start)).toEqual(["startedLate"]);
     expect(wait(a0.start, a0.retry, a0.end, 1_000, again.start)).toEqual([]);
     expect(wait(a0.start, a0.retry, a0.end, 1_500, again.start)).toEqual(["startedLate"]);
+  });
+});
+
+describe("checkHistory, for a handover", () => {
+  const [a0, a1, b2] = [deliver(0), deliver(1), deliver(2)];
+  const byKey = loop("key", 5);
+  const retried = [a0.start, a0.retry, a0.end];
+  const handOver = [own("revoked"), own("assigned", "d"), loop("key", 5, "d")];
+  const next = (offset: number) => deliver(offset, 1, "d");
+  const checkUndisturbed = (...steps: Step[]) => check(steps, { isUndisturbed: true });
+
+  it("finds a repetition in an undisturbed group, even behind a retry", () => {
+    expect(check([byKey, a0.all, b2.all, handOver, next(2).all])).toEqual([]);
+    expect(checkUndisturbed(byKey, a0.all, b2.all, handOver, next(2).all)).toEqual(["duplicated"]);
+    expect(checkUndisturbed(byKey, retried, b2.all, handOver, next(0).all)).toEqual([]);
+    expect(checkUndisturbed(byKey, retried, b2.all, handOver, next(2).all)).toEqual(["duplicated"]);
+  });
+
+  it("finds a repetition by a later owner, unless one has sought meanwhile", () => {
+    const first = [byKey, retried, b2.all, handOver];
+    const back = [own("revoked", "d"), own("assigned"), deliver(2).all];
+    expect(checkUndisturbed(first, back)).toEqual(["duplicated"]);
+    expect(checkUndisturbed(first, seek(0, true, "d"), back)).toEqual([]);
+  });
+
+  it("finds a former owner that is still at work, unless its time was cut short", () => {
+    const hurried = { type: "hurried", client: "c" } as const;
+    const after = [handOver, next(2).start];
+    expect(checkUndisturbed(byKey, a0.start, a0.finish, after)).toEqual(["twoOwners"]);
+    expect(checkUndisturbed(byKey, a0.start, a0.end, 6_000, after)).toEqual(["twoOwners"]);
+    expect(checkUndisturbed(byKey, a0.start, hurried, handOver, next(0).start)).toEqual([]);
+  });
+
+  it("accepts that an acknowledgement which holds up no record gets only 5 seconds", () => {
+    const abandon = (ms: number) =>
+      checkUndisturbed(loop("unordered", 5), a0.start, a0.end, ms, handOver, next(0).all);
+    expect(abandon(5_000)).toEqual([]);
+    expect(abandon(1_000)).toEqual(["duplicated"]);
+  });
+
+  it("finds an owner that repeats a key's older record and skips its newer one", () => {
+    const repeatOlder = [handOver, next(0).all];
+    expect(check([byKey, a0.all, a1.all, repeatOlder, next(1).all, commit(2)])).toEqual([]);
+    expect(check([byKey, a0.all, a1.all, repeatOlder, commit(2)])).toEqual(["skipped"]);
+    expect(check([loop("unordered", 5), a0.all, a1.all, repeatOlder, commit(2)])).toEqual([]);
+    expect(check([byKey, a0.all, a1.all, a1.commit, repeatOlder, commit(2)])).toEqual([]);
+  });
+
+  it("requires every record again after a reset, and none that has expired", () => {
+    const reset = { type: "reset", group: "g", ...HERE, offset: 0 } as const;
+    const older = [handOver, next(0).all, next(1).all, commit(3)];
+    expect(check([byKey, retried, b2.all, older])).toEqual([]);
+    expect(check([byKey, retried, b2.all, reset, older])).toContain("commitBeyondProcessed");
+    expect(check([byKey, retried, { type: "expired", ...HERE, offset: 2 }, commit(2)])).toEqual([]);
+  });
+
+  it("requires the records after the lower of two seeks back", () => {
+    const seeks = [byKey, a0.all, a1.all, b2.all, seek(0, true), seek(1, true)];
+    expect(check([seeks, deliver(0).all, deliver(1).all])).toEqual([]);
+    expect(check([seeks, deliver(1).all])).toEqual(["skipped"]);
+  });
+});
+
+describe("checkHistory, for a member that states how promptly it starts records", () => {
+  const [a0, a1, b2] = [deliver(0), deliver(1), deliver(2)];
+  const start = (ordering: Ordering, concurrency: number, minRecordsAhead = 100): Step => {
+    const expectation = { maxIdleMs: 500, minRecordsAhead };
+    return [{ type: "loopStarted", ...MEMBER, ordering, concurrency, expectation }, a0.start];
+  };
+  const checkCalm = (...steps: Step[]) => check(steps, {}, [{ type: "calm" }]);
+
+  it("finds an idle handler, but only once nothing fails", () => {
+    expect(checkCalm(start("key", 2), 300, b2.start)).toEqual([]);
+    expect(checkCalm(start("key", 2), 9_000, b2.start)).toEqual(["idleHandler"]);
+    expect(check([start("key", 2), 9_000, b2.start])).toEqual([]);
+  });
+
+  it("accepts a wait for a handler, for the ordering, and at the partition's limit", () => {
+    const rest = [9_000, a0.finish, a0.end, a1.start];
+    expect(checkCalm(start("key", 1), rest)).toEqual([]);
+    expect(checkCalm(start("partition", 2), rest)).toEqual([]);
+    expect(checkCalm(start("key", 2, 2), rest)).toEqual([]);
+    expect(checkCalm(start("key", 2, 3), rest)).toEqual(["idleHandler"]);
+  });
+
+  it("counts from when a retry is due", () => {
+    const retried = [start("partition", 2), 9_000, a0.retry, a0.end];
+    expect(checkCalm(retried, 1_200, deliver(0, 2).start)).toEqual([]);
+    expect(checkCalm(retried, 2_000, deliver(0, 2).start)).toEqual(["idleHandler"]);
   });
 });

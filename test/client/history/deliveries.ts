@@ -1,5 +1,6 @@
 // Checks what a member's loops do within one assignment of a partition: the ordering, the concurrency
-// and the retries. It covers the members that record `loopStarted`.
+// and the retries. In an undisturbed group, it also checks the handover to the next owner. It covers
+// the members that record `loopStarted`.
 
 import {
   type EventOf,
@@ -14,6 +15,8 @@ import {
 
 /** A real timer can fire a little early, and a loop pauses now and then to let I/O run. */
 const TOLERANCE_MS = 50;
+/** How long a rebalance waits for an acknowledgement that holds up no other record. */
+const ACKNOWLEDGE_WAIT_MS = 5_000;
 
 interface Delivery {
   readonly event: EventOf<"delivered">;
@@ -62,13 +65,19 @@ export function checkDeliveries(
   const assignments = new Map<string, Assignment>();
   const getName = (client: string, { topic, partition }: Partition) =>
     `${client} ${topic} ${partition}`;
-  /** The places of the records that former owners have finished, and had no reason to leave. */
-  const handedOver = new Set<string>();
+  /** By partition, the offsets that former owners have finished, or had no reason to leave. */
+  const handedOver = new Map<string, Set<number>>();
+  const getHandedOver = (partition: Partition) => {
+    const name = getName("", partition);
+    return handedOver.get(name) ?? handedOver.set(name, new Set()).get(name)!;
+  };
+  const hurried = new Set<string>();
 
   for (const event of events) {
     if (event.type === "truncated" || event.type === "deleted") {
       for (const it of assignments.values()) it.isAmbiguous ||= it.topic === event.topic;
     }
+    if (event.type === "hurried") hurried.add(event.client);
     if (!("client" in event && "group" in event) || event.group !== group.name) continue;
     const { client, atMs } = event;
     const member = members.get(client);
@@ -88,12 +97,9 @@ export function checkDeliveries(
         break;
       case "revoked":
         for (const it of event.partitions) {
-          const deliveries = [...assignments.get(getName(client, it))?.deliveries ?? []];
-          // A retry holds up no rebalance, so the next owner repeats what follows it.
-          const retries = deliveries.filter(([, { state }]) => state === "retried");
-          const end = Math.min(...retries.map(([offset]) => offset));
-          for (const [offset] of deliveries) {
-            if (offset < end) handedOver.add(formatPlace(it, offset));
+          for (const [offset, delivery] of assignments.get(getName(client, it))?.deliveries ?? []) {
+            if (mayLeave(member!, delivery, atMs, hurried.has(client))) continue;
+            getHandedOver(it).add(offset);
           }
         }
         break;
@@ -108,6 +114,8 @@ export function checkDeliveries(
         break;
       }
       case "sought":
+        // A member that seeks forgets what its predecessors have finished.
+        getHandedOver(event).clear();
         for (const offset of assignment?.deliveries.keys() ?? []) {
           if (offset >= event.offset || !event.isBack) assignment!.deliveries.delete(offset);
         }
@@ -123,7 +131,13 @@ export function checkDeliveries(
         checkHandlers(member, delivery, fail);
         if (!assignment.isAmbiguous) checkSequence(assignment, delivery, fail);
         if (group.isUndisturbed) {
-          if (handedOver.has(place)) fail("duplicated", "although the handover was orderly");
+          if (getHandedOver(event).has(event.offset)) {
+            fail("duplicated", "although the handover was orderly");
+          }
+          for (const [name, other] of members) {
+            if (name === client || hurried.has(name)) continue;
+            checkFormerOwner(other, assignments.get(getName(name, event)), delivery, fail);
+          }
           checkPromptness(member, assignment, delivery, fail);
         }
         assignment.deliveries.set(event.offset, delivery);
@@ -147,6 +161,36 @@ export function checkDeliveries(
         if (event.hasFailed) member.failedMs = Math.min(member.failedMs, atMs);
         member.activeMs = atMs;
     }
+  }
+}
+
+/** Returns whether a member that releases a partition may leave a record to the next owner. */
+function mayLeave(member: Member, delivery: Delivery, nowMs: number, isHurried: boolean): boolean {
+  const { state, ordering, event } = delivery;
+  if (state === "retried") return true;
+  // In implicit mode, a record is finished a little later than the application says.
+  const mayBeRunning = member.running.has(delivery) || member.loop.concurrency === undefined;
+  if (isHurried) return state !== "finished" || mayBeRunning;
+  return state === "started" && !isOrdered(ordering) && nowMs - event.atMs >= ACKNOWLEDGE_WAIT_MS;
+}
+
+function isOrdered(ordering: Ordering): boolean {
+  return ordering === "key" || ordering === "partition";
+}
+
+/** A handover waits for the handlers, and for the acknowledgements that hold up other records. */
+function checkFormerOwner(
+  { running }: Member,
+  assignment: Assignment | undefined,
+  next: Delivery,
+  fail: Report,
+): void {
+  const { topic, partition } = next.event;
+  const started = [...assignment?.deliveries.values() ?? []]
+    .filter(({ state, ordering }) => state === "started" && isOrdered(ordering));
+  for (const { event } of [...running, ...started]) {
+    if (event.topic !== topic || event.partition !== partition) continue;
+    return fail("twoOwners", `while ${event.client} is processing offset ${event.offset}`);
   }
 }
 

@@ -47,6 +47,14 @@ interface Delivery extends Partition, Entry {
   readonly delivery?: number;
 }
 
+/** How promptly a member's options let it start records, once nothing fails. */
+export interface Expectation {
+  /** For how long a handler may be idle although a record could start. */
+  readonly maxIdleMs: number;
+  /** How far each partition gets ahead of its oldest unfinished record, whatever the others do. */
+  readonly minRecordsAhead: number;
+}
+
 /** `client` names one producer or consumer. After a restart it has another name. */
 export type Observation =
   // Producers. Record `send` before the call. One that never settles may or may not be written.
@@ -102,12 +110,15 @@ export type Observation =
     readonly concurrency?: number | undefined;
     /** Whether the previous loop was ended while it may have had a record on its way to the member. */
     readonly followsCancellation?: boolean;
+    readonly expectation?: Expectation | undefined;
   }
   | { readonly type: "delivered"; readonly deliveryCount?: number } & Delivery
   /** In a transaction, a record is finished at the end of the callback. */
   | { readonly type: "finished" } & Delivery
   | { readonly type: "retried"; readonly delayMs: number } & Delivery
   | { readonly type: "handlerEnded"; readonly hasFailed: boolean } & Delivery
+  /** The member passes this record to `commit`, which can then leave out older ones with its key. */
+  | { readonly type: "commitRequested" } & Delivery
   /** Records may be delivered again, because a transaction has failed. */
   | { readonly type: "rewound"; readonly client: string }
   | {
@@ -115,12 +126,23 @@ export type Observation =
     readonly client: string;
     readonly group: string;
     readonly offset: number;
-    /** Whether the position was at `offset` or later, so that earlier records still have to finish. */
+    /**
+     * Whether `offset` is at most the position, or the offset after a delivered record. Earlier records
+     * then still have to finish. Record `finished` first for a record that the seek gives up.
+     */
     readonly isBack?: boolean;
   } & Partition
   /** Record `closed` before the call of `close`. */
   | { readonly type: "closed" | "crashed"; readonly client: string }
+  /** A second `close` has shortened the time limit, so that the records in progress may outlast it. */
+  | { readonly type: "hurried"; readonly client: string }
   // Brokers.
+  /** From now on, nothing fails. */
+  | { readonly type: "calm" }
+  /** A tool has set the offset of a group without members. Every record from there on is due again. */
+  | { readonly type: "reset"; readonly group: string; readonly offset: number } & Partition
+  /** Retention has deleted the records before this offset. The `Log` still has them. */
+  | { readonly type: "expired"; readonly offset: number } & Partition
   /** The coordinator has this offset. It can be recorded late, as by polling, but never early. */
   | { readonly type: "committed"; readonly group: string; readonly offset: number } & Partition
   /** The test has cut the log back from `endOffset` to `offset`. */
@@ -204,6 +226,7 @@ export interface Violation {
     | "twoOwners"
     | "startedEarly"
     | "startedLate"
+    | "idleHandler"
     | "tooManyHandlers"
     | "wrongDeliveryCount"
     | "wrongCause";

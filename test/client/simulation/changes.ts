@@ -49,9 +49,7 @@ function deleteTopic(world: World, duration: "temporary" | "permanent") {
   const { cluster, random } = world;
   const topic = random.one([INPUT, INPUT, INPUT, OUTPUT, OTHER] as const);
   const count = cluster.topic(topic)?.partitions.length;
-  // After a seek or a truncation, the checker could not tell which topic an offset refers to.
-  const isSpared = world.hasSought || world.events.some(({ type }) => type === "truncated");
-  if (count === undefined || topic === INPUT && isSpared) return;
+  if (count === undefined || topic === INPUT && !world.mayDeleteInput) return;
   const causes = [ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.UNKNOWN_TOPIC_ID];
   const stops = topic === INPUT ? READERS : [];
   const obstacle = { clients: USERS[topic], topic, causes, stops, graceMs: { loop: GRACE_MS } };

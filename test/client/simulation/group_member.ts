@@ -1,13 +1,9 @@
 // The application that processes records. It uses every kind of loop, ordering and acknowledgement,
 // and another one after each failure.
 
-import {
-  ClientError,
-  type Consumer,
-  type ConsumerOptions,
-  type ConsumerRecord,
-} from "../../../mod.ts";
-import type { Ordering } from "../history/history.ts";
+import type { Consumer, ConsumerOptions, ConsumerRecord } from "../../../mod.ts";
+import type { Expectation, Ordering } from "../history/history.ts";
+import type { UnevenWork } from "./uneven_work.ts";
 import {
   ApplicationError,
   connectMember,
@@ -20,14 +16,19 @@ import { GROUP, type Process, type World } from "./world.ts";
 
 type Records = readonly ConsumerRecord[];
 
+const RETRY_DELAYS_MS = [0, 0, 5, 200, 200, 1_000, 3_000, 20_000];
+
 /** Processes records, and commits automatically or by hand. */
 export function consume(world: World, options: ConsumerOptions): Promise<void> {
   return supervise(world, "consumer", async (process) => {
     const enableAutoCommit = world.isUndisturbed ||
       world.choose("commits", ["auto", "auto", "manual"]) === "auto";
     const acknowledgementMode = world.choose("acknowledgement", ["implicit", "explicit"]);
-    const own = { ...options, enableAutoCommit, acknowledgementMode };
-    const member = new Member(world, process, await connectMember(world, process, own), own);
+    const uneven = world.unevenWork?.chooseLimits();
+    const own = { ...options, ...uneven?.options, enableAutoCommit, acknowledgementMode };
+    const consumer = await connectMember(world, process, own, uneven?.limits);
+    const member = new Member(world, process, consumer, own, uneven?.expectation);
+    void world.unevenWork?.watchMemory(process, consumer, own.fetchMaxBytes!);
     void (async () => {
       while (!enableAutoCommit && process.isRunning) {
         await process.sleep(4_000).then(() => member.commit());
@@ -51,12 +52,20 @@ class Member {
   readonly #isExplicit: boolean;
   readonly #commitPercent: number;
   readonly #retryPercent: number;
+  readonly #expectation: Expectation | undefined;
   readonly #deliveries = new Map<ConsumerRecord, number>();
   #isReadingAhead = false;
   /** Whether a loop that reads ahead is waiting for its next item, or was when it ended. */
   #isRequesting = false;
 
-  constructor(world: World, process: Process, consumer: Consumer, options: ConsumerOptions) {
+  constructor(
+    world: World,
+    process: Process,
+    consumer: Consumer,
+    options: ConsumerOptions,
+    expectation: Expectation | undefined,
+  ) {
+    this.#expectation = expectation;
     this.#world = world;
     this.#process = process;
     this.#consumer = consumer;
@@ -67,7 +76,8 @@ class Member {
 
   async runLoop(): Promise<void> {
     const consumer = this.#consumer;
-    const loop = this.#world.choose("loop", [
+    const prefersForEach = this.#world.unevenWork && this.#world.random.chance(70);
+    const loop = prefersForEach ? "forEach" : this.#world.choose("loop", [
       "records",
       "batches",
       "forEach",
@@ -86,17 +96,17 @@ class Member {
 
   /** Returns whether it has succeeded. */
   commit(finished?: ConsumerRecord): Promise<boolean> {
+    if (finished) this.#process.record({ type: "commitRequested", ...this.#describe(finished) });
     return this.#consumer.commit(finished).then(() => true, (error) => {
-      if (!(error instanceof ClientError)) {
-        this.#world.reportProblem(`commit has failed: ${error.stack}`);
-      }
+      this.#process.checkCommitError(error);
       return false;
     });
   }
 
   async #forEach(): Promise<void> {
     const world = this.#world;
-    const name = world.choose("ordering", [
+    const prefersKey = world.unevenWork && world.random.chance(40);
+    const name = prefersKey ? "key" : world.choose("ordering", [
       "default",
       "partition",
       "key",
@@ -105,10 +115,8 @@ class Member {
       "unordered",
     ]);
     const ordering = name === "default" ? undefined : name;
-    const concurrency = world.random.one([1, 3, 3, 8, 50]);
-    // A rebalance waits only a few seconds for acknowledgements, which a busy key can exceed.
-    const mayRepeat = world.isUndisturbed && ordering === "key";
-    const acknowledgesLater = this.#isExplicit && !mayRepeat && world.random.chance(60);
+    const concurrency = world.random.one(world.unevenWork ? [3, 8, 50, 200] : [1, 3, 3, 8, 50]);
+    const acknowledgesLater = this.#isExplicit && world.random.chance(60);
     this.#recordLoop(ordering ?? (this.#isExplicit ? "delivery" : "partition"), concurrency);
     await this.#consumer.forEach(async (record) => {
       const records = this.#receive([record]);
@@ -157,14 +165,15 @@ class Member {
     const consumer = this.#consumer;
     const { random } = world;
     const last = records.at(-1)!;
-    await work(world, process);
+    if (!world.unevenWork) await work(world, process);
+    else if (!await this.#workUnevenly(world.unevenWork, records)) return;
     const isRetried = world.phase === "faults" && random.chance(this.#retryPercent);
     // Otherwise a record could be on its way to the loop, and appear to follow the retry or the seek.
     if (this.#isReadingAhead && (isRetried || world.hasHabit("seeks"))) await process.sleep(1);
     const retried = isRetried ? records.filter((it) => it === last || random.chance(50)) : [];
     if (isRetried) this.#retry(retried);
     const finished = records.filter((it) => !retried.includes(it));
-    for (const it of finished) process.record({ type: "finished", ...this.#describe(it) });
+    this.#recordFinished(finished);
     // Neither this nor the commit may finish a delivery that `retry` has ended.
     if (this.#isExplicit) consumer.acknowledge(random.chance(50) ? records : finished);
     const isReplayed = (maybeSeek(world, process, consumer, last, 10) ?? Infinity) <= last.offset;
@@ -181,8 +190,48 @@ class Member {
     void process.sleep(random.below(5_000)).then(() => consumer.resume(paused));
   }
 
-  #retry(records: Records): void {
-    const delayMs = this.#world.random.one([0, 0, 5, 200, 200, 1_000, 3_000, 20_000]);
+  /** Returns whether all records have succeeded. Otherwise it has settled them. */
+  async #workUnevenly(unevenWork: UnevenWork, records: Records): Promise<boolean> {
+    const world = this.#world;
+    const process = this.#process;
+    const durationMs = unevenWork.chooseDurationMs(records[0]!);
+    // Otherwise a record could be on its way to the loop, and appear to follow the retry or the seek.
+    if (durationMs > 0 || this.#isReadingAhead) await process.sleep(durationMs);
+    if (!world.isUndisturbed && world.random.chance(10)) {
+      await work(world, process);
+      if (this.#isReadingAhead) await process.sleep(1);
+    }
+    for (const [i, record] of records.entries()) {
+      const outcome = unevenWork.chooseOutcome(record);
+      if (outcome === "finish") continue;
+      world.seen.add(`outcome:${outcome}`);
+      this.#recordFinished(records.slice(0, i));
+      if (this.#isExplicit) this.#consumer.acknowledge(records.slice(0, i));
+      if (outcome === "retry") {
+        this.#retry(records.slice(i), world.random.one([1_000, 4_000, 8_000]));
+      } else this.#seekTo(record, outcome);
+      return false;
+    }
+    return true;
+  }
+
+  /** Seeks as a handler does that knows only its own record. */
+  #seekTo(record: ConsumerRecord, outcome: "repeat" | "skip"): void {
+    if (record.signal.aborted) return;
+    if (outcome === "skip") this.#recordFinished([record]);
+    const { client, group, topic, partition } = this.#describe(record);
+    const offset = record.offset + (outcome === "skip" ? 1n : 0n);
+    const target = { topic, partition, offset: Number(offset), isBack: true };
+    this.#world.hasSought = true;
+    this.#process.record({ type: "sought", client, group, ...target });
+    this.#consumer.seek(record, offset);
+  }
+
+  #recordFinished(records: Records): void {
+    for (const it of records) this.#process.record({ type: "finished", ...this.#describe(it) });
+  }
+
+  #retry(records: Records, delayMs = this.#world.random.one(RETRY_DELAYS_MS)): void {
     this.#world.note(records.length > 1 ? "retry:batch" : "retry:record");
     for (const it of records) {
       this.#process.record({ type: "retried", ...this.#describe(it), delayMs });
@@ -205,7 +254,8 @@ class Member {
 
   #recordLoop(ordering: Ordering, concurrency?: number): void {
     const client = this.#process.name;
-    const loop = { ordering, concurrency, followsCancellation: this.#isRequesting };
+    const expectation = this.#expectation;
+    const loop = { ordering, concurrency, expectation, followsCancellation: this.#isRequesting };
     this.#isRequesting = false;
     this.#process.record({ type: "loopStarted", client, group: GROUP, ...loop });
   }

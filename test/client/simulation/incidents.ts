@@ -104,6 +104,25 @@ async function takeDown(world: World, how: "stop" | "freeze"): Promise<void> {
   end();
 }
 
+/**
+ * Cuts a partition of the input topic back, and returns whether it has. Kafka's transactions do not
+ * survive an unclean election, so runs that have them are spared. So are those with seeks, a deleted
+ * input or a share group, in which the checker could not tell what an offset means.
+ */
+export function truncate(world: World, partition: number, wantedOffset: number): boolean {
+  const { cluster } = world;
+  if (world.hasSought || world.hasDeleted(INPUT) || world.reader === "share") return false;
+  const { log, leaderId } = cluster.topic(INPUT)!.partitions[partition]!;
+  if (world.transactionalIds.length > 0 || leaderId < 0) return false;
+  const { records } = world.readLog({ topic: INPUT, partition });
+  const endOffset = Number(log.endOffset);
+  const offset = Number(cluster.truncate(INPUT, partition, BigInt(wantedOffset)));
+  const removed = records.filter((record) => record.offset >= offset);
+  world.hasReplacedRecords = true;
+  world.record({ type: "truncated", topic: INPUT, partition, offset, endOffset, removed });
+  return true;
+}
+
 export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
   error(world) {
     const [api, errorCode] = [pickApi(world), world.random.one(RETRIABLE_CODES)];
@@ -179,8 +198,8 @@ export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
   closedClient: inProcess((process, { random }) => process.close(random.one([0, 500, 10_000]))),
   /** A member gets a backlog, and another one may be restarted while it is busy with that. */
   async busyGroup(world) {
-    const { random, cluster, processes } = world;
-    const members = [...processes].filter(({ role }) => role === "consumer");
+    const { random, cluster } = world;
+    const members = world.listMembers();
     if (members.length === 0) return;
     for (const { index, leaderId } of cluster.topic(INPUT)?.partitions ?? []) {
       if (leaderId >= 0) world.append(index, random.one([0, 8, 25]));
@@ -204,22 +223,10 @@ export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
     const key = random.one([GROUP, GROUP, ...transactionalIds]);
     cluster.setCoordinator(key, random.one(cluster.brokers).node.nodeId);
   },
-  /**
-   * Kafka's transactions do not survive an unclean election, so runs that have them are spared. So
-   * are those with seeks, a deleted input or a share group, in which the checker could not tell what
-   * an offset means.
-   */
   truncatedLog(world) {
     const { cluster, random } = world;
-    if (world.hasSought || world.hasDeleted(INPUT) || world.reader === "share") return;
-    const { index: partition, log, leaderId } = random.one(cluster.topic(INPUT)!.partitions);
-    if (world.transactionalIds.length > 0 || leaderId < 0) return;
-    const { records } = world.readLog({ topic: INPUT, partition });
-    const endOffset = Number(log.endOffset);
-    const wanted = BigInt(Math.max(endOffset - 1 - random.below(8), 0));
-    const offset = Number(cluster.truncate(INPUT, partition, wanted));
-    const removed = records.filter((record) => record.offset >= offset);
-    world.record({ type: "truncated", topic: INPUT, partition, offset, endOffset, removed });
+    const { index, log } = random.one(cluster.topic(INPUT)?.partitions ?? []) ?? {};
+    if (log) truncate(world, index!, Math.max(Number(log.endOffset) - 1 - random.below(8), 0));
   },
   /** A broker forgets only producers that have been idle for longer than any retry. */
   async expiredProducers(world) {

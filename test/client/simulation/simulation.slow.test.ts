@@ -30,6 +30,11 @@ const EXPECTED = [
     fetch:incremental fetch:idle fetch:forgotten fetch:follower sessionSlots:0 sessionSlots:1
     rack:none lease:short lease:long lag:inSync lag:outOfSync unreachable:down unreachable:blackHole
     tail:pause tail:seek tail:recreate
+    keys:skewed keys:distinct durations:thousandfold poison:retried poison:skipped link:slow
+    batchLength:1 batchLength:60 fetchMaxBytes:6000 maxRecordsAhead:5 maxUnfinishedBytes:30000
+    outcome:retry outcome:repeat outcome:skip event:abandoned event:stalled
+    deployment:overlapping deployment:closedTwice deployment:hurried
+    commit:metadata reset:plain reset:withMetadata
     share:implicit share:explicit shareLoop:records shareLoop:forEach renewal:on renewal:off
     handlers:fast handlers:medium handlers:slow shareHandlerThrew shareCloseFailed event:lockLost
     handlers:uneven shareRestarted shareLink:slow shareLimits:low

@@ -12,8 +12,10 @@ import { CHANGES } from "./changes.ts";
 import { FETCH_INCIDENTS } from "./fetch_incidents.ts";
 import { consume } from "./group_member.ts";
 import { INCIDENTS, SHARE_INCIDENTS } from "./incidents.ts";
+import { OFFSET_INCIDENTS } from "./offset_incidents.ts";
 import { WorkQueue } from "./share_worker.ts";
 import { Tail } from "./tail.ts";
+import { UNEVEN_INCIDENTS } from "./uneven_work.ts";
 import { chooseMember, copy, MODES, produce, PROTOCOLS } from "./workloads.ts";
 import { GROUP, INPUT, OUTPUT, World } from "./world.ts";
 
@@ -28,14 +30,25 @@ export interface Run {
 /** The slow suite runs the seeds up to this one, and the deep suite those after it. */
 export const LAST_CI_SEED = 360;
 
+/** Every seed that is a multiple of this one has a group with uneven work. */
+const UNEVEN_PERIOD = 6;
+
 const FAULT_PHASE_MS = 30_000;
+/** By then, the requests on broken connections have timed out, and their backoffs have ended. */
+const AFTERMATH_MS = 40_000;
 /** It covers `metadataMaxAgeMs`, after which even a member without partitions notices a change. */
 const MAX_RECOVERY_MS = 400_000;
 
 /** These matter only if they meet a consumer at the right moment. */
 const FREQUENT_CHANGES = ["recreatedTopic", "recreatedTopic", "seeks"];
 
-export const ALL_INCIDENTS = { ...INCIDENTS, ...FETCH_INCIDENTS, ...SHARE_INCIDENTS };
+export const ALL_INCIDENTS = {
+  ...INCIDENTS,
+  ...FETCH_INCIDENTS,
+  ...SHARE_INCIDENTS,
+  ...UNEVEN_INCIDENTS,
+  ...OFFSET_INCIDENTS,
+};
 /** The incidents that state for how long they may delay a record. */
 const TIMED_INCIDENTS = [...Object.keys(FETCH_INCIDENTS), "leaderMove", "stoppedBroker"];
 
@@ -106,10 +119,29 @@ export function createPlan(seed: number) {
     incidents: pick([2, 4, 8, 20], Object.keys(INCIDENTS)),
     changes: pick([0, 0, 1, 2, 3, 5], [...Object.keys(CHANGES), ...FREQUENT_CHANGES]),
     isUndisturbed: false,
+    isUneven: false,
+    // Only for uneven work.
+    maySeek: true,
     // Only for a share group.
     handlers: "fast" as "fast" | "medium" | "slow" | "uneven",
     renewsLocks: true,
   };
+  if (seed % UNEVEN_PERIOD === 0) {
+    const incidents = [...Object.keys(UNEVEN_INCIDENTS), "deployment"];
+    const uneven = { ...plan, reader: "group" as Reader, isUneven: true };
+    // A handover would hide that a partition starves.
+    const alone = { memberCount: 1, incidents: ["backlog", "outage", "outage"] };
+    if (random.chance(15)) return { ...uneven, ...UNDISTURBED, ...alone };
+    if (random.chance(30)) return { ...uneven, ...UNDISTURBED, incidents };
+    if (random.chance(25)) {
+      const changes = plan.changes.filter((it) => FREQUENT_CHANGES.includes(it));
+      return { ...uneven, incidents: [...incidents, ...plan.incidents.slice(0, 4)], changes };
+    }
+    // A run that has sought is spared most of these.
+    const own = pick([1, 2, 4], ["replacedRecords", ...Object.keys(OFFSET_INCIDENTS)]);
+    incidents.push(...own, ...own, ...pick([0, 1], ["crashedClient", "leaderMove"]));
+    return { ...uneven, modes: [], incidents, changes: [], maySeek: false };
+  }
   if (plan.reader === "none" && random.chance(80)) {
     const share = {
       ...plan,
@@ -164,7 +196,7 @@ async function runPhases(
     const options = { ...chooseMember(world, protocol), isolationLevel } as const;
     if (reader === "copy") world.transactionalIds.push(world.createId("copier"));
     const transactionalId = world.transactionalIds.at(-1)!;
-    await world.sleep(random.one([1, 1, 5_000, 20_000]));
+    await world.sleep(random.one([1, 1, 5_000, plan.isUneven ? 1 : 20_000]));
     if (queue) await queue.runMember();
     else if (reader === "copy") await copy(world, options, transactionalId);
     else await consume(world, options);
@@ -175,7 +207,8 @@ async function runPhases(
   const isCoordinatorSafe = !plan.incidents.some((it) => /unreachable|stopped/.test(it));
   if (tail) members.push(tail.run(isCoordinatorSafe && random.chance(50)));
 
-  const intervalMs = isUndisturbed ? 4_000 : random.one([1_000, 2_500, 6_000]);
+  if (isUndisturbed && plan.isUneven) world.record({ type: "calm" });
+  const intervalMs = isUndisturbed || plan.isUneven ? 4_000 : random.one([1_000, 2_500, 6_000]);
   // The delays that overlapping incidents allow add up, and hide more.
   const mayOverlap = !tail || random.chance(25);
   const incidents: unknown[] = [];
@@ -205,8 +238,18 @@ async function runPhases(
     if (stall && !world.permanent) return `a client stays stalled: ${stall.message}`;
     return queue ? queue.findUnconsumed() : findUnconsumed(world, groups[0]!, isLastCheck);
   };
-  const deadlineMs = clock.nowMs() + MAX_RECOVERY_MS;
-  while (findUnfinished() && clock.nowMs() < deadlineMs) await world.sleep(3_000);
+  const waitForProgress = async () => {
+    const deadlineMs = clock.nowMs() + MAX_RECOVERY_MS;
+    while (findUnfinished() && clock.nowMs() < deadlineMs) await world.sleep(3_000);
+  };
+  await waitForProgress();
+  // The faults must have left nothing behind, such as memory that is still counted.
+  if (world.unevenWork && !isUndisturbed && !findUnfinished() && random.chance(40)) {
+    await world.sleep(AFTERMATH_MS);
+    world.record({ type: "calm" });
+    await world.unevenWork.runOutage();
+    await waitForProgress();
+  }
   const unfinished = findUnfinished(true);
   if (unfinished) world.reportProblem(`There is no progress: ${unfinished}`);
   if (groups[0] && activeCount === 0) groups[0] = { ...groups[0], hasStopped: true };
@@ -229,7 +272,7 @@ function findUnconsumed(world: World, group: Group, isLastCheck: boolean): strin
     const last = world.readLog({ topic, partition }).records
       .filter(({ isCommitted }) => isCommitted || group.readsUncommitted).at(-1);
     const seeks = select(world.events, "sought").filter((it) => it.partition === partition);
-    if (!last || seeks.some(({ offset }) => offset > last.offset)) continue;
+    if (!last || seeks.some(({ offset, isBack }) => !isBack && offset > last.offset)) continue;
     const committed = world.cluster.offsets.get(GROUP, topic, partition)?.offset ?? 0n;
     const isFinished = isLastCheck ||
       world.events.some((it) =>

@@ -3,7 +3,6 @@
 
 import {
   ClientError,
-  connectConsumer,
   connectProducer,
   type Consumer,
   type ConsumerBatch,
@@ -13,12 +12,14 @@ import {
   type ProducerOptions,
   type Transaction,
 } from "../../../mod.ts";
+import { connectWithLimits } from "../../../codec/client/consumer/consumer.ts";
+import type { Limits } from "../../../codec/client/consumer/shared/memory_budget.ts";
 import type { RebalanceListener } from "../../../codec/client/consumer/options.ts";
 import {
   compressSnappy,
   decompressSnappy,
 } from "../../../codec/protocol/records/compression/snappy.ts";
-import type { Partition } from "../history/history.ts";
+import { type Partition, select } from "../history/history.ts";
 import {
   GROUP,
   INPUT,
@@ -51,7 +52,8 @@ export async function supervise(
   run: (process: Process) => Promise<boolean | void>,
 ): Promise<void> {
   for (let isDone = false; !isDone && world.phase !== "end";) {
-    const process = new Process(world, role);
+    while (role === "consumer" && world.isGroupStopped) await world.sleep(100);
+    const process = new Process(world, role, world.unevenWork?.latencyMs);
     try {
       isDone = await run(process) === true;
     } catch (error) {
@@ -276,6 +278,7 @@ export function connectMember(
   world: World,
   process: Process,
   own: ConsumerOptions,
+  limits: Partial<Limits> = {},
 ): Promise<Consumer> {
   const { random } = world;
   const listen =
@@ -305,8 +308,8 @@ export function connectMember(
     onPartitionsLost: listen("lost"),
     ...own,
   };
-  world.trace(() => `${process.name} connects with ${toJson(options)}`);
-  return process.connect((common) => connectConsumer({ ...common, ...options }));
+  world.trace(() => `${process.name} connects with ${toJson({ ...options, ...limits })}`);
+  return process.connect((common) => connectWithLimits({ ...common, ...options }, limits));
 }
 
 /** Goes back or forward to any offset in the log, with a probability of `percent` %, and returns it. */
@@ -323,14 +326,47 @@ export function maybeSeek(
   if (!current) return;
   const endOffset = Number(cluster.topic(topic)!.partitions[partition]!.log.endOffset);
   const offset = random.chance(20) ? 0 : Math.max(endOffset - random.below(20), 0);
+  const direction = findDirection(world, process, partition, current.position, offset);
+  if (!direction) return;
   world.hasSought = true;
   if (current.position === undefined) world.note("seek:first");
   else world.note(offset < current.position ? "seek:back" : "seek:forward");
-  const isBack = current.position !== undefined && offset <= current.position;
-  const target = { topic, partition, offset, isBack };
+  const target = { topic, partition, offset, isBack: direction === "back" };
   process.record({ type: "sought", client: process.name, group: GROUP, ...target });
   consumer.seek({ topic, partition }, offset === 0 && random.chance(50) ? "start" : BigInt(offset));
   return offset;
+}
+
+/**
+ * Returns whether a seek keeps the unfinished records before its target (`"back"`) or drops them. It
+ * returns `undefined` if that depends on which records the consumer takes to be in progress.
+ */
+function findDirection(
+  { events }: World,
+  { name }: Process,
+  partition: number,
+  position: bigint | undefined,
+  target: number,
+): "back" | "forward" | undefined {
+  const unfinished = new Set<number>();
+  // The offsets after the highest delivered record, and after the highest since the last seek.
+  let [end, recentEnd] = [-1, -1];
+  for (const it of select(events, "assigned", "sought", "rewound", "delivered", "finished")) {
+    if (it.client !== name || "partition" in it && it.partition !== partition) continue;
+    if (it.type === "delivered") {
+      unfinished.add(it.offset);
+      [end, recentEnd] = [Math.max(end, it.offset + 1), Math.max(recentEnd, it.offset + 1)];
+    } else if (it.type === "finished") unfinished.delete(it.offset);
+    else if (it.type !== "assigned") recentEnd = -1;
+    else if (it.partitions.some((it) => it.partition === partition)) {
+      unfinished.clear();
+      end = recentEnd = -1;
+    }
+  }
+  // Such a seek gives up the record before its target, unless that is in progress.
+  if (target >= recentEnd && unfinished.has(target - 1)) return undefined;
+  if (target <= Math.max(Number(position ?? -1), recentEnd)) return "back";
+  return target > end ? "forward" : undefined;
 }
 
 /** Returns the options of one member, which it keeps when it restarts. */

@@ -33,6 +33,7 @@ import {
 } from "../history/history.ts";
 import { watchFetches } from "./fetches.ts";
 import type { Plan } from "./simulation.ts";
+import { UnevenWork } from "./uneven_work.ts";
 
 export const INPUT = "in";
 export const OUTPUT = "out";
@@ -95,6 +96,11 @@ export class World {
   hasSought = false;
   /** Whether nothing fails, and members only come and go. */
   readonly isUndisturbed: boolean;
+  readonly unevenWork: UnevenWork | undefined;
+  /** No member starts while it is set. */
+  isGroupStopped = false;
+  /** Whether an offset in the input topic can have meant different records at different times. */
+  hasReplacedRecords = false;
   /** The obstacle that stays, and the roles that it stops. */
   permanent: { readonly id: string; readonly stops: readonly Role[] } | undefined;
   /** The users that can log in. The brokers ask for a login only if a change needs that. */
@@ -110,6 +116,8 @@ export class World {
   readonly #trace: ((line: string) => void) | undefined;
   readonly #maxMessageBytes: number;
   readonly #deletedTopics: FakeTopic[] = [];
+  /** The records that retention has deleted from each log. */
+  readonly #expired = new Map<object, readonly LogRecord[]>();
   #nextId = 0;
 
   constructor(seed: number, plan: Plan, trace?: (line: string) => void) {
@@ -138,16 +146,25 @@ export class World {
       seed,
     });
     // With so many partitions, each fetch session has idle ones.
-    const isWide = reader === "tail" || random.chance(10);
+    const isWide = reader === "tail" || random.chance(plan.isUneven ? 30 : 10);
     this.createTopic(INPUT, (isWide ? 7 : 1) + random.below(4));
     for (const name of [OUTPUT, OTHER]) this.createTopic(name, 1 + random.below(4));
     this.#observeFollowers();
     this.#observeCoordinators();
+    this.unevenWork = plan.isUneven ? new UnevenWork(this, plan) : undefined;
   }
 
-  /** Whether an offset in the input topic can have meant different records at different times. */
-  get hasReplacedRecords(): boolean {
-    return this.events.some((it) => it.type === "truncated") || this.hasDeleted(INPUT);
+  /** After a seek or a truncation, the checker could not tell which topic an offset refers to. */
+  get mayDeleteInput(): boolean {
+    return !this.hasSought && !this.events.some(({ type }) => type === "truncated");
+  }
+
+  get hasExpiredRecords(): boolean {
+    return this.#expired.size > 0;
+  }
+
+  listMembers(): Process[] {
+    return [...this.processes].filter(({ role }) => role === "consumer");
   }
 
   hasDeleted(topic: string): boolean {
@@ -168,7 +185,17 @@ export class World {
   deleteTopic(topic: string): void {
     this.#deletedTopics.push(this.cluster.topic(topic)!);
     this.cluster.deleteTopic(topic);
+    this.hasReplacedRecords ||= topic === INPUT;
     this.record({ type: "deleted", topic });
+  }
+
+  /** Deletes the start of a partition of the input topic, which must have no transactions. */
+  expire(partition: number, offset: number): void {
+    const { log } = this.cluster.topic(INPUT)!.partitions[partition]!;
+    const { records } = this.readLog({ topic: INPUT, partition });
+    log.deleteBefore(BigInt(offset));
+    this.#expired.set(log, records.filter((it) => it.offset < log.batches[0]!.baseOffset));
+    this.record({ type: "expired", topic: INPUT, partition, offset });
   }
 
   limit(topic: string, maxMessageBytes: number): void {
@@ -190,15 +217,23 @@ export class World {
   }
 
   /** Writes records to the input topic without a producer, and returns their IDs. */
-  append(partition: number, count: number): string[] {
-    const records = Array.from({ length: count }, () => (
-      { partition, key: this.chooseKey(), value: this.createId("r") }
-    ));
-    for (const { key, value: id } of records) {
-      this.record({ type: "send", client: "operator", id, key });
-    }
+  append(
+    partition: number,
+    count: number,
+    { chooseKey = () => this.chooseKey(), padding = "" } = {},
+  ): string[] {
+    const sends = Array.from(
+      { length: count },
+      () => ({ key: chooseKey(), id: this.createId("r") }),
+    );
+    for (const send of sends) this.record({ type: "send", client: "operator", ...send });
+    const records = sends.map(({ key, id }) => ({
+      partition,
+      key,
+      value: `${id}  ${padding}`.trim(),
+    }));
     this.cluster.appendRecords(INPUT, records);
-    return records.map(({ value }) => value);
+    return sends.map(({ id }) => id);
   }
 
   /**
@@ -266,7 +301,7 @@ export class World {
   /** Reads a log, and decides from its markers which records are committed. */
   readLog({ topic, partition }: Partition, { partitions } = this.cluster.topic(topic)!): Log {
     const { log } = partitions[partition]!;
-    const records: LogRecord[] = [];
+    const records = [...this.#expired.get(log) ?? []];
     const open = new Map<bigint, LogRecord[]>();
     for (const batch of readBatches(log.read(0n))) {
       const { producerId, isTransactional } = batch;
@@ -311,6 +346,7 @@ export class World {
       for (const committed of offsets.list(GROUP).filter((it) => !known.has(it))) {
         const { topic, partition, offset } = committed;
         known.add(committed);
+        if (committed.metadata) this.note("commit:metadata", committed.metadata);
         this.record({ type: "committed", group: GROUP, topic, partition, offset: Number(offset) });
       }
     };
@@ -460,6 +496,14 @@ export class Process {
     this.#world.reportProblem(`${this.name} has failed: ${(error as Error).stack}`);
   }
 
+  /** A commit can fail for many reasons, but never because of its finished offsets. */
+  checkCommitError(error: unknown): void {
+    if (error instanceof ClientError && error.errorCode !== ErrorCode.OFFSET_METADATA_TOO_LARGE) {
+      return;
+    }
+    this.#world.reportProblem(`A commit of ${this.name} has failed: ${(error as Error).stack}`);
+  }
+
   /** Returns whether an error names a record that the application has indeed kept for too long. */
   #isOverdue({ reason, partition, offset }: ClientError): boolean {
     if (reason !== "NOT_ACKNOWLEDGED") return false;
@@ -537,11 +581,12 @@ export class Process {
     const world = this.#world;
     world.seen.add(`event:${event.type}`);
     world.trace(() => `${this.name} event ${event.type} ${event.message}`);
-    if (event.type === "offsetReset" && !world.hasReplacedRecords) {
+    if (event.type === "offsetReset" && !world.hasReplacedRecords && !world.hasExpiredRecords) {
       world.reportProblem(`${this.name} has reset an offset that the leader has: ${event.message}`);
     }
     if (!("error" in event)) return;
     world.seen.add(`errorCode:${event.error.errorCode}`);
+    if (event.type === "commitFailed") this.checkCommitError(event.error);
     if (event.error.sent === "maybe") this.record({ type: "interrupted", client: this.name });
   }
 }
