@@ -14,6 +14,8 @@ type Problem =
   | "reset an offset"
   | "is late"
   | "hot loop"
+  | "buffers too much"
+  | "A commit of"
   | "has left"
   | "too much memory"
   | "out of order";
@@ -42,6 +44,9 @@ const isUndisturbedShare = (plan: Plan) => isShare(plan) && plan.isUndisturbed;
 const isTail = ({ reader }: Plan) => reader === "tail";
 const has = ({ incidents, changes }: Plan, name: string) =>
   [...incidents, ...changes].includes(name);
+const isUneven = ({ isUneven }: Plan) => isUneven;
+const isCalm = (plan: Plan) => isUneven(plan) && plan.isUndisturbed;
+const deploysCalmly = (plan: Plan) => isCalm(plan) && has(plan, "deployment");
 const seeksInGroup = (plan: Plan) => isGroup(plan) && has(plan, "seeks");
 const readsDuring = (name: string) => (plan: Plan) => hasConsumer(plan) && has(plan, name);
 const sharesDuring = (name: string) => (plan: Plan) => isShare(plan) && has(plan, name);
@@ -84,15 +89,15 @@ export const BUGS: readonly Bug[] = [
   {
     name: "commits the position instead of the finished offset",
     file: "consumer/partition.ts",
-    correct: "this.unfinished.oldestOffset ?? this.buffer.position",
-    wrong: "this.buffer.position",
+    correct: "this.unfinished.oldestOffset ?? this.#buffer.position",
+    wrong: "this.#buffer.position",
     kinds: ["commitBeyondProcessed"],
     isRelevant: isGroup,
   },
   {
     name: "does not rewind after an aborted transaction",
-    file: "consumer/group/committer.ts",
-    correct: "last.offset >= partition.commitFloor",
+    file: "consumer/group/transaction_inputs.ts",
+    correct: "last.offset >= partition.commits.floor",
     wrong: "false",
     kinds: ["lost"],
     isRelevant: ({ reader }) => reader === "copy",
@@ -117,15 +122,15 @@ export const BUGS: readonly Bug[] = [
   {
     name: "delivers records after its session may have expired",
     file: "consumer/delivery/delivery.ts",
-    correct: "nowMs >= this.leaseEndMs",
-    wrong: "false",
+    correct: "nowMs < this.#leaseEndMs",
+    wrong: "true",
     kinds: ["twoOwners"],
     isRelevant: (plan) => hasConsumer(plan) && plan.memberCount > 1 && has(plan, "pausedHandler"),
   },
   {
     name: "does not check for truncation after a change of leader",
     file: "consumer/partition.ts",
-    correct: "this.leaderEpoch > this.validatedEpoch",
+    correct: "this.replicas.hasNewLeader",
     wrong: "false",
     kinds: ["skipped"],
     isRelevant: (plan) =>
@@ -142,8 +147,9 @@ export const BUGS: readonly Bug[] = [
   {
     name: "forgets the aborted transactions of the third buffered response",
     file: "consumer/fetching/fetch_buffer.ts",
-    correct: "{ records, abortedTransactions }",
-    wrong: "isShared ? { records, abortedTransactions } : { records }",
+    correct: "new ResponseBatches(fetched, this.#fetchOffset)",
+    wrong:
+      "new ResponseBatches(this.#responses[1] ? { records: fetched.records } : fetched, this.#fetchOffset)",
     kinds: ["abortedRead"],
     isRelevant: (plan) => plan.modes.includes("transactional") && readsDuring("slowReaders")(plan),
   },
@@ -157,7 +163,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "keeps its position when the topic is created again",
-    file: "consumer/fetching/fetcher.ts",
+    file: "consumer/fetching/positions.ts",
     correct: "topicId !== (partition.topicId ?? topicId)",
     wrong: "false",
     kinds: ["skipped"],
@@ -173,7 +179,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "retries a Fetch for ever although the topic is denied",
-    file: "consumer/fetching/fetcher.ts",
+    file: "consumer/fetching/responses.ts",
     correct: "isTransient(error) && !isCorrupt",
     wrong: "true",
     kinds: ["no progress"],
@@ -271,18 +277,10 @@ export const BUGS: readonly Bug[] = [
     isRelevant: isUndisturbed,
   },
   {
-    name: "leaves the records that wait for their key to the next owner",
-    file: "consumer/delivery/unfinished_records.ts",
-    correct: "next.offset >= endOffset",
-    wrong: "true",
-    kinds: ["duplicated"],
-    isRelevant: isUndisturbed,
-  },
-  {
     name: "does not wake its loop when a retry is due",
     file: "consumer/consumer.ts",
-    correct: "(onDue(), this.#delivery.notify())",
-    wrong: "onDue()",
+    correct: "clock.schedule(delayMs, () => { onDue(); this.#delivery.notify(); })",
+    wrong: "clock.schedule(delayMs, onDue)",
     kinds: ["startedLate"],
     isRelevant: isUndisturbed,
   },
@@ -304,32 +302,129 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "commits a record although an earlier one is unfinished",
-    file: "consumer/group/committer.ts",
-    correct: "oldestOffset < commitTarget",
-    wrong: "false",
+    file: "consumer/partition.ts",
+    correct: "this.#describeCommit(finishedOffset)",
+    wrong: "this.#describeCommit(target > finishedOffset ? target : finishedOffset)",
     kinds: ["commitBeyondProcessed"],
     isRelevant: isGroup,
   },
   {
     name: "drops the unfinished records before the target of a seek back",
     file: "consumer/partition.ts",
-    correct: "target > (position ?? target)",
-    wrong: "true",
+    correct: "target > deliveredEnd ? -1n : target",
+    wrong: "-1n",
     kinds: ["commitBeyondProcessed"],
     isRelevant: seeksInGroup,
   },
   {
     name: "accepts a transaction's input after an unfinished record",
-    file: "consumer/group/committer.ts",
+    file: "consumer/group/transaction_inputs.ts",
     correct: "offset >= nextOffset",
     wrong: "true",
     kinds: ["commitBeyondProcessed"],
     isRelevant: ({ reader }) => reader === "copy",
   },
   {
+    name: "commits no finished offsets",
+    file: "consumer/partition.ts",
+    correct: "[...this.unfinished.listCommittable(), ...unread]",
+    wrong: "unread",
+    kinds: ["duplicated"],
+    isRelevant: deploysCalmly,
+  },
+  {
+    name: "does not pass on the finished offsets that it has not read",
+    file: "consumer/partition.ts",
+    correct: "clipRanges(this.commits.inherited, this.position!)",
+    wrong: "[]",
+    kinds: ["duplicated"],
+    isRelevant: deploysCalmly,
+  },
+  {
+    name: "commits a record that is still in progress as finished",
+    file: "consumer/delivery/unfinished_records.ts",
+    correct: 'entry.isCommittable = entry.state === "finished"',
+    wrong: 'entry.isCommittable = entry.state === "finished" || entry.state === "started"',
+    kinds: ["skipped", "commitBeyondProcessed"],
+    isRelevant: isUneven,
+  },
+  {
+    name: "skips a finished offset without checking its leader epoch",
+    file: "consumer/group/commit_state.ts",
+    correct: "leaderEpoch === ranges[this.#nextIndex]!.leaderEpoch",
+    wrong: "true",
+    kinds: ["skipped", "commitBeyondProcessed"],
+    isRelevant: readsDuring("replacedRecords"),
+  },
+  {
+    name: "takes finished offsets from the metadata of another topic or partition",
+    file: "consumer/group/finished_offsets.ts",
+    correct: "`${FORMAT} ${hash(groupId)} ${topicId} ${partition} ${offset} `",
+    wrong: "`${FORMAT} ${hash(groupId)} ${offset} `",
+    kinds: ["skipped", "commitBeyondProcessed"],
+    isRelevant: readsDuring("restoredOffsets"),
+  },
+  {
+    name: "keeps the inherited finished offsets after a seek",
+    file: "consumer/group/commit_state.ts",
+    correct: "clipRanges(this.#inherited, 0n, offset)",
+    wrong: "this.#inherited",
+    kinds: ["skipped"],
+    isRelevant: (plan) => isUneven(plan) && plan.maySeek,
+    focus: { incidents: ["deployment"], changes: ["seeks"], isUndisturbed: false },
+  },
+  {
+    name: "fails a commit whose finished offsets the broker rejects",
+    file: "consumer/group/commit_metadata.ts",
+    correct: "longest === 0",
+    wrong: "true",
+    kinds: ["A commit of"],
+    isRelevant: readsDuring("rejectedMetadata"),
+  },
+  {
+    name: "releases a partition while a key waits for its acknowledgement",
+    file: "consumer/delivery/delivery.ts",
+    correct: "isDone() && !isPatient()",
+    wrong: "isDone()",
+    kinds: ["twoOwners"],
+    isRelevant: deploysCalmly,
+  },
+  {
+    name: "moves forward when a second handler seeks to its own record",
+    file: "consumer/partition.ts",
+    correct: "!this.#mayContinueBefore(position)",
+    wrong: "true",
+    kinds: ["skipped", "commitBeyondProcessed"],
+    isRelevant: (plan) => isUneven(plan) && plan.maySeek,
+  },
+  {
+    name: "reserves no memory for a partition's unfinished records",
+    file: "consumer/shared/memory_budget.ts",
+    correct: "total < limit / 2",
+    wrong: "total < limit",
+    kinds: ["idleHandler"],
+    isRelevant: isCalm,
+  },
+  {
+    name: "does not trim the buffers of partitions that wait",
+    file: "consumer/fetching/buffer_space.ts",
+    correct: "this.#trim(blocked, this.#assignment.budget.maxBufferedBytes / 2)",
+    wrong: "undefined",
+    kinds: ["idleHandler"],
+    isRelevant: isCalm,
+  },
+  {
+    name: "keeps whatever its responses contain",
+    file: "consumer/fetching/buffer_space.ts",
+    correct: "budget.bufferedBytes <= budget.maxBufferedBytes",
+    wrong: "true",
+    kinds: ["buffers too much"],
+    isRelevant: isUneven,
+  },
+  {
     name: "resets an offset that only a follower lacks",
-    file: "consumer/fetching/fetcher.ts",
-    correct: "this.#followers.abandon(partition, error, nowMs)",
+    file: "consumer/fetching/responses.ts",
+    correct: "followers.abandon(partition, error, nowMs)",
     wrong: "this.#handleError(partition, error)",
     kinds: ["reset an offset"],
     isRelevant: readsDuring("emptyFollower"),
@@ -384,7 +479,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "does not back off at an offset beyond a follower's high watermark",
-    file: "consumer/fetching/fetcher.ts",
+    file: "consumer/fetching/responses.ts",
     correct: "fetchOffset > end",
     wrong: "false",
     kinds: ["hot loop"],
