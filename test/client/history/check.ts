@@ -304,6 +304,12 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
         if (offset !== undefined && !isMisleading) {
           fail("commitBeyondProcessed", `but ${offset} is unfinished`);
         }
+        // Otherwise the ranges can be about the records that had these offsets before.
+        const ranges = truncations.length + namesakes.length === 0 ? event.finished ?? [] : [];
+        for (const { first, last } of ranges) {
+          const named = findUnfinished(last + 1, (it) => it >= first);
+          if (named !== undefined) fail("commitBeyondProcessed", `and names ${named} as finished`);
+        }
         // With two owners, one has lost the partition, and the commit is the other's.
         const [owed = []] = owners.size === 1 ? [...owners.values()].map((it) => it.owed) : [];
         const passed = [...owed].find((it) => it < cutBack(event.offset));

@@ -174,6 +174,12 @@ describe("checkHistory, for a handover", () => {
     expect(check([byKey, a0.all, a1.all, a1.commit, repeatOlder, commit(2)])).toEqual([]);
   });
 
+  it("finds a commit that names an unfinished record as finished", () => {
+    const naming = { ...commit(0), finished: [{ first: 2, last: 2 }] };
+    expect(check([byKey, retried, b2.all, naming])).toEqual([]);
+    expect(check([byKey, retried, b2.start, naming])).toEqual(["commitBeyondProcessed"]);
+  });
+
   it("requires every record again after a reset, and none that has expired", () => {
     const reset = { type: "reset", group: "g", ...HERE, offset: 0 } as const;
     const older = [handOver, next(0).all, next(1).all, commit(3)];

@@ -144,7 +144,13 @@ export type Observation =
   /** Retention has deleted the records before this offset. The `Log` still has them. */
   | { readonly type: "expired"; readonly offset: number } & Partition
   /** The coordinator has this offset. It can be recorded late, as by polling, but never early. */
-  | { readonly type: "committed"; readonly group: string; readonly offset: number } & Partition
+  | {
+    readonly type: "committed";
+    readonly group: string;
+    readonly offset: number;
+    /** The ranges of later records that its metadata calls finished. */
+    readonly finished?: readonly { readonly first: number; readonly last: number }[];
+  } & Partition
   /** The test has cut the log back from `endOffset` to `offset`. */
   | {
     readonly type: "truncated";

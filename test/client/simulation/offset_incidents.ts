@@ -86,11 +86,11 @@ export const OFFSET_INCIDENTS: Readonly<Record<string, (world: World) => unknown
   /** After an unclean election, new records get the offsets of finished ones. */
   replacedRecords: (world) =>
     atAnyTime(world, () => {
-      for (const { partition, start, offset, end } of listProgress(world)) {
-        // Without an epoch, an offset from a tool does not show that the log has changed before it.
+      for (const { partition, offset, end } of listProgress(world)) {
+        // It keeps the records before the committed offset, so that the metadata still applies.
         const wanted = offset + world.random.below(end - offset);
         const first = world.cluster.topic(INPUT)!.partitions[partition]!.log.batches
-          .find(({ baseOffset }) => baseOffset >= Math.max(wanted, start));
+          .find(({ baseOffset }) => baseOffset >= wanted);
         if (!first || !truncate(world, partition, Number(first.baseOffset))) continue;
         world.unevenWork!.append(partition, Math.min(end - Number(first.baseOffset), 40));
       }

@@ -1,5 +1,6 @@
 // The cluster, the client processes and the history of one run.
 
+import { decodeFinishedOffsets } from "../../../codec/client/consumer/group/finished_offsets.ts";
 import { isTransient } from "../../../codec/client/errors/client_error.ts";
 import {
   ClientError,
@@ -346,8 +347,13 @@ export class World {
       for (const committed of offsets.list(GROUP).filter((it) => !known.has(it))) {
         const { topic, partition, offset } = committed;
         known.add(committed);
-        if (committed.metadata) this.note("commit:metadata", committed.metadata);
-        this.record({ type: "committed", group: GROUP, topic, partition, offset: Number(offset) });
+        const { topicId } = this.cluster.topic(topic) ?? {};
+        const subject = { groupId: GROUP, topicId, partition, offset };
+        const finished = decodeFinishedOffsets(subject, committed.metadata)
+          .map(({ first, last }) => ({ first: Number(first), last: Number(last) }));
+        if (finished.length > 0) this.seen.add("commit:finishedOffsets");
+        const place = { topic, partition, offset: Number(offset) };
+        this.record({ type: "committed", group: GROUP, ...place, finished });
       }
     };
     const commit = offsets.commit.bind(offsets);
