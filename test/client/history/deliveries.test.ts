@@ -144,6 +144,11 @@ describe("checkHistory, for a handover", () => {
     expect(checkUndisturbed(byKey, retried, b2.all, handOver, next(2).all)).toEqual(["duplicated"]);
   });
 
+  it("accepts the repetition of a record that has overtaken an older one with its key", () => {
+    const first = [loop("unordered", 5), retried, a1.all, handOver];
+    expect(checkUndisturbed(first, next(0).all, next(1).all)).toEqual([]);
+  });
+
   it("finds a repetition by a later owner, unless one has sought meanwhile", () => {
     const first = [byKey, retried, b2.all, handOver];
     const back = [own("revoked", "d"), own("assigned"), deliver(2).all];

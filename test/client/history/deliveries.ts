@@ -97,9 +97,14 @@ export function checkDeliveries(
         break;
       case "revoked":
         for (const it of event.partitions) {
-          for (const [offset, delivery] of assignments.get(getName(client, it))?.deliveries ?? []) {
-            if (mayLeave(member!, delivery, atMs, hurried.has(client))) continue;
-            getHandedOver(it).add(offset);
+          const deliveries = [...assignments.get(getName(client, it))?.deliveries ?? []];
+          const leftKeys = new Set<Delivery["key"]>();
+          for (const [offset, delivery] of deliveries.sort(([a], [b]) => a - b)) {
+            const { key } = delivery;
+            // A record that has overtaken an older one with its key may be repeated with that one.
+            const isLeft = mayLeave(member!, delivery, atMs, hurried.has(client));
+            if (!isLeft && !leftKeys.has(key)) getHandedOver(it).add(offset);
+            else if (typeof key === "string") leftKeys.add(key);
           }
         }
         break;
