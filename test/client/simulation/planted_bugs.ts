@@ -156,8 +156,9 @@ export const BUGS: readonly Bug[] = [
   {
     name: "commits a record from before a seek back, and so skips the replay",
     file: "consumer/partition.ts",
-    correct: "this.restart({ offset: position, leaderEpoch: -1 }, position)",
-    wrong: "this.refetch(position)",
+    correct: "this.#moveForSeek(beforeSeek, { offset, leaderEpoch: -1 })",
+    wrong:
+      "(this.#moveForSeek(beforeSeek, { offset, leaderEpoch: -1 }), beforeSeek.origin.end = undefined, this.#origin = beforeSeek.origin)",
     kinds: ["passed a seek back"],
     isRelevant: seeksInGroup,
   },
@@ -311,7 +312,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "drops the unfinished records before the target of a seek back",
     file: "consumer/partition.ts",
-    correct: "target > deliveredEnd ? -1n : target",
+    correct: "isForward ? -1n : target.offset",
     wrong: "-1n",
     kinds: ["commitBeyondProcessed"],
     isRelevant: seeksInGroup,
@@ -327,15 +328,15 @@ export const BUGS: readonly Bug[] = [
   {
     name: "commits no finished offsets",
     file: "consumer/partition.ts",
-    correct: "[...this.unfinished.listCommittable(), ...unread]",
-    wrong: "unread",
+    correct: "unfinished.listCommittable(unread.length > 0)",
+    wrong: "[]",
     kinds: ["duplicated"],
     isRelevant: deploysCalmly,
   },
   {
     name: "does not pass on the finished offsets that it has not read",
     file: "consumer/partition.ts",
-    correct: "clipRanges(this.commits.inherited, this.position!)",
+    correct: "clipRanges(commits.inherited, unfinished.endOffset ?? finishedOffset)",
     wrong: "[]",
     kinds: ["duplicated"],
     isRelevant: deploysCalmly,
@@ -400,7 +401,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "reserves no memory for a partition's unfinished records",
     file: "consumer/shared/memory_budget.ts",
-    correct: "total < limit / 2",
+    correct: "total < this.budget.sharedUnfinishedBytes",
     wrong: "total < limit",
     kinds: ["idleHandler"],
     isRelevant: isCalm,
@@ -408,7 +409,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "does not trim the buffers of partitions that wait",
     file: "consumer/fetching/buffer_space.ts",
-    correct: "this.#trim(blocked, this.#assignment.budget.maxBufferedBytes / 2)",
+    correct: "this.#trim(blocked, this.#assignment.budget.sharedBufferBytes)",
     wrong: "undefined",
     kinds: ["idleHandler"],
     isRelevant: isCalm,
