@@ -130,6 +130,22 @@ describe("Backlogs", () => {
   }
 });
 
+describe("With a fetchMaxBytes below the size of a batch", () => {
+  scenario("the partitions of all brokers take turns", async (t) => {
+    for (const partition of range(0, 3)) t.append(30, partition, { bytes: 5_000 });
+    const reader = await t.start({ fetchMaxBytes: 1_000 }, () => t.sleep(10));
+    await t.until(() => reader.records.length >= 30, 2_000);
+    for (const it of range(0, 3)) expect(reader.offsets(it).length).toBeGreaterThanOrEqual(5);
+  }, { topics: [{ name: "orders", partitions: 3 }] });
+
+  scenario("no batch is fetched again and again while the loop is busy", async (t) => {
+    for (const partition of range(0, 3)) t.append(5, partition);
+    const reader = await t.start({ fetchMaxBytes: 3_000, maxPartitionFetchBytes: 100 }, hang);
+    await t.sleep(2_000);
+    expect(reader.requests("Fetch").length).toBeLessThan(30);
+  }, { topics: [{ name: "orders", partitions: 3 }] });
+});
+
 describe("Large batches that arrive in many idle partitions", () => {
   scenario("stay within fetchMaxBytes plus one, although no loop is running", async (t) => {
     const reader = await t.connect(BOTH);
@@ -290,14 +306,14 @@ describe("MemoryBudget", () => {
 
 describe("TurnOrder", () => {
   it("gives every other turn to a live partition", () => {
-    const turns = new TurnOrder<string>();
-    for (const it of "ab") turns.add(it);
-    for (const it of "XYZ") turns.addLive(it);
+    const turns = new TurnOrder<{ name: string }>();
+    for (const name of "ab") turns.add({ name });
+    for (const name of "XYZ") turns.addLive({ name });
     const order = range(0, 6).map(() => {
       const next = turns.find(() => true)!;
       turns.rotate(next);
-      if (next < "a") turns.delete(next);
-      return next;
+      if (next.name < "a") turns.delete(next);
+      return next.name;
     });
     expect(order.join("")).toBe("XaYbZa");
   });

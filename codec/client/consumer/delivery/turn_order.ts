@@ -4,10 +4,12 @@
  * They take turns, but every other turn goes to a partition that had been waiting for new records. So
  * a live record does not wait for a whole round of backlogs, and cannot hold those up either.
  */
-export class TurnOrder<Partition> {
+export class TurnOrder<Partition extends object> {
   readonly #partitions = new Set<Partition>();
   /** Those of them that have had no turn since their new records arrived. */
   readonly #live = new Set<Partition>();
+  readonly #lastTurns = new WeakMap<Partition, number>();
+  #turnCount = 0;
   #prefersLive = true;
 
   add(partition: Partition): void {
@@ -31,8 +33,14 @@ export class TurnOrder<Partition> {
     return undefined;
   }
 
+  /** Returns a number that is lower the longer ago a partition has had a turn. */
+  getLastTurn(partition: Partition): number {
+    return this.#lastTurns.get(partition) ?? 0;
+  }
+
   /** Moves a partition that has had its turn to the end. */
   rotate(partition: Partition): void {
+    this.#lastTurns.set(partition, ++this.#turnCount);
     const wasLive = this.#live.delete(partition);
     this.#prefersLive = !(wasLive && this.#prefersLive);
     if (this.#partitions.delete(partition)) this.#partitions.add(partition);

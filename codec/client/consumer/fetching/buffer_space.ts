@@ -13,6 +13,7 @@ import type { Assignment } from "../assignment.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
+import { RESPONSE_OVERHEAD } from "./fetch_buffer.ts";
 
 /** How long memory is short before buffers are trimmed. Fast handlers free the memory sooner. */
 const TRIM_DELAY_MS = 100;
@@ -40,8 +41,11 @@ export class BufferSpace {
     if (isTrimmed && !(isEmpty && this.#delivery.mayStart(partition))) return 0;
     const hasSpace = budget.fetchableBytes > 0 && bytes < maxPartitionFetchBytes;
     if (hasSpace || isEmpty && !partition.isBehind) return maxPartitionFetchBytes;
-    const mayUseReserve = isEmpty && partition.memory.batchFitsReserve;
-    return mayUseReserve ? Math.min(budget.reservedBytes, maxPartitionFetchBytes) : 0;
+    // A response that exceeds the reserve could be trimmed at once, and be fetched again.
+    const reservedBytes = budget.reservedBytes - RESPONSE_OVERHEAD;
+    const { batchBytes } = partition.memory;
+    const mayUseReserve = isEmpty && batchBytes > 0 && batchBytes <= reservedBytes;
+    return mayUseReserve ? Math.min(reservedBytes, maxPartitionFetchBytes) : 0;
   }
 
   /** Returns the size limit of a response from one of this many brokers. */
@@ -53,10 +57,12 @@ export class BufferSpace {
 
   /** Keeps the buffers within their limit plus one batch, if batches were larger than expected. */
   enforceLimit(): void {
-    const { budget } = this.#assignment;
+    const { budget, turnOrder } = this.#assignment;
     if (budget.bufferedBytes <= budget.maxBufferedBytes) return;
-    const [largest, ...others] = this.#listLarge();
-    if (largest) this.#trim(others, budget.maxBufferedBytes + largest.memory.batchBytes);
+    // The partition that has waited longest keeps its batch, so that each gets its turn in the end.
+    const [kept, ...others] = this.#listLarge()
+      .sort((a, b) => turnOrder.getLastTurn(a) - turnOrder.getLastTurn(b));
+    if (kept) this.#trim(others.reverse(), budget.maxBufferedBytes + kept.memory.batchBytes);
   }
 
   /** Checks a little later whether a partition is waiting for memory that others cannot use. */

@@ -13,7 +13,7 @@ import {
 } from "../shared/record.ts";
 
 /** Roughly what a response takes besides its records, so that many small ones are bounded too. */
-const RESPONSE_OVERHEAD = 4096;
+export const RESPONSE_OVERHEAD = 4096;
 /**
  * A view of a response keeps the bytes of all its partitions alive, so a partition that falls behind
  * copies its batches from further responses. A backlog fills the buffer with two, and needs no copy.

@@ -120,15 +120,13 @@ export class MemoryAccount {
     return this.#batchBytes * (this.#expansion ?? this.#totals.expansion);
   }
 
-  get batchFitsReserve(): boolean {
-    return this.#batchBytes > 0 && this.batchBytes <= this.budget.reservedBytes;
-  }
-
   /** After how many bytes it has to stop decoding further batches. It is 0 if it cannot start. */
   get decodableBytes(): number {
     const { mayDecode, maxBufferedBytes, bufferedBytes, reservedBytes } = this.budget;
     if (mayDecode) return Math.max(maxBufferedBytes * 3 / 4 - bufferedBytes, reservedBytes);
-    return this.batchFitsReserve && this.#decodedBytes < reservedBytes ? reservedBytes : 0;
+    return this.batchBytes <= reservedBytes && this.#decodedBytes < reservedBytes
+      ? reservedBytes
+      : 0;
   }
 
   /** Whether another record may leave its buffer. */
