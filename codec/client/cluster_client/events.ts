@@ -37,7 +37,10 @@ export type ClientEvent =
     | { readonly type: "dynamicConfig"; readonly detail: DynamicConfigEvent }
     /** A consumer has received partitions, or has finished with them and released them. */
     | { readonly type: "assigned" | "revoked"; readonly partitions: readonly TopicPartition[] }
-    /** It has released these partitions while a handler was running or an acknowledgement missing. */
+    /**
+     * It has released these partitions while a handler was running or an acknowledgement missing. A
+     * share consumer has released redeliveries that no handler has started.
+     */
     | { readonly type: "abandoned"; readonly partitions: readonly TopicPartition[] }
     /** Partitions were taken away before their offsets could be committed. */
     | {

@@ -126,6 +126,7 @@ export class SharePartition implements LockOwner {
     const locks = this.#settled.splice(0).filter(({ isLost }) => !isLost);
     // From now on, only the response can tell whether they were in time.
     for (const lock of locks) lock.expiresMs = Infinity;
+    this.#reportUnseen(locks);
     return {
       ranges: toRanges(locks, (lock) => lock.outcome!),
       handleResult: (error) => {
@@ -193,6 +194,23 @@ export class SharePartition implements LockOwner {
     const isFinished = ({ outcome }: Lock) => outcome && outcome !== AcknowledgeType.RELEASE;
     if (locks.some(isFinished)) this.#listener.onFailure(error);
     this.#context.tasks.notify();
+  }
+
+  /** Warns of the redeliveries that are released without a handler, as each could be the last. */
+  #reportUnseen(locks: readonly Lock[]): void {
+    const unseen = locks.filter(({ outcome, isRedelivery, isDelivered }) =>
+      !isDelivered && isRedelivery && outcome === AcknowledgeType.RELEASE
+    );
+    if (unseen.length === 0) return;
+    const offsets = toRanges(unseen, () => AcknowledgeType.RELEASE).map((it) =>
+      it.firstOffset === it.lastOffset ? it.firstOffset : `${it.firstOffset}-${it.lastOffset}`
+    );
+    const count = unseen.reduce((max, { deliveryCount }) => Math.max(max, deliveryCount), 0);
+    const message = `Released offset ${offsets.join(", ")} of ${formatPartition(this)} before a ` +
+      `handler could start, after up to ${count} deliveries. Kafka drops a record that has ` +
+      "reached share.delivery.count.limit. Use forEach(), and give close() enough time.";
+    const partitions = [{ topic: this.topic, partition: this.partition }];
+    this.#context.emit({ type: "abandoned", level: "warn", message, partitions });
   }
 }
 

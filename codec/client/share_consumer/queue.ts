@@ -5,6 +5,10 @@
 //    unseen. A redelivery starts before all others, even after a handler has thrown or `close` has
 //    begun. So that few have to, nothing is fetched ahead while a broker may have redeliveries.
 // 2. A first delivery that has waited for `MAX_WAIT_MS` is released, for an idle member to take.
+//
+// An iterator can be left at any record, and then starts no other. So it fetches only while it waits
+// with an empty buffer. Kafka sends a record's last delivery without others of its partition, which
+// makes that the next record to start.
 
 import { AcknowledgeType } from "../../protocol/enums.ts";
 import type { MemoryAccount, MemoryBudget } from "../consumer/shared/memory_budget.ts";
@@ -83,6 +87,15 @@ export class Queue extends RecordSource<Turn> {
     return this.#buffer.hasRedeliveries || this.#fetches.size > 0;
   }
 
+  /** An account stops at half of the limit. Redeliveries can have the rest, as they must start. */
+  get #hasRoom(): boolean {
+    return this.#account.mayTake || this.#buffer.hasRedeliveries && !this.#isFull;
+  }
+
+  get #isFull(): boolean {
+    return this.#budget.unfinishedBytes >= this.#budget.maxUnfinishedBytes;
+  }
+
   findUnacknowledged(): Lock | undefined {
     for (const lock of this.#unacknowledged.keys()) {
       if (lock.isOpen) return lock;
@@ -112,6 +125,8 @@ export class Queue extends RecordSource<Turn> {
     if (isEnding || this.findLimit() || this.#budget.fetchableBytes <= 0) return 0;
     let freeSlots = 0;
     for (const request of this.waiting) freeSlots += request.countFreeSlots();
+    const mayFetchEarly = loops.some((it) => it.hasHandler);
+    if (!mayFetchEarly && (freeSlots === 0 || bufferedCount > 0)) return 0;
     const slots = freeSlots + this.#turns.size;
     const soon = slots > 0 && mayPrefetch ? Math.floor(slots * PREFETCH_MS / this.#handlerMs) : 0;
     // One fast record says little about the next hundred.
@@ -175,10 +190,11 @@ export class Queue extends RecordSource<Turn> {
   async startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;
     this.#context.checkRequest("consume");
-    const hasEnded = () =>
-      request.isCancelled() && !(request.hasHandler && this.#mayHaveRedeliveries);
+    // The acknowledgements that would make room may come only after `forEach` has rejected.
+    const mayStartMore = () => this.#mayHaveRedeliveries && !(this.isIdle && this.#isFull);
+    const hasEnded = () => request.isCancelled() && !(request.hasHandler && mayStartMore());
     const canTake = () =>
-      this.#account.mayTake && this.#buffer.canTake(this.#isRestricted(request, clock.nowMs()));
+      this.#hasRoom && this.#buffer.canTake(this.#isRestricted(request, clock.nowMs()));
     this.#loops.add(request);
     this.waiting.add(request);
     try {
@@ -245,7 +261,7 @@ export class Queue extends RecordSource<Turn> {
   }
 
   #take(request: Request, nowMs: number): Job | undefined {
-    if (!this.#account.mayTake) return undefined;
+    if (!this.#hasRoom) return undefined;
     const job = this.#buffer.take(this.#isRestricted(request, nowMs), nowMs);
     if (!job) return undefined;
     job.lock.deliver(nowMs);

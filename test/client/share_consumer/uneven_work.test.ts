@@ -107,16 +107,25 @@ describe("a share consumer starts its redeliveries", () => {
       scenario(
         `and no others in close, with ${loop} in ${acknowledgementMode} mode`,
         async (site) => {
-          const worker = await connectToBacklog(site, { acknowledgementMode });
+          await configure(site);
+          site.append(60);
+          redeliver(site, [57, 58]);
+          const worker = await connect(site, { acknowledgementMode });
           const { consumer, records } = worker;
-          const handle = async (record: ConsumerRecord) => {
-            if (await worker.reachesBacklog(record)) consumer.close();
+          const handle = (record: ConsumerRecord) => {
+            if (record.offset === 57n) consumer.close();
             consumer.acknowledge(record);
           };
           if (loop === "forEach") await worker.read(handle);
-          else for await (const record of consumer) await handle(records[records.length] = record);
-          expect(worker.later()).toEqual(["57#2", "58#2"]);
-          expect(consumer.metrics()).toMatchObject({ recordsAccepted: 53, recordsReleased: 7 });
+          else for await (const record of consumer) handle(records[records.length] = record);
+          expect(worker.deliveries().slice(-2)).toEqual(["57#2", "58#2"]);
+          expect(records.length).toBeLessThan(60);
+          expect(consumer.metrics())
+            .toMatchObject({
+              recordsAccepted: records.length,
+              recordsReleased: 60 - records.length,
+            });
+          expect(worker.events("abandoned")).toEqual([]);
         },
         ONE_PARTITION,
       );
@@ -182,6 +191,63 @@ describe("a share consumer whose for await loop ends early", () => {
       expect(countUnseen(site, seen)).toBe(0);
     }, options);
   }
+
+  scenario("drops no record unseen when five workers leave one after another", async (site) => {
+    await configure(site);
+    const workers = await Promise.all(
+      range(0, 5).map(async () => {
+        const { consumer } = await connect(site);
+        let leave = () => {};
+        const closed = (async () => {
+          for await (const record of consumer) {
+            if (record.offset < 50n) continue;
+            await new Promise<void>((resolve) => leave = resolve);
+            consumer.acknowledge(record);
+            break;
+          }
+          await consumer.close();
+        })();
+        return { consumer, leave: () => (leave(), closed) };
+      }),
+    );
+    await site.sleep(10_000);
+    // Each worker has ten quick records, and then a slow one.
+    for (let i = 0; i < 11; i++) {
+      site.append(5);
+      await site.sleep(100);
+    }
+    site.append(1);
+    while (workers.length > 0) {
+      await site.sleep(100);
+      workers.sort((a, b) =>
+        a.consumer.metrics().bufferedBytes - b.consumer.metrics().bufferedBytes
+      );
+      await workers.pop()!.leave();
+    }
+    expect(await readRest(site)).toEqual(["55#1"]);
+  }, ONE_PARTITION);
+
+  scenario("has fetched many records at a time", async (site) => {
+    await configure(site);
+    site.append(1_000);
+    const { consumer, requests } = await connect(site);
+    for await (const { offset } of consumer) if (offset === 999n) break;
+    expect(requests("ShareFetch").length).toBeLessThan(30);
+  }, ONE_PARTITION);
+
+  scenario("names the redeliveries that it releases unseen", async (site) => {
+    await configure(site);
+    site.append(200);
+    redeliver(site, [100, 101, 102, 104]);
+    const { consumer, events } = await connect(site);
+    for await (const { offset } of consumer) if (offset === 100n) break;
+    await consumer.close();
+    expect(events("abandoned")).toMatchObject([{
+      level: "warn",
+      partitions: [{ topic: "orders", partition: 0 }],
+      message: expect.stringContaining("offset 101-102, 104 of orders-0"),
+    }]);
+  }, ONE_PARTITION);
 
   scenario("lets no new record overtake a redelivery from a slow broker", async (site) => {
     await configure(site);
@@ -339,6 +405,27 @@ describe("a share consumer's limits", () => {
       await site.until(() => records.length > 0);
       await site.sleep(400);
       expect(records.length).toBe(200);
+    }, ONE_PARTITION);
+  }
+
+  for (const [bytes, later] of [[30_000, [51n, 52n, 53n]], [60_000, [51n, 52n]]] as const) {
+    scenario(`let a failed forEach end, with redeliveries of ${bytes} bytes`, async (site) => {
+      await configure(site);
+      site.append(51);
+      redeliver(site, [51, 52, 53]);
+      const { consumer, read, records, events } = await connect(site, EXPLICIT, LIMITS);
+      const reading = read(async (record) => {
+        if (record.offset <= 50n) consumer.acknowledge(record);
+        if (record.offset !== 50n) return;
+        site.append(3, 0, { bytes });
+        await site.sleep(1_000);
+        throw FAILURE;
+      });
+      expect(await site.measure(expect(reading).rejects.toBe(FAILURE))).toBeLessThan(10_000);
+      consumer.acknowledge(records.slice(51), "release");
+      await consumer.close();
+      expect(records.slice(51).map(({ offset }) => offset)).toEqual(later);
+      expect(events("abandoned")).toHaveLength(3 - later.length);
     }, ONE_PARTITION);
   }
 

@@ -610,7 +610,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "starts no redelivery after a handler has thrown",
     file: "share_consumer/queue.ts",
-    correct: "!(request.hasHandler && this.#mayHaveRedeliveries)",
+    correct: "!(request.hasHandler && mayStartMore())",
     wrong: "true",
     kinds: ["wastedDelivery"],
     isRelevant: isUndisturbedShare,
