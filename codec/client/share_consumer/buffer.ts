@@ -120,7 +120,7 @@ export class ShareBuffer {
     let entry = this.#findFirst();
     if (entry && !isDecoded(entry)) {
       if (this.#isDecoding) return undefined;
-      // Redeliveries have overtaken decoded records, which have to make room.
+      // Redeliveries have overtaken decoded records, which have to free memory.
       if (!this.#account.budget.mayDecode) entry = this.#entries.find(isDecoded);
     }
     return !onlyRedeliveries || entry?.lock.isRedelivery ? entry : undefined;

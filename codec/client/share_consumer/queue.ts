@@ -88,7 +88,7 @@ export class Queue extends RecordSource<Turn> {
   }
 
   /** An account stops at half of the limit. Redeliveries can have the rest, as they must start. */
-  get #hasRoom(): boolean {
+  get #hasMemory(): boolean {
     return this.#account.mayTake || this.#buffer.hasRedeliveries && !this.#isFull;
   }
 
@@ -190,11 +190,11 @@ export class Queue extends RecordSource<Turn> {
   async startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;
     this.#context.checkRequest("consume");
-    // The acknowledgements that would make room may come only after `forEach` has rejected.
+    // The acknowledgements that would free memory may come only after `forEach` has rejected.
     const mayStartMore = () => this.#mayHaveRedeliveries && !(this.isIdle && this.#isFull);
     const hasEnded = () => request.isCancelled() && !(request.hasHandler && mayStartMore());
     const canTake = () =>
-      this.#hasRoom && this.#buffer.canTake(this.#isRestricted(request, clock.nowMs()));
+      this.#hasMemory && this.#buffer.canTake(this.#isRestricted(request, clock.nowMs()));
     this.#loops.add(request);
     this.waiting.add(request);
     try {
@@ -261,7 +261,7 @@ export class Queue extends RecordSource<Turn> {
   }
 
   #take(request: Request, nowMs: number): Job | undefined {
-    if (!this.#hasRoom) return undefined;
+    if (!this.#hasMemory) return undefined;
     const job = this.#buffer.take(this.#isRestricted(request, nowMs), nowMs);
     if (!job) return undefined;
     job.lock.deliver(nowMs);

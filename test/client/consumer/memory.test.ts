@@ -138,6 +138,19 @@ describe("With a fetchMaxBytes below the size of a batch", () => {
     for (const it of range(0, 3)) expect(reader.offsets(it).length).toBeGreaterThanOrEqual(5);
   }, { topics: [{ name: "orders", partitions: 3 }] });
 
+  scenario("a large batch is not dropped in a loop for a smaller one", async (t) => {
+    t.append(1, 0, { bytes: 5_000 });
+    t.append(1, 1);
+    const reader = await t.connect({ fetchMaxBytes: 20_000 });
+    await t.sleep(100);
+    reader.consumer.pause(P0);
+    reader.read(() => t.sleep(100));
+    await t.until(() => reader.records.length === 1, 1_000);
+    for (const _ of range(0, 3)) t.append(1, 1, { bytes: 50_000 });
+    await t.until(() => reader.records.length === 4, 2_000);
+    expect(reader.consumer.metrics().bytesReceived).toBeLessThan(160_000);
+  });
+
   scenario("no batch is fetched again and again while the loop is busy", async (t) => {
     for (const partition of range(0, 3)) t.append(5, partition);
     const reader = await t.start({ fetchMaxBytes: 3_000, maxPartitionFetchBytes: 100 }, hang);

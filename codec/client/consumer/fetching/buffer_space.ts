@@ -60,9 +60,12 @@ export class BufferSpace {
     const { budget, turnOrder } = this.#assignment;
     if (budget.bufferedBytes <= budget.maxBufferedBytes) return;
     // The partition that has waited longest keeps its batch, so that each gets its turn in the end.
-    const [kept, ...others] = this.#listLarge()
+    const large = this.#listLarge()
       .sort((a, b) => turnOrder.getLastTurn(a) - turnOrder.getLastTurn(b));
-    if (kept) this.#trim(others.reverse(), budget.maxBufferedBytes + kept.memory.batchBytes);
+    // If what remains left space to fetch, the same batch would come again at once.
+    const kept = large.find(({ buffer }) => buffer!.size >= budget.sharedBufferBytes) ?? large[0];
+    const others = large.filter((it) => it !== kept).reverse();
+    if (kept) this.#trim(others, budget.maxBufferedBytes + kept.memory.batchBytes);
   }
 
   /** Checks a little later whether a partition is waiting for memory that others cannot use. */
