@@ -153,6 +153,8 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
   const orderings = new Map<string, Ordering>();
   /** The records that were only ever finished after the older ones with their key. */
   const isInKeyOrder = new Map<number, boolean>();
+  /** The deliveries from loops that keep no order. They can finish after another loop has begun. */
+  const unordered = new Set<string>();
   let committed = 0;
   let startOffset = 0;
   let deliveredEnd = 0;
@@ -222,6 +224,9 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
         for (const it of owners.values()) it.owed.clear();
         break;
       case "delivered": {
+        if (!["key", "partition"].includes(orderings.get(client) ?? "partition")) {
+          unordered.add(`${client} ${event.delivery}`);
+        }
         const record = records.get(event.offset);
         if (namesakes.some(({ records }) => records.some((it) => isSameEntry(it, event)))) {
           if (owner) owner.isInOldTopic = true;
@@ -283,7 +288,7 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
       case "finished": {
         if (records.get(event.offset)?.id !== event.id) break;
         unfinished.delete(event.offset);
-        const isOrdered = ["key", "partition"].includes(orderings.get(client) ?? "partition");
+        const isOrdered = !unordered.has(`${client} ${event.delivery}`);
         isInKeyOrder.set(event.offset, isOrdered && (isInKeyOrder.get(event.offset) ?? true));
         break;
       }

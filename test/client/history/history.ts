@@ -137,6 +137,13 @@ export type Observation =
   /** A second `close` has shortened the time limit, so that the records in progress may outlast it. */
   | { readonly type: "hurried"; readonly client: string }
   // Brokers.
+  /** A member has requested records from this offset. Only the check for idle handlers needs it. */
+  | {
+    readonly type: "fetching";
+    readonly client: string;
+    readonly group: string;
+    readonly offset: number;
+  } & Partition
   /** From now on, nothing fails. */
   | { readonly type: "calm" }
   /** A tool has set the offset of a group without members. Every record from there on is due again. */

@@ -31,6 +31,8 @@ interface Assignment extends Partition {
   readonly deliveries: Map<number, { delivery?: number; state: string; dueMs: number }>;
   /** From here on, even the records that were finished before have to be delivered. */
   soughtOffset: number;
+  /** The highest offset that the member has requested. */
+  fetchOffset: number;
   /** Since when a handler has been free and one of its records could have started. */
   idle: { readonly sinceMs: number; readonly offset: number } | undefined;
 }
@@ -83,6 +85,7 @@ export function checkIdleHandlers({ events, logs }: History, group: Group, repor
             readyMs: atMs + ASSIGNMENT_MS,
             deliveries: new Map(),
             soughtOffset: Infinity,
+            fetchOffset: -1,
             idle: undefined,
           });
         }
@@ -92,8 +95,15 @@ export function checkIdleHandlers({ events, logs }: History, group: Group, repor
         // The history does not show when the rebalance began, after which no record may start.
         for (const it of event.partitions) member.assignments.delete(getName(it));
         break;
+      case "fetching":
+        if (!assignment || event.offset <= assignment.fetchOffset) break;
+        assignment.fetchOffset = event.offset;
+        // The member is still reading the records before that one, which wait for their keys.
+        if (event.offset <= (assignment.idle?.offset ?? -1)) assignment.idle = undefined;
+        break;
       case "sought":
         if (!assignment) break;
+        assignment.fetchOffset = -1;
         assignment.soughtOffset = Math.min(assignment.soughtOffset, event.offset);
         assignment.idle = undefined;
         for (const offset of assignment.deliveries.keys()) {

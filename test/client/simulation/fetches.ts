@@ -8,7 +8,11 @@ import type { World } from "./world.ts";
 const MAX_REPETITIONS = 30;
 
 /** Returns a listener for a network's requests, which reports a client that fetches in a loop. */
-export function watchFetches(world: World, client: string): (request: SeenRequest) => void {
+export function watchFetches(
+  world: World,
+  client: string,
+  onFetch: (partition: number, offset: number) => void,
+): (request: SeenRequest) => void {
   const seconds = new Map<
     string,
     { startMs: number; offsets: Map<number, bigint>; repetitions: number }
@@ -27,6 +31,7 @@ export function watchFetches(world: World, client: string): (request: SeenReques
     for (const { partition, fetchOffset } of topics.flatMap(({ partitions }) => partitions)) {
       hasMoved ||= second.offsets.get(partition) !== fetchOffset;
       second.offsets.set(partition, fetchOffset);
+      onFetch(partition, Number(fetchOffset));
     }
     if (hasMoved || ++second.repetitions <= MAX_REPETITIONS) return;
     world.reportProblem(`${client} fetches from ${address} in a hot loop`);

@@ -376,7 +376,8 @@ export function chooseMember(world: World, protocol: typeof PROTOCOLS[number]): 
     ...isStatic && { groupInstanceId: world.createId("instance") },
     ...protocol === "consumer" ? { groupProtocol: protocol } : {
       partitionAssignmentStrategy: [protocol],
-      sessionTimeoutMs: world.random.one([6_000, 12_000]),
+      // During a JoinGroup, a heartbeat can wait behind a long poll, and a short session would expire.
+      sessionTimeoutMs: world.random.one([world.isUndisturbed ? 12_000 : 6_000, 12_000]),
     },
   };
 }

@@ -428,7 +428,10 @@ export class Process {
       { seed: random.uint32(), latencyMs: latencyMs ?? random.one([1, 1, 10, 50]), clock },
     );
     if (!latencyMs) this.network.jittersMs = random.one([[0], [0, 0, 1, 5], [0, 3, 40]]);
-    this.network.onRequest = watchFetches(world, this.name);
+    this.network.onRequest = watchFetches(world, this.name, (partition, offset) => {
+      const place = { group: GROUP, topic: INPUT, partition, offset };
+      if (world.unevenWork) this.record({ type: "fetching", client: this.name, ...place });
+    });
     world.processes.add(this);
   }
 
