@@ -315,8 +315,9 @@ function checkReads({ events, logs }: History, group: Group, log: Log, report: R
           const named = findUnfinished(last + 1, (it) => it >= first);
           if (named !== undefined) fail("commitBeyondProcessed", `and names ${named} as finished`);
         }
-        // With two owners, one has lost the partition, and the commit is the other's.
-        const [owed = []] = owners.size === 1 ? [...owners.values()].map((it) => it.owed) : [];
+        // An owner that has a rival or a successor may have lost the partition, and not have committed.
+        const [only] = owners.size === 1 ? owners.values() : [];
+        const owed = only && !only.successor ? only.owed : [];
         const passed = [...owed].find((it) => it < cutBack(event.offset));
         if (passed !== undefined && !isMisleading) {
           fail("skipped", `but ${passed} was not repeated after an older record with its key`);
