@@ -5,7 +5,6 @@ import {
   type AdminOptions,
   type ClientEvent,
   connectAdmin,
-  connectConsumer,
   connectProducer,
   type Consumer,
   type ConsumerOptions,
@@ -14,6 +13,7 @@ import {
   type ShareConsumer,
   type ShareConsumerOptions,
 } from "../../mod.ts";
+import { connectWithLimits as connectConsumer } from "../../codec/client/consumer/consumer.ts";
 import type { Limits } from "../../codec/client/consumer/shared/memory_budget.ts";
 import { connectWithLimits as connectShareConsumer } from "../../codec/client/share_consumer/share_consumer.ts";
 import { FakeCluster, type FakeClusterOptions, VirtualClock } from "../../codec/testing/mod.ts";
@@ -39,9 +39,9 @@ export class Deployment {
     return this.#connect((common) => connectProducer({ ...common, ...options }));
   }
 
-  connectConsumer(options: ConsumerOptions = {}): Promise<Consumer> {
+  connectConsumer(options: ConsumerOptions = {}, limits: Partial<Limits> = {}): Promise<Consumer> {
     const topics = options.partitions ? [] : ["orders"];
-    return this.#connect((common) => connectConsumer({ ...common, topics, ...options }));
+    return this.#connect((common) => connectConsumer({ ...common, topics, ...options }, limits));
   }
 
   connectAdmin(options: AdminOptions = {}): Promise<Admin> {

@@ -211,6 +211,19 @@ describe("a consumer's methods", () => {
     reader.consumer.pause();
     expect(reader.consumer.assignment()).toMatchObject([{ isPaused: true }, { isPaused: true }]);
   });
+
+  scenario("resume a list with a topic and a partition that is not assigned", async (t) => {
+    t.append(1);
+    const reader = await t.connect();
+    await t.until(() => reader.consumer.metrics().bufferedBytes > 0);
+    const other = { topic: "refunds", partition: 3 };
+    reader.consumer.pause();
+    reader.consumer.resume(other);
+    reader.read();
+    await t.sleep(1_000);
+    reader.consumer.resume([other, { topic: "orders" }]);
+    await t.until(() => reader.records.length === 1, 100);
+  });
 });
 
 describe("a request that ends its connection", () => {

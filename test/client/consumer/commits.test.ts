@@ -69,6 +69,17 @@ describe("commits that share a request", () => {
     const error = { errorCode: ErrorCode.ILLEGAL_GENERATION };
     expect([await first, await second]).toMatchObject([error, error]);
   });
+
+  scenario("store the offset of the later commit(), if more has finished", async (t) => {
+    t.append(2);
+    const { consumer, records } = await t.start({ ...MANUAL, acknowledgementMode: "explicit" });
+    await t.until(() => records.length === 2);
+    await Promise.all(records.map((record) => {
+      consumer.acknowledge(record);
+      return consumer.commit();
+    }));
+    expect(t.committed()).toBe(2);
+  });
 });
 
 describe("a commit after a seek", () => {

@@ -65,3 +65,75 @@ describe("FetchBuffer", () => {
     expect(retainedBytes).toBeLessThan(3 * responseBytes);
   });
 });
+
+describe("The memory of a FetchBuffer", () => {
+  const RECORD_BYTES = 100_000;
+
+  /** Returns a buffer with batches of these many large records, from one response. */
+  function create(...counts: number[]) {
+    const budget = new MemoryBudget(1);
+    const memory = budget.open();
+    const buffer = new FetchBuffer(0n, memory);
+    let offset = 0n;
+    const createRecord = () => (
+      { offset: offset++, timestamp: 0n, value: new Uint8Array(RECORD_BYTES) }
+    );
+    const batches = counts
+      .map((count) =>
+        encodePlainBatch({ baseOffset: offset, records: range(0, count).map(createRecord) })
+      );
+    add(buffer, ...batches);
+    const decode = (count: number) =>
+      buffer.decode(origin, { count, maxBytes: Infinity, endOffset: undefined }, {});
+    const countRecords = (bytes = budget.bufferedBytes) => Math.round(bytes / RECORD_BYTES);
+    return { buffer, memory, decode, countRecords };
+  }
+
+  it("counts a decoded batch until its last record is taken", async () => {
+    const { buffer, decode, countRecords } = create(2, 3);
+    await decode(2);
+    expect(buffer.decodedCount).toBe(2);
+    for (const expected of [5, 3]) {
+      buffer.take();
+      buffer.releaseDecoded();
+      expect(countRecords()).toBe(expected);
+    }
+  });
+
+  it("counts only the records that are left over when it decodes more", async () => {
+    const { buffer, decode, countRecords } = create(4, 3);
+    await decode(1);
+    for (const _ of range(0, 3)) buffer.take();
+    await decode(2);
+    expect(countRecords()).toBe(4);
+  });
+
+  it("is estimated from the first batch, and then from the last that was decoded", async () => {
+    const { memory, decode, countRecords } = create(2, 3);
+    expect(countRecords(memory.batchBytes)).toBe(2);
+    await decode(5);
+    expect(countRecords(memory.batchBytes)).toBe(3);
+  });
+
+  it("is trimmed to the next records that fit, and fetched again after them", async () => {
+    const { buffer, decode, countRecords } = create(5, 3);
+    await decode(1);
+    buffer.take();
+    const trimmed = buffer.trim(2.5 * RECORD_BYTES, origin);
+    // A response to an earlier request arrives.
+    add(buffer, encodeOffsets([8]));
+    expect(countRecords()).toBe(2);
+    expect(trimmed).toMatchObject({ position: 1n, fetchOffset: 3n, isTrimmed: true });
+    expect(trimmed.trim(Infinity, origin).isTrimmed).toBe(true);
+    add(trimmed, encodeOffsets([3]));
+    expect(trimmed.isTrimmed).toBe(false);
+  });
+
+  it("is free once the application has transferred it", async () => {
+    const { buffer, decode, countRecords } = create(2, 3);
+    await decode(1);
+    const { value } = buffer.take();
+    structuredClone(value, { transfer: [value!.buffer as ArrayBuffer] });
+    expect([buffer.canTake(), countRecords()]).toEqual([false, 0]);
+  });
+});

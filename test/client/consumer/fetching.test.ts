@@ -105,6 +105,18 @@ describe("a consumer without a group", () => {
       await t.until(() => reader.records.length === 2);
     });
   }
+
+  scenario("keeps the end at which it stops, although the log grows during a pause", async (t) => {
+    t.append(2);
+    const reader = await t.connect({ until: "end" });
+    reader.consumer.pause();
+    reader.consumer.seek(P0, 0n);
+    t.append(2);
+    await t.sleep(8_000);
+    reader.consumer.resume();
+    await reader.read();
+    expect(reader.offsets()).toEqual([0, 1]);
+  });
 });
 
 describe("gaps in a log", () => {
@@ -202,6 +214,20 @@ describe("a damaged batch", () => {
     expect(reader.offsets()).toEqual([0, 1, 2]);
     expect(reader.records.slice(1).map(({ value }) => value!.length)).toEqual([100, 100]);
   });
+
+  scenario(
+    "is fetched again if its loop has transferred it, and ended at that record",
+    async (t) => {
+      t.append(2, 0, { bytes: 100 });
+      const reader = await t.connect({ until: "end" });
+      for await (const { value } of reader.consumer) {
+        structuredClone(value, { transfer: [value!.buffer as ArrayBuffer] });
+        break;
+      }
+      await reader.read();
+      expect(reader.records.map(({ value }) => value!.length)).toEqual([100, 100]);
+    },
+  );
 
   const init = { baseOffset: 1n, records: [{ timestamp: 0n }] };
   const compressors = { snappy: () => Uint8Array.of(9, 9) };

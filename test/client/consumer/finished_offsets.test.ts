@@ -8,6 +8,8 @@ import { MetadataServer } from "kafka-wire/messages/metadata";
 import { OffsetCommitServer } from "kafka-wire/messages/offset-commit";
 import { encodePlainBatch } from "kafka-wire/records";
 import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
+import { crc32c } from "../../../codec/protocol/records/crc32.ts";
+import { CommitState } from "../../../codec/client/consumer/group/commit_state.ts";
 import {
   decodeFinishedOffsets,
   encodeFinishedOffsets,
@@ -144,6 +146,42 @@ describe("The metadata of finished offsets", () => {
       expect(decodeFinishedOffsets(SUBJECT, metadata.slice(0, i))).toEqual([]);
     }
   });
+
+  it("is ignored if its checksum is right, but its ranges are malformed", () => {
+    const decode = (digits: string) => {
+      const text = `kafka-wire/1 e771a4d8 ${SUBJECT.topicId} 1 10 ${digits}`;
+      const checksum = crc32c(new TextEncoder().encode(text)) >>> 0;
+      return decodeFinishedOffsets(SUBJECT, `${text} ${checksum.toString(16).padStart(8, "0")}`);
+    };
+    expect(decode("IhVVAHpA")).toEqual(RANGES);
+    // An unknown digit, a range with two numbers, and one whose last number is cut short.
+    for (const digits of ["4!", "w", "x"]) expect(decode(digits)).toEqual([]);
+  });
+
+  it("ends before a range that overlaps the previous one", () => {
+    expect(roundTrip([toRange(11, 13), toRange(13), toRange(15)])).toEqual([toRange(11, 13)]);
+  });
+});
+
+describe("Inherited offsets", () => {
+  const inherit = () => {
+    const commits = new CommitState();
+    commits.inherit({ offset: 0n, finished: [toRange(1), toRange(3, 5), toRange(7, 8, 1)] });
+    return commits;
+  };
+
+  it("end at the first record that has another epoch, although later ones match", () => {
+    const commits = inherit();
+    expect(range(0, 9).filter((it) => commits.isInherited(BigInt(it), it < 5 ? 0 : 1)))
+      .toEqual([1, 3, 4]);
+    expect(commits.inherited).toEqual([toRange(1), toRange(3, 4)]);
+  });
+
+  it("end where the records will be delivered again", () => {
+    const commits = inherit();
+    commits.handleRewind(4n);
+    expect(commits.inherited).toEqual([toRange(1), toRange(3)]);
+  });
 });
 
 describeGroups("A handover", (group) => {
@@ -277,6 +315,13 @@ describe("Finished offsets", () => {
     expect(await runMember(t)).toContain(0);
   });
 
+  test("do not apply to another group that they have been copied to", async (t) => {
+    t.append(3);
+    await runMember(t, [0]);
+    t.cluster.offsets.commit("copy", t.cluster.offsets.get("g", "orders", 0)!);
+    expect(await runMember(t, [], { groupId: "copy" })).toEqual([0, 1, 2]);
+  });
+
   test("do not apply to a topic that has been created again", async (t) => {
     t.append(10);
     await runMember(t, [0]);
@@ -359,6 +404,42 @@ describe("Finished offsets", () => {
     await reader.consumer.close();
     expect(await runMember(t)).toEqual([1]);
   });
+
+  test("are left out if the broker never responds to them", async (t) => {
+    t.on(OffsetCommitServer, (request, next) => {
+      return request.topics[0]!.partitions[0]!.committedMetadata ? null : next(request);
+    });
+    t.append(4);
+    const { consumer } = await startMember(t, [1], { ...MANUAL, requestTimeoutMs: 1_000 });
+    await consumer.commit();
+    expect([t.committed(), getMetadata(t)]).toEqual([1, ""]);
+  });
+
+  test("are written by the repetition of a commit that has timed out once", async (t) => {
+    t.append(4);
+    const { consumer } = await startMember(t, [1], MANUAL);
+    t.fail("OffsetCommit", ErrorCode.REQUEST_TIMED_OUT);
+    await consumer.commit();
+    expect(getMetadata(t)).not.toBe("");
+  });
+
+  test("are written again after a rejection that was not about their size", async (t) => {
+    t.append(4);
+    const { consumer } = await startMember(t, [1], MANUAL);
+    t.fail("OffsetCommit", ErrorCode.INVALID_REQUEST);
+    await consumer.commit();
+    expect([t.committed(), getMetadata(t)]).toEqual([1, ""]);
+    await consumer.commit();
+    expect(getMetadata(t)).not.toBe("");
+  });
+
+  scenario("are kept if only those of another partition are too large", async (t) => {
+    t.append(2);
+    t.append(400, 1);
+    const { consumer } = await startMember(t, range(0, 200).map((i) => 2 * i), MANUAL);
+    await consumer.commit();
+    expect([t.committed(1), getMetadata(t) !== ""]).toEqual([0, true]);
+  }, { defaultConfigs: { "offset.metadata.max.bytes": "100" } });
 
   scenario("shrink to a limit that the broker has shown", async (t) => {
     t.append(400);
@@ -450,6 +531,33 @@ describe("commit(records)", () => {
       expect(t.committed()).toBe(2);
     });
   }
+
+  test("names a record that is still in progress", async (t) => {
+    t.append(3);
+    const { consumer, records } = await startMember(t, [], {
+      ...MANUAL,
+      acknowledgementMode: "explicit",
+    });
+    await consumer.commit(records[1]);
+    await consumer.close();
+    expect(await runMember(t)).toEqual([0, 2]);
+  });
+
+  test("names a record although a later one has been repeated by a seek", async (t) => {
+    t.append(6);
+    const { consumer, records } = await startMember(t, [0], MANUAL);
+    consumer.seek(P0, 4n);
+    await consumer.commit(records[2]);
+    await consumer.close();
+    expect(await runMember(t)).toEqual([0, 1, 3, 4, 5]);
+  });
+
+  test("takes them in any order", async (t) => {
+    t.append(6);
+    const { consumer, records } = await startMember(t, [], MANUAL);
+    await consumer.commit([records[3]!, records[1]!]);
+    expect(t.committed()).toBe(4);
+  });
 });
 
 describe("The next owner does not repeat a key's older record and skip its newer one", () => {
@@ -497,5 +605,18 @@ describe("The next owner does not repeat a key's older record and skip its newer
     expect(await runMember(t, [0], { isolationLevel: "read_committed" })).toEqual([0, 3]);
     const offsets = await runMember(t, [], { isolationLevel: "read_uncommitted" });
     expect(offsets).toEqual([0]);
+  });
+
+  test("if an owner between them was more compacted, and has read only a part", async (t) => {
+    const removed = appendCompactable(t, "xaya");
+    await runMember(t, [0, 2]);
+    removed.add(1);
+    const consumer = await t.connectConsumer(EAGER);
+    await consumer.forEach((record) => {
+      consumer.retry(record);
+      if (record.offset === 2n) void consumer.close();
+    }, { ordering: "key" });
+    removed.clear();
+    expect(await runMember(t)).toEqual([0, 2]);
   });
 });

@@ -13,6 +13,7 @@ import { ConsumerGroupHeartbeatServer } from "kafka-wire/messages/consumer-group
 import { type BatchInit, encodePlainBatch } from "kafka-wire/records";
 import type { ServerApi } from "kafka-wire/runtime";
 import type { FakeClusterOptions } from "kafka-wire/testing";
+import type { Limits } from "../../../codec/client/consumer/shared/memory_budget.ts";
 import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
 import { Deployment } from "../../support/deployment.ts";
 import type { Network } from "../../support/network.ts";
@@ -105,8 +106,8 @@ export class Scenario extends Deployment {
     this.edit(ConsumerGroupHeartbeatServer, { heartbeatIntervalMs: 1_000 });
   }
 
-  async connect(options: ConsumerOptions = {}): Promise<Reader> {
-    const consumer = await this.connectConsumer(options);
+  async connect(options: ConsumerOptions = {}, limits: Partial<Limits> = {}): Promise<Reader> {
+    const consumer = await this.connectConsumer(options, limits);
     return new Reader(consumer, this.networks.get(consumer)!, this.events.get(consumer)!);
   }
 

@@ -1,7 +1,7 @@
 // How the partitions share memory and handlers when some of them are slow or stuck.
 
 import { describe, expect, it } from "vitest";
-import type { ConsumerOptions, ConsumerRecord } from "kafka-wire";
+import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
 import { TurnOrder } from "../../../codec/client/consumer/delivery/turn_order.ts";
 import { MemoryBudget } from "../../../codec/client/consumer/shared/memory_budget.ts";
 import {
@@ -9,6 +9,7 @@ import {
   hang,
   ONE_PARTITION,
   P0,
+  P1,
   range,
   type Reader,
   type Scenario,
@@ -128,6 +129,18 @@ describe("Backlogs", () => {
       expect(reader.offsets(2).length, `${reader.offsets(1).length} small`).toBe(300);
     }, { topics: [{ name: "orders", partitions: 3 }] });
   }
+
+  scenario("that are paused after decompression leave room to decompress another", async (t) => {
+    const producer = await t.connectProducer({ compressionType: "lz4", batchSize: 200_000 });
+    const value = new Uint8Array(RECORD_BYTES);
+    await Promise.all(
+      range(0, 100).map((i) => producer.send({ topic: "orders", partition: i % 2, value })),
+    );
+    const reader: Reader = await t.start({ fetchMaxBytes: 100_000 }, (record) => {
+      if (reader.records.length === 1) reader.consumer.pause(record);
+    });
+    await t.until(() => reader.records.length === 51, 2_000);
+  });
 });
 
 describe("With a fetchMaxBytes below the size of a batch", () => {
@@ -169,6 +182,16 @@ describe("Large batches that arrive in many idle partitions", () => {
     reader.read();
     await t.until(() => reader.records.length === 1_000, 2_000);
   }, MAIL_AND_ORDERS);
+
+  scenario("stay within that limit if each broker returns one at the same time", async (t) => {
+    const reader = await t.connect({ fetchMaxBytes: 100_000 });
+    await t.sleep(1_000);
+    fill(t, "orders", 40, 40);
+    await t.sleep(1_000);
+    expect(reader.consumer.metrics().bufferedBytes).toBeLessThan(100_000 + 90_000);
+    reader.read();
+    await t.until(() => reader.records.length === 120, 2_000);
+  }, { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] });
 });
 
 describe("The records of a slow partition", () => {
@@ -290,6 +313,63 @@ describe("A partition that has stopped at a limit", () => {
       "running",
     ]);
   });
+
+  for (const limits of [{ maxRecordsAhead: 3 }, { maxUnfinishedBytes: 6 * RECORD_BYTES }]) {
+    for (const move of ["a seek", "the loss of the partition"]) {
+      test(`of ${Object.keys(limits)} has all of it again after ${move}`, async (t) => {
+        fill(t, "orders", 10, 10);
+        const reader = await t.connect({ ...EAGER, acknowledgementMode: "explicit" }, limits);
+        reader.read(undefined, 10, "unordered");
+        await t.until(() => reader.records.length > 0);
+        if (move === "a seek") reader.consumer.seek(P0, 0n);
+        else t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+        await t.sleep(15_000);
+        expect(reader.offsets()).toEqual([0, 1, 2, 0, 1, 2]);
+      });
+    }
+  }
+
+  scenario("of records is stalled only by its own oldest record", async (t) => {
+    for (const partition of [0, 1]) t.append(5, partition);
+    const reader = await t.connect({}, { maxRecordsAhead: 3 });
+    let isDown = false;
+    const handle = async (record: ConsumerRecord) => {
+      if (record.offset === 0n && record.partition === 0) await hang();
+      if (record.offset === 0n) await t.sleep(isDown ? 0 : 15_000);
+      if (record.offset <= 1n) reader.consumer.retry(record);
+    };
+    reader.read(handle, 10, "unordered");
+    await t.sleep(14_000);
+    expect(reader.consumer.status().state).toBe("running");
+    isDown = true;
+    await t.until(() => reader.consumer.status().state === "stalled");
+    expect(reader.consumer.status().error).toMatchObject({ ...P1, offset: 0n, reason: "STALLED" });
+  }, { brokers: 1 });
+
+  scenario(
+    "of bytes names the retried record of another partition that has taken them",
+    async (t) => {
+      t.append(2, 1, { bytes: 5_000 });
+      const reader = await t.connect({}, { maxUnfinishedBytes: 12_000 });
+      const handle = (it: ConsumerRecord) => it.offset === 0n ? hang() : reader.consumer.retry(it);
+      reader.read(handle, 10, "unordered");
+      await t.until(() => reader.records.length > 0, 1_000);
+      t.append(2, 0, { bytes: 5_000 });
+      await t.until(() => reader.consumer.status().state === "stalled");
+      const message = expect.stringMatching(
+        /partition 0 .* offset 1 of orders-1 keeps being retried/,
+      );
+      expect(reader.consumer.status().error).toMatchObject({ ...P1, offset: 1n, message });
+    },
+  );
+
+  test("lets the retry of one of its records start", async (t) => {
+    t.append(5);
+    const reader = await t.connect({ until: "end" }, { maxRecordsAhead: 3 });
+    const handle = (it: ConsumerRecord) => it.deliveryCount === 1 && reader.consumer.retry(it);
+    await reader.read(handle, 10, "unordered");
+    expect(reader.offsets().sort()).toEqual(range(0, 5).flatMap((it) => [it, it]));
+  });
 });
 
 describe("MemoryBudget", () => {
@@ -314,6 +394,44 @@ describe("MemoryBudget", () => {
     expect(budget.reservedBytes).toBe(500);
     first.close();
     expect(budget.reservedBytes).toBe(1_000);
+  });
+
+  it("keeps a quarter for the only unfinished record of a partition, however large", () => {
+    const budget = new MemoryBudget(1, { maxUnfinishedBytes: 4_000 });
+    const [account, other] = [budget.open(), budget.open()];
+    account.addUnfinished(900);
+    other.addUnfinished(2_000);
+    expect(account.mayTake).toBe(false);
+    account.removeUnfinished(900);
+    expect(account.mayTake).toBe(true);
+  });
+
+  it("lets any partition decode up to three quarters, or a quarter beside fetched batches", () => {
+    const budget = new MemoryBudget(4_000);
+    const [account, other] = [budget.open(), budget.open()];
+    const getDecodableBytes = (fetchedBytes: number, decodedBytes: number) => {
+      other.setBuffered(fetchedBytes, decodedBytes);
+      return account.decodableBytes;
+    };
+    expect(getDecodableBytes(500, 1_500)).toBe(1_000);
+    expect(getDecodableBytes(4_000, 900)).toBe(500);
+    expect(getDecodableBytes(2_000, 1_000)).toBe(0);
+  });
+
+  it("then lets a partition decode only batches that are likely to fit into its reserve", () => {
+    const budget = new MemoryBudget(4_000);
+    const [account, other] = [budget.open(), budget.open()];
+    other.setBuffered(0, 3_000);
+    account.expectBatch(100);
+    expect(account.decodableBytes).toBe(500);
+    // Until it has decoded a batch, it expects the compression of another partition.
+    other.measureBatch(100, 1_000);
+    expect(account.decodableBytes).toBe(0);
+    account.measureBatch(200, 400);
+    other.measureBatch(100, 1_000);
+    expect([account.batchBytes, account.decodableBytes]).toEqual([400, 500]);
+    account.setBuffered(0, 500);
+    expect(account.decodableBytes).toBe(0);
   });
 });
 

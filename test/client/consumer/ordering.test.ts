@@ -140,6 +140,17 @@ describe('forEach with ordering "key"', () => {
     expect(reader.offsets()).toEqual([0, 1, 2]);
   });
 
+  scenario("applies to the records of a batch that an earlier loop has put back", async (t) => {
+    appendKeys(t, "aab");
+    const reader = await t.connect();
+    for await (const _ of reader.consumer.batches()) break;
+    const { end, running } = readByHand(t, reader, "key");
+    await t.sleep(100);
+    expect(running()).toEqual([0, 2]);
+    await end(0);
+    expect(running()).toEqual([2, 1]);
+  });
+
   scenario("keeps a second loop from changing the ordering", async (t) => {
     const reader = await t.start({}, undefined, 2, "key");
     await expect(reader.read(undefined, 2, "unordered")).rejects.toThrow(/another loop/);
@@ -334,6 +345,18 @@ describe("commit during concurrent processing", () => {
     await reader.consumer.commit(reader.records);
     expect(t.committed()).toBe(1);
   });
+
+  scenario("stops at a running record between a finished one and a new one", async (t) => {
+    t.append(2);
+    const reader = await t.connect(MANUAL);
+    const { end } = readByHand(t, reader, "unordered");
+    await t.until(() => reader.records.length === 2);
+    await end(0);
+    t.append(1);
+    await t.until(() => reader.records.length === 3);
+    await end(2);
+    expect(await commit(t, reader)).toBe(1);
+  });
 });
 
 describe("seek during concurrent processing", () => {
@@ -524,6 +547,7 @@ describe("retry", () => {
     reader.consumer.retry(reader.records[0]!);
     await t.sleep(5_000);
     expect(listDeliveries(reader)).toEqual(["0#1", "0#2"]);
+    expect(reader.consumer.metrics()).toMatchObject({ recordsConsumed: 2, recordRetries: 1 });
   });
 
   scenario("throws for a finished record, and for anything that is not its record", async (t) => {
@@ -534,10 +558,31 @@ describe("retry", () => {
     expect(() => a.consumer.retry(record)).toThrow(/offset 0 of orders-0: it is finished/);
     expect(() => b.consumer.retry(record)).toThrow(/another consumer/);
     expect(() => a.consumer.retry({ ...record })).toThrow(/as the consumer has delivered it/);
+    expect(() => a.consumer.retry([record, { ...record }])).toThrow(/as the consumer has/);
     expect(() => a.consumer.retry(record, { delayMs: -1 })).toThrow(/delayMs/);
     expect(() => a.consumer.acknowledge(record)).toThrow(/acknowledgementMode/);
     a.consumer.seek(P0, 0n);
     a.consumer.retry(record);
+  });
+
+  scenario("does not keep the error of its partition from the loop", async (t) => {
+    t.append(1);
+    const reader = await t.connect();
+    const reading = reader.read((record) => reader.consumer.retry(record, { delayMs: 1e6 }));
+    await t.until(() => reader.records.length === 1);
+    const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+    t.fail("Fetch", errorCode, Infinity);
+    await expect(Promise.race([reading, t.sleep(5_000)])).rejects.toMatchObject({ errorCode });
+  }, ONE_PARTITION);
+
+  scenario("delivers the record as soon as its delay is over", async (t) => {
+    t.append(3);
+    const reader = await t.connect({ until: "end" });
+    const reading = reader.read((record) => {
+      if (record.deliveryCount === 1) reader.consumer.retry(record, { delayMs: 20 });
+    });
+    expect(await t.measure(reading)).toBeLessThan(200);
+    expect(reader.consumer.metrics()).toMatchObject({ recordsConsumed: 6, recordRetries: 3 });
   });
 });
 
@@ -714,6 +759,71 @@ describe("explicit acknowledgement", () => {
     await t.until(() => reader.records.length === 1);
     await expect(reader.read()).rejects.toThrow(/another loop/);
   });
+
+  scenario("just after a new loop has started leaves it the other records", async (t) => {
+    t.append(3);
+    const reader = await t.connect(EXPLICIT);
+    for await (const record of reader.consumer) if (reader.records.push(record) === 3) break;
+    const loop = reader.consumer[Symbol.asyncIterator]();
+    reader.consumer.acknowledge(reader.records[0]!);
+    for (const offset of [1n, 2n]) expect((await loop.next()).value).toMatchObject({ offset });
+  });
+
+  scenario("is not expected of a record that waits for a retry or its key", async (t) => {
+    appendKeys(t, "aa");
+    const handle = (record: ConsumerRecord) => reader.consumer.retry(record, { delayMs: 1e6 });
+    const reader: Reader = await t.start(
+      { ...EXPLICIT, maxPollIntervalMs: 5_000 },
+      handle,
+      5,
+      "key",
+    );
+    await t.sleep(20_000);
+    expect(reader.consumer.status()).toMatchObject({ state: "running", oldestRecordAgeMs: 0 });
+  });
+
+  scenario("is not expected while no loop is running", async (t) => {
+    t.append(1);
+    const reader = await t.connect({ acknowledgementMode: "explicit", maxPollIntervalMs: 5_000 });
+    for await (const _ of reader.consumer) break;
+    await t.sleep(20_000);
+    reader.read();
+    await t.sleep(100);
+    expect(listDeliveries(reader)).toEqual(["0#2"]);
+  });
+
+  scenario('holds up a rebalance with ordering "partition", however long', async (t) => {
+    t.append(1);
+    const a = await t.start(EXPLICIT, undefined, 1, "partition");
+    await t.until(() => a.records.length === 1);
+    await t.start(EAGER);
+    await t.sleep(15_000);
+    expect(a.records[0]!.signal.aborted).toBe(false);
+  });
+
+  scenario("holds up a rebalance only for a few seconds after forEach has rejected", async (t) => {
+    appendKeys(t, "ab");
+    const a = await t.connect(EXPLICIT);
+    const reading = a.read(
+      ({ offset }) => offset === 1n && Promise.reject(new Error("no")),
+      1,
+      "key",
+    );
+    await expect(reading).rejects.toThrow("no");
+    await t.start(EAGER);
+    await t.until(() => a.records[0]!.signal.aborted, 15_000);
+  });
+
+  scenario("may take maxPollIntervalMs from the delivery of each record", async (t) => {
+    const reader = await t.connect({ acknowledgementMode: "explicit", maxPollIntervalMs: 5_000 });
+    const failing = reader.read().catch((error) => error);
+    await t.sleep(3_000);
+    t.append(1);
+    await t.sleep(4_500);
+    expect(reader.consumer.status().state).toBe("running");
+    await t.until(() => reader.consumer.status().state === "closed", 1_000);
+    expect(await failing).toMatchObject({ ...P0, offset: 0n, reason: "NOT_ACKNOWLEDGED" });
+  });
 });
 
 describe("a transaction", () => {
@@ -801,6 +911,18 @@ describe("a transaction", () => {
     expect([timesMs.length, t.committed()]).toEqual([3, 2]);
     expect(timesMs[2]! - timesMs[0]!).toBeGreaterThanOrEqual(2_000);
   }, WITH_OUTPUT);
+
+  scenario("commits an input of retried records with a finished one between them", async (t) => {
+    t.append(3);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer(MANUAL);
+    const loop = consumer.batches()[Symbol.asyncIterator]();
+    const { records } = (await loop.next()).value;
+    consumer.retry([records[0], records[2]]);
+    const { value: input } = await loop.next();
+    await producer.transaction(() => {}, { input });
+    expect([input.records.length, t.committed()]).toEqual([2, 3]);
+  });
 });
 
 describe("a seek that does not go forward", () => {

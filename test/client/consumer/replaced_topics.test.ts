@@ -166,6 +166,18 @@ describe("a topic that is deleted and created again", () => {
     await t.sleep(1_000);
     expect(reader.offsets()).toEqual(range(0, 5));
   }, ONE_PARTITION);
+
+  scenario("is not held up by an old retry, even if it starts at a higher offset", async (t) => {
+    t.append(1);
+    const reader = await t.start({ ...EAGER, metadataMaxAgeMs: 1_000 }, (record) => {
+      if (record.offset === 0n) reader.consumer.retry(record, { delayMs: 1e6 });
+    });
+    await t.until(() => reader.records.length === 1);
+    replaceTopic(t, 5);
+    t.log().deleteBefore(3n);
+    await t.until(() => t.committed() === 5);
+    expect(reader.offsets()).toEqual([0, 3, 4]);
+  }, ONE_PARTITION);
 });
 
 describe("a topic that is deleted", () => {

@@ -4,6 +4,7 @@ import { describe, expect } from "vitest";
 import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
 import {
   EAGER,
+  LOADING,
   MANUAL,
   ONE_PARTITION,
   P0,
@@ -15,6 +16,7 @@ import {
 } from "./harness.ts";
 
 const EXPLICIT = { ...EAGER, acknowledgementMode: "explicit" } as const;
+const FAR_FUTURE = new Date("3000-01-01");
 
 function test(name: string, body: (t: Scenario) => Promise<void>): void {
   scenario(name, body, ONE_PARTITION);
@@ -34,6 +36,16 @@ async function startHeld(t: Scenario, count: number, options: ConsumerOptions = 
     return reader.offsets().slice(count);
   };
   return { consumer: reader.consumer, records: reader.records, listRepeated };
+}
+
+/** Starts a member that retries offset 0 with a long delay, and finishes the other records. */
+async function startRetrying(t: Scenario): Promise<Reader> {
+  const handle = (record: ConsumerRecord) => {
+    if (record.offset === 0n) reader.consumer.retry(record, { delayMs: 1e6 });
+  };
+  const reader: Reader = await t.start(EAGER, handle, 5, "key");
+  await t.until(() => reader.records.length > 0);
+  return reader;
 }
 
 describe("Seeks of concurrent handlers", () => {
@@ -112,6 +124,73 @@ describe("Seeks of concurrent handlers", () => {
     consumer.seek(records[2]!, 2n);
     expect(consumer.assignment()[0]!.position).toBe(0n);
   });
+
+  for (const runningCount of [0, 1]) {
+    test(`skip nothing for unacknowledged records, with ${runningCount} handlers running`, async (t) => {
+      t.append(5);
+      const handle = () => reader.records.length <= runningCount && t.sleep(2_000);
+      const reader: Reader = await t.start(EXPLICIT, handle, 5, "unordered");
+      await t.until(() => reader.records.length === 5, 5_000);
+      for (const offset of [3n, 0n, 4n]) reader.consumer.seek(P0, offset);
+      await t.sleep(3_000);
+      expect(reader.offsets().slice(5)).toEqual(range(0, 5));
+    });
+  }
+
+  test("skip nothing for a record whose handler returns without acknowledging it", async (t) => {
+    const { consumer, listRepeated } = await startHeld(t, 3, EXPLICIT);
+    consumer.pause();
+    consumer.seek(P0, 0n);
+    await listRepeated();
+    consumer.seek(P0, 2n);
+    expect(consumer.assignment()[0]!.position).toBe(0n);
+  });
+
+  test("skip nothing if offset 0 is the only delivered record", async (t) => {
+    const { consumer, listRepeated } = await startHeld(t, 1);
+    consumer.seek(P0, "start");
+    consumer.seek(P0, 1n);
+    expect(await listRepeated()).toEqual([0]);
+  });
+
+  test("come back from a seek to a later time that is still being looked up", async (t) => {
+    const { consumer, records, listRepeated } = await startHeld(t, 3);
+    t.append(2);
+    consumer.seek(P0, FAR_FUTURE);
+    for (const i of [1, 2]) consumer.seek(records[i]!, BigInt(i));
+    expect(await listRepeated()).toEqual([1, 2, 3, 4]);
+  });
+
+  test("to a time just after the delivered records skip nothing after a seek back", async (t) => {
+    const { consumer, listRepeated } = await startHeld(t, 3);
+    consumer.seek(P0, 0n);
+    consumer.seek(P0, FAR_FUTURE);
+    expect(await listRepeated()).toEqual([0, 1, 2]);
+  });
+
+  test("skip nothing while a new assignment waits for its committed offset", async (t) => {
+    const { consumer, records, listRepeated } = await startHeld(t, 3);
+    const repair = t.fail("OffsetFetch", LOADING, Infinity);
+    t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+    await t.until(() => records[0]!.signal.aborted && consumer.assignment().length === 1);
+    consumer.seek(P0, 2n);
+    repair();
+    expect(await listRepeated()).toEqual([0, 1, 2]);
+  });
+
+  test("give a position to a new assignment that has found none", async (t) => {
+    let count = 0;
+    const { consumer, listRepeated } = await startHeld(t, 3, {
+      ...MANUAL,
+      autoOffsetReset: "none",
+      onPartitionsAssigned: (_, consumer) => void (++count === 1 && consumer.seek(P0, 0n)),
+    });
+    t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+    await t.until(() => count === 2);
+    await t.sleep(1_000);
+    consumer.seek(P0, 1n);
+    expect(await listRepeated()).toEqual([1, 2]);
+  });
 });
 
 describe("A seek to the offset after a record", () => {
@@ -175,6 +254,46 @@ describe("A seek to the offset after a record", () => {
     await consumer.commit();
     expect(t.committed()).toBe(0);
   });
+
+  test("gives that record up if it waits for a retry, and only its partition is named", async (t) => {
+    t.cluster.appendRecords("orders", [..."aa"].map((key) => ({ key })));
+    const reader = await startRetrying(t);
+    reader.consumer.seek(P0, 1n);
+    await t.until(() => t.committed() === 2);
+    expect(reader.offsets()).toEqual([0, 1]);
+  });
+
+  test("keeps an earlier record that is passed in place of its partition", async (t) => {
+    const { consumer, records } = await startHeld(t, 3, EXPLICIT);
+    consumer.seek(records[0]!, 2n);
+    await consumer.commit();
+    expect(t.committed()).toBe(0);
+  });
+
+  test("of an earlier assignment keeps the retry of its new delivery", async (t) => {
+    t.append(1);
+    const { consumer, records } = await startRetrying(t);
+    t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
+    await t.until(() => records.length === 2);
+    consumer.seek(records[0]!, 1n);
+    await consumer.commit();
+    expect(t.committed()).toBe(0);
+  });
+
+  test("keeps that record if it waits for its key after a seek back", async (t) => {
+    t.cluster.appendRecords("orders", [..."aa"].map((key) => ({ key })));
+    const reader = await t.start(EXPLICIT, undefined, 5, "key");
+    const { consumer, records } = reader;
+    await t.until(() => records.length === 1);
+    consumer.acknowledge(records[0]!);
+    await t.until(() => records.length === 2);
+    consumer.seek(P0, 0n);
+    await t.until(() => records.length === 3);
+    consumer.seek(P0, 2n);
+    consumer.acknowledge(records[2]!);
+    await t.sleep(1_000);
+    expect(reader.offsets()).toEqual([0, 1, 0, 1]);
+  });
 });
 
 describe("A seek forward", () => {
@@ -186,7 +305,15 @@ describe("A seek forward", () => {
     expect(t.committed()).toBe(4);
   });
 
-  for (const end of ["its handler returns", "it is acknowledged", "it is retried", "it expires"]) {
+  for (
+    const end of [
+      "its handler returns",
+      "it is acknowledged",
+      "it is retried",
+      "it is passed to seek",
+      "it expires",
+    ]
+  ) {
     test(`can pass a record from before a seek back once ${end}`, async (t) => {
       const isExplicit = end !== "its handler returns";
       const options = { ...isExplicit ? EXPLICIT : EAGER, maxPollIntervalMs: 20_000 };
@@ -196,6 +323,7 @@ describe("A seek forward", () => {
       await listRepeated();
       if (end === "it is acknowledged") consumer.acknowledge(records);
       else if (end === "it is retried") consumer.retry(records);
+      else if (end === "it is passed to seek") records.forEach((it) => consumer.seek(it, 0n));
       else if (end === "it expires") await t.sleep(20_000);
       consumer.seek(P0, 2n);
       expect(consumer.assignment()[0]!.position).toBe(2n);
@@ -211,6 +339,49 @@ describe("A seek forward", () => {
     t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
     await t.until(() => count === 2);
     expect(await listRepeated()).toEqual([2]);
+  });
+
+  test("can name a record that had finished before a seek back", async (t) => {
+    const { consumer, records, listRepeated } = await startHeld(t, 3);
+    await listRepeated();
+    consumer.seek(P0, 0n);
+    consumer.seek(records[1]!, 2n);
+    expect(await listRepeated()).toEqual([2]);
+  });
+
+  test("begins beyond the position, which has not passed the records that wait for a key", async (t) => {
+    t.cluster.appendRecords("orders", [..."aaaa"].map((key) => ({ key })));
+    const reader = await startRetrying(t);
+    expect(reader.consumer.assignment()[0]!.position).toBe(1n);
+    reader.consumer.seek(P0, 2n);
+    await t.until(() => t.committed() === 4);
+    expect(reader.offsets()).toEqual([0, 2, 3]);
+  });
+
+  test("replaces a seek to a time if no record is in progress", async (t) => {
+    const { consumer, listRepeated } = await startHeld(t, 3);
+    await listRepeated();
+    consumer.seek(P0, new Date(0));
+    consumer.seek(P0, 2n);
+    expect(await listRepeated()).toEqual([2]);
+  });
+
+  test("begins beyond the position, which has passed a transaction marker", async (t) => {
+    const producer = await t.connectProducer({ transactionalId: "shop" });
+    await producer.transaction((transaction) => transaction.send({ ...P0, value: "paid" }));
+    const { consumer } = await startRetrying(t);
+    expect(consumer.assignment()[0]!.position).toBe(2n);
+    consumer.seek(P0, 2n);
+    await consumer.commit();
+    expect(t.committed()).toBe(0);
+  });
+
+  test("can pass a record that was only waiting for a retry at a seek back", async (t) => {
+    t.append(1);
+    const { consumer } = await startRetrying(t);
+    consumer.seek(P0, 0n);
+    consumer.seek(P0, 1n);
+    expect(consumer.assignment()[0]!.position).toBe(1n);
   });
 });
 

@@ -207,6 +207,24 @@ describe("a consumer is not stalled", () => {
     await t.sleep(15_000);
     expect(listWarnings(t, reader)).toEqual([]);
   });
+
+  scenario("by short pauses between its loops", async (t) => {
+    t.append(1);
+    const reader = await t.connect(EAGER);
+    for (let i = 0; i < 5; i++) {
+      for await (const _ of reader.consumer) break;
+      await t.sleep(5_000);
+    }
+    expect(reader.events("stalled")).toEqual([]);
+  });
+
+  scenario("by a deleted topic that its pattern has matched", async (t) => {
+    const reader = await t.start({ topics: [/.*/] });
+    await t.sleep(1_000);
+    t.cluster.deleteTopic("refunds");
+    await t.sleep(20_000);
+    expect(reader.events("stalled")).toEqual([]);
+  }, { topics: [{ name: "orders" }, { name: "refunds" }] });
 });
 
 describe("a consumer's status and warnings", () => {
@@ -244,8 +262,10 @@ describe("a consumer without a loop", () => {
 
   scenario("is stalled after its loop has thrown the error of a partition", async (t) => {
     const consumer = await t.connectConsumer({ ...EAGER, autoOffsetReset: "none" });
-    await expect(consumer[Symbol.asyncIterator]().next()).rejects.toThrow(/no committed offset/);
-    expect(consumer.status().state).toBe("stalled");
+    const cause = await consumer[Symbol.asyncIterator]().next().catch((error) => error);
+    expect(cause.message).toMatch(/no committed offset/);
+    const error = { reason: "STALLED", cause };
+    expect(consumer.status()).toMatchObject({ state: "stalled", error });
     await consumer.close();
     expect(consumer.status().state).toBe("closed");
   });
