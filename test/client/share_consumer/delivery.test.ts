@@ -1,5 +1,5 @@
 import { describe, expect } from "vitest";
-import { OptionsError } from "kafka-wire";
+import { ErrorCode, OptionsError } from "kafka-wire";
 import { ShareFetchServer } from "kafka-wire/messages";
 import { toClientOptions } from "../../../codec/client/properties/read.ts";
 import { getError } from "../admin/kit.ts";
@@ -238,6 +238,78 @@ describe("a share consumer", () => {
     expect(() => consumer.acknowledge(other.records[0]!)).toThrow("as a share consumer has");
     expect(() => consumer.acknowledge(other.records[0]!, "ack" as "accept")).toThrow("one of");
   });
+
+  scenario("fails instead of delivering the rest of a batch that was transferred", async (site) => {
+    await configure(site);
+    site.cluster.appendRecords("orders", ["a", "b"]);
+    const { read, records } = await connect(site);
+    const reading = read(({ value }) => {
+      structuredClone(value, { transfer: [value!.buffer as ArrayBuffer] });
+    }, 2);
+    expect((await getError(reading)).message).toContain("Transfer a copy");
+    expect(records).toHaveLength(1);
+  }, ONE_PARTITION);
+
+  scenario("does not keep a large batch in memory for one of its records", async (site) => {
+    await configure(site);
+    site.cluster.appendRecords("orders", Array(10).fill({ value: new Uint8Array(1_000) }));
+    const { read, records } = await connect(site);
+    read(hang);
+    await site.until(() => records.length === 1);
+    expect(records[0]!.value!.buffer.byteLength).toBe(1_000);
+  }, ONE_PARTITION);
+
+  scenario(
+    "delivers each record once if the acquired ranges overlap out of order",
+    async (site) => {
+      await configure(site);
+      site.append(4);
+      site.on(ShareFetchServer, (request, next) => {
+        const response = structuredClone(next(request)!);
+        const fetched = response?.responses[0]?.partitions[0];
+        if (!fetched?.acquiredRecords.length) return response;
+        const acquiredRecords = [{ firstOffset: 2n, lastOffset: 3n, deliveryCount: 1 }, {
+          firstOffset: 0n,
+          lastOffset: 2n,
+          deliveryCount: 1,
+        }];
+        Object.assign(fetched, { acquiredRecords });
+        return response;
+      });
+      const { consumer, read, deliveries } = await connect(site);
+      read(undefined, 4);
+      await site.until(() => consumer.metrics().recordsAccepted === 4);
+      expect(deliveries()).toEqual(["0#1", "1#1", "2#1", "3#1"]);
+    },
+    ONE_PARTITION,
+  );
+
+  scenario("continues with a new loop after a break", async (site) => {
+    await configure(site);
+    site.append(1);
+    const { consumer, read, deliveries } = await connect(site);
+    for await (const _ of consumer) break;
+    read();
+    await site.sleep(2_000);
+    expect(deliveries()).toEqual(["0#2"]);
+  }, ONE_PARTITION);
+
+  scenario(
+    "expects the acknowledgement of a record whose handler is still running",
+    async (site) => {
+      await configure(site);
+      site.append(1);
+      const options = { acknowledgementMode: "explicit", maxPollIntervalMs: 10_000 } as const;
+      const { read, records } = await connect(site, options);
+      const reading = read(({ offset }) => offset === 0n && hang(), 2);
+      await site.until(() => records.length === 1);
+      await site.sleep(5_000);
+      site.append(1);
+      await site.until(() => records.length === 2);
+      expect(await getError(reading)).toMatchObject({ reason: "NOT_ACKNOWLEDGED", offset: 0n });
+    },
+    ONE_PARTITION,
+  );
 });
 
 describe("a share consumer's fetching", () => {
@@ -352,4 +424,39 @@ describe("a share consumer's fetching", () => {
     await site.sleep(5_000);
     expect([requests("ShareFetch"), await readRest(site)]).toEqual([[], ["0#1"]]);
   }, ONE_PARTITION);
+
+  for (const name of ["KAFKA_STORAGE_ERROR", "FENCED_STATE_EPOCH"] as const) {
+    scenario(`backs off and is stalled while it fails with ${name}`, async (site) => {
+      await configure(site);
+      site.append(1);
+      const repair = site.fail("ShareFetch", ErrorCode[name], Infinity);
+      const { consumer, read, records, requests, events } = await connect(site);
+      read();
+      await site.until(() => consumer.status().state === "stalled");
+      expect(consumer.status().error!.message).toContain(name);
+      const error = { errorCode: ErrorCode[name] };
+      expect(events("retrying").at(-1)).toMatchObject({ level: "debug", error });
+      expect(requests("ShareFetch").length).toBeLessThan(30);
+      repair();
+      await site.until(() => records.length === 1, 3_000);
+    }, ONE_PARTITION);
+  }
+
+  for (const denied of [0, 1]) {
+    scenario(`fails if partition ${denied} is denied while the other is retried`, async (site) => {
+      await configure(site);
+      site.on(ShareFetchServer, (request, next) => {
+        const response = structuredClone(next(request)!);
+        for (const partition of response?.responses[0]?.partitions ?? []) {
+          const errorCode = partition.partitionIndex === denied
+            ? ErrorCode.TOPIC_AUTHORIZATION_FAILED
+            : ErrorCode.KAFKA_STORAGE_ERROR;
+          Object.assign(partition, { errorCode });
+        }
+        return response;
+      });
+      const error = await getError((await connect(site)).read());
+      expect(error).toMatchObject({ topic: "orders", partition: denied });
+    }, { brokers: 1 });
+  }
 });

@@ -251,6 +251,14 @@ describe("a share consumer's lock", () => {
       expect(events("lockLost")).toMatchObject([{ offsets: [0n], error: { errorCode } }]);
     }, ONE_PARTITION);
   }
+
+  scenario("outlasts the connection to another broker", async (site) => {
+    await configure(site);
+    const { signal } = await startSlow(site, 5_000);
+    site.cluster.broker(2).disconnect();
+    await site.sleep(1_000);
+    expect(signal.aborted).toBe(false);
+  }, { topics: [{ name: "orders", assignments: [[1], [2]] }] });
 });
 
 describe("closing a share consumer", () => {
@@ -336,6 +344,30 @@ describe("closing a share consumer", () => {
       expect(events("lockLost")).toMatchObject([{ offsets: [0n] }]);
     }, ONE_PARTITION);
   }
+
+  scenario("resolves if only a release fails", async (site) => {
+    await configure(site);
+    site.append(1);
+    const { consumer } = await connect(site);
+    for await (const _ of consumer) break;
+    site.fail("ShareAcknowledge", ErrorCode.INVALID_RECORD_STATE);
+    await consumer.close();
+    expect(consumer.metrics().locksLost).toBe(1);
+  }, ONE_PARTITION);
+
+  scenario("rejects if an acceptance fails together with a release", async (site) => {
+    await configure(site);
+    site.append(2);
+    const { consumer, read, records } = await connect(site, { acknowledgementMode: "explicit" });
+    read();
+    await site.until(() => records.length === 2);
+    const closing = getError(consumer.close());
+    await site.sleep(2_000);
+    site.fail("ShareAcknowledge", ErrorCode.INVALID_RECORD_STATE);
+    consumer.acknowledge(records[0]!, "release");
+    consumer.acknowledge(records[1]!);
+    expect((await closing).message).toContain("offset 0 and 1 more in orders-0");
+  }, ONE_PARTITION);
 });
 
 describe("a share consumer's membership", () => {

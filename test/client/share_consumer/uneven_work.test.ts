@@ -344,6 +344,42 @@ describe("a share consumer with uneven work", () => {
     await site.until(() => records.length === 2);
     expect(requests("ShareFetch").length).toBeLessThan(15);
   }, ONE_PARTITION);
+
+  scenario("stops fetching ahead when redeliveries begin", async (site) => {
+    await configure(site);
+    site.append(120);
+    redeliver(site, range(20, 120));
+    const { read, records, requests } = await connect(site);
+    read();
+    await site.until(() => records.length === 120);
+    const counts = requests("ShareFetch").map(({ maxRecords }) => maxRecords);
+    expect([Math.max(...counts) > 1, Math.max(...counts.slice(-50))]).toEqual([true, 1]);
+  }, ONE_PARTITION);
+
+  scenario("fetches nothing ahead at first in a new session", async (site) => {
+    await configure(site);
+    site.append(50);
+    const { read, records, requests } = await connect(site);
+    read();
+    await site.until(() => records.length === 50);
+    await site.sleep(1_000);
+    site.cluster.broker(site.cluster.findLeader("orders", 0)).disconnect();
+    site.append(50);
+    await site.sleep(2_000);
+    const opening = requests("ShareFetch").filter((it) => it.shareSessionEpoch <= 1);
+    expect(opening.map(({ maxRecords }) => maxRecords)).toEqual([1, 1, 1, 1]);
+  }, ONE_PARTITION);
+
+  scenario("frees the records that were waiting when their locks were lost", async (site) => {
+    const { consumer, read, reachesBacklog } = await connectToBacklog(site);
+    read(async (record) => await reachesBacklog(record) && hang());
+    await site.until(() => consumer.metrics().recordsConsumed === 51);
+    await site.sleep(500);
+    expect(consumer.metrics().bufferedBytes).toBeGreaterThan(0);
+    site.cluster.broker(site.cluster.findLeader("orders", 0)).disconnect();
+    await site.sleep(1_000);
+    expect(consumer.metrics().bufferedBytes).toBe(0);
+  }, ONE_PARTITION);
 });
 
 describe("a share consumer's limits", () => {
@@ -450,5 +486,13 @@ describe("a share consumer's limits", () => {
     }));
     expect(message).toContain("Transfer a copy");
     expect(await readRest(site)).toHaveLength(49);
+  }, ONE_PARTITION);
+
+  scenario("do not count a record whose handler has returned in implicit mode", async (site) => {
+    await configure(site);
+    site.append(20, 0, { bytes: 10_000 });
+    const { read, records } = await connect(site, {}, LIMITS);
+    read();
+    await site.until(() => records.length === 20, 5_000);
   }, ONE_PARTITION);
 });
