@@ -208,6 +208,7 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * A seek to a delivered record, or to the offset after it, skips no other record, even if other
    * handlers seek too. `seek(record, record.offset)` repeats that record, and
    * `seek(record, record.offset + 1n)` skips it. Both repeat the later records, even finished ones.
+   * Pass the record itself to skip it: with only its partition, the seek may mean the next record again.
    * Only a seek to `"end"`, or beyond the offset after the highest delivered record, skips the
    * unfinished records.
    *

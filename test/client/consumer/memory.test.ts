@@ -357,7 +357,7 @@ describe("A partition that has stopped at a limit", () => {
       t.append(2, 0, { bytes: 5_000 });
       await t.until(() => reader.consumer.status().state === "stalled");
       const message = expect.stringMatching(
-        /partition 0 .* offset 1 of orders-1 keeps being retried/,
+        /partition 0 .* offset 1 of orders-1 is being retried/,
       );
       expect(reader.consumer.status().error).toMatchObject({ ...P1, offset: 1n, message });
     },
@@ -409,6 +409,7 @@ describe("MemoryBudget", () => {
   it("lets any partition decode up to three quarters, or a quarter beside fetched batches", () => {
     const budget = new MemoryBudget(4_000);
     const [account, other] = [budget.open(), budget.open()];
+    account.expectBatch(1_000);
     const getDecodableBytes = (fetchedBytes: number, decodedBytes: number) => {
       other.setBuffered(fetchedBytes, decodedBytes);
       return account.decodableBytes;

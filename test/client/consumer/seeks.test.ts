@@ -226,25 +226,23 @@ describe("A seek to the offset after a record", () => {
     expect(reader.offsets().slice(3)).toEqual([1, 2]);
   });
 
-  for (const [failing, repeated] of [[[1], [2]], [[1, 2], [1, 2]]] as const) {
-    test(`named by its partition, after ${failing} have thrown, repeats ${repeated}`, async (t) => {
-      t.append(3);
-      const reader = await t.connect(EAGER);
-      const reading = reader.read(
-        async ({ offset }) => {
-          await t.sleep(100);
-          if (failing.some((it) => BigInt(it) === offset)) throw new Error("no");
-        },
-        3,
-        "unordered",
-      );
-      await expect(reading).rejects.toThrow("no");
-      reader.consumer.seek(P0, 2n);
-      reader.read();
-      await t.until(() => t.committed() === 3);
-      expect(reader.offsets().slice(3)).toEqual(repeated);
-    });
-  }
+  test("keeps a record that has thrown, if the seek may mean the next one again", async (t) => {
+    t.append(3);
+    const reader = await t.connect(EAGER);
+    const reading = reader.read(
+      async ({ offset }) => {
+        await t.sleep(100);
+        if (offset === 1n) throw new Error("no");
+      },
+      3,
+      "unordered",
+    );
+    await expect(reading).rejects.toThrow("no");
+    reader.consumer.seek(P0, 2n);
+    reader.read();
+    await t.until(() => t.committed() === 3);
+    expect(reader.offsets().slice(3)).toEqual([1, 2]);
+  });
 
   test("keeps that record if it is in progress, and only its partition is named", async (t) => {
     t.append(1);

@@ -161,23 +161,16 @@ export class UnfinishedRecords {
 
   /**
    * Finishes the record before the target of a seek, if that seek means "not this one". That is certain
-   * if the application has passed the record. Otherwise, the seek may mean the target's record again.
+   * if the application has passed the record, or if the target has not been delivered.
    */
   skipBefore(target: bigint, highestDelivered: bigint, passed?: FetchedRecord): void {
     const entry = [...this].find((it) => it.offset === target - 1n);
     if (!entry?.record || entry.state === "waiting") return;
-    if (passed) {
-      const isRetried = entry.state !== "started" && passed.offset === entry.offset &&
-        FetchedRecord.findOwner(passed) !== undefined;
-      if (entry.record !== passed && !isRetried) return;
-    } else {
-      const { offset, state = "finished" } = entry.next ?? {};
-      const isTargetOpen = offset === target && state !== "finished" && state !== "waiting" ||
-        [...this.#superseded].some((it) => it.offset === target);
-      const hasFailed = entry.state === "returned" && !isTargetOpen;
-      const isLast = entry.state !== "started" && entry.offset === highestDelivered;
-      if (!hasFailed && !isLast) return;
-    }
+    const isMeant = passed
+      ? passed.offset === entry.offset &&
+        FetchedRecord.findOwner(passed) === this.#partition.origin.owner
+      : entry.offset === highestDelivered;
+    if (entry.record !== passed && (!isMeant || entry.state === "started")) return;
     this.#cancelRetry(entry);
     this.#update(entry, "finished");
     this.#onChange();
