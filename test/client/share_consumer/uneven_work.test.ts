@@ -9,7 +9,7 @@ const THREE_LEADERS = { topics: [{ name: "orders", assignments: [[1], [2], [3]] 
 const EXPLICIT = { acknowledgementMode: "explicit" } as const;
 const FAILURE = new Error("failed");
 
-/** Makes the brokers report these offsets of a partition as second deliveries. */
+/** Makes the brokers report an earlier delivery for each mention of an offset of a partition. */
 function redeliver(site: Scenario, offsets: readonly number[], index = 0): void {
   site.on(ShareFetchServer, (request, next) => {
     const response = structuredClone(next(request)!);
@@ -19,7 +19,7 @@ function redeliver(site: Scenario, offsets: readonly number[], index = 0): void 
         range(Number(it.firstOffset), Number(it.lastOffset) + 1).map((offset) => ({
           firstOffset: BigInt(offset),
           lastOffset: BigInt(offset),
-          deliveryCount: it.deliveryCount + (offsets.includes(offset) ? 1 : 0),
+          deliveryCount: it.deliveryCount + offsets.filter((it) => it === offset).length,
         }))
       );
       Object.assign(partition, { acquiredRecords });
@@ -55,6 +55,14 @@ describe("a share consumer starts its redeliveries", () => {
     read(reachesBacklog);
     await site.sleep(5_000);
     expect(later().slice(0, 3)).toEqual(["57#2", "58#2", "51#1"]);
+  }, ONE_PARTITION);
+
+  scenario("with the fewest deliveries left first", async (site) => {
+    const { read, reachesBacklog, later } = await connectToBacklog(site);
+    redeliver(site, [55, 57, 57, 58, 58, 58]);
+    read(reachesBacklog);
+    await site.sleep(5_000);
+    expect(later().slice(0, 3).map((it) => it.slice(0, 2))).toEqual(["58", "57", "55"]);
   }, ONE_PARTITION);
 
   scenario("after the decoded records that have filled its memory", async (site) => {
@@ -265,6 +273,20 @@ describe("a share consumer whose for await loop ends early", () => {
     for (const socket of network.listOpenSockets()) socket.release();
     expect((await next).value).toMatchObject({ partition: 1 });
   }, { topics: [{ name: "orders", assignments: [[1], [2]] }] });
+
+  scenario("does not wait long for a redelivery from a silent broker", async (site) => {
+    await configure(site);
+    site.append(1, 1);
+    redeliver(site, [0], 1);
+    const { consumer, network, requests } = await connect(site);
+    await site.sleep(2_000);
+    network.listener("broker-2:9092").held.add("ShareFetch");
+    const next = consumer[Symbol.asyncIterator]().next();
+    await site.until(() => requests("ShareFetch").length >= 2);
+    await site.sleep(100);
+    site.cluster.appendRecords("orders", [{ partition: 0 }]);
+    expect((await next).value).toMatchObject({ partition: 0, deliveryCount: 1 });
+  }, { topics: [{ name: "orders", assignments: [[1], [2]] }] });
 });
 
 describe("a share consumer with uneven work", () => {
@@ -319,6 +341,18 @@ describe("a share consumer with uneven work", () => {
     const counts = requests("ShareFetch").map(({ maxRecords }) => maxRecords);
     expect(Math.max(...counts)).toBeLessThanOrEqual(101);
   }, ONE_PARTITION);
+
+  scenario("fetches ahead from no broker while one has redeliveries", async (site) => {
+    await configure(site);
+    for (const partition of [0, 1]) site.append(300, partition);
+    redeliver(site, range(0, 300), 1);
+    const { read, records, requests } = await connect(site);
+    read(() => site.sleep(1));
+    await site.until(() => records.filter(({ partition }) => partition === 1).length > 0);
+    await site.sleep(200);
+    expect(records.filter(({ partition }) => partition === 1).length).toBeLessThan(300);
+    expect(Math.max(...requests("ShareFetch").map(({ maxRecords }) => maxRecords))).toBe(1);
+  }, { topics: [{ name: "orders", assignments: [[1], [2]] }] });
 
   scenario("fetches ahead again once the redeliveries are over", async (site) => {
     await configure(site);
@@ -406,6 +440,19 @@ describe("a share consumer's limits", () => {
     await site.until(() => records.length === 101);
     await site.sleep(500);
     expect(consumer.metrics().bufferedBytes).toBeLessThan(20_000);
+  }, ONE_PARTITION);
+
+  scenario("do not count a record whose lock was lost during its handler", async (site) => {
+    await configure(site);
+    site.append(1, 0, { bytes: 150_000 });
+    const { read, deliveries, network } = await connect(site, {}, LIMITS);
+    read(async ({ deliveryCount }) => {
+      if (deliveryCount > 1) return;
+      for (const socket of network.listOpenSockets()) socket.cut("ECONNRESET");
+      await site.sleep(100);
+    });
+    await site.sleep(15_000);
+    expect(deliveries()).toEqual(["0#1", "0#2"]);
   }, ONE_PARTITION);
 
   scenario("count the records of running handlers", async (site) => {
