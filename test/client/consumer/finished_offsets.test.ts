@@ -423,6 +423,16 @@ describe("Finished offsets", () => {
     expect(getMetadata(t)).not.toBe("");
   });
 
+  test("are still written after many timeouts that were far apart", async (t) => {
+    t.append(4);
+    const { consumer } = await startMember(t, [1], MANUAL);
+    for (let i = 0; i < 5; i++) {
+      t.fail("OffsetCommit", ErrorCode.REQUEST_TIMED_OUT);
+      await consumer.commit();
+      expect(getMetadata(t)).not.toBe("");
+    }
+  });
+
   test("are written again after a rejection that was not about their size", async (t) => {
     t.append(4);
     const { consumer } = await startMember(t, [1], MANUAL);

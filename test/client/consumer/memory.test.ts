@@ -1,7 +1,8 @@
 // How the partitions share memory and handlers when some of them are slow or stuck.
 
 import { describe, expect, it } from "vitest";
-import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import { ClientError, type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import { Assignment } from "../../../codec/client/consumer/assignment.ts";
 import { TurnOrder } from "../../../codec/client/consumer/delivery/turn_order.ts";
 import { MemoryBudget } from "../../../codec/client/consumer/shared/memory_budget.ts";
 import {
@@ -390,9 +391,10 @@ describe("MemoryBudget", () => {
 
   it("divides the reserve among the partitions that remain", () => {
     const budget = new MemoryBudget(4_000);
-    const [first] = [budget.open(), budget.open()];
+    const assignment = new Assignment(budget, { onChange() {}, onRemove() {} });
+    const [first] = [assignment.add(P0), assignment.add(P1)];
     expect(budget.reservedBytes).toBe(500);
-    first.close();
+    assignment.remove(first, new ClientError("it was revoked", { reason: "NOT_ASSIGNED" }));
     expect(budget.reservedBytes).toBe(1_000);
   });
 

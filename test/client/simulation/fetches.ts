@@ -4,7 +4,7 @@ import type { FetchRequest } from "../../../codec/protocol/messages/fetch.ts";
 import type { SeenRequest } from "../../support/network.ts";
 import type { World } from "./world.ts";
 
-/** How many requests without a new offset a broker may get in a second. Retries explain a few. */
+/** How many more requests than new offsets a broker may get in a second. Retries explain a few. */
 const MAX_REPETITIONS = 30;
 
 /** Returns a listener for a network's requests, which reports a client that fetches in a loop. */
@@ -27,13 +27,12 @@ export function watchFetches(
     if (!second || atMs >= second.startMs + 1_000) {
       seconds.set(address, second = { startMs: atMs, offsets: new Map(), repetitions: 0 });
     }
-    let hasMoved = false;
     for (const { partition, fetchOffset } of topics.flatMap(({ partitions }) => partitions)) {
-      hasMoved ||= second.offsets.get(partition) !== fetchOffset;
+      if (second.offsets.get(partition) !== fetchOffset) second.repetitions--;
       second.offsets.set(partition, fetchOffset);
       onFetch(partition, Number(fetchOffset));
     }
-    if (hasMoved || ++second.repetitions <= MAX_REPETITIONS) return;
+    if (++second.repetitions <= MAX_REPETITIONS) return;
     world.reportProblem(`${client} fetches from ${address} in a hot loop`);
     // Otherwise the run would take very long.
     for (const process of world.processes) if (process.name === client) process.crash();

@@ -14,6 +14,7 @@ const ROUND_TRIP_MS = 130;
 /** A partition that needs memory waits this long before the buffers of blocked ones are trimmed. */
 const TRIM_DELAY_MS = 100;
 const AMPLE_BYTES = 1 << 20;
+const LONGEST_HANDLER_MS = 8_000;
 
 /** What the consumer counts for a response, and for a decoded record, besides their bytes. */
 const RESPONSE_OVERHEAD = 4_096;
@@ -126,7 +127,9 @@ export class UnevenWork {
     if (this.#timesOut && this.#isDown(partition)) return 1_000 + random.below(1_000);
     if (phase !== "faults") return random.one([0, 8]);
     if (this.#durations === "equal") return 100;
-    return random.chance(3) ? random.one([2_000, 8_000]) : random.one([0, 2, 8, 8, 100]);
+    return random.chance(3)
+      ? random.one([2_000, LONGEST_HANDLER_MS])
+      : random.one([0, 2, 8, 8, 100]);
   }
 
   chooseOutcome({ partition, value }: ConsumerRecord): Outcome {
@@ -153,9 +156,11 @@ export class UnevenWork {
     const roundTripMs = this.latencyMs ?? ROUND_TRIP_MS;
     const fetchMs = FETCH_MAX_WAIT_MS + roundTripMs;
     const memoryMs = fetchMaxBytes < AMPLE_BYTES ? partitionCount * (TRIM_DELAY_MS + fetchMs) : 0;
+    // If one response fills the buffers, the next is decoded only after the first one's last record.
+    const handlerMs = fetchMaxBytes < 2 * RESPONSE_OVERHEAD ? LONGEST_HANDLER_MS : 0;
     const expectation = {
       // It may have to connect to a leader, and then to the follower that this one names.
-      maxIdleMs: 2 * (fetchMs + 3 * roundTripMs) + memoryMs,
+      maxIdleMs: 2 * (fetchMs + 3 * roundTripMs) + memoryMs + handlerMs,
       minRecordsAhead: Math.min(limits.maxRecordsAhead, Math.floor(reservedCount)),
     };
     return { options, limits, expectation };
