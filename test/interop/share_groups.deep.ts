@@ -255,17 +255,17 @@ describe("share consumers on three nodes", () => {
 describe("share consumers that are restarted all the time", () => {
   const COUNT = 6_000;
 
-  for (const loop of ["forEach", "for await"]) {
-    it(`drop no record unseen with uneven work in ${loop}`, async () => {
-      const topic = `uneven-${loop.replace(" ", "-")}`;
+  for (const [loop, partitions] of [["forEach", 3], ["for await", 3], ["for await", 24]] as const) {
+    it(`drop no record of ${partitions} partitions unseen with uneven work in ${loop}`, async () => {
+      const topic = `uneven-${loop.replace(" ", "-")}-${partitions}`;
       const groupId = topic;
-      await admin.createTopics([{ name: topic, partitions: 3, replicationFactor: NODES.length }]);
+      await admin.createTopics([{ name: topic, partitions, replicationFactor: NODES.length }]);
       await admin.alterConfigs({ group: groupId }, { "share.auto.offset.reset": "earliest" });
       await using producer = await connectProducer({ bootstrapServers });
       await Promise.all(
         Array.from(
           { length: COUNT },
-          (_, i) => producer.send({ topic, partition: i % 3, value: `${i}` }),
+          (_, i) => producer.send({ topic, partition: i % partitions, value: `${i}` }),
         ),
       );
 
@@ -312,7 +312,7 @@ describe("share consumers that are restarted all the time", () => {
       };
       const waitForEnd = waitFor(async () => {
         const { offsets } = await admin.describeGroup(groupId).catch(() => ({ offsets: [] }));
-        return offsets.filter(({ lag }) => lag === 0n).length === 3 ? [] : ["a lag of 0"];
+        return offsets.filter(({ lag }) => lag === 0n).length === partitions ? [] : ["a lag of 0"];
       }).finally(() => isDone = true);
       await Promise.all([waitForEnd, ...Array.from({ length: 4 }, runWorker)]);
 

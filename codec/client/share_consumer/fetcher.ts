@@ -7,7 +7,7 @@ import type { ShareMembership } from "./membership.ts";
 import type { ShareContext } from "./options.ts";
 import { createLossError } from "./partition.ts";
 import type { Queue } from "./queue.ts";
-import { type SessionParts, ShareSession } from "./session.ts";
+import { ROUND_MS, type SessionParts, ShareSession } from "./session.ts";
 
 /** How often the locks are checked for expiry, renewal and release. */
 const CHECK_INTERVAL_MS = 250;
@@ -20,6 +20,7 @@ export class ShareFetcher implements SessionParts {
   readonly onFailure: (error: ClientError) => void;
   readonly #budget: MemoryBudget;
   readonly #membership: ShareMembership;
+  /** By node ID. The one that has fetched last is at the end. */
   readonly #sessions = new Map<number, ShareSession>();
   /** An assigned partition whose topic or leader is not in the metadata. */
   #unplaced: TopicPartition | undefined;
@@ -52,15 +53,36 @@ export class ShareFetcher implements SessionParts {
 
   /**
    * A broker with a backlog responds at once, so those share what the queue wants. Any other gets a
-   * long poll for one record, which shows that it has some again.
+   * long poll for one record, which shows that it has some again. In serial fetching they take turns.
    */
   countRecords(session: ShareSession): number {
     const sessions = [...this.#sessions.values()];
     const wanted = this.queue.countWanted(!sessions.some((it) => it.expectsRedeliveries));
-    if (wanted <= 0 || !session.isBusy) return wanted > 0 ? 1 : 0;
-    const unreserved = wanted - this.queue.countReserved(this.context.clock.nowMs());
+    if (wanted <= 0) return 0;
+    const reserved = this.queue.countReserved(this.context.clock.nowMs());
+    if (this.queue.isSerial) {
+      const ready = sessions.filter((it) => it.canTakeTurn || it === session);
+      const hasBacklog = ready.some((it) => it.hasBacklog);
+      const next = ready.find((it) => !hasBacklog || it.hasBacklog || it.mayHaveNewRecords);
+      if (reserved > 0 || next !== session) return 0;
+      return session.isBusy ? wanted : 1;
+    }
+    if (!session.isBusy) return 1;
     const sharers = sessions.filter((it) => it.isBusy && !it.isFetching).length;
-    return Math.max(Math.ceil(unreserved / sharers), 0);
+    return Math.max(Math.ceil((wanted - reserved) / sharers), 0);
+  }
+
+  beginTurn(session: ShareSession): void {
+    this.#sessions.delete(session.nodeId);
+    this.#sessions.set(session.nodeId, session);
+  }
+
+  /** In serial fetching, a request that waits for some partitions holds up all others. */
+  limitWaitMs(): number {
+    if (!this.queue.isSerial) return Infinity;
+    const sessions = [...this.#sessions.values()].filter((it) => it.isAssigned);
+    if (sessions.some((it) => it.hasBacklog && it.canTakeTurn)) return 0;
+    return sessions.length > 1 ? Math.ceil(ROUND_MS / sessions.length) : Infinity;
   }
 
   /** A broker returns a whole batch however few bytes are requested, except for 0. */

@@ -67,10 +67,6 @@ export class SharePartition implements LockOwner {
     this.#listener = listener;
   }
 
-  get hasAcknowledgements(): boolean {
-    return this.#settled.length > 0;
-  }
-
   handleSettled(lock: Lock): void {
     this.#settled.push(lock);
     this.#listener.onSettled(lock);
@@ -208,7 +204,7 @@ export class SharePartition implements LockOwner {
     const count = unseen.reduce((max, { deliveryCount }) => Math.max(max, deliveryCount), 0);
     const message = `Released offset ${offsets.join(", ")} of ${formatPartition(this)} before a ` +
       `handler could start, after up to ${count} deliveries. Kafka drops a record that has ` +
-      "reached share.delivery.count.limit. Use forEach(), and give close() enough time.";
+      "reached share.delivery.count.limit. Give close() enough time, and prefer forEach().";
     const partitions = [{ topic: this.topic, partition: this.partition }];
     this.#context.emit({ type: "abandoned", level: "warn", message, partitions });
   }

@@ -6,9 +6,10 @@
 //    begun. So that few have to, nothing is fetched ahead while a broker may have redeliveries.
 // 2. A first delivery that has waited for `MAX_WAIT_MS` is released, for an idle member to take.
 //
-// An iterator can be left at any record, and then starts no other. So it fetches only while it waits
-// with an empty buffer. Kafka sends a record's last delivery without others of its partition, which
-// makes that the next record to start.
+// An iterator can be left at any record, and then starts no other. So a record's last delivery must
+// be the only record that it holds, and for that it fetches serially: only while it waits with an
+// empty buffer, from one broker at a time, and either one record or from one partition. Kafka sends a
+// last delivery without others of its partition.
 
 import { AcknowledgeType } from "../../protocol/enums.ts";
 import type { MemoryAccount, MemoryBudget } from "../consumer/shared/memory_budget.ts";
@@ -38,7 +39,6 @@ export interface Fetch {
   readonly maxRecords: number;
   /** Until when its records are not requested from other brokers. */
   readonly reservedUntilMs: number;
-  readonly expectsRedeliveries: boolean;
 }
 
 /** Hands the acquired records to the application's loops, and decides how many more to acquire. */
@@ -74,6 +74,11 @@ export class Queue extends RecordSource<Turn> {
 
   get isIdle(): boolean {
     return this.#turns.size === 0;
+  }
+
+  /** Whether only iterators read, so that it has to fetch serially. */
+  get isSerial(): boolean {
+    return !this.#listLoops().some((it) => it.hasHandler);
   }
 
   /** Whether `close` has no record left to start or to wait for. */
@@ -125,8 +130,7 @@ export class Queue extends RecordSource<Turn> {
     if (isEnding || this.findLimit() || this.#budget.fetchableBytes <= 0) return 0;
     let freeSlots = 0;
     for (const request of this.waiting) freeSlots += request.countFreeSlots();
-    const mayFetchEarly = loops.some((it) => it.hasHandler);
-    if (!mayFetchEarly && (freeSlots === 0 || bufferedCount > 0)) return 0;
+    if (this.isSerial && (freeSlots === 0 || bufferedCount > 0)) return 0;
     const slots = freeSlots + this.#turns.size;
     const soon = slots > 0 && mayPrefetch ? Math.floor(slots * PREFETCH_MS / this.#handlerMs) : 0;
     // One fast record says little about the next hundred.
@@ -193,8 +197,7 @@ export class Queue extends RecordSource<Turn> {
     // The acknowledgements that would free memory may come only after `forEach` has rejected.
     const mayStartMore = () => this.#mayHaveRedeliveries && !(this.isIdle && this.#isFull);
     const hasEnded = () => request.isCancelled() && !(request.hasHandler && mayStartMore());
-    const canTake = () =>
-      this.#hasMemory && this.#buffer.canTake(this.#isRestricted(request, clock.nowMs()));
+    const canTake = () => this.#hasMemory && this.#buffer.canTake(request.isCancelled());
     this.#loops.add(request);
     this.waiting.add(request);
     try {
@@ -250,19 +253,9 @@ export class Queue extends RecordSource<Turn> {
     return [...this.#loops];
   }
 
-  /** Returns whether a loop may start only redeliveries now. */
-  #isRestricted(request: Request, nowMs: number): boolean {
-    if (request.hasHandler) return request.isCancelled();
-    // An iterator can end at any record, so it waits for the redelivery that was requested for it.
-    for (const it of this.#fetches) {
-      if (it.expectsRedeliveries && nowMs < it.reservedUntilMs) return true;
-    }
-    return false;
-  }
-
   #take(request: Request, nowMs: number): Job | undefined {
     if (!this.#hasMemory) return undefined;
-    const job = this.#buffer.take(this.#isRestricted(request, nowMs), nowMs);
+    const job = this.#buffer.take(request.isCancelled(), nowMs);
     if (!job) return undefined;
     job.lock.deliver(nowMs);
     this.#account.addUnfinished(job.size);

@@ -31,6 +31,10 @@ export interface SessionParts {
   readonly memberId: string;
   /** Returns how many records a session should request now. */
   countRecords(session: ShareSession): number;
+  /** Is called when a session fetches. */
+  beginTurn(session: ShareSession): void;
+  /** Returns how long a request may wait for records now. */
+  limitWaitMs(): number;
   /** Returns how many bytes a session may request now. */
   countBytes(): number;
   /** Called if the acceptance or rejection of a record has failed. */
@@ -42,6 +46,12 @@ type Member = Pick<ShareFetchRequest, "groupId" | "memberId" | "shareSessionEpoc
 type Response<Entry> =
   & Pick<ShareFetchResponse, "errorCode" | "errorMessage" | "acquisitionLockTimeoutMs">
   & { readonly responses: readonly { topicId: string; partitions: readonly Entry[] }[] };
+
+/** What a ShareFetch request asks for. */
+interface Plan {
+  readonly maxRecords: number;
+  readonly targets: readonly SharePartition[];
+}
 
 const OPEN_EPOCH = 0;
 const CLOSE_EPOCH = -1;
@@ -56,8 +66,10 @@ const BUSY_WAIT_MS = 20;
 const LOCKED_WAIT_MS = 500;
 /** For how long the records requested from a busy broker are not requested from the others. */
 const RESERVATION_MS = 500;
-/** The same for redeliveries. It includes the time to connect, as a new consumer expects them. */
+/** The same where a redelivery could be wasted. It includes the time to connect. */
 const REDELIVERY_RESERVATION_MS = 2_000;
+/** In serial fetching, how often the partitions without a backlog are asked for records. */
+export const ROUND_MS = 150;
 const MISSING = "the response lacks the partition";
 
 /**
@@ -73,6 +85,10 @@ export class ShareSession {
   /** By `getKey`. */
   readonly #partitions = new Map<string, SharePartition>();
   #assignedCount = 0;
+  /** The partitions that had records when they were last fetched, in the order of those fetches. */
+  readonly #backlog = new Set<SharePartition>();
+  /** When a fetch of the partitions without a backlog last returned no records. */
+  #emptyMs = -Infinity;
   /** The locks that its last fetch has acquired. It is `undefined` during a fetch. */
   #acquired: readonly Lock[] | undefined = [];
   /** How many offsets the latest fetches have acquired, as long as all of them were gaps. */
@@ -88,6 +104,8 @@ export class ShareSession {
   /** Since when there have been unsent acknowledgements. */
   #settledMs = Infinity;
   #hasRenewals = false;
+  /** Whether it neither waits for a response, nor backs off. */
+  #isIdle = false;
   #isClosing = false;
   #wait: Wait | undefined;
 
@@ -104,13 +122,31 @@ export class ShareSession {
     return this.#wait ? [{ ...work, ...this.#wait }] : [];
   }
 
+  get isAssigned(): boolean {
+    return this.#assignedCount > 0;
+  }
+
+  get hasBacklog(): boolean {
+    return this.#backlog.size > 0;
+  }
+
+  /** Whether its partitions without a backlog are worth a request that delays those with one. */
+  get mayHaveNewRecords(): boolean {
+    return this.#parts.context.clock.nowMs() >= this.#emptyMs + ROUND_MS;
+  }
+
+  /** Whether it is worth waiting for its next fetch. */
+  get canTakeTurn(): boolean {
+    return this.isAssigned && (this.#isIdle || this.#isResponsive);
+  }
+
   get isFetching(): boolean {
     return this.#acquired === undefined;
   }
 
   /** Whether its next fetch is likely to return at once. */
   get isBusy(): boolean {
-    return this.#hasBacklog || this.expectsRedeliveries;
+    return this.hasBacklog || this.expectsRedeliveries;
   }
 
   /**
@@ -119,14 +155,13 @@ export class ShareSession {
    * response, or once every partition has had its turn. A broker that fails holds up no other.
    */
   get expectsRedeliveries(): boolean {
-    if (this.#freshStreak.count >= 2 * this.#assignedCount) return false;
+    return this.#freshStreak.count < 2 * this.#assignedCount && this.#isResponsive;
+  }
+
+  get #isResponsive(): boolean {
     if (!this.#wait) return true;
     const nowMs = this.#parts.context.clock.nowMs();
     return !this.#wait.error && nowMs < this.#wait.sinceMs + REDELIVERY_RESERVATION_MS;
-  }
-
-  get #hasBacklog(): boolean {
-    return this.#assignedCount > 0 && (this.#acquired?.length ?? 0) > 0;
   }
 
   /** Replaces the partitions to fetch. */
@@ -149,6 +184,9 @@ export class ShareSession {
       this.#partitions.set(key, partition);
     }
     this.#assignedCount = targets.length;
+    for (const partition of this.#backlog) {
+      if (!partition.isAssigned) this.#backlog.delete(partition);
+    }
   }
 
   /** Loses the locks that have expired, and requests a renewal of those that are half over. */
@@ -172,6 +210,7 @@ export class ShareSession {
     this.#settledMs = Infinity;
     this.#hasRenewals = false;
     this.#acquired &&= [];
+    this.#backlog.clear();
     this.#freshStreak = { count: 0 };
     for (const partition of this.#partitions.values()) partition.loseAll(cause);
   }
@@ -184,28 +223,31 @@ export class ShareSession {
   }
 
   async #run(): Promise<void> {
-    const { context } = this.#parts;
+    const { context, queue } = this.#parts;
     const { clock, tasks } = context;
-    const countRecords = () => this.#assignedCount > 0 ? this.#parts.countRecords(this) : 0;
+    const countRecords = () => this.isAssigned ? this.#parts.countRecords(this) : 0;
+    // Meanwhile it keeps its last error, so that a broker that fails in each turn counts as stalled.
+    const awaitsTurn = () => this.isAssigned && queue.isSerial && queue.countWanted(false) > 0;
     // A failed session is opened again even if no record is wanted. Otherwise an outage of its broker
     // would go unreported while other brokers keep the handlers busy.
     const wantsFetch = () =>
       countRecords() > 0 ||
-      this.#assignedCount > 0 && this.#epoch === OPEN_EPOCH && this.#wait !== undefined;
-    const isUrgent = () => this.#isClosing || this.#hasRenewals || wantsFetch();
+      this.isAssigned && this.#epoch === OPEN_EPOCH && this.#wait !== undefined && !awaitsTurn();
+    const isUrgent = () =>
+      this.#isClosing || this.#hasRenewals || wantsFetch() ||
+      this.#wait !== undefined && !awaitsTurn();
     for (let failures = 0; !this.#isClosing;) {
-      if (!wantsFetch()) this.#wait = undefined;
+      if (!wantsFetch() && !awaitsTurn()) this.#wait = undefined;
+      this.#isIdle = true;
       await tasks.waitUntil(() => isUrgent() || this.#settledMs < Infinity);
       if (this.#settledMs < Infinity) await tasks.waitUntil(isUrgent, this.#settledMs + LINGER_MS);
-      // A ShareFetch request would acquire more records in each partition that it acknowledges.
-      const mayFetch = wantsFetch() &&
-        ![...this.#partitions.values()].some((it) => !it.isAssigned && it.hasAcknowledgements);
+      this.#isIdle = false;
       if (this.#isClosing) break;
       const maxWaitMs = this.#chooseMaxWaitMs();
       const { sinceMs } = this.#wait ??= { sinceMs: clock.nowMs() + maxWaitMs };
       try {
         if (this.#hasRenewals) await this.#renew();
-        else if (mayFetch) await this.#fetch(countRecords(), maxWaitMs);
+        else if (wantsFetch()) await this.#fetch(countRecords(), maxWaitMs);
         else await this.#acknowledge(this.#takeAcknowledgements());
         this.#wait = undefined;
         failures = 0;
@@ -216,7 +258,7 @@ export class ShareSession {
         this.#wait = { sinceMs, error };
         context.emit({ type: "retrying", level: "debug", error });
         context.cluster.refreshMetadata().catch(() => {});
-        const backoffMs = this.#hasBacklog ? 0 : context.getBackoffMs(failures++);
+        const backoffMs = this.hasBacklog ? 0 : context.getBackoffMs(failures++);
         await tasks.waitUntil(() => this.#isClosing, clock.nowMs() + backoffMs);
       }
     }
@@ -234,35 +276,58 @@ export class ShareSession {
     const hasLocks = [...this.#partitions.values()].some(({ locks }) => locks.size > 0);
     const limitMs = this.isBusy ? BUSY_WAIT_MS : hasLocks ? LOCKED_WAIT_MS : Infinity;
     const { fetchMaxWaitMs } = this.#parts.context.settings;
-    return Math.min(limitMs, fetchMaxWaitMs, this.#lockTimeoutMs >> 2);
+    return Math.min(limitMs, this.#parts.limitWaitMs(), fetchMaxWaitMs, this.#lockTimeoutMs >> 2);
   }
 
   /** Every offset counts towards `maxRecords`, so it doubles while compaction has left only gaps. */
-  #chooseMaxRecords(wanted: number): number {
+  #countGaps(): void {
     const acquired = this.#acquired!;
-    const hasOnlyGaps = this.#hasBacklog &&
-      acquired.every(({ outcome }) => outcome === AcknowledgeType.GAP);
-    this.#gapCount = hasOnlyGaps ? this.#gapCount + acquired.length : 0;
-    if (wanted === 0 || this.expectsRedeliveries) return wanted;
-    return Math.max(wanted, Math.min(this.#gapCount, this.#parts.context.settings.maxPollRecords));
+    const hasOnlyGaps = acquired.every(({ outcome }) => outcome === AcknowledgeType.GAP);
+    this.#gapCount = this.hasBacklog && hasOnlyGaps ? this.#gapCount + acquired.length : 0;
+  }
+
+  #planFetch(wanted: number): Plan {
+    const { context, queue } = this.#parts;
+    const gapCount = wanted === 0 || this.expectsRedeliveries ? 0 : this.#gapCount;
+    const maxRecords = Math.max(wanted, Math.min(gapCount, context.settings.maxPollRecords));
+    const assigned = [...this.#partitions.values()].filter((it) => it.isAssigned);
+    // The other sessions wait for a request only so long, and connecting must not use that up.
+    const shouldOpen = queue.isSerial && this.#epoch === OPEN_EPOCH && !this.#wait?.error;
+    if (shouldOpen) return { maxRecords: 0, targets: assigned };
+    if (!queue.isSerial || maxRecords <= 1) return { maxRecords, targets: assigned };
+    // Each partition with a backlog has a request of its own. The others share one, for one record,
+    // but never twice in a row in vain.
+    const [next] = this.#backlog;
+    const others = assigned.filter((it) => !this.#backlog.has(it));
+    const shouldPoll = others.length > 0 && this.mayHaveNewRecords && this.#acquired!.length > 0;
+    if (next && !shouldPoll) return { maxRecords, targets: [next] };
+    return { maxRecords: others.length > 1 ? 1 : maxRecords, targets: others };
   }
 
   async #fetch(wanted: number, maxWaitMs: number): Promise<void> {
     const { context, queue } = this.#parts;
     const sentMs = context.clock.nowMs();
-    const maxRecords = this.#chooseMaxRecords(wanted);
-    const { expectsRedeliveries, isBusy } = this;
-    const reservedMs = expectsRedeliveries
+    this.#countGaps();
+    const { maxRecords, targets } = this.#planFetch(wanted);
+    const reservedMs = queue.isSerial || this.expectsRedeliveries
       ? REDELIVERY_RESERVATION_MS
-      : isBusy
+      : this.isBusy
       ? RESERVATION_MS
       : 0;
-    const fetch = { maxRecords, expectsRedeliveries, reservedUntilMs: sentMs + reservedMs };
+    const fetch = { maxRecords, reservedUntilMs: sentMs + reservedMs };
     const streak = this.#freshStreak;
     const sent = this.#takeAcknowledgements();
-    const assigned = [...this.#partitions.values()].filter((it) => it.isAssigned);
-    const forgotten = [...this.#partitions.values()].filter((it) => !it.isAssigned);
-    for (const it of forgotten) if (it.locks.size === 0) this.#partitions.delete(getKey(it));
+    const isPoll = maxRecords > 0 && targets.some((it) => !this.#backlog.has(it));
+    const forgotten = new Set(this.#partitions.values());
+    for (const it of targets) {
+      forgotten.delete(it);
+      this.#backlog.delete(it);
+    }
+    for (const it of forgotten) {
+      if (!it.isAssigned && it.locks.size === 0) this.#partitions.delete(getKey(it));
+    }
+    // A broker takes the acknowledgements of a forgotten partition, and does not fetch it.
+    const listed = [...new Set([...targets, ...sent.keys()])];
     const request = {
       maxWaitMs,
       minBytes: 1,
@@ -270,12 +335,13 @@ export class ShareSession {
       maxRecords,
       batchSize: maxRecords,
       shareAcquireMode: RECORD_LIMIT_MODE,
-      topics: toTopics(assigned, (it) => describeAcknowledgements(it, sent)),
-      forgottenTopicsData: toTopics(forgotten, (it) => it.partition),
+      topics: toTopics(listed, (it) => describeAcknowledgements(it, sent)),
+      forgottenTopicsData: toTopics([...forgotten], (it) => it.partition),
     };
     let locks: Lock[] = [];
     let batches: AcquiredBatch[] = [];
     this.#acquired = undefined;
+    this.#parts.beginTurn(this);
     queue.beginFetch(fetch);
     try {
       const results = await this.#call(ShareFetch, request, maxWaitMs);
@@ -285,7 +351,7 @@ export class ShareSession {
         handleResult(checkResult(partition, errorCode, acknowledgeErrorMessage));
       }
       let failure: ClientError | undefined;
-      for (const it of assigned) {
+      for (const it of targets) {
         const result = results.get(getKey(it));
         const error = result && checkResult(it, result.errorCode, result.errorMessage);
         if (error && (!failure || isRetriable(failure))) {
@@ -294,12 +360,14 @@ export class ShareSession {
         }
         if (error || !result?.acquiredRecords.length) continue;
         const acquired = it.acquire(result, sentMs + this.#lockTimeoutMs);
+        if (it.isAssigned) this.#backlog.add(it);
         locks = locks.concat(acquired);
         batches = batches.concat(it.findBatches(result, acquired));
       }
       if (locks.some(({ isRedelivery }) => isRedelivery)) streak.count = 0;
       else if (locks.length > 0) streak.count++;
       else if (maxRecords > 0 && !failure) streak.count = Infinity;
+      if (isPoll && locks.length === 0) this.#emptyMs = context.clock.nowMs();
       if (failure) throw failure;
     } finally {
       this.#acquired = locks;

@@ -110,12 +110,13 @@ describe("checkQueue", () => {
     expect(check([fetch(), releaseAt(5_000)], UNDISTURBED)).toEqual(["hoarded"]);
   });
 
-  it("wants a redelivery started, unless its loop has been left", () => {
+  it("wants a redelivery started, unless its loop has been left and it is not the last", () => {
     const wasted = [CLOSING, fetch(2), releaseAt(5_000)];
     expect(check(wasted, UNDISTURBED)).toEqual(["wastedDelivery"]);
     const left = [{ type: "loopLeft", client: "a" }, wasted] as const;
     expect(check([left], UNDISTURBED)).toEqual([]);
     const states = [{ ...PLACE, state: "exhausted" }];
-    expect(check([left, fetch(5)], { ...UNDISTURBED, states })).toEqual(["droppedUnseen"]);
+    expect(check([left, fetch(5)], { ...UNDISTURBED, states }))
+      .toEqual(["wastedDelivery", "droppedUnseen"]);
   });
 });

@@ -263,14 +263,17 @@ class QueueChecker {
       const what = `"${outcome}" of ${holding.item.name}`;
       this.#report("unreported", `${name} has no confirmation for ${what}, and has not said so`);
     }
-    if (!this.#history.isUndisturbed) return;
+    const { isUndisturbed, deliveryLimit } = this.#history;
+    if (!isUndisturbed) return;
     for (const { item, undelivered, expiresMs } of client.holdings.values()) {
       for (const { deliveryCount, respondedMs, releasedMs } of undelivered) {
         // Closing has to release what was fetched ahead.
         const isClosing = client.closingMs <= (releasedMs ?? expiresMs);
+        // With a lower limit, Kafka does not send a last delivery by itself.
+        const isAlone = deliveryCount >= Math.max(deliveryLimit, DEFAULT_DELIVERY_LIMIT);
         const isExcused = deliveryCount === 1
           ? isClosing || (releasedMs ?? 0) >= respondedMs + MAX_WAIT_MS
-          : isClosing && client.hasLeftLoop;
+          : isClosing && client.hasLeftLoop && !isAlone;
         if (isExcused || !this.#isVisible(item)) continue;
         const what = `delivery ${deliveryCount} of ${item.name} at ${respondedMs} ms`;
         this.#report("wastedDelivery", `${name} has acquired ${what}, but not started it`);

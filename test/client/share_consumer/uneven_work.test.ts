@@ -1,11 +1,13 @@
 import { describe, expect } from "vitest";
 import type { ConsumerRecord } from "kafka-wire";
-import { ShareFetchServer } from "kafka-wire/messages";
+import { ErrorCode, ShareFetchServer } from "kafka-wire/messages";
 import { getError } from "../admin/kit.ts";
 import { hang, ONE_PARTITION, range, type Scenario, scenario } from "../consumer/harness.ts";
 import { configure, connect, readRest } from "./kit.ts";
 
 const THREE_LEADERS = { topics: [{ name: "orders", assignments: [[1], [2], [3]] }] };
+const ONE_LEADER = { topics: [{ name: "orders", assignments: [[1], [1], [1]] }] };
+const LAYOUTS = Object.entries({ brokers: THREE_LEADERS, partitions: ONE_LEADER });
 const EXPLICIT = { acknowledgementMode: "explicit" } as const;
 const FAILURE = new Error("failed");
 
@@ -170,14 +172,48 @@ describe("a share consumer starts its redeliveries", () => {
 });
 
 describe("a share consumer whose for await loop ends early", () => {
-  for (
-    const [name, options] of Object.entries({
-      brokers: THREE_LEADERS,
-      partitions: {
-        topics: [{ name: "orders", assignments: [[1], [1], [1]] }],
-      },
-    })
-  ) {
+  for (const [name, options] of LAYOUTS) {
+    for (const [when, delayMs] of [["while it waits", 0], ["during its body", 200]] as const) {
+      scenario(`holds one last delivery of three ${name} that come ${when}`, async (site) => {
+        await configure(site);
+        for (const partition of [0, 1, 2]) {
+          site.append(50, partition);
+          redeliver(site, [50, 50, 50, 50], partition);
+        }
+        const { consumer, events } = await connect(site);
+        let count = 0;
+        for await (const { offset } of consumer) {
+          if (++count === 150) {
+            site.append(1, 0);
+            if (delayMs === 0) { for (const partition of [1, 2]) site.append(1, partition); }
+            else site.clock.schedule(delayMs, () => site.append(1, 1));
+          }
+          if (offset < 50n) continue;
+          await site.sleep(1_000);
+          break;
+        }
+        await consumer.close();
+        expect([count, events("abandoned")]).toEqual([151, []]);
+        expect(site.cluster.listDeliveries("g", "orders")).toHaveLength(151);
+      }, options);
+    }
+
+    scenario(`holds one last delivery of three ${name} that come in a backlog`, async (site) => {
+      await configure(site);
+      site.append(1_000);
+      for (const partition of [1, 2]) redeliver(site, [0, 0, 0, 0], partition);
+      const { consumer, events } = await connect(site);
+      for await (const { partition, offset } of consumer) {
+        if (partition > 0) break;
+        await site.sleep(1);
+        if (offset === 100n) { for (const other of [1, 2]) site.append(1, other); }
+      }
+      await consumer.close();
+      expect(events("abandoned")).toEqual([]);
+      expect(site.cluster.listDeliveries("g", "orders").filter((it) => it.partition > 0))
+        .toHaveLength(1);
+    }, options);
+
     scenario(`drops no neighbour unseen in three ${name}`, async (site) => {
       await configure(site);
       for (const partition of [0, 1, 2]) site.append(60, partition);
@@ -235,14 +271,6 @@ describe("a share consumer whose for await loop ends early", () => {
     expect(await readRest(site)).toEqual(["55#1"]);
   }, ONE_PARTITION);
 
-  scenario("has fetched many records at a time", async (site) => {
-    await configure(site);
-    site.append(1_000);
-    const { consumer, requests } = await connect(site);
-    for await (const { offset } of consumer) if (offset === 999n) break;
-    expect(requests("ShareFetch").length).toBeLessThan(30);
-  }, ONE_PARTITION);
-
   scenario("names the redeliveries that it releases unseen", async (site) => {
     await configure(site);
     site.append(200);
@@ -257,22 +285,19 @@ describe("a share consumer whose for await loop ends early", () => {
     }]);
   }, ONE_PARTITION);
 
-  scenario("lets no new record overtake a redelivery from a slow broker", async (site) => {
+  scenario("holds one last delivery of three brokers that are slow to connect", async (site) => {
     await configure(site);
-    site.append(1, 1);
-    redeliver(site, [0], 1);
-    const { consumer, network, requests } = await connect(site);
-    await site.sleep(2_000);
-    const { held } = network.listener("broker-2:9092");
-    held.add("ShareFetch");
-    const next = consumer[Symbol.asyncIterator]().next();
-    await site.until(() => requests("ShareFetch").length >= 2);
-    await site.sleep(100);
-    site.cluster.appendRecords("orders", [{ partition: 0 }]);
-    await site.sleep(1_000);
-    for (const socket of network.listOpenSockets()) socket.release();
-    expect((await next).value).toMatchObject({ partition: 1 });
-  }, { topics: [{ name: "orders", assignments: [[1], [2]] }] });
+    for (const partition of [0, 1, 2]) {
+      site.append(1, partition);
+      redeliver(site, [0, 0, 0, 0], partition);
+    }
+    const { consumer, network, events } = await connect(site);
+    for (const id of [1, 2, 3]) network.listener(`broker-${id}:9092`).latencyMs = 1_100;
+    for await (const _ of consumer) break;
+    await consumer.close();
+    expect([site.cluster.listDeliveries("g", "orders").length, events("abandoned")])
+      .toEqual([1, []]);
+  }, THREE_LEADERS);
 
   scenario("does not wait long for a redelivery from a silent broker", async (site) => {
     await configure(site);
@@ -287,6 +312,166 @@ describe("a share consumer whose for await loop ends early", () => {
     site.cluster.appendRecords("orders", [{ partition: 0 }]);
     expect((await next).value).toMatchObject({ partition: 0, deliveryCount: 1 });
   }, { topics: [{ name: "orders", assignments: [[1], [2]] }] });
+});
+
+describe("a share consumer's for await loop", () => {
+  /** Connects a consumer, and runs a loop until it closes. */
+  async function iterate(
+    site: Scenario,
+    handle?: (record: ConsumerRecord) => unknown,
+    options = {},
+  ) {
+    await configure(site);
+    site.cluster.setCoordinator("g", 1);
+    const worker = await connect(site, options);
+    (async () => {
+      for await (const record of worker.consumer) {
+        worker.records.push(record);
+        await handle?.(record);
+      }
+    })().catch(() => {});
+    return worker;
+  }
+
+  /** Makes the leader of partition 1 fail each request for records. Returns what repairs it. */
+  function failSecondBroker(site: Scenario, scope: "partition" | "session"): () => void {
+    let errorCode: number = ErrorCode.KAFKA_STORAGE_ERROR;
+    site.cluster.brokers[1]!.on(ShareFetchServer, (request, context) => {
+      const response = context.next(request);
+      if (!response || !errorCode || request.maxRecords === 0) return response;
+      if (scope === "session") return { ...response, errorCode };
+      const partitions = [{
+        partitionIndex: 1,
+        errorCode,
+        acknowledgeErrorCode: 0,
+        records: new Uint8Array(),
+        acquiredRecords: [],
+        currentLeader: { leaderId: -1, leaderEpoch: -1 },
+      }];
+      return { ...response, responses: [{ topicId: request.topics[0]!.topicId, partitions }] };
+    });
+    return () => errorCode = ErrorCode.NONE;
+  }
+
+  for (const [name, options] of LAYOUTS) {
+    scenario(`fetches many records at a time from three ${name}, in turn`, async (site) => {
+      for (const partition of [0, 1, 2]) site.append(1_500, partition);
+      const { records, requests } = await iterate(site);
+      await site.until(() => records.length === 4_500);
+      const ends = [0, 1, 2].map((it) =>
+        records.findIndex((r) => r.partition === it && r.offset === 200n)
+      );
+      expect(Math.max(...ends)).toBeLessThan(2_000);
+      expect(requests("ShareFetch").filter((it) => it.maxWaitMs === 0).length).toBeLessThan(36);
+      expect(site.clock.nowMs()).toBeLessThan(1_000);
+    }, options);
+
+    scenario(`seldom asks the idle ones of three ${name} during a backlog`, async (site) => {
+      site.append(1_000);
+      const { records, requests } = await iterate(site, () => {}, { maxPollRecords: 10 });
+      await site.until(() => records.length === 1_000, 2_000);
+      expect(requests("ShareFetch").filter((it) => it.maxWaitMs === 0).length).toBeLessThan(130);
+    }, options);
+
+    scenario(`gets a live record of three ${name} in spite of a backlog`, async (site) => {
+      site.append(1_500);
+      const { records } = await iterate(site, () => site.sleep(5));
+      await site.until(() => records.length >= 500);
+      const { length } = records;
+      site.append(1, 2);
+      await site.until(() => records.length === 1_501);
+      expect(records.findIndex(({ partition }) => partition === 2)).toBeLessThan(length + 50);
+      expect(site.clock.nowMs()).toBeLessThan(1_500 * 5 + 1_000);
+    }, options);
+
+    scenario(`wakes soon for each of three idle ${name}, with few requests`, async (site) => {
+      const { records, requests } = await iterate(site);
+      await site.sleep(10_000);
+      expect(requests("ShareFetch").length).toBeLessThan(name === "brokers" ? 220 : 30);
+      for (const [i, partition] of [0, 0, 2, 1, 1, 2].entries()) {
+        site.append(1, partition);
+        await site.until(() => records.length === i + 1, 120);
+        await site.sleep(530);
+      }
+    }, options);
+
+    scenario(`crosses a gap in one of three ${name} with few requests`, async (site) => {
+      const admin = await site.connectAdmin();
+      await admin.alterConfigs({ topic: "orders" }, { "cleanup.policy": "compact" });
+      site.cluster.appendRecords(
+        "orders",
+        range(0, 1_000).map((i) => ({ partition: 0, key: `${i > 0}`, value: "" })),
+      );
+      site.cluster.compact("orders");
+      const { records, requests } = await iterate(site, () => site.sleep(5_000));
+      await site.until(() => records.length === 2);
+      expect(requests("ShareFetch").length).toBeLessThan(60);
+    }, options);
+  }
+
+  scenario("soon reaches each of 30 partitions with a backlog", async (site) => {
+    for (const partition of range(0, 30)) site.append(50, partition);
+    const { records } = await iterate(site, () => site.sleep(10));
+    await site.until(() => new Set(records.map((it) => it.partition)).size === 30, 2_000);
+  }, { topics: [{ name: "orders", assignments: range(0, 30).map(() => [1]) }] });
+
+  scenario(
+    "reads a backlog in large parts from distant brokers with idle partitions",
+    async (site) => {
+      site.append(1_000);
+      const { records, network } = await iterate(site);
+      for (const id of [1, 2, 3]) network.listener(`broker-${id}:9092`).latencyMs = 200;
+      await site.until(() => records.length === 1_000, 30_000);
+    },
+    { topics: [{ name: "orders", assignments: range(0, 6).map((i) => [i % 3 + 1]) }] },
+  );
+
+  scenario("goes on without a broker that falls silent during its backlog", async (site) => {
+    for (const partition of [1, 2]) site.append(500, partition);
+    const { records, requests, network } = await iterate(site, ({ offset }) => {
+      if (offset === 100n) network.listener("broker-2:9092").held.add("ShareFetch");
+    });
+    await site.sleep(5_000);
+    const [count, requestCount] = [records.length, requests("ShareFetch").length];
+    site.append(1);
+    await site.sleep(5_000);
+    expect([count < 1_000, records.length]).toEqual([true, count + 1]);
+    expect(requests("ShareFetch").length).toBeLessThan(requestCount + 120);
+    network.heal();
+    for (const socket of network.listOpenSockets()) socket.release();
+  }, { topics: [{ name: "orders", assignments: [[1], [2], [2], [3]] }] });
+
+  for (const scope of ["partition", "session"] as const) {
+    scenario(`is stalled while one of its brokers fails the ${scope}`, async (site) => {
+      const repair = failSecondBroker(site, scope);
+      const { consumer, records } = await iterate(site);
+      await site.until(() => consumer.status().state === "stalled");
+      expect(consumer.status().error!.message).toContain("KAFKA_STORAGE_ERROR");
+      site.append(1);
+      await site.until(() => records.length === 1, 200);
+      repair();
+      site.append(1, 1);
+      await site.until(() => records.length === 2 && consumer.status().state === "running", 3_000);
+    }, THREE_LEADERS);
+  }
+
+  scenario("is not stalled by one failed request before a slow record", async (site) => {
+    const { consumer, records, events, network } = await iterate(site, () => site.sleep(60_000));
+    await site.sleep(1_000);
+    const repair = failSecondBroker(site, "partition");
+    const { length } = events("retrying");
+    await site.until(() => events("retrying").length > length, 400);
+    repair();
+    // The record arrives when the failed session has backed off, and waits for its turn.
+    network.listener("broker-1:9092").held.add("ShareFetch");
+    site.append(1);
+    await site.sleep(1_000);
+    network.heal();
+    for (const socket of network.listOpenSockets()) socket.release();
+    await site.sleep(30_000);
+    expect([records.length, consumer.status().state]).toEqual([1, "running"]);
+    await consumer.close({ timeoutMs: 60_000 });
+  }, THREE_LEADERS);
 });
 
 describe("a share consumer with uneven work", () => {

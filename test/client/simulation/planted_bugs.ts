@@ -628,8 +628,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "fetches ahead of a loop that redeliveries keep ending",
     file: "share_consumer/session.ts",
-    correct: "this.#freshStreak.count >= 2 * this.#assignedCount",
-    wrong: "true",
+    correct: "this.#freshStreak.count < 2 * this.#assignedCount",
+    wrong: "false",
     kinds: ["droppedUnseen"],
     isRelevant: isUndisturbedShare,
     focus: { handlers: "uneven", memberCount: 1 },
