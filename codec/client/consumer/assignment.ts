@@ -49,8 +49,8 @@ export class Assignment implements Iterable<AssignedPartition> {
     this.#hooks.onChange();
   }
 
-  /** Like `markChanged`, for the fetcher itself, which is about to look at the changes anyway. */
-  noteChange(partition: AssignedPartition): void {
+  /** Like `markChanged`, but does not wake the fetcher, which calls this while it is running. */
+  markChangedSilently(partition: AssignedPartition): void {
     this.#changed.add(partition);
   }
 

@@ -61,7 +61,7 @@ export class ShareFetcher implements SessionParts {
     if (wanted <= 0) return 0;
     const reserved = this.queue.countReserved(this.context.clock.nowMs());
     if (this.queue.isSerial) {
-      const ready = sessions.filter((it) => it.canTakeTurn || it === session);
+      const ready = sessions.filter((it) => it.canFetchSoon || it === session);
       const hasBacklog = ready.some((it) => it.hasBacklog);
       const next = ready.find((it) => !hasBacklog || it.hasBacklog || it.mayHaveNewRecords);
       if (reserved > 0 || next !== session) return 0;
@@ -72,16 +72,16 @@ export class ShareFetcher implements SessionParts {
     return Math.max(Math.ceil((wanted - reserved) / sharers), 0);
   }
 
-  beginTurn(session: ShareSession): void {
+  markFetching(session: ShareSession): void {
     this.#sessions.delete(session.nodeId);
     this.#sessions.set(session.nodeId, session);
   }
 
   /** In serial fetching, a request that waits for some partitions holds up all others. */
-  limitWaitMs(): number {
+  getMaxWaitMs(): number {
     if (!this.queue.isSerial) return Infinity;
     const sessions = [...this.#sessions.values()].filter((it) => it.isAssigned);
-    if (sessions.some((it) => it.hasBacklog && it.canTakeTurn)) return 0;
+    if (sessions.some((it) => it.hasBacklog && it.canFetchSoon)) return 0;
     return sessions.length > 1 ? Math.ceil(ROUND_MS / sessions.length) : Infinity;
   }
 

@@ -32,7 +32,7 @@ export interface Acknowledgements {
 }
 
 /** The callbacks from a partition to its session. */
-export interface PartitionListener {
+interface PartitionListener {
   onSettled(lock: Lock): void;
   /** Called if the acceptance or rejection of a record has failed. */
   onFailure(error: ClientError): void;

@@ -31,10 +31,10 @@ export interface SessionParts {
   readonly memberId: string;
   /** Returns how many records a session should request now. */
   countRecords(session: ShareSession): number;
-  /** Is called when a session fetches. */
-  beginTurn(session: ShareSession): void;
+  /** Is called when a session fetches, and puts it behind the others. */
+  markFetching(session: ShareSession): void;
   /** Returns how long a request may wait for records now. */
-  limitWaitMs(): number;
+  getMaxWaitMs(): number;
   /** Returns how many bytes a session may request now. */
   countBytes(): number;
   /** Called if the acceptance or rejection of a record has failed. */
@@ -136,7 +136,7 @@ export class ShareSession {
   }
 
   /** Whether it is worth waiting for its next fetch. */
-  get canTakeTurn(): boolean {
+  get canFetchSoon(): boolean {
     return this.isAssigned && (this.#isIdle || this.#isResponsive);
   }
 
@@ -226,18 +226,19 @@ export class ShareSession {
     const { context, queue } = this.#parts;
     const { clock, tasks } = context;
     const countRecords = () => this.isAssigned ? this.#parts.countRecords(this) : 0;
-    // Meanwhile it keeps its last error, so that a broker that fails in each turn counts as stalled.
-    const awaitsTurn = () => this.isAssigned && queue.isSerial && queue.countWanted(false) > 0;
+    // While other sessions fetch, it keeps its last error, so that repeated failures count as a stall.
+    const waitsForOthers = () => this.isAssigned && queue.isSerial && queue.countWanted(false) > 0;
     // A failed session is opened again even if no record is wanted. Otherwise an outage of its broker
     // would go unreported while other brokers keep the handlers busy.
     const wantsFetch = () =>
       countRecords() > 0 ||
-      this.isAssigned && this.#epoch === OPEN_EPOCH && this.#wait !== undefined && !awaitsTurn();
+      this.isAssigned && this.#epoch === OPEN_EPOCH && this.#wait !== undefined &&
+        !waitsForOthers();
     const isUrgent = () =>
       this.#isClosing || this.#hasRenewals || wantsFetch() ||
-      this.#wait !== undefined && !awaitsTurn();
+      this.#wait !== undefined && !waitsForOthers();
     for (let failures = 0; !this.#isClosing;) {
-      if (!wantsFetch() && !awaitsTurn()) this.#wait = undefined;
+      if (!wantsFetch() && !waitsForOthers()) this.#wait = undefined;
       this.#isIdle = true;
       await tasks.waitUntil(() => isUrgent() || this.#settledMs < Infinity);
       if (this.#settledMs < Infinity) await tasks.waitUntil(isUrgent, this.#settledMs + LINGER_MS);
@@ -276,7 +277,7 @@ export class ShareSession {
     const hasLocks = [...this.#partitions.values()].some(({ locks }) => locks.size > 0);
     const limitMs = this.isBusy ? BUSY_WAIT_MS : hasLocks ? LOCKED_WAIT_MS : Infinity;
     const { fetchMaxWaitMs } = this.#parts.context.settings;
-    return Math.min(limitMs, this.#parts.limitWaitMs(), fetchMaxWaitMs, this.#lockTimeoutMs >> 2);
+    return Math.min(limitMs, this.#parts.getMaxWaitMs(), fetchMaxWaitMs, this.#lockTimeoutMs >> 2);
   }
 
   /** Every offset counts towards `maxRecords`, so it doubles while compaction has left only gaps. */
@@ -291,12 +292,12 @@ export class ShareSession {
     const gapCount = wanted === 0 || this.expectsRedeliveries ? 0 : this.#gapCount;
     const maxRecords = Math.max(wanted, Math.min(gapCount, context.settings.maxPollRecords));
     const assigned = [...this.#partitions.values()].filter((it) => it.isAssigned);
-    // The other sessions wait for a request only so long, and connecting must not use that up.
+    // Connecting can take longer than the other sessions wait, so that request acquires nothing.
     const shouldOpen = queue.isSerial && this.#epoch === OPEN_EPOCH && !this.#wait?.error;
     if (shouldOpen) return { maxRecords: 0, targets: assigned };
     if (!queue.isSerial || maxRecords <= 1) return { maxRecords, targets: assigned };
-    // Each partition with a backlog has a request of its own. The others share one, for one record,
-    // but never twice in a row in vain.
+    // Each partition with a backlog has a request of its own. The others share a request for one
+    // record. If that is empty, a backlog comes next, however long a round trip takes.
     const [next] = this.#backlog;
     const others = assigned.filter((it) => !this.#backlog.has(it));
     const shouldPoll = others.length > 0 && this.mayHaveNewRecords && this.#acquired!.length > 0;
@@ -341,7 +342,7 @@ export class ShareSession {
     let locks: Lock[] = [];
     let batches: AcquiredBatch[] = [];
     this.#acquired = undefined;
-    this.#parts.beginTurn(this);
+    this.#parts.markFetching(this);
     queue.beginFetch(fetch);
     try {
       const results = await this.#call(ShareFetch, request, maxWaitMs);

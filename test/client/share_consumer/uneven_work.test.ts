@@ -271,6 +271,28 @@ describe("a share consumer whose for await loop ends early", () => {
     expect(await readRest(site)).toEqual(["55#1"]);
   }, ONE_PARTITION);
 
+  for (const closesFirst of [true, false]) {
+    const outcome = closesFirst ? "receives it if close comes first" : "warns if it is cancelled";
+    scenario(`and has requested a last delivery ${outcome}`, async (site) => {
+      await configure(site);
+      redeliver(site, [0, 0, 0, 0]);
+      const { consumer, events } = await connect(site, EXPLICIT);
+      const iterator = consumer[Symbol.asyncIterator]();
+      const next = iterator.next().then(({ value }) => {
+        if (value) consumer.acknowledge(value);
+        return value?.deliveryCount;
+      });
+      await site.sleep(3_100);
+      if (!closesFirst) await iterator.return!();
+      const closed = consumer.close();
+      site.append(1);
+      await closed;
+      expect([await next, events("abandoned").length]).toEqual(
+        closesFirst ? [5, 0] : [undefined, 1],
+      );
+    }, ONE_PARTITION);
+  }
+
   scenario("names the redeliveries that it releases unseen", async (site) => {
     await configure(site);
     site.append(200);
@@ -333,15 +355,19 @@ describe("a share consumer's for await loop", () => {
     return worker;
   }
 
-  /** Makes the leader of partition 1 fail each request for records. Returns what repairs it. */
-  function failSecondBroker(site: Scenario, scope: "partition" | "session"): () => void {
+  /** Makes the leader of a partition fail each request for records. Returns what repairs it. */
+  function failLeader(
+    site: Scenario,
+    partitionIndex: number,
+    scope: "partition" | "session",
+  ): () => void {
     let errorCode: number = ErrorCode.KAFKA_STORAGE_ERROR;
-    site.cluster.brokers[1]!.on(ShareFetchServer, (request, context) => {
+    site.cluster.brokers[partitionIndex]!.on(ShareFetchServer, (request, context) => {
       const response = context.next(request);
       if (!response || !errorCode || request.maxRecords === 0) return response;
       if (scope === "session") return { ...response, errorCode };
       const partitions = [{
-        partitionIndex: 1,
+        partitionIndex,
         errorCode,
         acknowledgeErrorCode: 0,
         records: new Uint8Array(),
@@ -443,7 +469,7 @@ describe("a share consumer's for await loop", () => {
 
   for (const scope of ["partition", "session"] as const) {
     scenario(`is stalled while one of its brokers fails the ${scope}`, async (site) => {
-      const repair = failSecondBroker(site, scope);
+      const repair = failLeader(site, 1, scope);
       const { consumer, records } = await iterate(site);
       await site.until(() => consumer.status().state === "stalled");
       expect(consumer.status().error!.message).toContain("KAFKA_STORAGE_ERROR");
@@ -455,23 +481,23 @@ describe("a share consumer's for await loop", () => {
     }, THREE_LEADERS);
   }
 
-  scenario("is not stalled by one failed request before a slow record", async (site) => {
+  scenario("is not stalled by requests that have failed before a slow record", async (site) => {
     const { consumer, records, events, network } = await iterate(site, () => site.sleep(60_000));
     await site.sleep(1_000);
-    const repair = failSecondBroker(site, "partition");
+    const repairs = range(1, 6).map((partition) => failLeader(site, partition, "partition"));
     const { length } = events("retrying");
-    await site.until(() => events("retrying").length > length, 400);
-    repair();
-    // The record arrives when the failed session has backed off, and waits for its turn.
+    await site.until(() => events("retrying").length >= length + 5, 400);
+    // The record arrives when the failed sessions have backed off, and wait for the first.
     network.listener("broker-1:9092").held.add("ShareFetch");
     site.append(1);
-    await site.sleep(1_000);
+    await site.sleep(1_500);
+    for (const repair of repairs) repair();
     network.heal();
     for (const socket of network.listOpenSockets()) socket.release();
     await site.sleep(30_000);
     expect([records.length, consumer.status().state]).toEqual([1, "running"]);
     await consumer.close({ timeoutMs: 60_000 });
-  }, THREE_LEADERS);
+  }, { brokers: 6, topics: [{ name: "orders", assignments: range(1, 7).map((id) => [id]) }] });
 });
 
 describe("a share consumer with uneven work", () => {

@@ -278,8 +278,8 @@ export class Delivery extends RecordSource<Turn> {
         return this.#mayDeliver(partition, nowMs) &&
           !(needsDecoding && memory.decodableBytes === 0);
       }
-      // Whatever gives it work or resumes it adds it again, so that it does not slow this search
-      // down. The exception is memory, which any other partition can free.
+      // A partition that cannot deliver would slow this search down, and is added again when it has
+      // records or is resumed. One that waits for memory stays, as any other partition can free that.
       if (memory.mayTake) turnOrder.delete(partition);
       if (buffer?.isTrimmed && buffer.isEmpty && memory.mayTake) this.#hooks.onBufferChange();
       return false;

@@ -21,7 +21,7 @@ const SWEEP_INTERVAL_MS = 1_000;
 interface Broker {
   readonly nodeId: number;
   readonly session: FetchSession;
-  /** The partitions to look at before the next request. The others are idle, or in the session. */
+  /** The partitions to check before the next request. The others are idle, or in the session. */
   readonly pending: Set<AssignedPartition>;
   /** When the response to the request in flight is due, or `Infinity` if there is none. */
   dueMs: number;
@@ -38,7 +38,7 @@ interface Broker {
  * partition first gets a position, then has it confirmed by any new leader, and is then fetched
  * as far as `BufferSpace` allows.
  *
- * It looks only at the partitions that were passed to `Assignment.markChanged`, so that a Fetch costs
+ * It checks only the partitions that were passed to `Assignment.markChanged`, so that a Fetch costs
  * the same however many others are idle.
  */
 export class Fetcher {
@@ -141,7 +141,7 @@ export class Fetcher {
       }
       // This is early enough for a Fetch to confirm the end, which saves asking for it.
       const isDue = end.needsRefreshBefore(nowMs + 2 * SWEEP_INTERVAL_MS);
-      if (isDue || replicas.follower !== follower) assignment.noteChange(partition);
+      if (isDue || replicas.follower !== follower) assignment.markChangedSilently(partition);
     }
   }
 

@@ -47,12 +47,12 @@ export class Responses {
         waits.delete(partition);
       }
       if (!partition.isUnchangedSince(snapshot)) {
-        assignment.noteChange(partition);
+        assignment.markChangedSilently(partition);
         continue;
       }
       const error = result instanceof ClientError ? result : onResult(partition, result);
       if (!error) continue;
-      assignment.noteChange(partition);
+      assignment.markChangedSilently(partition);
       if (partition.replicas.follower) {
         followers.abandon(partition, error, nowMs);
         this.backOff(partition);
@@ -80,7 +80,7 @@ export class Responses {
     const { context, assignment } = this.#parts;
     const { replicas } = partition;
     replicas.handleFailure(context.clock.nowMs() + context.getBackoffMs(replicas.failures));
-    assignment.noteChange(partition);
+    assignment.markChangedSilently(partition);
   }
 
   /** @param isEmptyPoll Whether `maxWaitMs` was 0, and the response has no records at all. */
@@ -105,7 +105,7 @@ export class Responses {
       });
       if (wasWaiting) assignment.turnOrder.addLive(partition);
       else assignment.turnOrder.add(partition);
-      assignment.noteChange(partition);
+      assignment.markChangedSilently(partition);
     }
     const { follower, sourceId } = partition.replicas;
     if (follower) {
@@ -117,7 +117,7 @@ export class Responses {
       if (end >= (partition.stopOffset ?? -1n)) partition.end.postponeRefresh(nowMs);
     }
     if (isReferral(partition, result)) {
-      assignment.noteChange(partition);
+      assignment.markChangedSilently(partition);
       return followers.follow(partition, preferredReadReplica, nowMs);
     }
     if (
@@ -129,7 +129,7 @@ export class Responses {
       return new ClientError(problem, { reason: "PROTOCOL_ERROR", advice });
     }
     partition.handleFetch();
-    if (partition.isBehind) assignment.noteChange(partition);
+    if (partition.isBehind) assignment.markChangedSilently(partition);
     // The same request would follow at once, and return at once. After compaction, a broker can have
     // nothing new before the end, and it does not wait at an offset beyond its high watermark.
     const isStuck = records?.length

@@ -7,7 +7,7 @@ import type { AssignedPartition } from "../partition.ts";
 import type { Consumer } from "../types.ts";
 
 /** What the other parts of a consumer do when its assignment changes. */
-export interface RebalanceHooks {
+interface RebalanceHooks {
   readonly consumer: Consumer;
   onAdded(partitions: readonly AssignedPartition[]): void;
   /** Is called when the assignment has reached its target. */
