@@ -1,8 +1,9 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { subscribe, tracingChannel, unsubscribe } from "node:diagnostics_channel";
 import { describe, expect, it, onTestFinished } from "vitest";
-import type { ProcessTrace, SendTrace } from "kafka-wire";
+import type { ConsumerRecord, ProcessTrace, SendTrace } from "kafka-wire";
 import { readBatches, readRecords } from "kafka-wire/records";
+import { traceHandler } from "../../codec/client/consumer/shared/tracing.ts";
 import { withoutBuiltins } from "../support/builtins.ts";
 import { EAGER, scenario } from "./consumer/harness.ts";
 import { MISTAKE, ORDER, withProducer } from "./producer/kit.ts";
@@ -74,12 +75,26 @@ describe("the channel kafka-wire:process", () => {
       seen[partition] = storage.getStore();
     }, 2);
     const { start } = tracingChannel<unknown, ProcessTrace>("kafka-wire:process");
-    start.bindStore(storage, ({ groupId, record }) => `${groupId} ${record.partition}`);
+    start.bindStore(storage, ({ groupId, records }) => `${groupId} ${records[0]!.partition}`);
     onTestFinished(() => void start.unbindStore(storage));
     t.append(1, 0);
     t.append(1, 1);
     await t.until(() => seen[0] && seen[1]);
     expect(seen).toEqual(["g 0", "g 1"]);
+  });
+
+  scenario("has the records of a batch, even if the handler empties its array", async (t) => {
+    t.append(1, 0);
+    t.append(1, 1);
+    const reader = await t.connect({ until: "end" });
+    await reader.read();
+    const traces: ProcessTrace[] = [];
+    listen("process:asyncEnd", (trace: ProcessTrace) => traces.push(trace));
+    const handler = traceHandler((all: ConsumerRecord[]) => all.splice(0), { clientId: "c" });
+    const batch = [...reader.records];
+    expect(await handler(batch)).toHaveLength(2);
+    expect(batch).toEqual([]);
+    expect(traces).toMatchObject([{ records: reader.records, isBatch: true, clientId: "c" }]);
   });
 
   scenario("ends the trace of a handler that throws at once, and commits nothing", async (t) => {

@@ -234,7 +234,7 @@ class ConsumerImpl {
     validateOptions({ handler }, { handler: required(aFunction) });
     const ordering = oneOf("partition", "key", "unordered");
     validateOptions(options, { concurrency: anInteger(1, 10_000), ordering });
-    const traced = traceHandler(handler, this.#context.settings.groupId);
+    const traced = traceHandler(handler, this.#context.settings);
     await runHandlers(this.#delivery, traced, options);
   }
 

@@ -60,14 +60,18 @@ export interface ConsumerRecord extends TopicPartition {
   };
 }
 
-/** The message of the tracing channel `kafka-wire:process`: one call of a `forEach` handler. */
+/** The message of the tracing channel `kafka-wire:process`: one call of a consumer's handler. */
 export interface ProcessTrace {
-  /** The record. */
-  readonly record: ConsumerRecord;
+  /** The handler's record, or the records of its batch, which can be of several topics. */
+  readonly records: readonly ConsumerRecord[];
+  /** Whether the handler takes a batch, even if this one has only one record. */
+  readonly isBatch: boolean;
+  /** The consumer's `clientId`. */
+  readonly clientId: string | null;
   /** The consumer's group, if it has one. */
   readonly groupId: string | undefined;
-  /** The function to call. A subscriber to `start` can wrap it, to run it in another context. */
-  handler: (record: ConsumerRecord) => unknown;
+  /** Calls the handler. A subscriber to `start` can wrap it, to run it in another context. */
+  handler: () => unknown;
   /** What the handler has thrown, from the `error` event on. */
   readonly error?: unknown;
 }

@@ -125,7 +125,7 @@ class ShareConsumerImpl {
   ): Promise<void> {
     validateOptions({ handler }, { handler: required(aFunction) });
     validateOptions(options, { concurrency: anInteger(1, 10_000) });
-    await runHandlers(this.#queue, traceHandler(handler, this.#context.settings.groupId), options);
+    await runHandlers(this.#queue, traceHandler(handler, this.#context.settings), options);
   }
 
   acknowledge(

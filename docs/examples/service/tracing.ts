@@ -17,7 +17,7 @@ traceChannel("kafka-wire:send", ({ record: { topic }, headers }: SendTrace) => {
 });
 
 traceChannel("kafka-wire:process", (message: ProcessTrace) => {
-  const { topic, partition, offset, headers } = message.record;
+  const { topic, partition, offset, headers } = message.records[0]!;
   const carrier = Object.fromEntries(headers.map(({ key, value }) => [key, value?.toString()]));
   const received = otel.propagation.extract(otel.ROOT_CONTEXT, carrier);
   const sender = otel.trace.getSpanContext(received);

@@ -565,7 +565,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "does not wait for the handler of an acquired record",
     file: "share_consumer/share_consumer.ts",
-    correct: "traceHandler(handler, this.#context.settings.groupId)",
+    correct: "traceHandler(handler, this.#context.settings)",
     wrong: "(record) => void handler(record).catch(() => {})",
     kinds: ["tooManyHandlers"],
     isRelevant: isShare,
