@@ -34,11 +34,13 @@ export type { Partitioner } from "./codec/client/producer/partitioner.ts";
 export { connectConsumer } from "./codec/client/consumer/consumer.ts";
 export type { ConsumerOptions, RebalanceListener } from "./codec/client/consumer/options.ts";
 export type {
+  BatchOptions,
   Consumer,
-  ConsumerBatch,
   ConsumerMetrics,
   ConsumerRecord,
+  ForEachBatchOptions,
   ForEachOptions,
+  OffsetToCommit,
   PartitionProgress,
   Position,
   ProcessTrace,

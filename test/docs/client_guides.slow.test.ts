@@ -9,7 +9,6 @@ import {
   connectAdmin,
   connectCluster,
   connectShareConsumer,
-  type ConsumerBatch,
   type ConsumerRecord,
   ErrorCode,
   type Transaction,
@@ -316,7 +315,7 @@ describeGuide("docs/guide/transactions.md", {
     section.kafka.appendRecords("orders", ["1", "2"]);
     const consumer = await section.connectConsumer({ groupId: "billing", enableAutoCommit: false });
     const producer = await section.connectProducer({ transactionalId: "billing-1" });
-    const invoice = async ({ records }: ConsumerBatch, transaction: Transaction) => {
+    const invoice = async (records: ConsumerRecord[], transaction: Transaction) => {
       for (const { value } of records) await transaction.send({ topic: "invoices", value });
       if (section.lines.length === 0) throw new Error("Try later");
     };

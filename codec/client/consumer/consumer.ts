@@ -10,6 +10,7 @@
 //     Fetcher             fills the buffers, through a FetchSession with each leader or follower
 //   delivery/
 //     Delivery            gives the partitions turns at the application's loops
+//     selectPartitions    chooses the partitions of a batch, which findDueMs lets wait or start
 //     UnfinishedRecords   a partition's records in progress, and which of them can start
 //   shared/               the records, the loops, the memory budget and closing, as in a share consumer
 //
@@ -19,7 +20,9 @@ import { groupBy } from "../../protocol/group_by.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import {
   aFunction,
+  anArrayOf,
   anInteger,
+  anObject,
   aNumber,
   oneOf,
   required,
@@ -29,13 +32,13 @@ import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import { Context } from "../context/context.ts";
+import { rejectEmptiedBatch } from "../context/delivered_batches.ts";
 import type { CloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
-import { transactionInputs } from "../context/transaction_input.ts";
 import { addContext } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { timerDelayMs } from "../machine/machine.ts";
-import { settingError } from "../machine/options.ts";
+import { aProtocolString, settingError } from "../machine/options.ts";
 import { Assignment, listPartitions } from "./assignment.ts";
 import { Delivery, type Turn } from "./delivery/delivery.ts";
 import { describeLimit } from "./delivery/limits.ts";
@@ -50,6 +53,7 @@ import { enforceMaxPollInterval } from "./group/poll_interval.ts";
 import { Rebalancer } from "./group/rebalancer.ts";
 import { TransactionInputs } from "./group/transaction_inputs.ts";
 import {
+  anOffset,
   aPosition,
   CONSUMER_OPTIONS,
   type ConsumerContext,
@@ -58,18 +62,20 @@ import {
 } from "./options.ts";
 import type { AssignedPartition } from "./partition.ts";
 import { limitDisconnects } from "./shared/disconnects.ts";
-import { Loop, runHandlers } from "./shared/loops.ts";
+import { aConcurrency, createBatchUnit, Loop, RECORD, runHandlers } from "./shared/loops.ts";
 import { type Limits, MemoryBudget } from "./shared/memory_budget.ts";
-import { FetchedBatch, FetchedRecord } from "./shared/record.ts";
+import { FetchedRecord } from "./shared/record.ts";
 import { Shutdown, type WaitInStage } from "./shared/shutdown.ts";
 import { Subscription } from "./shared/subscription.ts";
 import { traceHandler } from "./shared/tracing.ts";
 import type {
+  BatchOptions,
   Consumer,
-  ConsumerBatch,
   ConsumerMetrics,
   ConsumerRecord,
+  ForEachBatchOptions,
   ForEachOptions,
+  OffsetToCommit,
   PartitionProgress,
   PauseTarget,
   Position,
@@ -155,6 +161,8 @@ class ConsumerImpl {
     const { groupId, groupProtocol, until } = context.settings;
     const applyMetadata = (partitions: Iterable<AssignedPartition>) => {
       positions.applyMetadata(partitions);
+      // A partition has a new signal if its topic has been replaced.
+      for (const partition of partitions) this.#group?.inputs.register(partition);
       assignment.markChanged(partitions);
     };
     const assignment: Assignment = this.#assignment = new Assignment(budget, {
@@ -216,15 +224,22 @@ class ConsumerImpl {
   }
 
   [Symbol.asyncIterator](): Loop<Turn, FetchedRecord> {
-    return Loop.ofRecords(this.#delivery);
+    return new Loop(this.#delivery, RECORD);
   }
 
-  batches(options: { readonly maxRecords?: number } = {}): AsyncIterable<ConsumerBatch> {
-    validateOptions(options, { maxRecords: anInteger(1) });
-    const { maxRecords = this.#context.settings.maxPollRecords } = options;
-    return {
-      [Symbol.asyncIterator]: () => new Loop(this.#delivery, maxRecords, (it) => this.#toBatch(it)),
-    };
+  batches(options: BatchOptions = {}): AsyncIterable<ConsumerRecord[]> {
+    const unit = createBatchUnit(options, this.#context.settings.maxPollRecords);
+    return { [Symbol.asyncIterator]: () => new Loop(this.#delivery, unit) };
+  }
+
+  async forEachBatch(
+    handler: (records: ConsumerRecord[]) => unknown,
+    options: ForEachBatchOptions = {},
+  ): Promise<void> {
+    const { settings } = this.#context;
+    validateOptions({ handler }, { handler: required(aFunction) });
+    const unit = createBatchUnit(options, settings.maxPollRecords, { concurrency: aConcurrency });
+    await runHandlers(this.#delivery, unit, traceHandler(handler, settings), options);
   }
 
   async forEach(
@@ -233,9 +248,9 @@ class ConsumerImpl {
   ): Promise<void> {
     validateOptions({ handler }, { handler: required(aFunction) });
     const ordering = oneOf("partition", "key", "unordered");
-    validateOptions(options, { concurrency: anInteger(1, 10_000), ordering });
+    validateOptions(options, { concurrency: aConcurrency, ordering });
     const traced = traceHandler(handler, this.#context.settings);
-    await runHandlers(this.#delivery, traced, options);
+    await runHandlers(this.#delivery, RECORD, traced, options);
   }
 
   acknowledge(finished: Records, type: unknown = "accept"): void {
@@ -279,14 +294,7 @@ class ConsumerImpl {
   }
 
   async commit(finished?: Records): Promise<void> {
-    if (!this.#group) {
-      throw new OptionsError([settingError("REQUIRED", "groupId", "set it to commit offsets")]);
-    }
-    if (this.#context.tasks.isClosed) {
-      throw new ClientError("the consumer is closed", { reason: "CLOSED", action: "commit" });
-    }
-    this.#context.checkRequest("commit");
-    const { committer } = this.#group;
+    const committer = this.#getCommitter();
     if (finished === undefined) return await committer.commitFinished();
     let records = toRecords("commit", finished);
     // In explicit mode, the earlier records of its batch may still be in progress.
@@ -295,7 +303,24 @@ class ConsumerImpl {
       if (batch?.includes(finished)) records = batch.slice(0, batch.indexOf(finished) + 1);
     }
     const partitions = [...groupBy(records, ({ signal }) => signal).values()];
-    await Promise.all(partitions.map((it) => committer.commitRecords(it)));
+    await waitForCommits(partitions.map((it) => committer.commitRecords(it)));
+  }
+
+  async commitOffsets(offsets: readonly OffsetToCommit[]): Promise<void> {
+    const committer = this.#getCommitter();
+    if (this.#context.settings.enableAutoCommit) {
+      const message =
+        "set it to false to call commitOffsets(), or the next automatic commit would undo that";
+      throw new OptionsError([settingError("UNSUPPORTED", "enableAutoCommit", message)]);
+    }
+    const anOffsetToCommit = anObject({
+      topic: required(aTopicName),
+      partition: required(anInteger(0)),
+      offset: required(anOffset),
+      metadata: aProtocolString,
+    });
+    validateOptions({ offsets }, { offsets: required(anArrayOf(anOffsetToCommit)) });
+    await waitForCommits(offsets.map((it) => committer.commitOffset(it)));
   }
 
   pause(targets?: PauseTarget | readonly PauseTarget[]): void {
@@ -343,7 +368,8 @@ class ConsumerImpl {
   }
 
   status(): ClientStatus {
-    return this.#shutdown.getStatus(this.#group?.membership.isSettled === false);
+    const isSettled = this.#group?.membership.isSettled !== false;
+    return this.#shutdown.getStatus(!isSettled || this.#rebalancer.hasUnannouncedPartitions);
   }
 
   close(options?: CloseOptions): Promise<void> {
@@ -377,14 +403,15 @@ class ConsumerImpl {
     return isComplete;
   }
 
-  #toBatch({ partition: assigned, entries }: Turn): ConsumerBatch {
-    const records = entries.map(({ record }) => record!);
-    for (const entry of entries) entry.batch = records;
-    const batch = new FetchedBatch(records);
-    if (this.#group) {
-      transactionInputs.set(batch, this.#group.inputs.create(assigned, records));
+  #getCommitter(): Committer {
+    if (!this.#group) {
+      throw new OptionsError([settingError("REQUIRED", "groupId", "set it to commit offsets")]);
     }
-    return batch;
+    if (this.#context.tasks.isClosed) {
+      throw new ClientError("the consumer is closed", { reason: "CLOSED", action: "commit" });
+    }
+    this.#context.checkRequest("commit");
+    return this.#group.committer;
   }
 
   /** Returns the partition of a record, or `undefined` if the record's assignment has ended. */
@@ -409,16 +436,20 @@ class ConsumerImpl {
   }
 }
 
-type Records = ConsumerRecord | readonly ConsumerRecord[] | ConsumerBatch;
+type Records = ConsumerRecord | readonly ConsumerRecord[];
 
 function toRecords(action: string, given: Records): readonly FetchedRecord[] {
   if (given instanceof FetchedRecord) return [given];
-  if (given instanceof FetchedBatch) return FetchedBatch.getDelivered(given);
-  const records = Object(given).records ?? given;
-  if (Array.isArray(records) && records.every((it) => it instanceof FetchedRecord)) return records;
-  throw new TypeError(
-    `Cannot ${action}: pass a record or a batch as the consumer has delivered it.`,
-  );
+  rejectEmptiedBatch(action, given);
+  if (Array.isArray(given) && given.every((it) => it instanceof FetchedRecord)) return given;
+  throw new TypeError(`Cannot ${action}: pass records as the consumer has delivered them.`);
+}
+
+/** Waits for the commits of all partitions, so that none is still on its way when one has failed. */
+async function waitForCommits(commits: readonly Promise<void>[]): Promise<void> {
+  for (const result of await Promise.allSettled(commits)) {
+    if (result.status === "rejected") throw result.reason;
+  }
 }
 
 function toPartition(target: unknown): TopicPartition {

@@ -71,7 +71,7 @@ export interface ConsumerOptions extends CommonOptions {
   readonly heartbeatIntervalMs?: number;
   /** How long a record, batch or listener may take before partitions are lost. Default 300000 ms. */
   readonly maxPollIntervalMs?: number;
-  /** The default size limit of `batches()`. Default 500. */
+  /** The default for the `maxRecords` of a batch. Default 500. */
   readonly maxPollRecords?: number;
   /**
    * When a record is finished: when its handler resolves or the loop requests the next one
@@ -110,7 +110,10 @@ export interface ConsumerOptions extends CommonOptions {
   readonly maxPartitionFetchBytes?: number;
   /** Adds to or replaces the default decompressors. zstd has one only if the runtime does. */
   readonly decompressors?: { readonly [codec in Codec]?: Decompress };
-  /** Is called with new partitions, before any of their records is delivered. */
+  /**
+   * Is called with new partitions, before any of their records is delivered. `assignment()` then has
+   * their committed offsets.
+   */
   readonly onPartitionsAssigned?: RebalanceListener;
   /** Is called before partitions are released, after their last record and before the commit. */
   readonly onPartitionsRevoked?: RebalanceListener;
@@ -134,11 +137,15 @@ export type ConsumerSettings =
 
 export type ConsumerContext = Context<ConsumerSettings>;
 
+export const anOffset: Check = {
+  expected: "an offset as a bigint",
+  test: (value) => typeof value === "bigint" && value >= 0n && value < 2n ** 63n,
+};
+
 export const aPosition: Check = {
   expected: '"start", "end", an offset as a bigint, or a Date from 1970 on',
   test: (value) =>
-    value === "start" || value === "end" ||
-    typeof value === "bigint" && value >= 0n && value < 2n ** 63n ||
+    value === "start" || value === "end" || anOffset.test(value) ||
     typeof Object(value).getTime === "function" && (value as Date).getTime() >= 0,
 };
 

@@ -175,6 +175,11 @@ export class AssignedPartition implements TopicPartition {
     return this.#lookup;
   }
 
+  /** Whether it is not known yet if the group has an offset for it. */
+  get awaitsOffset(): boolean {
+    return this.#lookup?.type === "committed" && this.#error?.reason !== "NO_OFFSET";
+  }
+
   get buffer(): FetchBuffer | undefined {
     return this.#buffer;
   }
@@ -300,6 +305,7 @@ export class AssignedPartition implements TopicPartition {
   beginCommit(commit: PartitionCommit): () => void {
     const origin = this.#origin;
     this.#hasUsedOffset = true;
+    if (commit.metadata !== undefined) return () => this.commits.handleExactCommit(commit);
     return () => this.commits.handleCommit(commit, origin === this.#origin);
   }
 

@@ -97,12 +97,26 @@ export interface ConsumerMetrics extends RequestMetrics {
 /** A partition, or without `partition`, all partitions of a topic. */
 export type PauseTarget = TopicPartition | { readonly topic: string };
 
-/** Records of one partition, in order. */
-export interface ConsumerBatch extends TopicPartition {
-  /** At least one record. */
-  readonly records: readonly ConsumerRecord[];
-  /** The `signal` of the records. */
-  readonly signal: AbortSignal;
+/** The options of `batches`. */
+export interface BatchOptions {
+  /** The most records in a batch. It defaults to `maxPollRecords`. */
+  readonly maxRecords?: number | undefined;
+  /**
+   * How long a batch that is not full waits for more records, from the arrival of its first. It
+   * starts sooner at a rebalance, at `close`, and when the consumer's buffer is full. Default 0 ms.
+   */
+  readonly maxWaitMs?: number | undefined;
+}
+
+/** The options of `forEachBatch`. */
+export interface ForEachBatchOptions extends BatchOptions, Pick<ForEachOptions, "concurrency"> {}
+
+/** An offset for `Consumer.commitOffsets`. */
+export interface OffsetToCommit extends TopicPartition {
+  /** The offset of the next record to read, which is 1 more than that of the last finished one. */
+  readonly offset: bigint;
+  /** A note that is stored with it. By default, brokers accept 4,096 characters. Default `""`. */
+  readonly metadata?: string | undefined;
 }
 
 /** The options of `Consumer.forEach`. */
@@ -127,7 +141,7 @@ export type Position = "start" | "end" | bigint | Date;
 export interface PartitionProgress extends TopicPartition {
   /** The offset of the next record to deliver. */
   readonly position: bigint | undefined;
-  /** The group's committed offset. */
+  /** The group's committed offset. From `onPartitionsAssigned` on, `undefined` means that it has none. */
   readonly committed: bigint | undefined;
   /**
    * The offsets from the oldest unfinished record to the readable end. It is known only if a leader
@@ -148,11 +162,21 @@ export interface PartitionProgress extends TopicPartition {
  */
 export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
-   * Returns the records in batches. A batch is finished when the loop requests the next one.
-   *
-   * @param options `maxRecords` limits the size of a batch. It defaults to `maxPollRecords`.
+   * Returns the records in batches. A batch is an array of at least one record, from any partitions,
+   * and has those of each partition in order. It is finished when the loop requests the next one.
    */
-  batches(options?: { readonly maxRecords?: number }): AsyncIterable<ConsumerBatch>;
+  batches(options?: BatchOptions): AsyncIterable<ConsumerRecord[]>;
+  /**
+   * Like `forEach`, but calls `handler` with batches, as `batches` returns them. A partition is in one
+   * batch at a time, and the partitions that have a backlog are spread over the free handlers.
+   *
+   * If a handler throws, all its records are delivered again. `forEachBatch` then continues if the
+   * `signal` of any of them has aborted, and rejects otherwise.
+   */
+  forEachBatch(
+    handler: (records: ConsumerRecord[]) => unknown,
+    options?: ForEachBatchOptions,
+  ): Promise<void>;
   /**
    * Calls `handler` for each record, until the consumer is closed. A record is finished when its
    * handler resolves. If one throws, no more start, and `forEach` waits for the others and rejects with
@@ -172,7 +196,7 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * @throws {OptionsError} In implicit mode.
    * @throws {TypeError} If it is called with a share consumer's `"release"` or `"reject"`.
    */
-  acknowledge(finished: ConsumerRecord | readonly ConsumerRecord[] | ConsumerBatch): void;
+  acknowledge(finished: ConsumerRecord | readonly ConsumerRecord[]): void;
   /**
    * Leaves records unfinished, and delivers them again after a delay. The records that must follow
    * them wait, and the others continue. The delay holds up neither a rebalance nor `close`, after which
@@ -182,25 +206,34 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * @throws {TypeError} If a record is finished already.
    */
   retry(
-    unfinished: ConsumerRecord | readonly ConsumerRecord[] | ConsumerBatch,
+    unfinished: ConsumerRecord | readonly ConsumerRecord[],
     options?: { readonly delayMs?: number },
   ): void;
   /**
    * Finishes records, and commits their partitions up to them. The committed offset stays at an
-   * earlier record that is unfinished. In implicit mode, a single record also
-   * stands for those before it in its batch.
+   * earlier record that is unfinished. In implicit mode, a single record also stands for the earlier
+   * ones of its partition in its batch.
+   *
    * Without an argument, it commits the finished records of all partitions. Inside the loop,
    * that leaves out the current record or batch, so pass it. It also leaves out a partition
    * that is still looking up the position of a `seek`. Concurrent calls share a request.
    *
    * @throws {ClientError} If the broker rejects the commit or does not respond within
-   *   `defaultApiTimeoutMs`, or if the partition is no longer assigned.
+   *   `defaultApiTimeoutMs`, or if a partition is no longer assigned. The others are committed first.
    */
-  commit(finished?: ConsumerRecord | readonly ConsumerRecord[] | ConsumerBatch): Promise<void>;
+  commit(finished?: ConsumerRecord | readonly ConsumerRecord[]): Promise<void>;
+  /**
+   * Commits exactly these offsets, whether they are ahead of the loop or behind it. It finishes no
+   * record and moves no position, so only a partition's next owner starts there.
+   *
+   * @throws {OptionsError} Unless `enableAutoCommit` is `false`.
+   * @throws {ClientError} As `commit` does. It never overwrites the offset of another member's partition.
+   */
+  commitOffsets(offsets: readonly OffsetToCommit[]): Promise<void>;
   /**
    * Stops delivering the records of these partitions or topics, or of all, until `resume`. That
-   * outlasts a rebalance, and includes partitions that are assigned later. A record or a batch stands
-   * for its partition, and `{ topic }` for a whole topic.
+   * outlasts a rebalance, and includes partitions that are assigned later. A record stands for its
+   * partition, and `{ topic }` for a whole topic.
    */
   pause(targets?: PauseTarget | readonly PauseTarget[]): void;
   /** Undoes `pause` for these partitions or topics, or for all. */

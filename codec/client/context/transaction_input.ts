@@ -34,11 +34,11 @@ export interface CommitAuthority {
 
 export type TransactionOutcome = "committed" | "aborted" | "unknown";
 
-/** A consumed batch that can be the input of a transaction. */
+/** Consecutive records of one partition, as the input of a transaction. */
 export interface TransactionInput {
   readonly group: CommitAuthority;
   readonly offset: PartitionOffset;
-  /** Until `end`, only the transaction that has these inputs can commit later batches. */
+  /** Until `end`, only the transaction that has these inputs can commit later records. */
   begin(inputs: readonly TransactionInput[]): void;
   /**
    * Refreshes stale metadata, so that `checkCurrent` notices a topic that was deleted and created
@@ -46,16 +46,19 @@ export interface TransactionInput {
    */
   confirmTopics(offsets: readonly PartitionOffset[]): Promise<void>;
   /**
-   * @throws {ClientError} If the partition is no longer assigned, the batch will be delivered again,
+   * @throws {ClientError} If the partition is no longer assigned, the records will be delivered again,
    *   or an earlier one is in another transaction.
    */
   checkCurrent(): void;
   /**
-   * After a commit, the partition moves on. After an abort, it goes back to the batch's first record.
+   * After a commit, the partition moves on. After an abort, it goes back to the first record.
    * If the outcome is unknown, it fetches the committed offset.
    */
   end(outcome: TransactionOutcome): void;
 }
 
-/** The inputs by their `ConsumerBatch`. Only a consumer with a group adds its batches. */
-export const transactionInputs: WeakMap<object, TransactionInput> = /* @__PURE__ */ new WeakMap();
+/** Turns records of one partition into the inputs of one transaction, in the order of their offsets. */
+export type InputFactory = (records: readonly object[]) => TransactionInput[];
+
+/** By the `signal` that the records of a partition share. Only a consumer with a group adds to it. */
+export const inputFactories: WeakMap<AbortSignal, InputFactory> = /* @__PURE__ */ new WeakMap();

@@ -19,12 +19,14 @@ import { findCompressor } from "../../protocol/records/encode_batch.ts";
 import { ADVICE } from "../errors/advice.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { Context } from "../context/context.ts";
+import { groupBy } from "../../protocol/group_by.ts";
+import { rejectEmptiedBatch } from "../context/delivered_batches.ts";
 import { followDynamicConfig } from "../context/dynamic_config.ts";
 import { addContext, addLastFailure, toClientError } from "../errors/causes.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import { type CloseOptions, validateCloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
-import { type TransactionInput, transactionInputs } from "../context/transaction_input.ts";
+import { inputFactories, type TransactionInput } from "../context/transaction_input.ts";
 import { settingError } from "../machine/options.ts";
 import { throwOnError } from "../errors/response_errors.ts";
 import { Accumulator } from "./accumulator.ts";
@@ -209,7 +211,8 @@ class ProducerImpl {
     options: TransactionOptions = {},
   ): Promise<Result> {
     validateOptions(options, { input: anyValue });
-    const inputs = [options.input ?? []].flat().map(toTransactionInput);
+    rejectEmptiedBatch("start a transaction", options.input);
+    const inputs = toTransactionInputs([options.input ?? []].flat());
     try {
       validateOptions({ callback }, { callback: required(aFunction) });
       if (!this.#transactions) {
@@ -295,9 +298,11 @@ class ProducerImpl {
   }
 }
 
-function toTransactionInput(batch: object): TransactionInput {
-  const input = transactionInputs.get(batch);
-  if (input) return input;
-  const message = "expected batches from consumer.batches(), of a consumer with a groupId";
-  throw new OptionsError([settingError("UNSUPPORTED", "input", message)]);
+function toTransactionInputs(records: readonly object[]): TransactionInput[] {
+  return [...groupBy(records, (it) => Object(it).signal)].flatMap(([signal, ofPartition]) => {
+    const createInputs = inputFactories.get(signal);
+    if (createInputs) return createInputs(ofPartition);
+    const message = "expected records as a consumer with a groupId has delivered them";
+    throw new OptionsError([settingError("UNSUPPORTED", "input", message)]);
+  });
 }

@@ -2,7 +2,7 @@
 
 import type { CloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
-import type { ConsumerBatch } from "../consumer/types.ts";
+import type { ConsumerRecord } from "../consumer/types.ts";
 import type { AsyncDisposal, RequestMetrics } from "../cluster_client/client.ts";
 
 /** A key, a value or a header value. A string is encoded as UTF-8. */
@@ -77,11 +77,12 @@ export interface Transaction {
 /** The options of `Producer.transaction`. */
 export interface TransactionOptions {
   /**
-   * The consumed batches whose offsets are committed with the transaction. If it does not commit,
-   * their consumer delivers the records again. It must have a `groupId` and
-   * `enableAutoCommit: false`.
+   * The consumed records whose offsets are committed with the transaction, from any partitions. If
+   * it does not commit, their consumer delivers them again. It must have a `groupId` and
+   * `enableAutoCommit: false`. The transaction fails if that would commit an earlier record that is
+   * unfinished, so pass a whole batch, even if some of its records have no output.
    */
-  readonly input?: ConsumerBatch | readonly ConsumerBatch[];
+  readonly input?: ConsumerRecord | readonly ConsumerRecord[];
 }
 
 /** Sends records to Kafka. Create one with `connectProducer`, and share it within the process. */

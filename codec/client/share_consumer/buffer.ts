@@ -59,8 +59,12 @@ export class ShareBuffer {
     return this.#findFirst() ? this.#entries.length - this.#nextIndex : 0;
   }
 
+  get firstLock(): Lock | undefined {
+    return this.#findFirst()?.lock;
+  }
+
   get hasRedeliveries(): boolean {
-    return this.#findFirst()?.lock.isRedelivery ?? false;
+    return this.firstLock?.isRedelivery ?? false;
   }
 
   add(batches: readonly AcquiredBatch[]): void {
@@ -80,7 +84,20 @@ export class ShareBuffer {
 
   /** Returns whether `take` would return a record, or begin to decode one. */
   canTake(onlyRedeliveries: boolean): boolean {
-    return this.#findNext(onlyRedeliveries) !== undefined;
+    return !this.#isDecoding && this.#findNext(onlyRedeliveries) !== undefined;
+  }
+
+  /**
+   * Decodes the next `count` records, as far as memory allows. It returns `false` if it has to
+   * decompress some first, and then a `notify` follows.
+   */
+  decodeAhead(count: number): boolean {
+    for (const entry of this.#entries.slice(this.#nextIndex, this.#nextIndex + count)) {
+      if (this.#isDecoding || !this.#account.budget.mayDecode) break;
+      const { lock, content } = entry;
+      if (content && !(content instanceof FetchedRecord) && lock.isOpen) this.#decode(content);
+    }
+    return !this.#isDecoding;
   }
 
   /** Removes and returns the next record. If that has to be decompressed, a `notify` follows. */

@@ -77,12 +77,13 @@ export class ShareFetcher implements SessionParts {
     this.#sessions.set(session.nodeId, session);
   }
 
-  /** In serial fetching, a request that waits for some partitions holds up all others. */
+  /** In serial fetching, a request that waits for some partitions holds up all others, and a batch. */
   getMaxWaitMs(): number {
     if (!this.queue.isSerial) return Infinity;
     const sessions = [...this.#sessions.values()].filter((it) => it.isAssigned);
     if (sessions.some((it) => it.hasBacklog && it.canFetchSoon)) return 0;
-    return sessions.length > 1 ? Math.ceil(ROUND_MS / sessions.length) : Infinity;
+    const shareMs = sessions.length > 1 ? Math.ceil(ROUND_MS / sessions.length) : Infinity;
+    return Math.min(shareMs, this.queue.remainingWaitMs);
   }
 
   /** A broker returns a whole batch however few bytes are requested, except for 0. */

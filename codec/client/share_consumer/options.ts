@@ -18,7 +18,10 @@ export interface ShareConsumerOptions extends
   readonly groupId?: string;
   /** How long a record may take before its lock is no longer renewed. Default 300000 ms. */
   readonly maxPollIntervalMs?: number;
-  /** The most records that it fetches ahead of fast handlers. Default 1000. */
+  /**
+   * The most records that it fetches ahead of fast handlers, and the default for the `maxRecords` of a
+   * batch. Default 1000.
+   */
   readonly maxPollRecords?: number;
   /** The consumer's rack or zone, which the group's assignor receives. Default `""`. */
   readonly clientRack?: string;

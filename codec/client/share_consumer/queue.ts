@@ -4,16 +4,19 @@
 // 1. No record is dropped without having reached a handler. Only a first delivery is released
 //    unseen. A redelivery starts before all others, even after a handler has thrown or `close` has
 //    begun. So that few have to, nothing is fetched ahead while a broker may have redeliveries.
-// 2. A first delivery that has waited for `MAX_WAIT_MS` is released, for an idle member to take.
+// 2. A first delivery that has waited for `MAX_WAIT_MS`, beyond the `maxWaitMs` of a batch, is
+//    released for an idle member to take.
+//
+// A redelivery is a batch of its own, so that a poison record does not use up the deliveries of others.
 //
 // An iterator can be left at any record, and then starts no other. So a record's last delivery must
-// be the only record that it holds, and for that it fetches serially: only while it waits with an
-// empty buffer, from one broker at a time, and either one record or from one partition. Kafka sends a
+// be the next record that it starts, and for that it fetches serially: only while it waits and holds
+// no redelivery, from one broker at a time, and either one record or from one partition. Kafka sends a
 // last delivery without others of its partition.
 
 import { AcknowledgeType } from "../../protocol/enums.ts";
 import type { MemoryAccount, MemoryBudget } from "../consumer/shared/memory_budget.ts";
-import type { FetchedRecord } from "../consumer/shared/record.ts";
+import { FetchedRecord } from "../consumer/shared/record.ts";
 import { type RecordRequest, RecordSource } from "../consumer/shared/record_source.ts";
 import { type Job, ShareBuffer } from "./buffer.ts";
 import type { Lock } from "./lock.ts";
@@ -22,16 +25,16 @@ import type { AcquiredBatch } from "./partition.ts";
 
 /** It fetches ahead what the handlers are likely to start within this time. */
 const PREFETCH_MS = 100;
-/** The weight of the latest record in the average time of a handler. */
+/** The weight of the latest call in the average time of a handler. */
 const SMOOTHING = 1 / 8;
 const MAX_WAIT_MS = 2_000;
 
 type Request = RecordRequest<Turn, unknown>;
 
-/** The time during which a loop, or one handler at a time, has a record. */
+/** The time during which a loop, or one handler at a time, has a record or a batch. */
 export interface Turn {
   readonly request: Request;
-  job: Job | undefined;
+  readonly jobs: Job[];
 }
 
 /** A ShareFetch request in flight. */
@@ -51,11 +54,17 @@ export class Queue extends RecordSource<Turn> {
   /** The loops that have requested a record, until they can start no more. */
   readonly #loops = new Set<Request>();
   readonly #turns = new Set<Turn>();
+  /** The loops whose batch is waiting to fill. At `close`, they start it. */
+  readonly #filling = new Set<Request>();
   /**
    * In explicit mode, the delivered records that may be unacknowledged, oldest first. Each has its
    * size once its turn no longer counts that.
    */
   readonly #unacknowledged = new Map<Lock, number>();
+  /** How many records the turns have. */
+  #runningCount = 0;
+  /** How many first deliveries have been acquired since the last redelivery. */
+  #freshCount = 0;
   #finishedCount = 0;
   /** How many records have finished since one took far longer than the average. */
   #steadyCount = 0;
@@ -83,7 +92,7 @@ export class Queue extends RecordSource<Turn> {
 
   /** Whether `close` has no record left to start or to wait for. */
   get isDrained(): boolean {
-    return this.isIdle && !this.findUnacknowledged() &&
+    return this.isIdle && this.#filling.size === 0 && !this.findUnacknowledged() &&
       (this.#listLoops().length === 0 || !this.#mayHaveRedeliveries);
   }
 
@@ -110,7 +119,7 @@ export class Queue extends RecordSource<Turn> {
   }
 
   findBusiest(): Lock | undefined {
-    const locks = [...this.#turns].flatMap(({ job }) => job?.lock ?? []);
+    const locks = [...this.#turns].flatMap(({ jobs }) => jobs[0]?.lock ?? []);
     return locks.sort((a, b) => a.sinceMs - b.sinceMs)[0];
   }
 
@@ -119,7 +128,7 @@ export class Queue extends RecordSource<Turn> {
     const { maxRecordsAhead, unfinishedBytes } = this.#budget;
     const count = this.findUnacknowledged() ? this.#unacknowledged.size : 0;
     if (!this.#account.mayTake) return `memory, with ${unfinishedBytes} bytes in ${count} records`;
-    return count >= maxRecordsAhead + this.#turns.size ? `${maxRecordsAhead} records` : undefined;
+    return count >= maxRecordsAhead + this.#runningCount ? `${maxRecordsAhead} records` : undefined;
   }
 
   /** Returns how many records to acquire now. It is 0 until that is worth a request. */
@@ -128,16 +137,36 @@ export class Queue extends RecordSource<Turn> {
     const isEnding = this.isStopped || loops.length === 0 || loops.some((it) => it.isCancelled());
     const bufferedCount = this.#buffer.count;
     if (isEnding || this.findLimit() || this.#budget.fetchableBytes <= 0) return 0;
+    const { hasRedeliveries } = this.#buffer;
     let freeSlots = 0;
-    for (const request of this.waiting) freeSlots += request.countFreeSlots();
-    if (this.isSerial && (freeSlots === 0 || bufferedCount > 0)) return 0;
+    /** How many records the free handlers can take. */
+    let capacity = 0;
+    for (const request of this.waiting) {
+      freeSlots += request.countFreeSlots();
+      capacity += request.countFreeSlots() * (hasRedeliveries ? 1 : request.maxRecords);
+    }
+    const isFilling = !hasRedeliveries && this.remainingWaitMs > 0 && this.#filling.size > 0;
+    if (this.isSerial && (freeSlots === 0 || bufferedCount > 0 && !isFilling)) return 0;
+    if (!mayPrefetch) {
+      this.#refillCount = 0;
+      // Each redelivery would need a call of its own, so batches grow only while none arrives.
+      return Math.max(Math.min(capacity - bufferedCount, Math.max(freeSlots, this.#freshCount)), 0);
+    }
     const slots = freeSlots + this.#turns.size;
-    const soon = slots > 0 && mayPrefetch ? Math.floor(slots * PREFETCH_MS / this.#handlerMs) : 0;
+    const calls = slots > 0 ? Math.floor(slots * PREFETCH_MS / this.#handlerMs) : 0;
+    const soon = calls * Math.min(...loops.map(({ maxRecords }) => maxRecords));
     // One fast record says little about the next hundred.
     const prefetch = Math.min(soon, this.#steadyCount, this.#context.settings.maxPollRecords);
     this.#refillCount = prefetch >> 1;
-    const wanted = freeSlots + prefetch - bufferedCount;
+    const wanted = capacity + prefetch - bufferedCount;
     return wanted >= prefetch - this.#refillCount ? wanted : 0;
+  }
+
+  /** For how long a batch that is filling still waits, or `Infinity` if there is none. */
+  get remainingWaitMs(): number {
+    let dueMs = Infinity;
+    for (const request of this.#filling) dueMs = Math.min(dueMs, this.#findDueMs(request));
+    return Math.max(Math.ceil(dueMs - this.#context.clock.nowMs()), 0);
   }
 
   /** Returns how many of the wanted records the requests in flight are about to return. */
@@ -154,6 +183,9 @@ export class Queue extends RecordSource<Turn> {
   endFetch(fetch: Fetch, batches: readonly AcquiredBatch[]): void {
     this.#fetches.delete(fetch);
     this.#buffer.add(batches);
+    this.#freshCount = this.#buffer.hasRedeliveries
+      ? 0
+      : batches.reduce((count, { locks }) => count + locks.length, this.#freshCount);
     this.releaseWaiting();
     this.notify();
   }
@@ -166,7 +198,9 @@ export class Queue extends RecordSource<Turn> {
 
   /** Releases the records that should wait no longer. */
   releaseWaiting(): void {
-    const overdueMs = this.isStopped ? Infinity : this.#context.clock.nowMs() - MAX_WAIT_MS;
+    const waitMs = MAX_WAIT_MS + Math.max(0, ...this.#listLoops().map((it) => it.maxWaitMs));
+    const isOver = this.isStopped && this.#filling.size === 0;
+    const overdueMs = isOver ? Infinity : this.#context.clock.nowMs() - waitMs;
     this.#buffer.release((lock) =>
       this.#isAbandoned || !lock.isRedelivery && lock.sinceMs <= overdueMs
     );
@@ -180,6 +214,7 @@ export class Queue extends RecordSource<Turn> {
   override stop(end: Promise<void>): void {
     super.stop(end);
     this.releaseWaiting();
+    this.notify();
   }
 
   /** Starts no more records, not even redeliveries. */
@@ -197,7 +232,6 @@ export class Queue extends RecordSource<Turn> {
     // The acknowledgements that would free memory may come only after `forEach` has rejected.
     const mayStartMore = () => this.#mayHaveRedeliveries && !(this.isIdle && this.#isFull);
     const hasEnded = () => request.isCancelled() && !(request.hasHandler && mayStartMore());
-    const canTake = () => this.#hasMemory && this.#buffer.canTake(request.isCancelled());
     this.#loops.add(request);
     this.waiting.add(request);
     try {
@@ -206,16 +240,20 @@ export class Queue extends RecordSource<Turn> {
           await this.yieldToEventLoop();
           continue;
         }
-        const turn = { request, job: this.#take(request, clock.nowMs()) };
-        if (turn.job) {
-          this.#turns.add(turn);
-          return request.onTurn(turn);
-        }
+        const startMs = this.#findStartMs(request);
+        const turn = clock.nowMs() >= startMs ? this.#tryTurn(request) : undefined;
+        if (turn) return request.onTurn(turn);
+        const mayWait = request.maxWaitMs > 0 && !request.isCancelled();
+        if (mayWait && this.#buffer.count > 0) this.#filling.add(request);
+        else this.#stopFilling(request);
         tasks.notify();
-        await tasks.waitUntil(() => hasEnded() || canTake()).catch(() => {});
+        const waitMs = this.#findStartMs(request);
+        const hasNews = () => hasEnded() || this.#findStartMs(request) !== waitMs;
+        await tasks.waitUntil(hasNews, waitMs).catch(() => {});
       }
     } finally {
       this.waiting.delete(request);
+      this.#stopFilling(request);
       this.lastActiveMs = clock.nowMs();
     }
     this.#loops.delete(request);
@@ -223,28 +261,71 @@ export class Queue extends RecordSource<Turn> {
     return undefined;
   }
 
-  getRecord({ job }: Turn): FetchedRecord {
-    return job!.record;
+  getRecords({ jobs }: Turn): FetchedRecord[] {
+    return jobs.map(({ record }) => record);
   }
 
-  isLost({ job }: Turn): boolean {
-    return job!.lock.isLost;
+  isLost(record: FetchedRecord): boolean {
+    return (FetchedRecord.findOwner(record) as Lock).isLost;
   }
 
   continueTurn(turn: Turn): FetchedRecord | undefined {
     const nowMs = this.#context.clock.nowMs();
     this.#finish(turn, nowMs);
-    if (!this.mustYield(nowMs)) turn.job = this.#take(turn.request, nowMs);
-    return turn.job?.record;
+    const job = this.mustYield(nowMs) ? undefined : this.#take(turn.request, nowMs);
+    if (job) turn.jobs.push(job);
+    return job?.record;
   }
 
   endTurn(turn: Turn, hasFailed: boolean): void {
     const nowMs = this.#context.clock.nowMs();
-    if (hasFailed) turn.job?.lock.settle(AcknowledgeType.RELEASE);
+    if (hasFailed) { for (const { lock } of turn.jobs) lock.settle(AcknowledgeType.RELEASE); }
     this.#finish(turn, nowMs);
     this.countBusyTime(nowMs);
     this.#turns.delete(turn);
     this.notify();
+  }
+
+  /** Returns when a loop's next turn can start, as far as is known now. */
+  #findStartMs(request: Request): number {
+    if (!this.#hasMemory || !this.#buffer.canTake(request.isCancelled())) return Infinity;
+    if (request.maxWaitMs === 0 || this.#buffer.hasRedeliveries) return -Infinity;
+    // The response could have a last delivery, which an iterator has to start first.
+    const fetches = this.isSerial ? [...this.#fetches] : [];
+    return Math.max(this.#findDueMs(request), ...fetches.map((it) => it.reservedUntilMs));
+  }
+
+  /** Returns when a batch stops waiting for more records. */
+  #findDueMs({ maxRecords, maxWaitMs }: Request): number {
+    const lock = this.#buffer.firstLock;
+    if (!lock) return Infinity;
+    const isFull = this.#buffer.count >= maxRecords || this.#budget.fetchableBytes <= 0;
+    if (isFull || this.isStopped || this.findLimit()) return -Infinity;
+    // A group can forbid renewals, so the handler gets at least half of the lock's time.
+    return lock.sinceMs + Math.min(maxWaitMs, (lock.expiresMs - lock.sinceMs) / 2);
+  }
+
+  #stopFilling(request: Request): void {
+    if (!this.#filling.delete(request) || !this.isStopped) return;
+    this.releaseWaiting();
+    this.notify();
+  }
+
+  #tryTurn(request: Request): Turn | undefined {
+    const buffer = this.#buffer;
+    const count = buffer.hasRedeliveries ? 1 : request.maxRecords;
+    if (count > 1 && !buffer.decodeAhead(count)) return undefined;
+    const nowMs = this.#context.clock.nowMs();
+    const jobs: Job[] = [];
+    do {
+      const job = this.#take(request, nowMs);
+      if (!job) break;
+      jobs.push(job);
+    } while (jobs.length < count);
+    if (jobs.length === 0) return undefined;
+    const turn = { request, jobs };
+    this.#turns.add(turn);
+    return turn;
   }
 
   /** An iterator that has ended has no code left to run, unlike `forEach` after an exception. */
@@ -261,23 +342,26 @@ export class Queue extends RecordSource<Turn> {
     this.#account.addUnfinished(job.size);
     if (this.isExplicit) this.#unacknowledged.set(job.lock, 0);
     this.#context.counters.recordsConsumed++;
+    this.#runningCount++;
     if (this.#buffer.count === this.#refillCount) this.notify();
     return job;
   }
 
-  #finish(turn: Turn, nowMs: number): void {
-    if (!turn.job) return;
-    const { lock, size } = turn.job;
-    turn.job = undefined;
+  #finish({ jobs }: Turn, nowMs: number): void {
+    if (jobs.length === 0) return;
     this.lastActiveMs = nowMs;
-    const durationMs = nowMs - lock.sinceMs;
+    const durationMs = nowMs - jobs[0]!.lock.sinceMs;
     const isSteady = durationMs <= PREFETCH_MS + 2 * this.#handlerMs;
-    this.#steadyCount = isSteady ? this.#steadyCount + 1 : 0;
+    this.#steadyCount = isSteady ? this.#steadyCount + jobs.length : 0;
     const weight = Math.max(1 / ++this.#finishedCount, SMOOTHING);
     this.#handlerMs += weight * (durationMs - this.#handlerMs);
-    if (!this.isExplicit) lock.settle(AcknowledgeType.ACCEPT);
-    if (lock.isOpen) this.#unacknowledged.set(lock, size);
-    else this.#account.removeUnfinished(size);
+    for (let job; (job = jobs.pop());) {
+      const { lock, size } = job;
+      this.#runningCount--;
+      if (!this.isExplicit) lock.settle(AcknowledgeType.ACCEPT);
+      if (lock.isOpen) this.#unacknowledged.set(lock, size);
+      else this.#account.removeUnfinished(size);
+    }
   }
 
   #forget(lock: Lock): void {

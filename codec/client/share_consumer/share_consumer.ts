@@ -7,24 +7,25 @@
 //   Queue             hands the records to the consumer's loops, and decides how many to fetch
 
 import { AcknowledgeType } from "../../protocol/enums.ts";
-import {
-  aFunction,
-  anInteger,
-  oneOf,
-  required,
-  validateOptions,
-} from "../../protocol/options/validate.ts";
+import { aFunction, oneOf, required, validateOptions } from "../../protocol/options/validate.ts";
 import { formatPartition } from "../cluster/partitions.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import { limitDisconnects } from "../consumer/shared/disconnects.ts";
-import { Loop, runHandlers } from "../consumer/shared/loops.ts";
+import {
+  aConcurrency,
+  createBatchUnit,
+  Loop,
+  RECORD,
+  runHandlers,
+} from "../consumer/shared/loops.ts";
 import { FetchedRecord } from "../consumer/shared/record.ts";
 import { type Limits, MemoryBudget } from "../consumer/shared/memory_budget.ts";
 import { Shutdown, type WaitInStage } from "../consumer/shared/shutdown.ts";
 import { Subscription } from "../consumer/shared/subscription.ts";
 import { traceHandler } from "../consumer/shared/tracing.ts";
-import type { ConsumerRecord } from "../consumer/types.ts";
+import type { BatchOptions, ConsumerRecord, ForEachBatchOptions } from "../consumer/types.ts";
 import { Context } from "../context/context.ts";
+import { rejectEmptiedBatch } from "../context/delivered_batches.ts";
 import type { CloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
 import { ShareFetcher } from "./fetcher.ts";
@@ -116,7 +117,22 @@ class ShareConsumerImpl {
   }
 
   [Symbol.asyncIterator](): Loop<Turn, FetchedRecord> {
-    return Loop.ofRecords(this.#queue);
+    return new Loop(this.#queue, RECORD);
+  }
+
+  batches(options: BatchOptions = {}): AsyncIterable<ConsumerRecord[]> {
+    const unit = createBatchUnit(options, this.#context.settings.maxPollRecords);
+    return { [Symbol.asyncIterator]: () => new Loop(this.#queue, unit) };
+  }
+
+  async forEachBatch(
+    handler: (records: ConsumerRecord[]) => unknown,
+    options: ForEachBatchOptions = {},
+  ): Promise<void> {
+    const { settings } = this.#context;
+    validateOptions({ handler }, { handler: required(aFunction) });
+    const unit = createBatchUnit(options, settings.maxPollRecords, { concurrency: aConcurrency });
+    await runHandlers(this.#queue, unit, traceHandler(handler, settings), options);
   }
 
   async forEach(
@@ -124,8 +140,8 @@ class ShareConsumerImpl {
     options: { readonly concurrency?: number | undefined } = {},
   ): Promise<void> {
     validateOptions({ handler }, { handler: required(aFunction) });
-    validateOptions(options, { concurrency: anInteger(1, 10_000) });
-    await runHandlers(this.#queue, traceHandler(handler, this.#context.settings), options);
+    validateOptions(options, { concurrency: aConcurrency });
+    await runHandlers(this.#queue, RECORD, traceHandler(handler, this.#context.settings), options);
   }
 
   acknowledge(
@@ -135,6 +151,7 @@ class ShareConsumerImpl {
     if (type !== "accept") {
       validateOptions({ type }, { type: oneOf("accept", "release", "reject") });
     }
+    rejectEmptiedBatch(type, records);
     const outcome = AcknowledgeType[type.toUpperCase() as Uppercase<typeof type>];
     for (const record of Array.isArray(records) ? records : [records]) {
       const lock = record instanceof FetchedRecord && FetchedRecord.findOwner(record);

@@ -1,7 +1,12 @@
 // The share consumer's public interface.
 
 import type { AsyncDisposal, RequestMetrics } from "../cluster_client/client.ts";
-import type { ConsumerRecord, ForEachOptions } from "../consumer/types.ts";
+import type {
+  BatchOptions,
+  ConsumerRecord,
+  ForEachBatchOptions,
+  ForEachOptions,
+} from "../consumer/types.ts";
 import type { CloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
 
@@ -43,6 +48,20 @@ export interface ShareConsumer extends AsyncIterable<ConsumerRecord>, AsyncDispo
   forEach(
     handler: (record: ConsumerRecord) => unknown,
     options?: Pick<ForEachOptions, "concurrency">,
+  ): Promise<void>;
+  /**
+   * Returns the records in arrays of at least one. They are accepted when the loop requests the next
+   * batch. A redelivered record comes in a batch of its own, so that one which always fails does not use
+   * up the deliveries of others. A batch waits for at most half of the group's lock duration.
+   */
+  batches(options?: BatchOptions): AsyncIterable<ConsumerRecord[]>;
+  /**
+   * Like `forEach`, but calls `handler` with batches, as `batches` returns them. If it throws, the
+   * records that it has not acknowledged are released.
+   */
+  forEachBatch(
+    handler: (records: ConsumerRecord[]) => unknown,
+    options?: ForEachBatchOptions,
   ): Promise<void>;
   /**
    * Settles records, in either `acknowledgementMode`. The broker learns of that within about

@@ -183,21 +183,13 @@ describeGroups("maxPollIntervalMs", (group) => {
 });
 
 describe("a consumer's methods", () => {
-  scenario("give a batch the partition and the signal of its records", async (t) => {
-    t.append(3, 1);
-    const consumer = await t.connectConsumer({ maxPollRecords: 2 });
-    const { value } = await consumer.batches()[Symbol.asyncIterator]().next();
-    expect(value).toMatchObject({ ...P1, records: { length: 2 } });
-    expect(value.signal).toBe(value.records[0].signal);
-  });
-
   scenario("say what is wrong with an argument", async (t) => {
     const consumer = await t.connectConsumer(EAGER);
     const other = { topic: "refunds", partition: 3 };
     expect(() => consumer.seek(other, 0n))
       .toThrow(expect.objectContaining({ ...other, reason: "NOT_ASSIGNED" }));
     await expect(consumer.forEach(undefined as never)).rejects.toThrow(/handler/);
-    await expect(consumer.commit({ records: [P0] } as never)).rejects.toThrow(/pass a record/);
+    await expect(consumer.commit({ records: [P0] } as never)).rejects.toThrow(/pass records/);
   });
 
   scenario("resume a partition at once, in an idle consumer", async (t) => {

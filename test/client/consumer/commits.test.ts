@@ -143,7 +143,7 @@ describe("a commit that is being retried", () => {
     const consumer = await t.connectConsumer({ ...MANUAL, retryBackoffMs: 1_000 });
     for await (const input of consumer.batches()) {
       t.fail("OffsetCommit", COORDINATOR_LOAD_IN_PROGRESS);
-      const commits = [consumer.commit(), consumer.commit(input.records[0])];
+      const commits = [consumer.commit(), consumer.commit(input[0])];
       await producer.transaction(() => {}, { input });
       await Promise.all(commits);
       break;
@@ -238,7 +238,7 @@ describe("the commit of a record", () => {
     let batch;
     for await (batch of reader.consumer.batches()) break;
     await t.sleep(100);
-    await reader.consumer.commit(batch!.records[2]);
+    await reader.consumer.commit(batch![2]);
     reader.read();
     await t.sleep(1_000);
     expect(reader.offsets()).toEqual([3, 4]);
@@ -248,7 +248,7 @@ describe("the commit of a record", () => {
     t.append(6);
     const reader = await t.connect(EAGER);
     for await (const batch of reader.consumer.batches({ maxRecords: 3 })) {
-      if (reader.records.push(...batch.records) === 3) continue;
+      if (reader.records.push(...batch) === 3) continue;
       await reader.consumer.commit(reader.records[3]);
       await reader.consumer.commit(reader.records[0]);
       break;

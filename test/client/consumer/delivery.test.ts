@@ -194,7 +194,7 @@ describe("the records of a log's batches", () => {
     for (const _ of range(0, 4)) t.log().append(encodeOffsets(range(0, 5)));
     const consumer = await t.connectConsumer({ until: "end", maxPollRecords: 3 });
     const batches = [];
-    for await (const { records } of consumer.batches()) batches.push(records);
+    for await (const records of consumer.batches()) batches.push(records);
     expect(batches.map(({ length }) => length)).toEqual([3, 3, 3, 3, 3, 3, 2]);
     expect(batches.flat().map(({ offset }) => Number(offset))).toEqual(range(0, 20));
   });

@@ -588,7 +588,7 @@ describe("The next owner does not repeat a key's older record and skip its newer
   test("after commit([last]) in a batch", async (t) => {
     t.cluster.appendRecords("orders", [..."aa"].map((key) => ({ key })));
     const consumer = await t.connectConsumer(MANUAL);
-    for await (const { records } of consumer.batches()) {
+    for await (const records of consumer.batches()) {
       await consumer.commit(records.slice(-1));
       break;
     }

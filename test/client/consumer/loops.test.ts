@@ -56,28 +56,25 @@ describe("a loop", () => {
     expect(await first).toMatchObject({ done: true });
   });
 
-  scenario("over batches has one partition in each, and repeats an unfinished one", async (t) => {
-    t.append(7, 0);
-    t.append(2, 1);
+  scenario("over batches has maxPollRecords in each, and repeats an unfinished one", async (t) => {
+    t.append(7);
     const consumer = await t.connectConsumer({ ...EAGER, maxPollRecords: 3 });
     const batches: string[] = [];
-    await t.sleep(1_000);
     for (const options of [{}, { maxRecords: 10 }]) {
-      for await (const { partition, records } of consumer.batches(options)) {
-        batches.push(`${partition}:${records.map(({ offset }) => offset)}`);
-        if (batches.length >= 3) break;
+      for await (const records of consumer.batches(options)) {
+        if (batches.push(`${records.map(({ offset }) => offset)}`) >= 2) break;
       }
     }
-    expect(batches.sort()).toEqual(["0:0,1,2", "0:3,4,5", "0:3,4,5,6", "1:0,1"]);
+    expect(batches).toEqual(["0,1,2", "3,4,5", "3,4,5,6"]);
     await consumer.close();
-    expect([t.committed(0), t.committed(1)]).toEqual([3, 2]);
+    expect(t.committed()).toBe(3);
   });
 
   // https://github.com/confluentinc/confluent-kafka-javascript/pull/518
   scenario("may take almost maxPollIntervalMs for each batch", async (t) => {
     t.append(60);
     const reader = await t.connect({ ...EAGER, maxPollIntervalMs: 5_000 });
-    for await (const { records } of reader.consumer.batches({ maxRecords: 20 })) {
+    for await (const records of reader.consumer.batches({ maxRecords: 20 })) {
       await t.sleep(4_990);
       if (reader.records.push(...records) === 60) break;
     }
@@ -280,10 +277,9 @@ describe("commit", () => {
     t.append(10);
     const consumer = await t.connectConsumer(MANUAL);
     const committed = [];
-    for await (const batch of consumer.batches({ maxRecords: 4 })) {
-      const { records } = batch;
+    for await (const records of consumer.batches({ maxRecords: 4 })) {
       if (records[0]!.offset === 0n) continue;
-      for (const finished of [undefined, records[1], records[0], undefined, batch]) {
+      for (const finished of [undefined, records[1], records[0], undefined, records]) {
         await consumer.commit(finished);
         committed.push(t.committed());
       }

@@ -444,8 +444,8 @@ describe("TurnOrder", () => {
     for (const name of "ab") turns.add({ name });
     for (const name of "XYZ") turns.addLive({ name });
     const order = range(0, 6).map(() => {
-      const next = turns.find(() => true)!;
-      turns.rotate(next);
+      const next = turns.filter(() => true).next().value!;
+      turns.rotate([next]);
       if (next.name < "a") turns.delete(next);
       return next.name;
     });

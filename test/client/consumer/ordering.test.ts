@@ -1,7 +1,7 @@
 // Concurrency within a partition: `ordering`, `retry` and explicit acknowledgement.
 
 import { describe, expect } from "vitest";
-import { type ConsumerBatch, type ConsumerRecord, ErrorCode } from "kafka-wire";
+import { type ConsumerRecord, ErrorCode } from "kafka-wire";
 import { FetchServer } from "kafka-wire/messages/fetch";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import {
@@ -520,22 +520,11 @@ describe("retry", () => {
     const consumer = await t.connectConsumer({ until: "end" });
     const batches: string[] = [];
     for await (const batch of consumer.batches({ maxRecords: 3 })) {
-      batches.push(batch.records.map((it) => `${it.offset}#${it.deliveryCount}`).join());
+      batches.push(batch.map((it) => `${it.offset}#${it.deliveryCount}`).join());
       if (batches.length === 1) consumer.retry(batch);
-      if (batches.length === 2) consumer.retry([batch.records[2]!, batch.records[0]!]);
+      if (batches.length === 2) consumer.retry([batch[2]!, batch[0]!]);
     }
     expect(batches).toEqual(["0#1,1#1,2#1", "0#2,1#2,2#2", "0#3,2#3,3#1"]);
-  });
-
-  scenario("takes all of a batch whose array the application has emptied", async (t) => {
-    t.append(2);
-    const consumer = await t.connectConsumer({ until: "end" });
-    const counts: number[] = [];
-    for await (const batch of consumer.batches()) {
-      const taken = (batch.records as ConsumerRecord[]).splice(0);
-      if (counts.push(taken.length) === 1) consumer.retry(batch);
-    }
-    expect(counts).toEqual([2, 2]);
   });
 
   scenario("ignores an old delivery of a record that has finished since", async (t) => {
@@ -557,7 +546,7 @@ describe("retry", () => {
     const [record] = a.records as [ConsumerRecord];
     expect(() => a.consumer.retry(record)).toThrow(/offset 0 of orders-0: it is finished/);
     expect(() => b.consumer.retry(record)).toThrow(/another consumer/);
-    expect(() => a.consumer.retry({ ...record })).toThrow(/as the consumer has delivered it/);
+    expect(() => a.consumer.retry({ ...record })).toThrow(/as the consumer has delivered them/);
     expect(() => a.consumer.retry([record, { ...record }])).toThrow(/as the consumer has/);
     expect(() => a.consumer.retry(record, { delayMs: -1 })).toThrow(/delayMs/);
     expect(() => a.consumer.acknowledge(record)).toThrow(/acknowledgementMode/);
@@ -602,7 +591,7 @@ describe("explicit acknowledgement", () => {
   scenario("keeps a commit from passing the earlier records of a batch", async (t) => {
     t.append(3);
     const consumer = await t.connectConsumer(EXPLICIT);
-    for await (const { records } of consumer.batches()) {
+    for await (const records of consumer.batches()) {
       consumer.acknowledge(records[0]!);
       await consumer.commit(records[2]);
       break;
@@ -832,13 +821,13 @@ describe("a transaction", () => {
     const producer = await t.connectProducer({ transactionalId: "copy" });
     const consumer = await t.connectConsumer({ ...EXPLICIT, enableAutoCommit: false });
     const loop = consumer.batches({ maxRecords: 2 })[Symbol.asyncIterator]();
-    const next = async (): Promise<ConsumerBatch> => (await loop.next()).value;
+    const next = async (): Promise<ConsumerRecord[]> => (await loop.next()).value;
     const [first, second] = [await next(), await next()];
     await expect(producer.transaction(() => {}, { input: second })).rejects
       .toThrow(/offset 0 is unfinished/);
     const again = await next();
-    expect(again.records).toMatchObject([{ offset: 2n, deliveryCount: 2 }, { offset: 3n }]);
-    await producer.transaction(() => {}, { input: [again, first] });
+    expect(again).toMatchObject([{ offset: 2n, deliveryCount: 2 }, { offset: 3n }]);
+    await producer.transaction(() => {}, { input: [...again, ...first] });
     expect(t.committed()).toBe(4);
     // The transaction has acknowledged them.
     expect(await t.measure(consumer.close())).toBeLessThan(1_000);
@@ -861,7 +850,7 @@ describe("a transaction", () => {
     const producer = await t.connectProducer({ transactionalId: "copy" });
     const consumer = await t.connectConsumer(MANUAL);
     for await (const input of consumer.batches()) {
-      consumer.retry(input.records[1]!);
+      consumer.retry(input[1]!);
       await expect(producer.transaction(() => {}, { input })).rejects.toThrow(/offset 1 is unfin/);
       break;
     }
@@ -890,11 +879,11 @@ describe("a transaction", () => {
     const producer = await t.connectProducer({ transactionalId: "copy" });
     const consumer = await t.connectConsumer({ ...EXPLICIT, enableAutoCommit: false });
     const loop = consumer.batches()[Symbol.asyncIterator]();
-    const next = async (): Promise<ConsumerBatch> => (await loop.next()).value;
-    consumer.retry((await next()).records.filter(({ offset }) => offset !== 1n), { delayMs: 0 });
+    const next = async (): Promise<ConsumerRecord[]> => (await loop.next()).value;
+    consumer.retry((await next()).filter(({ offset }) => offset !== 1n), { delayMs: 0 });
     await expect(producer.transaction(() => {}, { input: await next() })).rejects
       .toThrow(/offset 1 is unfinished/);
-    expect((await next()).records.map(({ offset }) => offset)).toEqual([0n, 1n, 2n]);
+    expect([...await next(), ...await next()].map(({ offset }) => offset)).toEqual([0n, 1n, 2n]);
   }, WITH_OUTPUT);
 
   scenario("that has aborted can be retried after a delay", async (t) => {
@@ -905,7 +894,7 @@ describe("a transaction", () => {
     for await (const input of consumer.batches()) {
       timesMs.push(t.clock.nowMs());
       await producer.transaction(() => {
-        if (input.records[0]!.deliveryCount < 3) throw new Error("no");
+        if (input[0]!.deliveryCount < 3) throw new Error("no");
       }, { input }).then(() => void consumer.close(), () => consumer.retry(input));
     }
     expect([timesMs.length, t.committed()]).toEqual([3, 2]);
@@ -917,11 +906,11 @@ describe("a transaction", () => {
     const producer = await t.connectProducer({ transactionalId: "copy" });
     const consumer = await t.connectConsumer(MANUAL);
     const loop = consumer.batches()[Symbol.asyncIterator]();
-    const { records } = (await loop.next()).value;
+    const records = (await loop.next()).value;
     consumer.retry([records[0], records[2]]);
     const { value: input } = await loop.next();
     await producer.transaction(() => {}, { input });
-    expect([input.records.length, t.committed()]).toEqual([2, 3]);
+    expect([input.length, t.committed()]).toEqual([2, 3]);
   });
 });
 
@@ -947,7 +936,7 @@ describe("a seek that does not go forward", () => {
     const consumer = await t.connectConsumer(MANUAL);
     const offsets: bigint[] = [];
     for await (const input of consumer.batches()) {
-      if (offsets.push(input.records[0]!.offset) === 2) break;
+      if (offsets.push(input[0]!.offset) === 2) break;
       await expect(producer.transaction(() => {
         consumer.seek(P0, new Date(2_000));
         throw new Error("no");

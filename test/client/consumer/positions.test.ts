@@ -127,7 +127,7 @@ describe('a member with "latest" that has not committed', () => {
     t.append(2);
     t.sleep(1_000).then(() => rebalance(t, reader)).then(() => t.append(1));
     for await (const input of reader.consumer.batches()) {
-      if (reader.records.push(...input.records) === 2) continue;
+      if (reader.records.push(...input) === 2) continue;
       await producer.transaction(() => {}, { input }).catch(() => {});
       if (t.committed() === 3) break;
     }

@@ -43,7 +43,7 @@ describe("a topic that is deleted and created again", () => {
     const producer = await t.connectProducer({ transactionalId: "copy" });
     const reader = await t.connect(MANUAL);
     const batches = reader.consumer.batches({ maxRecords: 1 })[Symbol.asyncIterator]();
-    const input = [(await batches.next()).value, (await batches.next()).value];
+    const input = [...(await batches.next()).value, ...(await batches.next()).value];
     reader.consumer.pause();
     await t.sleep(2_000);
     const count = reader.requests("Metadata").length;

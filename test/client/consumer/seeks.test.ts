@@ -426,7 +426,7 @@ describe("A seek to a delivered record", () => {
     const consumer = await t.connectConsumer(MANUAL);
     const offsets: number[] = [];
     for await (const input of consumer.batches({ maxRecords: 1 })) {
-      const record = input.records[0]!;
+      const record = input[0]!;
       if (offsets.push(Number(record.offset)) === 5 || record.offset === 1n) break;
       await producer.transaction(() => Promise.reject(new Error("poison")), { input })
         .catch(() => consumer.seek(record, record.offset + 1n));

@@ -1,5 +1,5 @@
 import { describe, expect } from "vitest";
-import type { ConsumerBatch, ConsumerOptions, Producer } from "kafka-wire";
+import type { ConsumerOptions, ConsumerRecord, Producer } from "kafka-wire";
 import {
   EAGER,
   MANUAL,
@@ -17,9 +17,10 @@ const REPLAYING: ConsumerOptions = {
   onPartitionsAssigned: (_, consumer) => consumer.seek(P0, 0n),
 };
 
-function copy(producer: Producer, input: readonly ConsumerBatch[]): Promise<void> {
+function copy(producer: Producer, batches: ConsumerRecord[][]): Promise<void> {
+  const input = batches.flat();
   return producer.transaction((transaction) => {
-    for (const { offset } of input.flatMap(({ records }) => records)) {
+    for (const { offset } of input) {
       transaction.send({ topic: "invoices", value: `${offset}` });
     }
   }, { input });
@@ -30,7 +31,7 @@ async function copyAll(t: Scenario, options: ConsumerOptions, batchCount = 1): P
   const producer = await t.connectProducer({ transactionalId: "copy" });
   const consumer = await t.connectConsumer(options);
   t.sleep(20_000).then(() => consumer.close());
-  const input: ConsumerBatch[] = [];
+  const input: ConsumerRecord[][] = [];
   for await (const batch of consumer.batches({ maxRecords: 2 })) {
     if (input.push(batch) === batchCount) await copy(producer, input.splice(0)).catch(() => {});
   }
@@ -58,7 +59,7 @@ describe("a batch that a transaction refuses", () => {
     const offsets = [];
     for await (const batch of consumer.batches({ maxRecords: 2 })) {
       await expect(copy(producer, [batch])).rejects.toThrow(/transactionalId/);
-      if (offsets.push(batch.records[0]!.offset) === 2) break;
+      if (offsets.push(batch[0]!.offset) === 2) break;
     }
     expect(offsets).toEqual([0n, 0n]);
   }, TOPICS);

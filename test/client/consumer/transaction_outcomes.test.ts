@@ -1,5 +1,5 @@
 import { describe, expect } from "vitest";
-import { type ConsumerBatch, type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { type ConsumerOptions, type ConsumerRecord, ErrorCode } from "kafka-wire";
 import {
   EAGER,
   obscureOutcome,
@@ -21,13 +21,14 @@ async function connect(t: Scenario, options?: ConsumerOptions) {
     reader,
     consumer,
     producer,
-    next: async (): Promise<ConsumerBatch> => (await loop.next()).value,
-    commit: (...input: ConsumerBatch[]) => producer.transaction(() => {}, { input }),
-    abort: (input: ConsumerBatch[], before?: () => unknown) =>
+    next: async (): Promise<ConsumerRecord[]> => (await loop.next()).value,
+    commit: (...batches: ConsumerRecord[][]) =>
+      producer.transaction(() => {}, { input: batches.flat() }),
+    abort: (batches: ConsumerRecord[][], before?: () => unknown) =>
       expect(producer.transaction(async () => {
         await before?.();
         throw new Error("callback failed");
-      }, { input })).rejects.toThrow("callback failed"),
+      }, { input: batches.flat() })).rejects.toThrow("callback failed"),
     /** Lets a new leader replace the records from `offset` on, before EndTxn has returned. */
     async truncateDuringCommit(offset: bigint, count: number): Promise<void> {
       const network = t.networks.get(producer)!;
@@ -98,7 +99,7 @@ describe("the input of a transaction that commits", () => {
     await Promise.all([commit(await next()), truncateDuringCommit(1n, 2)]);
     const batch = await next();
     await commit(batch);
-    expect([batch.records[0]!.offset, t.committed()]).toEqual([1n, 3]);
+    expect([batch[0]!.offset, t.committed()]).toEqual([1n, 3]);
   }, ONE_PARTITION);
 
   scenario("is refused by a second transaction, which leaves a later batch valid", async (t) => {
@@ -134,7 +135,7 @@ describe("the input of a transaction that aborts", () => {
     await consumer.commit();
     expect(t.committed()).toBe(0);
     consumer.resume();
-    expect((await waiting).records[0]!.offset).toBe(0n);
+    expect((await waiting)[0]!.offset).toBe(0n);
   }, ONE_PARTITION);
 
   scenario("is not passed by commit() while a later batch is in progress", async (t) => {
@@ -159,8 +160,8 @@ describe("the input of a transaction that aborts", () => {
       t.append(4);
       const { consumer, next, abort } = await connect(t);
       const batch = await next();
-      await abort([batch], () => consumer.commit(batch.records[count - 1]));
-      expect((await next()).records[0]!.offset).toBe(BigInt(count));
+      await abort([batch], () => consumer.commit(batch[count - 1]));
+      expect((await next())[0]!.offset).toBe(BigInt(count));
     }, ONE_PARTITION);
   }
 
@@ -197,7 +198,7 @@ describe("a transaction refuses a batch", () => {
     t.append(4);
     const { consumer, next, commit } = await connect(t);
     const batch = await next();
-    await consumer.commit(batch.records[0]);
+    await consumer.commit(batch[0]);
     await expect(commit(batch)).rejects.toThrow(/committed already/);
   }, ONE_PARTITION);
 
@@ -219,9 +220,9 @@ describe("a transaction refuses a batch", () => {
     const { next, abort } = await connect(t);
     const other = await t.connectProducer({ transactionalId: "other" });
     const [first, second, ofP1] = [await next(), await next(), await next()]
-      .sort((a, b) => a.partition - b.partition);
+      .sort((a, b) => a[0]!.partition - b[0]!.partition);
     await abort([first!], () => other.transaction(() => {}, { input: ofP1! }));
-    expect([t.committed(0), t.committed(1), second!.partition]).toEqual([undefined, 4, 0]);
+    expect([t.committed(0), t.committed(1), second![0]!.partition]).toEqual([undefined, 4, 0]);
   });
 });
 
@@ -291,7 +292,7 @@ describe("the input of a transaction with an unknown outcome", () => {
     const [first, second] = [await next(), await next()];
     obscureOutcome(t, false);
     await expect(commit(second)).rejects.toMatchObject({ sent: "maybe" });
-    await expect(consumer.commit(second.records[0])).rejects.toThrow(/moved back/);
+    await expect(consumer.commit(second[0])).rejects.toThrow(/moved back/);
     await consumer.commit(first);
     expect(t.committed()).toBe(2);
   }, ONE_PARTITION);

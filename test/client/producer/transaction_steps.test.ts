@@ -3,8 +3,8 @@
 import { describe, expect, it } from "vitest";
 import {
   type Consumer,
-  type ConsumerBatch,
   type ConsumerOptions,
+  type ConsumerRecord,
   ErrorCode,
   type Transaction,
 } from "kafka-wire";
@@ -38,7 +38,7 @@ function write(transaction: Transaction, value: string, partition = 0): Promise<
 function transact(
   t: Setup,
   work: string | ((transaction: Transaction) => unknown),
-  options?: { input: ConsumerBatch | ConsumerBatch[] },
+  options?: { input: ConsumerRecord | ConsumerRecord[] },
 ): Promise<string> {
   const callback = typeof work === "string" ? (it: Transaction) => write(it, work) : work;
   return t.producer.transaction(callback, options).then(() => "committed", summarize);
@@ -54,12 +54,12 @@ async function openInput(
   t: Setup,
   partitions = 1,
   options: ConsumerOptions = {},
-): Promise<{ consumer: Consumer; read(): Promise<ConsumerBatch> }> {
+): Promise<{ consumer: Consumer; read(): Promise<ConsumerRecord> }> {
   t.cluster.appendRecords("input", range(partitions).map((partition) => ({ partition })));
   const defaults = { groupId: "g", topics: ["input"], enableAutoCommit: false };
   const consumer = await t.connectConsumer({ ...defaults, ...options });
-  const batches = consumer.batches()[Symbol.asyncIterator]();
-  return { consumer, read: async () => (await batches.next()).value };
+  const records = consumer[Symbol.asyncIterator]();
+  return { consumer, read: async () => (await records.next()).value };
 }
 
 function listCommitted(t: Setup, groupId = "g"): string[] {
@@ -90,13 +90,14 @@ for (const transactionVersion of [1, 2] as const) {
         t.cluster.setCoordinator("g", 1);
         t.cluster.setCoordinator("h", 2);
         t.cluster.appendRecords("input", [{ partition: 1 }]);
-        t.cluster.appendRecords("more", ["a", "b", "c"]);
+        t.cluster.appendRecords("more", ["a"]);
         const g = await openInput(t, 2, { topics: ["input", "more"] });
         const h = await openInput(t, 0, { topics: ["more"], groupId: "h" });
-        const input = [await g.read(), await h.read(), await g.read(), await g.read()];
+        const input = [await g.read(), await h.read()];
+        for (let i = 0; i < 3; i++) input.push(await g.read());
         expect(await transact(t, "a", { input })).toBe("committed");
         expect([listCommitted(t), listCommitted(t, "h")])
-          .toEqual([["input-0@1", "input-1@2", "more-0@3"], ["more-0@3"]]);
+          .toEqual([["input-0@1", "input-1@2", "more-0@1"], ["more-0@1"]]);
       }));
 
     it("is committed with its leader epoch, and as the member that has read it", () =>
@@ -153,7 +154,7 @@ for (const transactionVersion of [1, 2] as const) {
           await t.connectProducer({ transactionalId: "t" });
           heal();
           t.cluster.appendRecords("input", [{ partition: 0 }]);
-          expect((await read()).records[0]!.offset).toBe(applied ? 1n : 0n);
+          expect((await read()).offset).toBe(applied ? 1n : 0n);
         }));
     }
 
@@ -164,7 +165,7 @@ for (const transactionVersion of [1, 2] as const) {
         t.fail("EndTxn", "TRANSACTION_ABORTABLE");
         t.fail("OffsetFetch", "GROUP_AUTHORIZATION_FAILED", { times: Infinity });
         expect(await transact(t, "x", { input })).toBe("TRANSACTION_ABORTABLE no");
-        expect((await read()).records[0]!.offset).toBe(0n);
+        expect((await read()).offset).toBe(0n);
       }));
   });
 
@@ -338,7 +339,7 @@ for (const transactionVersion of [1, 2] as const) {
         await closing;
         expect([await running, await t.readLog()]).toEqual(["committed", "a"]);
         expect(await t.producer.ready().catch(summarize)).toBe("CLOSED no");
-        expect((await read()).records[0]!.offset).toBe(0n);
+        expect((await read()).offset).toBe(0n);
       }));
 
     it("leaves it half of a short time limit", () =>

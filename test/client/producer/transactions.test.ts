@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import {
-  type ConsumerBatch,
+  type ConsumerRecord,
   ErrorCode,
   OptionsError,
   type Producer,
@@ -31,7 +31,7 @@ function write(transaction: Transaction, values: string, partition = 0): void {
 function transact(
   producer: Producer,
   work: string | ((transaction: Transaction) => unknown),
-  options?: { input: ConsumerBatch | ConsumerBatch[] },
+  options?: { input: ConsumerRecord | ConsumerRecord[] },
 ): Promise<string> {
   const callback = typeof work === "string" ? (it: Transaction) => write(it, work) : work;
   return producer.transaction(callback, options).then(() => "committed", summarize);
@@ -43,12 +43,12 @@ async function writeAndThrow(transaction: Transaction): Promise<never> {
   throw MISTAKE;
 }
 
-/** Returns a function that reads the next batch of `input`, which has one record per partition. */
-async function readInput(t: Setup, partitions = 1): Promise<() => Promise<ConsumerBatch>> {
+/** Returns a function that reads the next record of `input`, which has one record per partition. */
+async function readInput(t: Setup, partitions = 1): Promise<() => Promise<ConsumerRecord>> {
   t.cluster.appendRecords("input", range(partitions).map((partition) => ({ partition })));
   const options = { groupId: "g", topics: ["input"], enableAutoCommit: false };
-  const batches = (await t.connectConsumer(options)).batches()[Symbol.asyncIterator]();
-  return async () => (await batches.next()).value;
+  const records = (await t.connectConsumer(options))[Symbol.asyncIterator]();
+  return async () => (await records.next()).value;
 }
 
 function listCommitted(t: Setup): string[] {
@@ -157,7 +157,7 @@ for (const transactionVersion of [1, 2] as const) {
           expect([outcomes, listCommitted(t)])
             .toEqual([["NOT_ASSIGNED no", "Error: mistake"], []]);
           const input = [await read(), await read()];
-          expect(input.flatMap(({ records }) => records.map((it) => it.offset))).toEqual([0n, 1n]);
+          expect(input.map((it) => it.offset)).toEqual([0n, 1n]);
           expect(await transact(t.producer, "ab", { input })).toBe("committed");
         }));
     }
@@ -237,7 +237,7 @@ for (const transactionVersion of [1, 2] as const) {
         heal();
         t.cluster.appendRecords("input", ["second"]);
         const input = await read();
-        expect(input.records.map(({ offset }) => offset)).toEqual([1n]);
+        expect(input.offset).toBe(1n);
         expect(await transact(t.producer, "b", { input })).toBe("committed");
         expect([await t.readLog(), listCommitted(t)]).toEqual(["ab", ["0@2"]]);
       }));
@@ -544,7 +544,7 @@ for (const transactionVersion of [1, 2] as const) {
           expect(await Promise.race([reading, t.sleep(70_000)])).toBeUndefined();
           if (ending === "abort") await t.connectProducer({ transactionalId: "t" });
           heal();
-          expect((await reading).records[0]!.offset).toBe(offset);
+          expect((await reading).offset).toBe(offset);
           expect(await outcome === "committed").toBe(ending === "commit");
         }));
     }
@@ -608,7 +608,7 @@ describe("a transactional producer", () => {
           [() => producer.transaction(undefined as never), /callback/],
           [() => producer.transaction(() => {}, { inputs: [] } as never), /inputs/],
           [() => producer.transaction(() => {}, null as never), /options/],
-          [() => producer.transaction(() => {}, { input: {} as never }), /consumer.batches/],
+          [() => producer.transaction(() => {}, { input: {} as never }), /expected records/],
           [() => producer.close({ timeoutMs: -1 }), /timeoutMs/],
         ] as const
       ) {

@@ -15,17 +15,20 @@ export class Decoder {
     this.#options = getBatchOptions(settings);
   }
 
-  /** Decodes more batches if fewer than `count` records are decoded. Returns whether it did. */
-  async decode(partition: AssignedPartition, count: number): Promise<boolean> {
-    const { buffer, origin, stopOffset: endOffset, memory } = partition;
-    if (!buffer?.hasBatches || buffer.decodedCount >= count) return false;
+  /** Returns whether fewer than `count` records are decoded, and it has a batch and memory for more. */
+  canDecode({ buffer, memory }: AssignedPartition, count: number): boolean {
+    return !!buffer?.hasBatches && buffer.decodedCount < count && memory.decodableBytes > 0;
+  }
+
+  /** Decodes some more batches, unless `canDecode` no longer holds by the time that it may. */
+  async decode(partition: AssignedPartition, count: number): Promise<void> {
     while (this.#decoding) await this.#decoding;
+    if (!this.canDecode(partition, count)) return;
+    const { buffer, origin, stopOffset: endOffset, memory } = partition;
     const { maxPollRecords, maxPartitionFetchBytes } = this.#settings;
     const maxBytes = Math.min(maxPartitionFetchBytes, memory.decodableBytes);
-    if (maxBytes === 0) return false;
     const limits = { count: Math.max(count, maxPollRecords), maxBytes, endOffset };
-    await (this.#decoding = buffer.decode(origin, limits, this.#options));
+    await (this.#decoding = buffer!.decode(origin, limits, this.#options));
     this.#decoding = undefined;
-    return true;
   }
 }

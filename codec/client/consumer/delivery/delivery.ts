@@ -7,6 +7,7 @@ import { toBatchError } from "../shared/batch_limits.ts";
 import type { Entry, FetchedRecord } from "../shared/record.ts";
 import { type Progress, type RecordRequest, RecordSource } from "../shared/record_source.ts";
 import type { ForEachOptions, Position } from "../types.ts";
+import { countRecords, findDueMs, selectPartitions } from "./batch_selection.ts";
 import { Decoder } from "./decoder.ts";
 import { findRetryStall } from "./limits.ts";
 
@@ -16,10 +17,14 @@ import { findRetryStall } from "./limits.ts";
  */
 const ACKNOWLEDGE_WAIT_MS = 5_000;
 
-/** The time during which a loop, or one handler at a time, processes records of one partition. */
-export interface Turn {
+type Request = RecordRequest<Turn, unknown>;
+
+/** The time during which a loop, or one handler at a time, has records. Only a batch has several parts. */
+export type Turn = readonly Part[];
+
+/** The records that a turn has of one partition. */
+interface Part {
   readonly partition: AssignedPartition;
-  /** The record or the batch in progress. */
   readonly entries: Entry[];
   /** Whether a rebalance waits for it without a limit. A stream that reads ahead may be stuck. */
   readonly isAwaited: boolean;
@@ -43,7 +48,9 @@ export class Delivery extends RecordSource<Turn> {
   readonly #assignment: Assignment;
   readonly #decoder: Decoder;
   /** By key, so that a partition that is lost and assigned again waits for its old handlers. */
-  readonly #turns = new Map<string, Set<Turn>>();
+  readonly #turns = new Map<string, Set<Part>>();
+  /** The partitions of each batch that is waiting to fill. A rebalance or `close` starts it first. */
+  readonly #filling = new Map<Request, readonly AssignedPartition[]>();
   #leaseEndMs = Infinity;
 
   constructor(context: ConsumerContext, assignment: Assignment, hooks: DeliveryHooks) {
@@ -76,8 +83,8 @@ export class Delivery extends RecordSource<Turn> {
   }
 
   findBusiest(): OwnedProgress | undefined {
-    const turns = [...this.#turns.values()].flatMap((it) => [...it]);
-    return findOldest(turns.map(({ partition, entries }) => [partition, entries]));
+    const parts = [...this.#turns.values()].flatMap((it) => [...it]);
+    return findOldest(parts.map(({ partition, entries }) => [partition, entries]));
   }
 
   findUnacknowledged(): Progress | undefined {
@@ -107,7 +114,7 @@ export class Delivery extends RecordSource<Turn> {
 
   /** Whether a loop is waiting, and no partition can give it a record. */
   get hasIdleHandler(): boolean {
-    return this.isWaiting && !this.#findReadable();
+    return this.isWaiting && !this.#hasReadable();
   }
 
   /** Returns whether the next record of a partition could start now, if it were in its buffer. */
@@ -126,8 +133,8 @@ export class Delivery extends RecordSource<Turn> {
     const { clock, settings } = this.#context;
     // A handler that has outlasted an earlier assignment must not move this one forward either. But
     // while the partition is starting, the seek is likely to come from `onPartitionsAssigned`.
-    const turns = partition.status === "starting" ? [] : [...this.#turns.get(partition.key) ?? []];
-    const highestInProgress = turns.flatMap(({ entries }) => entries)
+    const parts = partition.status === "starting" ? [] : [...this.#turns.get(partition.key) ?? []];
+    const highestInProgress = parts.flatMap(({ entries }) => entries)
       .concat(partition.unfinished.listSuperseded(clock.nowMs() - settings.maxPollIntervalMs))
       .reduce((highest, { offset }) => offset > highest ? offset : highest, -1n);
     partition.seek(position, highestInProgress, record);
@@ -137,7 +144,7 @@ export class Delivery extends RecordSource<Turn> {
 
   /** Whether any record is in progress. The handlers of lost partitions count too. */
   get hasWorkInProgress(): boolean {
-    return [...this.#turns.keys()].some((key) => this.#isRunning(key)) ||
+    return this.#filling.size > 0 || [...this.#turns.keys()].some((key) => this.#isRunning(key)) ||
       this.isExplicit && [...this.#assignment].some((it) => it.unfinished.findStarted());
   }
 
@@ -148,7 +155,10 @@ export class Delivery extends RecordSource<Turn> {
   ): Promise<void> {
     const { clock, tasks } = this.#context;
     const { schedule } = this.#assignment;
-    const isDone = () => isCancelled() || !partitions.some(({ key }) => this.#isRunning(key));
+    const isFilling = () =>
+      [...this.#filling.values()].some((batch) => batch.some((it) => it.status === "revoking"));
+    const isDone = () =>
+      isCancelled() || !isFilling() && !partitions.some(({ key }) => this.#isRunning(key));
     const isSettled = () =>
       isCancelled() || isDone() && !partitions.some((it) => it.unfinished.findStarted());
     // With an ordering, the next owner must not start a key that is still in progress here. And a
@@ -162,42 +172,54 @@ export class Delivery extends RecordSource<Turn> {
 
   async startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;
+    const requestedMs = clock.nowMs();
     this.#context.checkRequest("consume");
     this.waiting.add(request);
     tasks.notify();
     try {
       while (!tasks.isClosed && !request.isCancelled()) {
         if (this.mustYield(clock.nowMs())) await this.yieldToEventLoop();
-        const partition = this.#findReadable();
-        if (!partition) {
-          this.#hooks.onIdleLoop();
-          const hasNews = () =>
-            request.isCancelled() || !!this.#findReadable() ||
-            !this.isStopped && this.#hooks.closeIfComplete();
-          await tasks.waitUntil(hasNews).catch(() => {});
+        for (const [partition, count] of this.#select(request)) {
+          while (this.#decoder.canDecode(partition, count)) {
+            await this.#decoder.decode(partition, count);
+            this.#hooks.onBufferChange();
+          }
+        }
+        if (request.isCancelled() || this.mustYield(clock.nowMs())) continue;
+        const isInterrupted = this.#isInterrupted(request);
+        const partitions = isInterrupted
+          ? this.#filling.get(request)!
+          : this.#listSelected(request);
+        const dueMs = isInterrupted ? -Infinity : this.#findDueMs(request, partitions, requestedMs);
+        if (clock.nowMs() < dueMs) {
+          await this.#waitForMore(request, partitions, requestedMs, dueMs);
           continue;
         }
-        if (await this.#decoder.decode(partition, request.maxRecords)) this.#hooks.onBufferChange();
-        const turn = request.isCancelled() ? undefined : this.#tryTurn(partition, request);
+        const turn = this.#tryTurn(partitions, request);
         if (turn) return request.onTurn(turn);
+        this.#stopFilling(request);
       }
     } finally {
       this.waiting.delete(request);
+      this.#stopFilling(request);
       this.lastActiveMs = clock.nowMs();
     }
     if (!request.isCancelled()) await this.reportEnd();
     return undefined;
   }
 
-  getRecord({ entries }: Turn): FetchedRecord {
-    return entries[0]!.record!;
+  getRecords(turn: Turn): FetchedRecord[] {
+    const records: FetchedRecord[] = [];
+    for (const { entries } of turn) for (const { record } of entries) records.push(record!);
+    return records;
   }
 
-  isLost({ partition }: Turn): boolean {
-    return partition.status === "removed";
+  isLost(record: FetchedRecord): boolean {
+    return record.signal.aborted;
   }
 
-  continueTurn({ partition, entries, isCopied }: Turn): FetchedRecord | undefined {
+  continueTurn(turn: Turn): FetchedRecord | undefined {
+    const { partition, entries, isCopied } = turn[0]!;
     const { unfinished } = partition;
     const nowMs = this.#context.clock.nowMs();
     unfinished.stop(entries[0]!, this.isExplicit ? "started" : "finished");
@@ -213,15 +235,73 @@ export class Delivery extends RecordSource<Turn> {
   }
 
   endTurn(turn: Turn, hasFailed: boolean): void {
-    const { partition } = turn;
     const outcome = hasFailed ? "returned" : this.isExplicit ? "started" : "finished";
-    for (const entry of turn.entries) partition.unfinished.stop(entry, outcome);
-    this.#releaseDecoded(partition);
     this.lastActiveMs = this.#context.clock.nowMs();
     this.countBusyTime(this.lastActiveMs);
-    const turns = this.#turns.get(partition.key)!;
-    if (turns.delete(turn) && turns.size === 0) this.#turns.delete(partition.key);
-    this.#wake(this.#assignment.find(partition));
+    for (const part of turn) {
+      const { partition } = part;
+      for (const entry of part.entries) partition.unfinished.stop(entry, outcome);
+      this.#releaseDecoded(partition);
+      const parts = this.#turns.get(partition.key)!;
+      if (parts.delete(part) && parts.size === 0) this.#turns.delete(partition.key);
+      const current = this.#assignment.find(partition);
+      if (current) this.#assignment.turnOrder.add(current);
+    }
+    this.notify();
+  }
+
+  #select(request: Request) {
+    return selectPartitions(() => this.#listReadable(), request);
+  }
+
+  /** Returns the partitions of a loop's next turn. Those that still have to be decoded wait. */
+  #listSelected(request: Request): AssignedPartition[] {
+    const partitions = [];
+    for (const [it] of this.#select(request)) {
+      if (countRecords(it) > 0 || hasFailed(it)) partitions.push(it);
+    }
+    return partitions;
+  }
+
+  #findDueMs(request: Request, partitions: readonly AssignedPartition[], requestedMs: number) {
+    if (partitions.length === 0) return Infinity;
+    const { until } = this.#context.settings;
+    const isLast = until !== undefined && [...this.#assignment].every((it) => it.isFetched);
+    if (request.maxWaitMs === 0 || isLast) return -Infinity;
+    return findDueMs(partitions, request, this.#assignment.budget, requestedMs);
+  }
+
+  /** Returns whether a rebalance or `close` has ended the wait for a batch. */
+  #isInterrupted(request: Request): boolean {
+    const partitions = this.#filling.get(request);
+    return !!partitions && (this.isStopped || partitions.some(({ status }) => status !== "active"));
+  }
+
+  /** Waits until there is more to decode, or until a turn with `partitions` or others has to start. */
+  async #waitForMore(
+    request: Request,
+    partitions: readonly AssignedPartition[],
+    requestedMs: number,
+    dueMs: number,
+  ): Promise<void> {
+    let hasNews: () => boolean;
+    if (partitions.length > 0) {
+      this.#filling.set(request, partitions);
+      hasNews = () =>
+        this.#isInterrupted(request) ||
+        [...this.#select(request)].some(([it, count]) => this.#decoder.canDecode(it, count)) ||
+        this.#findDueMs(request, this.#listSelected(request), requestedMs) !== dueMs;
+    } else {
+      this.#stopFilling(request);
+      hasNews = () => this.#hasReadable() || !this.isStopped && this.#hooks.closeIfComplete();
+    }
+    this.#hooks.onIdleLoop();
+    const { tasks } = this.#context;
+    await tasks.waitUntil(() => request.isCancelled() || hasNews(), dueMs).catch(() => {});
+  }
+
+  #stopFilling(request: Request): void {
+    if (this.#filling.delete(request)) this.notify();
   }
 
   #isRunning(key: string): boolean {
@@ -243,18 +323,26 @@ export class Delivery extends RecordSource<Turn> {
     this.#context.tasks.notify();
   }
 
-  /** Returns whether the group and the application allow a partition's next record to start. */
+  /** Returns whether the group and the application allow a partition's next record or error. */
   #mayDeliver(partition: AssignedPartition, nowMs: number): boolean {
-    return partition.status === "active" && !this.isStopped && nowMs < this.#leaseEndMs &&
+    const isOpen = partition.status === "active" ||
+      // It stays in this status until its committed offset can be read.
+      partition.status === "starting" && partition.error !== undefined && partition.awaitsOffset;
+    return isOpen && !this.isStopped && this.#mayFinishFilling(partition, nowMs);
+  }
+
+  /** Like `mayDeliver`, for a batch that had the partition before a rebalance or `close` began. */
+  #mayFinishFilling(partition: AssignedPartition, nowMs: number): boolean {
+    return nowMs < this.#leaseEndMs &&
       (partition.buffer !== undefined || partition.error !== undefined) &&
       !this.#assignment.isPaused(partition);
   }
 
   /** Returns whether a partition's records have to wait for the application. */
   #isBlocked(partition: AssignedPartition): boolean {
-    const [turn] = this.#turns.get(partition.key) ?? [];
-    const isShared = this.#isConcurrent && turn?.partition === partition && !partition.error;
-    return turn && !isShared || !partition.error && partition.unfinished.isBlocked;
+    const [part] = this.#turns.get(partition.key) ?? [];
+    const isShared = this.#isConcurrent && part?.partition === partition && !partition.error;
+    return part && !isShared || !partition.error && partition.unfinished.isBlocked;
   }
 
   /** Returns whether a partition has a record or an error for a loop. */
@@ -266,11 +354,15 @@ export class Delivery extends RecordSource<Turn> {
     return buffer?.error !== undefined && unfinished.isEmpty;
   }
 
-  /** Returns the partition whose turn it is. */
-  #findReadable(): AssignedPartition | undefined {
+  #hasReadable(): boolean {
+    return !this.#listReadable().next().done;
+  }
+
+  /** Yields the partitions that have something for a loop, in the order of their turns. */
+  #listReadable(): Generator<AssignedPartition, undefined> {
     const { turnOrder } = this.#assignment;
     const nowMs = this.#context.clock.nowMs();
-    return turnOrder.find((partition) => {
+    return turnOrder.filter((partition) => {
       const { buffer, error, unfinished, memory } = partition;
       if (this.#hasWork(partition) && !this.#assignment.isPaused(partition)) {
         const needsDecoding = !error && !unfinished.nextReady && buffer!.decodedCount === 0 &&
@@ -286,34 +378,51 @@ export class Delivery extends RecordSource<Turn> {
     });
   }
 
-  /** Takes decoded records, unless the partition has none or has changed meanwhile. */
-  #tryTurn(partition: AssignedPartition, request: RecordRequest<Turn, unknown>): Turn | undefined {
-    const { key, buffer, unfinished } = partition;
+  /** Takes the decoded records of these partitions, unless none of them can start. */
+  #tryTurn(partitions: readonly AssignedPartition[], request: Request): Turn | undefined {
+    const { turnOrder } = this.#assignment;
     const nowMs = this.#context.clock.nowMs();
-    this.#assignment.turnOrder.rotate(partition);
-    if (!this.#hasWork(partition) || !this.#mayDeliver(partition, nowMs)) return undefined;
-    if (partition.error || !unfinished.nextReady && buffer!.isEmpty) {
-      throw this.#takeError(partition);
+    const turn: Part[] = [];
+    const visited: AssignedPartition[] = [];
+    let count = 0;
+    for (const partition of partitions) {
+      if (count === request.maxRecords) break;
+      if (!this.#mayFinishFilling(partition, nowMs) || !this.#hasWork(partition)) continue;
+      if (hasFailed(partition)) {
+        // The records come first. The error keeps its place in the order of turns.
+        if (count > 0 || this.#isInterrupted(request)) continue;
+        turnOrder.rotate([partition]);
+        throw this.#takeError(partition);
+      }
+      visited.push(partition);
+      const part = this.#tryPart(partition, request, request.maxRecords - count, nowMs);
+      if (!part) continue;
+      turn.push(part);
+      count += part.entries.length;
     }
-    if (this.mustYield(nowMs)) return undefined;
-    const entries: Entry[] = [];
-    const { batchBytes, budget } = partition.memory;
+    turnOrder.rotate(visited);
+    this.#context.counters.recordsConsumed += count;
+    return count > 0 ? turn : undefined;
+  }
+
+  #tryPart(partition: AssignedPartition, request: Request, maxRecords: number, nowMs: number) {
+    const { key, unfinished, memory: { batchBytes, budget } } = partition;
     const isCopied = this.#turns.size * batchBytes > budget.sharedBufferBytes;
-    while (entries.length < request.maxRecords) {
+    const entries: Entry[] = [];
+    while (entries.length < maxRecords) {
       const entry = unfinished.start(nowMs, isCopied);
       if (!entry) break;
       entries.push(entry);
     }
     if (entries.length === 0) return void this.#releaseDecoded(partition);
-    this.#context.counters.recordsConsumed += entries.length;
-    const turn = {
-      partition,
-      entries,
-      isAwaited: request.hasHandler || !this.isExplicit,
-      isCopied,
-    };
-    this.#turns.set(key, (this.#turns.get(key) ?? new Set<Turn>()).add(turn));
-    return turn;
+    if (request.maxRecords > 1) {
+      const batch = entries.map(({ record }) => record!);
+      for (const entry of entries) entry.batch = batch;
+    }
+    const isAwaited = request.hasHandler || !this.isExplicit;
+    const part: Part = { partition, entries, isAwaited, isCopied };
+    this.#turns.set(key, (this.#turns.get(key) ?? new Set<Part>()).add(part));
+    return part;
   }
 
   /** Returns why a partition cannot continue. The next loop tries again. */
@@ -328,6 +437,11 @@ export class Delivery extends RecordSource<Turn> {
     this.#assignment.markChanged([partition]);
     return error;
   }
+}
+
+/** Returns whether a partition that has work has an error, and no record before that. */
+function hasFailed({ error, unfinished, buffer }: AssignedPartition): boolean {
+  return error !== undefined || !unfinished.nextReady && buffer!.isEmpty;
 }
 
 type OwnedProgress = Progress & { readonly owner: AssignedPartition };

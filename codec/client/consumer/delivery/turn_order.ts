@@ -26,11 +26,13 @@ export class TurnOrder<Partition extends object> {
     this.#live.delete(partition);
   }
 
-  /** Returns the first partition that passes a test, which may delete it. */
-  find(test: (partition: Partition) => boolean): Partition | undefined {
-    if (this.#prefersLive) { for (const it of this.#live) if (test(it)) return it; }
-    for (const it of this.#partitions) if (test(it)) return it;
-    return undefined;
+  /** Yields the partitions that pass a test, which may delete them. */
+  *filter(test: (partition: Partition) => boolean): Generator<Partition, undefined> {
+    const prefersLive = this.#prefersLive;
+    if (prefersLive) { for (const it of this.#live) if (test(it)) yield it; }
+    for (const it of this.#partitions) {
+      if (!(prefersLive && this.#live.has(it)) && test(it)) yield it;
+    }
   }
 
   /** Returns a number that is lower the longer ago a partition has had a turn. */
@@ -38,11 +40,13 @@ export class TurnOrder<Partition extends object> {
     return this.#lastTurns.get(partition) ?? 0;
   }
 
-  /** Moves a partition that has had its turn to the end. */
-  rotate(partition: Partition): void {
-    this.#lastTurns.set(partition, ++this.#turnCount);
-    const wasLive = this.#live.delete(partition);
-    this.#prefersLive = !(wasLive && this.#prefersLive);
-    if (this.#partitions.delete(partition)) this.#partitions.add(partition);
+  /** Moves the partitions that have shared a turn to the end. */
+  rotate(partitions: readonly Partition[]): void {
+    this.#prefersLive = !(this.#prefersLive && this.#live.has(partitions[0]!));
+    for (const partition of partitions) {
+      this.#lastTurns.set(partition, ++this.#turnCount);
+      this.#live.delete(partition);
+      if (this.#partitions.delete(partition)) this.#partitions.add(partition);
+    }
   }
 }

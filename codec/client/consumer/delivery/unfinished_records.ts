@@ -62,6 +62,7 @@ export class UnfinishedRecords {
   readonly #superseded = new Set<Entry>();
   #firstOffset: bigint | undefined;
   #passedOffset = -1n;
+  #takenOffset = -1n;
 
   constructor(partition: Source, schedule: Schedule, onChange: () => void) {
     this.#partition = partition;
@@ -96,6 +97,11 @@ export class UnfinishedRecords {
     return this.#passedOffset;
   }
 
+  /** The offset of the last record that has left the buffer, or -1 if the partition has moved since. */
+  get takenOffset(): bigint {
+    return this.#takenOffset;
+  }
+
   /** The offset of the first record that the loops have yet to reach, if it has left the buffer. */
   get position(): bigint | undefined {
     const { ordering = "partition" } = this.#schedule;
@@ -112,6 +118,11 @@ export class UnfinishedRecords {
   get nextReady(): Entry | undefined {
     while (this.#ready.length > 0 && !isPending(this.#ready[0]!)) this.#ready.shift();
     return this.#ready[0];
+  }
+
+  /** Roughly how many entries start before the next record from the buffer. */
+  get readyCount(): number {
+    return this.nextReady ? this.#ready.length : 0;
   }
 
   /** Whether the ordering or the limit keeps the next record from starting. */
@@ -223,6 +234,7 @@ export class UnfinishedRecords {
   /** Notes that the partition continues at an offset, without the records before it. */
   handleMove(offset: bigint): void {
     if (this.isEmpty) this.#passedOffset = offset - 1n;
+    this.#takenOffset = -1n;
   }
 
   /**
@@ -310,6 +322,7 @@ export class UnfinishedRecords {
   /** Forgets the records from `offset` on. */
   dropFrom(offset: bigint): void {
     if (offset <= this.#passedOffset) this.#passedOffset = offset - 1n;
+    if (offset <= this.#takenOffset) this.#takenOffset = -1n;
     const entries = [...this];
     const dropped = entries.filter((entry) => entry.offset >= offset);
     this.#newest = entries[entries.length - dropped.length - 1];
@@ -353,7 +366,8 @@ export class UnfinishedRecords {
   }
 
   #append(record: FetchedRecord, state: Entry["state"]): Entry {
-    const entry = FetchedRecord.createEntry(record, state);
+    const entry = FetchedRecord.createEntry(record, state, this.#takenOffset);
+    this.#takenOffset = entry.offset;
     if (this.#newest) this.#newest.next = entry;
     else this.#oldest = entry;
     this.#count++;

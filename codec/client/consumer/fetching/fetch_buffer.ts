@@ -78,6 +78,8 @@ export class FetchBuffer {
   #isTrimmed = false;
   /** The `fetchOffset` at the last call of `detachOld`. */
   #oldOffset = -1n;
+  /** When the responses with undelivered records have arrived, oldest first. */
+  readonly #arrivals: { readonly endOffset: bigint; readonly atMs: number }[] = [];
 
   constructor(offset: bigint, memory: MemoryAccount) {
     this.#fetchOffset = this.#decodedOffset = offset;
@@ -92,6 +94,12 @@ export class FetchBuffer {
   /** The offset of the next record to deliver. It moves past markers and aborted records. */
   get position(): bigint {
     return this.#records[this.#recordIndex]?.offset ?? this.#decodedOffset;
+  }
+
+  /** When the next record has arrived. It is `-Infinity` for one that `trim` has kept. */
+  get arrivedMs(): number {
+    const { position } = this;
+    return this.#arrivals.find(({ endOffset }) => endOffset > position)?.atMs ?? -Infinity;
   }
 
   /** The number of records that can be taken without `decode`. */
@@ -128,7 +136,7 @@ export class FetchBuffer {
   }
 
   /** Adds a partition of a Fetch response, and calls `onBatch` for each new batch. */
-  add(fetched: FetchedPartition, onBatch: (batch: Batch) => void): void {
+  add(fetched: FetchedPartition, nowMs: number, onBatch: (batch: Batch) => void): void {
     // The Fetch was sent before `decode` failed, so these batches follow a gap.
     if (this.#error) return;
     const { fetchOffset } = this;
@@ -146,6 +154,9 @@ export class FetchBuffer {
     if (this.#fetchOffset === fetchOffset) return;
     const response = new ResponseBatches(fetched, this.#fetchOffset);
     if (this.#responses.push(response) > MAX_SHARED_RESPONSES) response.detach();
+    const arrivals = this.#arrivals;
+    while (arrivals[0] && arrivals[0].endOffset <= this.position) arrivals.shift();
+    arrivals.push({ endOffset: this.#fetchOffset, atMs: nowMs });
     this.#bytes += RESPONSE_OVERHEAD;
     this.#isTrimmed = false;
     this.#updateAccount();

@@ -99,7 +99,7 @@ export class Responses {
     const wasWaiting = wasEmpty && !partition.isBehind;
     partition.confirmTopic(nowMs);
     if (records?.length) {
-      buffer.add(result, ({ partitionLeaderEpoch, baseOffset, bytes }) => {
+      buffer.add(result, nowMs, ({ partitionLeaderEpoch, baseOffset, bytes }) => {
         counters.bytesReceived += bytes.length;
         partition.epochs.add(partitionLeaderEpoch, baseOffset);
       });

@@ -38,7 +38,8 @@ export class CommitMetadata {
     const maxLength = this.#failures < MAX_FAILURES ? this.#maxLength : 0;
     const offsets = commits.map((it) => ({
       ...it,
-      metadata: encodeFinishedOffsets({ ...it, groupId: this.#groupId }, it.finished, maxLength),
+      metadata: it.metadata ??
+        encodeFinishedOffsets({ ...it, groupId: this.#groupId }, it.finished, maxLength),
     }));
     const errors = await send(offsets).catch((error) => {
       if (mayBeAboutMetadata(toClientError(error))) this.#failures++;
@@ -47,6 +48,8 @@ export class CommitMetadata {
     const suspects = [...errors].filter(([, error]) => mayBeAboutMetadata(error));
     this.#failures = suspects.some(([, error]) => isTransient(error)) ? this.#failures + 1 : 0;
     const rejected = new Map(suspects.filter(([, error]) => !isTransient(error)));
+    // The application's own metadata is never dropped, so its commit fails.
+    for (const it of commits) if (it.metadata !== undefined) rejected.delete(formatPartition(it));
     const longest = offsets.filter((it) => rejected.has(formatPartition(it)))
       .reduce((max, { metadata }) => Math.max(max, metadata.length), 0);
     if (longest === 0) return errors;

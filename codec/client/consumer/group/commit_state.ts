@@ -4,6 +4,8 @@ import { clipRanges, countOffsets, type FinishedRange } from "./finished_offsets
 /** What to commit for a partition: an offset, and the later records that are finished. */
 export interface PartitionCommit extends PartitionOffset {
   readonly finished: readonly FinishedRange[];
+  /** It is set exactly if the application has chosen the offset, and replaces `finished`. */
+  readonly metadata?: string;
 }
 
 /** The part of a commit that decides what the next owner receives. */
@@ -76,6 +78,12 @@ export class CommitState {
   handleCommit(commit: Extent, isCurrent: boolean): void {
     this.#committed = commit;
     if (isCurrent && commit.offset > this.#floor) this.#floor = commit.offset;
+  }
+
+  /** Handles an offset of the application's choice, which any later commit may go back from. */
+  handleExactCommit(commit: Extent): void {
+    this.#committed = commit;
+    this.#floor = -1n;
   }
 
   /** Handles that the records from `offset` on will be delivered again. */

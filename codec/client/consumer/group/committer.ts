@@ -19,6 +19,7 @@ import type { Positions } from "../fetching/positions.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 import type { FetchedRecord } from "../shared/record.ts";
+import type { OffsetToCommit } from "../types.ts";
 import { CommitMetadata } from "./commit_metadata.ts";
 import { compareCommits, type PartitionCommit } from "./commit_state.ts";
 import { isIdentityError, type Membership } from "./membership.ts";
@@ -34,8 +35,8 @@ const MAX_UNCONFIRMED_MS = 1_000;
 interface Commit {
   /** It is called for each attempt, because the consumer may have moved meanwhile. */
   select(): readonly PartitionCommit[];
-  /** Whether the application has named its records. Any other commit leaves out deleted topics. */
-  readonly hasRecords: boolean;
+  /** Whether the application has named its offsets. Any other commit leaves out deleted topics. */
+  readonly isNamed: boolean;
   readonly deadlineMs: number;
   resolve(): void;
   reject(error: unknown): void;
@@ -86,7 +87,10 @@ export class Committer {
   /** Commits the records that are finished now, and fails if a partition is lost meanwhile. */
   async commitFinished(): Promise<void> {
     this.#positions.expectCommits(this.#assignment);
-    const entries = this.#listFinished([...this.#assignment]).map((it) => {
+    // Otherwise `onPartitionsAssigned` could find an offset that only `autoOffsetReset` has chosen.
+    const started = [...this.#assignment]
+      .filter(({ status, hasEverSought }) => status !== "starting" || hasEverSought);
+    const entries = this.#listFinished(started).map((it) => {
       const partition = this.#assignment.find(it)!;
       return { ...it, owner: partition, origin: partition.origin };
     });
@@ -136,6 +140,21 @@ export class Committer {
     }, true);
   }
 
+  /** Commits an offset of the application's choice, unless the partition is lost first. */
+  async commitOffset({ metadata = "", ...chosen }: OffsetToCommit): Promise<void> {
+    this.#positions.expectCommits(this.#assignment);
+    const { signal } = this.#assignment.find(chosen) ?? {};
+    await this.#commit(() => {
+      // The broker would accept it, and overwrite the offset of the partition's owner.
+      if (!signal || signal.aborted) {
+        throw createStaleError(chosen, "this consumer does not own the partition");
+      }
+      const { topicId } = this.#assignment.find(chosen)!;
+      // The consumer may not have read that far, and a wrong epoch would look like a truncation.
+      return [{ ...chosen, topicId, leaderEpoch: -1, finished: [], metadata }];
+    }, true);
+  }
+
   /** Commits the finished records if that is enabled, and waits for the application's commits. */
   async flush(): Promise<void> {
     const pending = [...this.#pending];
@@ -161,14 +180,14 @@ export class Committer {
     }
   }
 
-  #commit(select: Commit["select"], hasRecords = false): Promise<void> {
+  #commit(select: Commit["select"], isNamed = false): Promise<void> {
     const context = this.#context;
     const deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
     return new Promise((resolve, reject) => {
       if (context.tasks.isClosed) {
         throw new ClientError("the consumer is closed", { reason: "CLOSED" });
       }
-      this.#pending.add({ select, hasRecords, deadlineMs, resolve, reject });
+      this.#pending.add({ select, isNamed, deadlineMs, resolve, reject });
       context.tasks.notify();
     });
   }
@@ -241,17 +260,20 @@ export class Committer {
     route: Route,
     timeoutMs: number,
   ): Promise<void> {
-    const highest = new Map<string, PartitionCommit>();
+    const merged = new Map<string, PartitionCommit>();
     for (const it of [...commits.values()].flat()) {
-      const other = highest.get(formatPartition(it));
-      if (!other || compareCommits(it, other) > 0n) highest.set(formatPartition(it), it);
+      const earlier = merged.get(formatPartition(it));
+      // An offset of the application's choice can go back, so there the last call decides.
+      const replaces = !earlier || (it.metadata ?? earlier.metadata) !== undefined ||
+        compareCommits(it, earlier) > 0n;
+      if (replaces) merged.set(formatPartition(it), it);
     }
-    if (highest.size === 0) return;
-    const sent = Array.from(highest.values(), (it) => {
+    if (merged.size === 0) return;
+    const sent = Array.from(merged.values(), (it) => {
       const partition = this.#assignment.find(it)!;
       return { partition, handleSuccess: partition.beginCommit(it) };
     });
-    const errors = await this.#metadata.commit([...highest.values()], async (offsets) => {
+    const errors = await this.#metadata.commit([...merged.values()], async (offsets) => {
       const request = { ...member, topics: toCommitTopics(offsets) };
       const response = await this.#context.call(OffsetCommit, request, route, timeoutMs);
       return new Map(
@@ -273,7 +295,7 @@ export class Committer {
       isIdentityError(error) || isTransient(error) && this.exists(error as TopicPartition);
     let retriedError: ClientError | undefined;
     for (const [commit, offsets] of commits) {
-      const own = offsets.filter((it) => commit.hasRecords || this.exists(it))
+      const own = offsets.filter((it) => commit.isNamed || this.exists(it))
         .flatMap((it) => errors.get(formatPartition(it)) ?? []);
       const retriable = own.find(isRetriable);
       if (retriable) retriedError = retriable;

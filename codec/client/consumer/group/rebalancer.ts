@@ -21,6 +21,10 @@ type Listener = "onPartitionsAssigned" | "onPartitionsRevoked" | "onPartitionsLo
 /**
  * Moves the assignment to a target that the group protocol sets, one step at a time: it releases
  * partitions before it adds any, and never runs two of the application's listeners at once.
+ *
+ * An added partition is announced to the application once its committed offset is known, because the
+ * listener may seek where there is none. An open transaction can delay that for a minute, so the wait
+ * is not a step, and holds up no rebalance.
  */
 export class Rebalancer {
   readonly #context: ConsumerContext;
@@ -30,6 +34,8 @@ export class Rebalancer {
   #target: ReadonlyMap<string, TopicPartition> = new Map();
   /** The lost partitions that the application's listener has not been called with yet. */
   readonly #lost: TopicPartition[] = [];
+  /** The added partitions that `onPartitionsAssigned` has not been called with yet. */
+  readonly #unannounced = new Set<AssignedPartition>();
   #isRunning = false;
   #isClosing = false;
   #listenerSinceMs = Infinity;
@@ -44,10 +50,15 @@ export class Rebalancer {
     this.#assignment = assignment;
     this.#delivery = delivery;
     this.#hooks = hooks;
+    if (context.settings.onPartitionsAssigned) context.tasks.spawn(() => this.#announceWhenKnown());
   }
 
   get isSettled(): boolean {
     return !this.#isRunning;
+  }
+
+  get hasUnannouncedPartitions(): boolean {
+    return this.#unannounced.size > 0;
   }
 
   /** Whether it is releasing partitions, or will as soon as a listener has returned. */
@@ -63,6 +74,7 @@ export class Rebalancer {
   setTarget(partitions: readonly TopicPartition[]): void {
     if (this.#isClosing) return;
     this.#target = new Map(partitions.map((partition) => [formatPartition(partition), partition]));
+    this.#removeUnwantedUnannounced();
     // Delivery stops now, although an earlier step may take long. The coordinator does not wait for
     // this member before it assigns the partitions of a recreated topic.
     const unwanted = this.#listUnwanted();
@@ -75,8 +87,9 @@ export class Rebalancer {
 
   /** Drops all partitions at once, without a commit. Other members may own them already. */
   lose(error: ClientError): void {
-    const owned = [...this.#assignment];
     this.#target = new Map();
+    this.#removeUnwantedUnannounced();
+    const owned = [...this.#assignment];
     if (owned.length === 0) return;
     const partitions = listPartitions(owned);
     this.#lost.push(...partitions);
@@ -121,12 +134,48 @@ export class Rebalancer {
     const revoked = this.#listUnwanted();
     if (revoked.length > 0) return () => this.#revoke(revoked);
     const added = [...this.#target.values()].filter((it) => !this.#assignment.find(it));
-    return added.length > 0 ? () => this.#assign(listPartitions(added)) : undefined;
+    if (added.length > 0) return () => this.#add(listPartitions(added));
+    return this.#listAnnounceable().length > 0 ? () => this.#announce() : undefined;
   }
 
-  async #assign(partitions: readonly TopicPartition[]): Promise<void> {
+  #add(partitions: readonly TopicPartition[]): Promise<void> {
     const added = partitions.map((partition) => this.#assignment.add(partition));
+    for (const partition of added) this.#unannounced.add(partition);
     this.#hooks.onAdded(added);
+    return this.#announce();
+  }
+
+  /** The listener receives the partitions together, except for those whose offset cannot be read. */
+  #listAnnounceable(): AssignedPartition[] {
+    const all = [...this.#unannounced];
+    if (!this.#context.settings.onPartitionsAssigned) return all;
+    if (all.some(({ awaitsOffset, error }) => awaitsOffset && !error)) return [];
+    return all.filter(({ awaitsOffset }) => !awaitsOffset);
+  }
+
+  async #announceWhenKnown(): Promise<never> {
+    const isDue = () =>
+      this.#unannounced.size > 0 && !this.#isRunning && this.#listAnnounceable().length > 0;
+    for (;;) {
+      await this.#context.tasks.waitUntil(isDue);
+      this.#start();
+    }
+  }
+
+  /** They have delivered nothing, so they need neither a listener nor a commit. */
+  #removeUnwantedUnannounced(): void {
+    for (const partition of this.#unannounced) {
+      if (this.#target.has(partition.key)) continue;
+      this.#unannounced.delete(partition);
+      this.#assignment.remove(partition, createRevokedError());
+    }
+  }
+
+  async #announce(): Promise<void> {
+    const added = this.#listAnnounceable();
+    if (added.length === 0) return;
+    for (const partition of added) this.#unannounced.delete(partition);
+    const partitions = listPartitions(added);
     const message = `Assigned ${partitions.map(formatPartition).join(", ")}.`;
     this.#context.emit({ type: "assigned", level: "info", message, partitions });
     await this.#call("onPartitionsAssigned", partitions);
@@ -144,7 +193,7 @@ export class Rebalancer {
     if (!isLost()) await this.#hooks.commit();
     if (isLost()) return;
     this.#reportAbandoned(revoked);
-    const reason = new ClientError("the partition was revoked", { reason: "NOT_ASSIGNED" });
+    const reason = createRevokedError();
     for (const partition of revoked) this.#assignment.remove(partition, reason);
     const message = `Revoked ${partitions.map(formatPartition).join(", ")}.`;
     this.#context.emit({ type: "revoked", level: "info", message, partitions });
@@ -176,4 +225,8 @@ export class Rebalancer {
     this.#listenerSinceMs = Infinity;
     this.#context.tasks.notify();
   }
+}
+
+function createRevokedError(): ClientError {
+  return new ClientError("the partition was revoked", { reason: "NOT_ASSIGNED" });
 }

@@ -1,6 +1,6 @@
 import { OptionsError } from "../../../protocol/options/options_error.ts";
 import { formatPartition } from "../../cluster/partitions.ts";
-import type { TransactionInput } from "../../context/transaction_input.ts";
+import { inputFactories, type TransactionInput } from "../../context/transaction_input.ts";
 import { settingError } from "../../machine/options.ts";
 import type { Assignment } from "../assignment.ts";
 import type { Positions } from "../fetching/positions.ts";
@@ -11,7 +11,7 @@ import type { Committer } from "./committer.ts";
 import type { Membership } from "./membership.ts";
 import { createStaleError, getOwner } from "./stale_records.ts";
 
-/** Lets a producer's transactions commit a consumer's batches, and moves the consumer by their outcomes. */
+/** Lets a producer's transactions commit a consumer's records, and moves the consumer by their outcomes. */
 export class TransactionInputs {
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
@@ -35,17 +35,36 @@ export class TransactionInputs {
     this.#committer = committer;
   }
 
-  /** Returns what a transaction needs to commit a batch, or to have it delivered again. */
-  create(
+  /** Lets the records that a partition delivers from now on be the input of transactions. */
+  register(partition: AssignedPartition): void {
+    inputFactories.set(partition.signal, (given) => {
+      const records = [...new Set(given as readonly FetchedRecord[])]
+        .sort((a, b) => Number(a.offset - b.offset));
+      const runs: FetchedRecord[][] = [];
+      for (const [i, record] of records.entries()) {
+        if (i > 0 && FetchedRecord.areConsecutive(records[i - 1]!, record)) {
+          runs.at(-1)!.push(record);
+        } else runs.push([record]);
+      }
+      const all = new Set(records);
+      return runs.map((run) => this.#create(partition, run, all));
+    });
+  }
+
+  /**
+   * Returns what a transaction needs to commit consecutive records, or to have them delivered again.
+   *
+   * @param all The partition's records in that transaction.
+   */
+  #create(
     partition: AssignedPartition,
     records: readonly FetchedRecord[],
+    all: ReadonlySet<FetchedRecord | undefined>,
   ): TransactionInput {
     const [first, last] = [records[0]!, records.at(-1)!];
     // The position is also past any transaction markers that follow the newest record.
-    const nextOffset = FetchedRecord.getEntry(last)!.next ? last.offset + 1n : partition.position!;
-    // A batch with retried records can leave out others between them.
-    const hasGap = records.slice(1)
-      .some((it, i) => FetchedRecord.getEntry(records[i]!)!.next!.record !== it);
+    const isNewest = partition.unfinished.takenOffset === last.offset;
+    const nextOffset = (isNewest ? partition.position : undefined) ?? last.offset + 1n;
     const { origin } = partition;
     const start = partition.describeOffset(first.offset);
     const offset = partition.describeOffset(nextOffset);
@@ -72,13 +91,11 @@ export class TransactionInputs {
           const isEarlier = record.offset < first.offset &&
             FetchedRecord.findOwner(record) === partition;
           if (!isEarlier || transaction === inputs) continue;
-          throw createStaleError(first, "an earlier batch is in a transaction that has not ended");
+          throw createStaleError(first, "an earlier record is in a transaction that has not ended");
         }
-        for (const { offset, state, batch } of partition.unfinished) {
+        for (const { offset, state, record } of partition.unfinished) {
           if (offset >= nextOffset) break;
-          if (state === "finished" || batch && this.#transactions.get(batch[0]!) === inputs) {
-            continue;
-          }
+          if (state === "finished" || all.has(record)) continue;
           const problem = `offset ${offset} is unfinished, and not part of the input`;
           throw createStaleError(first, problem);
         }
@@ -109,8 +126,8 @@ export class TransactionInputs {
           // After a truncation, the offsets of the markers can have records.
           const resumeOffset = partition.origin === origin ? nextOffset : last.offset + 1n;
           partition.rewind(isWhole ? start.offset : partition.commits.floor);
-          // Unlike fetching the batch again, this counts its deliveries and lets `retry` delay it.
-          if (canKeep && !hasGap) {
+          // Unlike fetching them again, this counts their deliveries and lets `retry` delay them.
+          if (canKeep) {
             partition.refetch(resumeOffset);
             partition.unfinished.restore(records);
           }
@@ -122,7 +139,7 @@ export class TransactionInputs {
 }
 
 function createAutoCommitError(): OptionsError {
-  const message = "set it to false in the consumer whose batches are the input of a transaction. " +
+  const message = "set it to false in the consumer whose records are the input of a transaction. " +
     "Otherwise it would also commit the input of one that aborts";
   return new OptionsError([settingError("UNSUPPORTED", "enableAutoCommit", message)]);
 }

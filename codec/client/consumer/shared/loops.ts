@@ -1,10 +1,42 @@
-// The three ways to read records: one by one, in batches, and with a handler.
+// The ways to read records: with an iterator or with handlers, and one by one or in batches.
 
+import { anInteger, type Check, validateOptions } from "../../../protocol/options/validate.ts";
+import { createBatch } from "../../context/delivered_batches.ts";
 import type { FetchedRecord } from "./record.ts";
 import type { RecordRequest, RecordSource } from "./record_source.ts";
-import type { ConsumerRecord, ForEachOptions } from "../types.ts";
+import type { BatchOptions, ForEachOptions } from "../types.ts";
 
 const DONE = { done: true, value: undefined } as const;
+
+export const aConcurrency: Check = /* @__PURE__ */ anInteger(1, 10_000);
+
+/** What an application receives at a time. */
+export interface Unit<Item> {
+  readonly maxRecords: number;
+  readonly maxWaitMs: number;
+  /** Takes at least one record. */
+  toItem(records: readonly FetchedRecord[]): Item;
+  /** Is done with the item of a turn, and returns the next if that needs no new turn. */
+  continueTurn<Turn>(source: RecordSource<Turn>, turn: Turn): Item | undefined;
+}
+
+export const RECORD: Unit<FetchedRecord> = {
+  maxRecords: 1,
+  maxWaitMs: 0,
+  toItem: (records) => records[0]!,
+  continueTurn: (source, turn) => source.continueTurn(turn),
+};
+
+/** @throws {OptionsError} If an option is invalid, or is not one of `BatchOptions` or `others`. */
+export function createBatchUnit(
+  options: BatchOptions,
+  maxPollRecords: number,
+  others: Record<string, Check> = {},
+): Unit<FetchedRecord[]> {
+  validateOptions(options, { maxRecords: anInteger(1), maxWaitMs: anInteger(0), ...others });
+  const { maxRecords = maxPollRecords, maxWaitMs = 0 } = options;
+  return { maxRecords, maxWaitMs, toItem: createBatch, continueTurn: () => undefined };
+}
 
 /**
  * An iterator that is done with its current item at `next`, and puts it back at `return`. It is not a
@@ -12,33 +44,23 @@ const DONE = { done: true, value: undefined } as const;
  */
 export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> {
   readonly #source: RecordSource<Turn>;
-  readonly #request: RecordRequest<Turn, Item>;
-  readonly #continueTurn: (turn: Turn) => Item | undefined;
+  readonly #unit: Unit<Item>;
+  readonly #request: RecordRequest<Turn, FetchedRecord[]>;
   #state: "idle" | "waiting" | "ended" = "idle";
   #turn: Turn | undefined;
   #lastNext: Promise<IteratorResult<Item, undefined>> = Promise.resolve(DONE);
 
-  /** Returns a loop over single records. */
-  static ofRecords<Turn>(source: RecordSource<Turn>): Loop<Turn, FetchedRecord> {
-    const continueTurn = (turn: Turn) => source.continueTurn(turn);
-    return new Loop(source, 1, (turn) => source.getRecord(turn), continueTurn);
-  }
-
-  constructor(
-    source: RecordSource<Turn>,
-    maxRecords: number,
-    toItem: (turn: Turn) => Item,
-    continueTurn: (turn: Turn) => Item | undefined = () => undefined,
-  ) {
+  constructor(source: RecordSource<Turn>, unit: Unit<Item>) {
     source.openLoop();
     this.#source = source;
-    this.#continueTurn = continueTurn;
+    this.#unit = unit;
     this.#request = {
-      maxRecords,
+      maxRecords: unit.maxRecords,
+      maxWaitMs: unit.maxWaitMs,
       hasHandler: false,
       countFreeSlots: () => 1,
       isCancelled: () => this.#state === "ended",
-      onTurn: (turn) => toItem(this.#turn = turn),
+      onTurn: (turn) => source.getRecords(this.#turn = turn),
     };
   }
 
@@ -54,7 +76,9 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
   }
 
   #next(): Promise<IteratorResult<Item, undefined>> {
-    const value = this.#turn && this.#state === "idle" ? this.#continueTurn(this.#turn) : undefined;
+    const value = this.#turn && this.#state === "idle"
+      ? this.#unit.continueTurn(this.#source, this.#turn)
+      : undefined;
     return value ? Promise.resolve({ done: false, value }) : this.#startTurn();
   }
 
@@ -68,6 +92,7 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
   }
 
   async #startTurn(): Promise<IteratorResult<Item, undefined>> {
+    const source = this.#source;
     if (this.#state === "waiting") {
       throw new TypeError(
         "Cannot request a record before the previous one has arrived, because that would mark it " +
@@ -76,20 +101,20 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
     }
     if (this.#state === "ended") return DONE;
     this.#state = "waiting";
-    let value: Item | undefined;
+    let records: FetchedRecord[] | undefined;
     try {
       // The records can be lost between the start of their turn and the end of the await.
       do {
         this.#endTurn(false);
-        value = await this.#source.startTurn(this.#request);
-      } while (this.#turn && this.#source.isLost(this.#turn));
+        records = (await source.startTurn(this.#request))?.filter((it) => !source.isLost(it));
+      } while (this.#turn && records?.length === 0);
     } catch (cause) {
-      this.#source.handleLoopEnd({ cause });
+      source.handleLoopEnd({ cause });
       throw cause;
     } finally {
       this.#state = this.#turn ? "idle" : "ended";
     }
-    return this.#turn ? { done: false, value: value! } : DONE;
+    return this.#turn ? { done: false, value: this.#unit.toItem(records!) } : DONE;
   }
 
   #endTurn(hasFailed: boolean): void {
@@ -103,31 +128,36 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
  * After the first failure, no record starts. Once the consumer has closed, it no longer waits for
  * handlers.
  */
-export async function runHandlers<Turn>(
+export async function runHandlers<Turn, Item>(
   source: RecordSource<Turn>,
-  handler: (record: ConsumerRecord) => unknown,
+  unit: Unit<Item>,
+  handler: (item: Item) => unknown,
   { concurrency = 1, ordering }: ForEachOptions,
 ): Promise<void> {
   const errors: unknown[] = [];
   const isCancelled = () => errors.length > 0;
   let runningCount = 0;
   const run = async (turn: Turn) => {
-    let record: FetchedRecord | undefined = source.getRecord(turn);
+    const records = source.getRecords(turn);
+    let item: Item | undefined = unit.toItem(records);
     let hasFailed = false;
     runningCount++;
     try {
-      do await handler(record!); while (!isCancelled() && (record = source.continueTurn(turn)));
+      do await handler(item!); while (!isCancelled() && (item = unit.continueTurn(source, turn)));
     } catch (error) {
       hasFailed = true;
-      source.reportHandlerFailure(record!, error);
-      // The handler may have stopped because of the signal. The new owner gets the record.
-      if (!record!.signal.aborted) errors.push(error);
+      const failed = Array.isArray(item) ? records : [item as FetchedRecord];
+      // The handler may have stopped because of a signal. The new owner gets that record.
+      const isLost = failed.some((it) => source.isLost(it));
+      source.reportHandlerFailure(failed, error, isLost);
+      if (!isLost) errors.push(error);
     }
     runningCount--;
     source.endTurn(turn, hasFailed);
   };
   const request = {
-    maxRecords: 1,
+    maxRecords: unit.maxRecords,
+    maxWaitMs: unit.maxWaitMs,
     hasHandler: true,
     countFreeSlots: () => concurrency - runningCount,
     isCancelled,

@@ -4,7 +4,7 @@ import { isBytes } from "../../../protocol/wire/mod.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
 import { aTopicName } from "../../cluster/validate_input.ts";
 import { type RecordBytes, replaceHeaders } from "../../context/record_data.ts";
-import type { ConsumerBatch, ConsumerRecord } from "../types.ts";
+import type { ConsumerRecord } from "../types.ts";
 
 /**
  * Where records come from: a partition, between two seeks. A record that was delivered before a seek
@@ -20,6 +20,8 @@ export interface RecordOrigin {
 /** What `UnfinishedRecords` knows about a record. Each delivery passes it on to the next. */
 export interface Entry {
   readonly offset: bigint;
+  /** The offset of the record before it, or -1 if the partition has moved in between. */
+  readonly previousOffset: bigint;
   readonly leaderEpoch: number;
   readonly size: number;
   state: "waiting" | "started" | "delayed" | "due" | "returned" | "finished" | "dropped";
@@ -29,7 +31,7 @@ export interface Entry {
   isCommittable: boolean;
   /** Its current delivery, or the next if it is waiting, delayed or due. */
   record: FetchedRecord | undefined;
-  /** The batch of that delivery. */
+  /** Its partition's records in the batch of that delivery. */
   batch: readonly FetchedRecord[] | undefined;
   deliveredMs: number;
   keyHash: number | undefined;
@@ -93,9 +95,10 @@ export class FetchedRecord implements ConsumerRecord {
     return delivery;
   }
 
-  static createEntry(record: FetchedRecord, state: Entry["state"]): Entry {
+  static createEntry(record: FetchedRecord, state: Entry["state"], previousOffset: bigint): Entry {
     return record.#entry = {
       offset: record.offset,
+      previousOffset,
       leaderEpoch: record.#leaderEpoch,
       size: getSize(record),
       state,
@@ -120,6 +123,11 @@ export class FetchedRecord implements ConsumerRecord {
       if (record.offset >= end.offset) return undefined;
     }
     return record.#origin.owner;
+  }
+
+  /** Returns whether neither another record nor a seek lies between two deliveries of a partition. */
+  static areConsecutive(first: FetchedRecord, second: FetchedRecord): boolean {
+    return first.#origin === second.#origin && second.#entry?.previousOffset === first.offset;
   }
 
   get signal(): AbortSignal {
@@ -152,25 +160,6 @@ export class FetchedRecord implements ConsumerRecord {
     validateOptions({ topic, headers }, { topic: required(aTopicName), headers: anObject() });
     const { key, value } = this;
     return { topic, key, value, headers: replaceHeaders(this.headers, headers) };
-  }
-}
-
-export class FetchedBatch implements ConsumerBatch {
-  readonly topic: string;
-  readonly partition: number;
-  readonly records: readonly FetchedRecord[];
-  readonly signal: AbortSignal;
-  readonly #delivered: readonly FetchedRecord[];
-
-  constructor(records: readonly FetchedRecord[]) {
-    ({ topic: this.topic, partition: this.partition, signal: this.signal } = records[0]!);
-    this.records = [...records];
-    this.#delivered = records;
-  }
-
-  /** Returns the original records. The application may have sorted or emptied its array. */
-  static getDelivered(batch: FetchedBatch): readonly FetchedRecord[] {
-    return batch.#delivered;
   }
 }
 

@@ -24,7 +24,10 @@ export interface Progress extends TopicPartition {
 
 /** What a loop requests from a `RecordSource`. */
 export interface RecordRequest<Turn, Result> {
+  /** The most records of a turn. */
   readonly maxRecords: number;
+  /** How long the first of them may wait for the others. */
+  readonly maxWaitMs: number;
   /** Whether it calls a handler, and so knows when the work on a record has ended. */
   readonly hasHandler: boolean;
   /** How many turns it could start now. */
@@ -36,7 +39,7 @@ export interface RecordRequest<Turn, Result> {
 
 /**
  * Hands records to the application's loops, for a consumer or a share consumer. A turn is the time
- * during which a loop, or one handler at a time, has records.
+ * during which a loop, or one handler at a time, has a record or a batch.
  */
 export abstract class RecordSource<Turn> {
   /** Whether the application has received the result of `stop`. */
@@ -83,12 +86,12 @@ export abstract class RecordSource<Turn> {
    * @throws {ClientError} If the consumer or a partition has failed.
    */
   abstract startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined>;
-  /** Returns the first record of a turn. */
-  abstract getRecord(turn: Turn): FetchedRecord;
-  /** Returns whether another consumer may have the records of a turn by now. */
-  abstract isLost(turn: Turn): boolean;
+  /** Returns the records of a turn that has just started, in a new array. */
+  abstract getRecords(turn: Turn): FetchedRecord[];
+  /** Returns whether another consumer may have a record by now. */
+  abstract isLost(record: FetchedRecord): boolean;
   /**
-   * Is done with the record of a turn, and returns the next if that needs no waiting. Most records
+   * Is done with the only record of a turn, and returns the next if that needs no waiting. Most records
    * take this path. A turn for each would take four times the CPU time.
    */
   abstract continueTurn(turn: Turn): FetchedRecord | undefined;
@@ -139,11 +142,17 @@ export abstract class RecordSource<Turn> {
     this.#exit = undefined;
   }
 
-  /** Names the record whose handler has thrown. The error stays out of the message, as it may quote it. */
-  reportHandlerFailure(record: FetchedRecord, cause: unknown): void {
-    const { topic, partition, offset, signal } = record;
-    const message = `The handler of offset ${offset} of ${formatPartition(record)} has thrown.`;
-    const level = signal.aborted ? "debug" : "warn";
+  /**
+   * Names the first record of a handler that has thrown. The error stays out of the message, as it
+   * may quote a record.
+   */
+  reportHandlerFailure(records: readonly FetchedRecord[], cause: unknown, isLost: boolean): void {
+    const { topic, partition, offset } = records[0]!;
+    const others = records.length > 1 ? `, in a batch of ${records.length} records,` : "";
+    const message = `The handler of offset ${offset} of ${
+      formatPartition(records[0]!)
+    }${others} has thrown.`;
+    const level = isLost ? "debug" : "warn";
     this.#context.emit({ type: "handlerFailed", level, message, topic, partition, offset, cause });
   }
 

@@ -1,6 +1,6 @@
 import { connectConsumer } from "../../../client/consumer/consumer.ts";
 import { CONSUMER_OPTIONS, type ConsumerOptions } from "../../../client/consumer/options.ts";
-import type { Consumer, ConsumerBatch, ConsumerRecord } from "../../../client/consumer/types.ts";
+import type { Consumer, ConsumerRecord } from "../../../client/consumer/types.ts";
 import { canaryAssignor } from "../../../proposals/pods/assignor.ts";
 import { quote } from "../../../protocol/wire/escape.ts";
 import { type Arguments, MAX_INT32 } from "../arguments.ts";
@@ -20,7 +20,7 @@ const MIN_START_TIMEOUT_MS = 15_000;
 const LEAVE_TIMEOUT_MS = 2_000;
 
 /** Handles a batch, and returns `true` if the command needs no more. */
-type BatchHandler = (batch: ConsumerBatch, consumer: Consumer) => unknown;
+type BatchHandler = (batch: readonly ConsumerRecord[], consumer: Consumer) => unknown;
 
 /** Runs `kafka-wire consume` and returns its exit status. */
 export function runConsume(args: Arguments, io: CliIo, output: Output): Promise<number> {
@@ -44,10 +44,10 @@ export function runConsume(args: Arguments, io: CliIo, output: Output): Promise<
       readBatches(session, options, idleMs, stop, handle);
     if (tail === undefined) {
       await read(options, async (batch, consumer) => {
-        const records = batch.records.slice(0, remaining);
+        const records = batch.slice(0, remaining);
         await output.print(formatEach(records));
         remaining -= records.length;
-        if (remaining === 0 && commits) await consumer.commit(records.at(-1));
+        if (remaining === 0 && commits) await consumer.commit(records);
         return remaining === 0;
       });
     } else {

@@ -1,10 +1,7 @@
 import type { ConsumerOptions } from "../../../client/consumer/options.ts";
-import type {
-  ConsumerBatch,
-  ConsumerRecord,
-  PartitionProgress,
-} from "../../../client/consumer/types.ts";
+import type { ConsumerRecord, PartitionProgress } from "../../../client/consumer/types.ts";
 import { formatPartition } from "../../../client/cluster/partitions.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
 import { CliError } from "../errors.ts";
 import { isWhole, type Line } from "../output.ts";
 import type { Session } from "./session.ts";
@@ -26,7 +23,10 @@ const UTF8 = new TextEncoder();
  */
 export async function readTail(
   session: Session,
-  read: (options: ConsumerOptions, handle: (batch: ConsumerBatch) => void) => Promise<void>,
+  read: (
+    options: ConsumerOptions,
+    handle: (batch: readonly ConsumerRecord[]) => void,
+  ) => Promise<void>,
   options: ConsumerOptions,
   count: number,
   format: (record: ConsumerRecord) => Line,
@@ -54,8 +54,9 @@ export async function readTail(
         else session.handleEvent(event);
       },
     }, (batch) => {
-      const key = formatPartition(batch);
-      for (const record of batch.records.slice(-count)) tails.add(key, format(record));
+      for (const [key, records] of groupBy(batch, formatPartition)) {
+        for (const record of records.slice(-count)) tails.add(key, format(record));
+      }
     });
     const partitions = [...partial].filter(([key]) => !tails.isFull(key))
       .map(([, { topic, partition }]) => ({ topic, partition }));

@@ -1,0 +1,75 @@
+// Which partitions make up a loop's next batch, and when it starts
+//
+// The records of a batch that is still filling stay in their buffers, and the partitions are selected
+// again whenever something has changed. So a seek, a pause or a lost partition has nothing to undo.
+// A loop over single records requests batches of one.
+
+import type { AssignedPartition } from "../partition.ts";
+import type { MemoryBudget } from "../shared/memory_budget.ts";
+import type { RecordRequest } from "../shared/record_source.ts";
+
+type Request = Pick<RecordRequest<never, unknown>, "maxRecords" | "maxWaitMs" | "countFreeSlots">;
+
+/**
+ * Yields partitions until they have enough records, each with the number that is still missing. The
+ * caller can decode more of a partition's records before it continues.
+ *
+ * A partition is in one batch at a time, so a batch leaves the other free handlers their share of the
+ * partitions that have a backlog.
+ */
+export function* selectPartitions(
+  listReadable: () => Iterable<AssignedPartition>,
+  request: Request,
+): Generator<readonly [partition: AssignedPartition, missingCount: number]> {
+  let missingCount = request.maxRecords;
+  let backlogCount = 0;
+  let maxBacklogs: number | undefined;
+  for (const partition of listReadable()) {
+    if (partition.isBehind && ++backlogCount > 1) {
+      maxBacklogs ??= Math.ceil(
+        [...listReadable()].filter(({ isBehind }) => isBehind).length / request.countFreeSlots(),
+      );
+      if (backlogCount > maxBacklogs) continue;
+    }
+    yield [partition, missingCount];
+    missingCount -= countRecords(partition);
+    if (missingCount <= 0) return;
+  }
+}
+
+/**
+ * Returns when a batch of these partitions starts at the latest: `maxWaitMs` after its oldest record
+ * has arrived, or at once if waiting cannot help.
+ *
+ * @param requestedMs When the loop began to wait.
+ */
+export function findDueMs(
+  partitions: readonly AssignedPartition[],
+  { maxRecords, maxWaitMs }: Request,
+  budget: MemoryBudget,
+  requestedMs: number,
+): number {
+  let count = 0;
+  let bytes = 0;
+  let arrivedMs = Infinity;
+  let hasBacklog = false;
+  for (const partition of partitions) {
+    const { buffer, error, unfinished, isBehind } = partition;
+    if (error || buffer!.error || unfinished.nextReady) return -Infinity;
+    count += buffer!.decodedCount;
+    bytes += buffer!.size;
+    arrivedMs = Math.min(arrivedMs, buffer!.arrivedMs);
+    hasBacklog ||= isBehind;
+  }
+  // If paused or busy partitions have the memory, live records still arrive in the others.
+  const isOutOfMemory = budget.fetchableBytes <= 0 &&
+    (hasBacklog || bytes >= budget.sharedBufferBytes / 2);
+  if (count >= maxRecords || isOutOfMemory) return -Infinity;
+  // Little is fetched ahead of a busy loop, so the rest of a backlog needs time to arrive.
+  return (hasBacklog ? Math.max(arrivedMs, requestedMs) : arrivedMs) + maxWaitMs;
+}
+
+/** Returns roughly how many records a partition can start without decoding. */
+export function countRecords({ unfinished, buffer }: AssignedPartition): number {
+  return unfinished.readyCount + (buffer?.decodedCount ?? 0);
+}
