@@ -24,9 +24,12 @@ export type {
   Producer,
   ProducerMetrics,
   ProducerRecord,
+  ProducerRecords,
   RecordMetadata,
+  SendAllResult,
   SendTrace,
   Transaction,
+  WrittenPartition,
 } from "./codec/client/producer/types.ts";
 export type { Partitioner } from "./codec/client/producer/partitioner.ts";
 
@@ -97,6 +100,7 @@ export type { Clock } from "./codec/client/driver/clock.ts";
 
 // Handle errors
 export { ClientError, type ClientErrorReason } from "./codec/client/errors/client_error.ts";
+export { type FailedRecord, SendAllError } from "./codec/client/producer/send_all_error.ts";
 export { throwOnError } from "./codec/client/errors/response_errors.ts";
 export { findErrors, type ResponseError } from "./codec/protocol/response/find_errors.ts";
 export { ErrorCode } from "./codec/protocol/catalog/constants.ts";

@@ -38,6 +38,22 @@ describe("the channel kafka-wire:send", () => {
         .toEqual([{ source: "shop", id: "0" }, { source: "shop", id: "1" }]);
     }));
 
+  it("has a trace for each record of sendAll, in its caller's context even after a wait", () =>
+    withProducer({ bufferMemory: 1_000 }, async (t) => {
+      const storage = new AsyncLocalStorage<string>();
+      const offsets: unknown[] = [];
+      listen("send:start", ({ headers }: SendTrace) => headers["caller"] = storage.getStore());
+      listen("send:asyncEnd", ({ result }: SendTrace) => offsets.push(result?.offset));
+      await Promise.all(
+        ["a", "b"].map((value) =>
+          storage.run(value, () => t.producer.sendAll(Array(10).fill({ ...ORDER, value })))
+        ),
+      );
+      const records = await t.cluster.readRecords("orders");
+      expect(offsets).toEqual(records.map(({ offset }) => offset));
+      expect(records.filter(({ headers, value }) => headers["caller"] === value)).toHaveLength(20);
+    }));
+
   it("replaces the record's headers that have the key of an added one", () =>
     withProducer({}, async (t) => {
       listen("send:start", ({ headers }: SendTrace) => headers["id"] = "new");

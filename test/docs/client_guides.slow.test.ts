@@ -78,6 +78,7 @@ describeGuide("docs/guide/producing.md", {
     const orders = Array.from({ length: 2_000 }, (_, i) => ({ id: `${i}` }));
     await section.run({ producer, orders });
     expect(await section.readValues("orders")).toHaveLength(orders.length);
+    expect(section.lines).toEqual(["Wrote 2000 records to 2 partitions"]);
 
     section.examples.push(example!);
     section.kafka.injectFault({
@@ -97,6 +98,14 @@ describeGuide("docs/guide/producing.md", {
     await section.run({ producer, value: "paid" });
     expect(section.lines)
       .toEqual(["Not written: RECORD_TOO_LARGE", "Possibly written: DELIVERY_TIMEOUT"]);
+  },
+
+  async "Resume after `sendAll` has failed"(section) {
+    const values = ["a", "x".repeat(2 << 20), "b"];
+    const records = values.map((value) => ({ topic: "orders", key: "42", value }));
+    await section.run({ producer: await section.connectProducer(), records });
+    expect(section.lines).toEqual(["Skipping record 1"]);
+    expect(await section.readValues("orders")).toEqual(["a", "b"]);
   },
 
   async "Choose the partition"(section) {

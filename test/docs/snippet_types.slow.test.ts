@@ -22,6 +22,7 @@ const GLOBALS = `
   declare const server: import("node:http").Server;
   declare const bootstrapServers: string, url: string, value: string;
   declare const orders: { id: string }[];
+  declare const records: import("kafka-wire").ProducerRecord[];
   type Work = (...args: unknown[]) => Promise<void>;
   declare const bill: Work, store: Work, insertRows: Work, invoice: Work;
   declare const toInvoice: (order: unknown) => string;

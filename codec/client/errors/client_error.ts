@@ -22,11 +22,12 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `FRAME_TOO_LARGE` | The request, or a consumer's response, is larger than `receiveMaxFrameBytes`. |
  * | `ERROR_RESPONSE` | The lookup of a topic or coordinator was rejected, or `throwOnError` found an error code. |
  * | `OTHER_REQUEST` | In a Cloudflare Worker, the client belongs to another request. |
- * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. |
+ * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. For a record of `sendAll`, an earlier one has failed. |
  * | `CLOSED` | The client is closed. |
  * | `STALLED` | Work has made no progress for ten seconds. It is reported by `status()` and `onEvent`, and never thrown. |
  * | `INVALID_RECORD` | A record is malformed, or its partition cannot be chosen. |
  * | `RECORD_TOO_LARGE` | A record exceeds `maxRequestSize` or `bufferMemory`. |
+ * | `SOURCE_FAILED` | The iterable of `sendAll` has thrown the error's `cause`. |
  * | `DELIVERY_TIMEOUT` | A record was not acknowledged within `deliveryTimeoutMs`. |
  * | `TRANSACTION_ABORTED` | The transaction has failed, timed out or ended. |
  * | `PRODUCER_FENCED` | The transactional producer is no longer usable, usually because another has its ID. |
@@ -54,6 +55,7 @@ export type ClientErrorReason =
   | "STALLED"
   | "INVALID_RECORD"
   | "RECORD_TOO_LARGE"
+  | "SOURCE_FAILED"
   | "DELIVERY_TIMEOUT"
   | "TRANSACTION_ABORTED"
   | "PRODUCER_FENCED"

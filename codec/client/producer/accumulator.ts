@@ -114,31 +114,37 @@ export class Accumulator implements QueueOwner {
   }
 
   /**
-   * Validates and copies a record, and returns the promise of its delivery. Every `send` passes here,
-   * so that it is traced and counted.
+   * Validates and copies a record, and returns the promise of its delivery.
    *
    * @param checkOpen Throws if the producer or the transaction accepts no records.
    */
   append(input: ProducerRecord, checkOpen: () => void): Promise<RecordMetadata> {
-    const channel = this.#channel;
-    return new Promise((resolve, reject) => {
-      if (!channel || !hasSubscribers(channel)) return this.#add(input, checkOpen, resolve, reject);
-      const trace: SendTrace = { record: Object(input), headers: {} };
-      // The caller does not get the promise of `tracePromise`, which could settle after `flush`.
-      const run = () =>
-        new Promise<RecordMetadata>((resolveTrace, rejectTrace) => {
-          const resolveBoth = (result: RecordMetadata) => (resolveTrace(result), resolve(result));
-          const rejectBoth = (error: unknown) => (rejectTrace(error), reject(error));
-          this.#add(input, checkOpen, resolveBoth, rejectBoth, trace.headers);
-        });
-      channel.tracePromise(run, trace).catch(() => {});
-    });
+    return new Promise((resolve, reject) => this.#trace(input, checkOpen, resolve, reject, false));
+  }
+
+  /**
+   * Like `append`, for a record that `Backpressure` has admitted, even if the buffer is full. An
+   * invalid record is rejected before this returns.
+   */
+  appendAdmitted(
+    input: ProducerRecord,
+    checkOpen: () => void,
+    resolve: Receipt["resolve"],
+    reject: Receipt["reject"],
+  ): void {
+    this.#trace(input, checkOpen, resolve, reject, true);
+  }
+
+  /** Sends the records so far without lingering. */
+  endLinger(): void {
+    this.#flushedId = this.#lastId;
+    this.onBatch();
   }
 
   /** Sends the records so far without lingering, and resolves when all of them have settled. */
   async flush(): Promise<void> {
-    const id = this.#flushedId = this.#lastId;
-    this.onBatch();
+    const id = this.#lastId;
+    this.endLinger();
     await this.context.tasks.waitUntil(() => {
       for (const { batches } of this.activeQueues) if (batches[0]!.first.id <= id) return false;
       for (const { waiting } of this.#topicsBeingLookedUp) {
@@ -194,18 +200,42 @@ export class Accumulator implements QueueOwner {
     }
   }
 
+  /** Every record passes here, so that it is traced and counted. */
+  #trace(
+    input: ProducerRecord,
+    checkOpen: () => void,
+    resolve: Receipt["resolve"],
+    reject: Receipt["reject"],
+    isAdmitted: boolean,
+  ): void {
+    const channel = this.#channel;
+    if (!channel || !hasSubscribers(channel)) {
+      return this.#add(input, checkOpen, resolve, reject, isAdmitted);
+    }
+    const trace: SendTrace = { record: Object(input), headers: {} };
+    // The caller does not get the promise of `tracePromise`, which could settle after `flush`.
+    const run = () =>
+      new Promise<RecordMetadata>((resolveTrace, rejectTrace) => {
+        const resolveBoth = (result: RecordMetadata) => (resolveTrace(result), resolve(result));
+        const rejectBoth = (error: unknown) => (rejectTrace(error), reject(error));
+        this.#add(input, checkOpen, resolveBoth, rejectBoth, isAdmitted, trace.headers);
+      });
+    channel.tracePromise(run, trace).catch(() => {});
+  }
+
   #add(
     input: ProducerRecord,
     checkOpen: () => void,
     resolve: Receipt["resolve"],
     reject: Receipt["reject"],
+    isAdmitted: boolean,
     traceHeaders?: SendTrace["headers"],
   ): void {
     try {
       checkOpen();
       const { settings, clock } = this.context;
       const record = serializeRecord(input, this.#strings, traceHeaders);
-      const size = this.#checkSize(record);
+      const size = this.#checkSize(record, isAdmitted);
       const nowMs = clock.nowMs();
       const deadlineMs = nowMs + settings.deliveryTimeoutMs;
       const receipt = {
@@ -250,7 +280,7 @@ export class Accumulator implements QueueOwner {
     }
   }
 
-  #checkSize(record: OutgoingRecord): number {
+  #checkSize(record: OutgoingRecord, isAdmitted: boolean): number {
     const { maxRequestSize, bufferMemory } = this.context.settings;
     const size = estimateBatchSize(record);
     const limit = Math.min(maxRequestSize, bufferMemory);
@@ -259,9 +289,9 @@ export class Accumulator implements QueueOwner {
       const advice = limit === maxRequestSize ? ADVICE.recordSize : ADVICE.bufferSize;
       throw createRecordError(record, problem, { reason: "RECORD_TOO_LARGE", advice });
     }
-    if (!this.isFull) return size;
+    if (isAdmitted || !this.isFull) return size;
     const problem = `unacknowledged records fill the buffer of ${bufferMemory} bytes`;
-    const advice = "Await producer.ready() before each send, or increase bufferMemory.";
+    const advice = "Use sendAll(), which waits for space, or increase bufferMemory.";
     throw createRecordError(record, problem, { reason: "QUEUE_FULL", advice });
   }
 

@@ -45,9 +45,15 @@ export interface ProducerOptions extends CommonOptions {
   readonly deliveryTimeoutMs?: number;
   /** How often a batch is sent again within `deliveryTimeoutMs`. Default 2147483647. */
   readonly retries?: number;
-  /** The bytes of unacknowledged records at which `send` fails and `ready` waits. Default 32 MiB. */
+  /**
+   * The bytes of unacknowledged records at which `send` fails and `ready` waits. `sendAll` uses up to
+   * half. Default 32 MiB.
+   */
   readonly bufferMemory?: number;
-  /** The limit for the records of one request, and so for one record, in bytes. Default 1 MiB. */
+  /**
+   * The limit for the records of one request, and so for one record, in bytes before compression.
+   * Default 1 MiB.
+   */
   readonly maxRequestSize?: number;
   /** How long to wait for a topic or a transaction coordinator, in milliseconds. Default 60000. */
   readonly maxBlockMs?: number;

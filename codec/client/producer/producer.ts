@@ -1,5 +1,7 @@
 // How the producer works
 //
+//   BulkSend             reads the source of one `sendAll`, and collects the outcomes
+//   Backpressure         makes it and `ready` wait for space in the buffer
 //   Accumulator          takes a record from `send` to a batch of its partition
 //   TopicPartitioner     chooses that partition
 //   PartitionQueue       orders a partition's batches, and decides what happens after a failure
@@ -30,7 +32,9 @@ import { inputFactories, type TransactionInput } from "../context/transaction_in
 import { settingError } from "../machine/options.ts";
 import { throwOnError } from "../errors/response_errors.ts";
 import { Accumulator } from "./accumulator.ts";
+import { Backpressure } from "./backpressure.ts";
 import type { Compression } from "./batch.ts";
+import { BulkSend } from "./bulk_send.ts";
 import { TransactionCoordinator } from "./coordinator.ts";
 import {
   findProducerConflicts,
@@ -47,7 +51,9 @@ import type {
   Producer,
   ProducerMetrics,
   ProducerRecord,
+  ProducerRecords,
   RecordMetadata,
+  SendAllResult,
   Transaction,
   TransactionOptions,
 } from "./types.ts";
@@ -103,11 +109,12 @@ class ProducerImpl {
   readonly #epochs: ProducerEpochs;
   readonly #accumulator: Accumulator;
   readonly #sender: Sender;
+  readonly #backpressure: Backpressure;
+  /** The running calls of `sendAll`, except for those of a transaction. */
+  readonly #bulkSends = new Set<BulkSend>();
   #transactions: TransactionManager | undefined;
   /** Why the producer accepts no more records. */
   #failure: ClientError | undefined;
-  /** The last call of `ready`. */
-  #lastReady: Promise<unknown> = Promise.resolve();
 
   constructor(context: ProducerContext, compression: Compression | undefined) {
     const { acks, enableIdempotence, transactionalId } = context.settings;
@@ -120,6 +127,7 @@ class ProducerImpl {
       transactionalId !== undefined ? "transactional" : enableIdempotence ? "idempotent" : "plain",
     );
     this.#accumulator = new Accumulator(context, this.#epochs);
+    this.#backpressure = new Backpressure(this.#accumulator);
     this.#sender = new Sender(context, this.#accumulator, compression, () => config.values.acks);
     this.#accumulator.onBatch = () => this.#sender.wake();
     context.cluster.observe((topics) => this.#accumulator.updateTopics(topics));
@@ -139,6 +147,7 @@ class ProducerImpl {
           context,
           coordinator,
           accumulator: this.#accumulator,
+          backpressure: this.#backpressure,
           sender: this.#sender,
         };
         this.#transactions = new TransactionManager(parts);
@@ -178,18 +187,32 @@ class ProducerImpl {
     });
   };
 
-  /** Callers resume one at a time, so that each has sent its record before the next is checked. */
+  async sendAll(records: ProducerRecords): Promise<SendAllResult> {
+    const bulkSend = new BulkSend({
+      accumulator: this.#accumulator,
+      backpressure: this.#backpressure,
+      checkOpen: this.#checkSend,
+    });
+    this.#bulkSends.add(bulkSend);
+    try {
+      return await bulkSend.run(records);
+    } finally {
+      this.#bulkSends.delete(bulkSend);
+    }
+  }
+
   ready(): Promise<void> {
-    const wait = async () => {
+    // This function is not async, because that would delay the caller until after the next one.
+    try {
       this.#context.checkRequest("send");
-      while (this.#accumulator.isFull) {
-        await this.#context.tasks.waitUntil(() => !this.#accumulator.isFull);
-      }
+    } catch (error) {
+      return Promise.reject(error);
+    }
+    return this.#backpressure.waitToSend(() => {
       // A transaction that was running when `close` was called may still send.
       const isClosing = this.#failure?.reason === "CLOSED" && !this.#context.tasks.isClosed;
       if (!this.#transactions || !isClosing) this.#checkUsable("send");
-    };
-    return this.#lastReady = this.#lastReady.then(wait, wait);
+    });
   }
 
   metrics(): ProducerMetrics {
@@ -241,6 +264,7 @@ class ProducerImpl {
     const { timeoutMs = context.settings.deliveryTimeoutMs } = options;
     const closed = new ClientError("the producer is closed", { reason: "CLOSED" });
     this.#failure ??= closed;
+    for (const bulkSend of this.#bulkSends) bulkSend.stop(closed);
     const draining = this.#transactions?.drain() ?? this.flush();
     const deadlineMs = context.clock.nowMs() + timeoutMs;
     if (this.#transactions) {
@@ -263,6 +287,7 @@ class ProducerImpl {
     this.#failure = error instanceof ClientError
       ? error
       : new ClientError(`the producer has failed: ${error}`, { reason: "CLOSED", cause: error });
+    for (const bulkSend of this.#bulkSends) bulkSend.stop(this.#failure);
     this.#transactions?.cancel(this.#failure);
     this.#accumulator.failAll(this.#failure);
   }

@@ -50,7 +50,7 @@ export function serializeRecord(
   for (const name in record) {
     if (FIELDS.includes(name)) continue;
     const problem = `${quote(name)} is not one of ${FIELDS.join(", ")}`;
-    let advice = name === "messages" ? "Call send() once for each record." : undefined;
+    let advice = name === "messages" ? "Pass sendAll() one record for each message." : undefined;
     if ("offset" in record) {
       advice = "To send a consumed record, use record.toProducerRecord(topic).";
     }
@@ -107,6 +107,13 @@ export function createRecordError(
     partition,
     ...details,
   });
+}
+
+/** Converts what `send` rejects with. A getter of the record can throw anything. */
+export function toRecordError(error: unknown): ClientError {
+  if (error instanceof ClientError) return error;
+  const problem = "reading a record threw the cause of this error";
+  return new ClientError(problem, { reason: "INVALID_RECORD", cause: error });
 }
 
 function listHeaders(record: ProducerRecord, headers: unknown): { key: string; value: unknown }[] {

@@ -5,16 +5,20 @@ import { ClientError, hasErrorCode } from "../errors/client_error.ts";
 import { addContext, describeCause, toClientError } from "../errors/causes.ts";
 import type { TransactionInput, TransactionOutcome } from "../context/transaction_input.ts";
 import type { Accumulator } from "./accumulator.ts";
+import type { Backpressure } from "./backpressure.ts";
+import { BulkSend } from "./bulk_send.ts";
 import type { TransactionCoordinator } from "./coordinator.ts";
 import type { ProducerContext } from "./options.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
+import { toRecordError } from "./record.ts";
 import type { Sender, SendPolicy } from "./sender.ts";
-import type { ProducerRecord, RecordMetadata, Transaction } from "./types.ts";
+import type { ProducerRecords, SendAllResult, Transaction } from "./types.ts";
 
 /** The parts of a producer that a transaction uses. */
 export interface TransactionParts {
   readonly context: ProducerContext;
   readonly accumulator: Accumulator;
+  readonly backpressure: Backpressure;
   readonly sender: Sender;
   readonly coordinator: TransactionCoordinator;
 }
@@ -234,6 +238,8 @@ class OpenTransaction implements SendPolicy {
   readonly #deadlineMs: number;
   /** For version 1: the partitions that have records, and whether the coordinator knows them. */
   readonly #partitions = new Map<PartitionQueue, "new" | "added">();
+  /** The running calls of `sendAll`. */
+  readonly #bulkSends = new Set<BulkSend>();
   #state: "open" | "flushing" | "ended" = "open";
   #hasStarted = false;
   #callbackState: "onStack" | "waiting" | "finished" = "onStack";
@@ -273,7 +279,11 @@ class OpenTransaction implements SendPolicy {
     inputs: readonly TransactionInput[],
   ): Promise<Result> {
     const { context, accumulator } = this.#parts;
-    const running = (async () => await callback({ send: (record) => this.#send(record) }))()
+    const transaction: Transaction = {
+      send: (record) => this.#track(accumulator.append(record, this.#checkOpen)),
+      sendAll: (records) => this.#track(this.#sendAll(records)),
+    };
+    const running = (async () => await callback(transaction))()
       .finally(() => {
         this.#callbackState = "finished";
         context.tasks.notify();
@@ -307,6 +317,7 @@ class OpenTransaction implements SendPolicy {
     this.#state = "ended";
     const problem = "its callback or its commit has failed";
     this.#failure ??= new ClientError(problem, { reason: "TRANSACTION_ABORTED" });
+    this.#stopBulkSends();
     const isIdle = () => sender.isIdle && !this.#isAddingPartitions;
     await this.#waitUntil(isIdle)
       .then(() => context.tasks.waitUntil(isIdle, context.clock.nowMs() + MIN_DRAIN_MS))
@@ -333,16 +344,49 @@ class OpenTransaction implements SendPolicy {
     return condition();
   }
 
-  #send(record: ProducerRecord): Promise<RecordMetadata> {
-    const sending = this.#parts.accumulator.append(record, () => {
-      if (this.#failure) throw this.#createAbortError();
-      if (this.#state === "open") return;
-      throw new ClientError("the transaction has ended", {
-        reason: "TRANSACTION_ABORTED",
-        action: "send",
-        advice: "Make its callback wait for all work.",
-      });
+  readonly #checkOpen = (): void => {
+    if (this.#failure) throw this.#createAbortError();
+    if (this.#state === "open") return;
+    throw new ClientError("the transaction has ended", {
+      reason: "TRANSACTION_ABORTED",
+      action: "send",
+      advice: "Make its callback wait for all work.",
     });
+  };
+
+  /** A call that the callback has started goes on after that has returned, and the commit waits. */
+  async #sendAll(records: ProducerRecords): Promise<SendAllResult> {
+    this.#checkOpen();
+    const { accumulator, backpressure } = this.#parts;
+    const bulkSend = new BulkSend({
+      accumulator,
+      backpressure,
+      checkOpen: () => {
+        if (this.#failure) throw this.#createAbortError();
+      },
+      onRecord: () => {
+        if (this.#state === "flushing") accumulator.endLinger();
+      },
+      onFailure: (error) => this.#fail(error),
+    });
+    this.#bulkSends.add(bulkSend);
+    try {
+      return await bulkSend.run(records);
+    } catch {
+      // A `SendAllError` would invite the caller to skip the acknowledged records, which are aborted.
+      const outcome = "The transaction is aborted.";
+      throw addContext("send all records", this.#failure!, { sent: "no", outcome });
+    } finally {
+      this.#bulkSends.delete(bulkSend);
+    }
+  }
+
+  #stopBulkSends(): void {
+    for (const bulkSend of this.#bulkSends) bulkSend.stop(this.#createAbortError());
+  }
+
+  /** Makes the commit wait for a call, and its failure abort the transaction. */
+  #track<Result>(sending: Promise<Result>): Promise<Result> {
     // Once the commit has begun, a record cannot abort it, so its failure must not be hidden.
     if (this.#state === "ended" && !this.#failure) return sending;
     this.#pendingCount++;
@@ -355,10 +399,8 @@ class OpenTransaction implements SendPolicy {
   /** Ends the other sends too, because the callback may be waiting for them. */
   #fail(error: unknown): void {
     if (this.#failure) return;
-    const problem = "reading a record threw the cause of this error";
-    this.#failure = error instanceof ClientError
-      ? error
-      : new ClientError(problem, { reason: "INVALID_RECORD", cause: error });
+    this.#failure = toRecordError(error);
+    this.#stopBulkSends();
     const { context, sender, accumulator } = this.#parts;
     context.tasks.notify();
     context.tasks.spawn(async () => {
@@ -410,13 +452,18 @@ class OpenTransaction implements SendPolicy {
     const { context: { settings }, accumulator } = this.#parts;
     const pending = accumulator.findPending();
     const { topic, partition, lastError: cause } = pending ?? {};
+    const isReading = this.#bulkSends.size > 0;
     const problem = `the transaction has not finished within transactionTimeoutMs ` +
       `(${settings.transactionTimeoutMs} ms). ` +
       (pending
         ? `Records for ${describePartition(pending)} are not acknowledged`
+        : isReading
+        ? "The source of a sendAll has not ended"
         : "Its callback is still running") +
       (cause ? `: ${describeCause(cause)}` : "");
-    const advice = pending ? cause?.advice : "Note that transactions cannot be nested.";
+    const advice = pending || isReading
+      ? cause?.advice
+      : "Note that transactions cannot be nested.";
     const details = { reason: "TRANSACTION_ABORTED", advice, topic, partition, cause } as const;
     return this.#failure ??= new ClientError(problem, details);
   }

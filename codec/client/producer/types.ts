@@ -39,7 +39,32 @@ export interface RecordMetadata {
   readonly timestamp: number;
 }
 
-/** The message of the tracing channel `kafka-wire:send`: one call of `send`. */
+/** The source of `sendAll`: an array, a generator, a stream or any other iterable of records. */
+export type ProducerRecords = Iterable<ProducerRecord> | AsyncIterable<ProducerRecord>;
+
+/** What `sendAll` has written. Its size does not depend on the number of records. */
+export interface SendAllResult {
+  /** The number of records. */
+  readonly count: number;
+  /** One entry for each partition that has received any. */
+  readonly partitions: readonly WrittenPartition[];
+}
+
+/** The records that `sendAll` has written to one partition. Others can lie between them. */
+export interface WrittenPartition {
+  /** The name of the topic. */
+  readonly topic: string;
+  /** The partition. */
+  readonly partition: number;
+  /** The number of records. */
+  readonly count: number;
+  /** The offset of the first, or -1 if the broker does not report it, as with `acks: 0`. */
+  readonly firstOffset: bigint;
+  /** The offset of the last, or -1. */
+  readonly lastOffset: bigint;
+}
+
+/** The message of the tracing channel `kafka-wire:send`: one record of `send` or `sendAll`. */
 export interface SendTrace {
   /** The caller's record, which has not been validated yet. Do not modify it. */
   readonly record: ProducerRecord;
@@ -55,7 +80,7 @@ export interface SendTrace {
 export interface ProducerMetrics extends RequestMetrics {
   /** The acknowledged records, each counted once, even if its transaction is aborted later. */
   readonly recordsSent: number;
-  /** The calls of `send` that have rejected. */
+  /** The records of `send` and `sendAll` that have failed. */
   readonly recordErrors: number;
   /** How often a record has returned to its queue after a failed attempt. */
   readonly recordRetries: number;
@@ -72,6 +97,14 @@ export interface Transaction {
    * and a failure aborts the transaction.
    */
   send(record: ProducerRecord): Promise<RecordMetadata>;
+  /**
+   * Sends records as part of the transaction, like {@linkcode Producer.sendAll}. The promise can be
+   * ignored: the commit waits for the whole source, and a failure aborts the transaction.
+   *
+   * @throws {ClientError} With `sent: "no"`. It is not a `SendAllError`, because the abort also
+   *   undoes the acknowledged records.
+   */
+  sendAll(records: ProducerRecords): Promise<SendAllResult>;
 }
 
 /** The options of `Producer.transaction`. */
@@ -94,19 +127,31 @@ export interface Producer extends AsyncDisposal {
    *
    * @throws {ClientError} With the `topic` and, once it is chosen, the `partition`. `sent` is `"no"`
    *   only if the record is certainly not in the log. The `reason` is `QUEUE_FULL` if `bufferMemory`
-   *   is used up; see {@linkcode Producer.ready}.
+   *   is used up; see {@linkcode Producer.sendAll}.
    */
   send(record: ProducerRecord): Promise<RecordMetadata>;
   /**
+   * Sends every record of a source of any length, and resolves when all are acknowledged. Records
+   * for one partition are written in the order of the source. Those of other calls can come between
+   * them. It waits for space in the buffer, and leaves half of that to `send`.
+   *
+   * If a record fails, the source throws or the producer closes, it takes no more records, closes
+   * the iterator, and waits for the records that it has taken.
+   *
+   * @throws {SendAllError} Which lists the records that are not or may not be written.
+   */
+  sendAll(records: ProducerRecords): Promise<SendAllResult>;
+  /**
    * Resolves when the buffer has space for another record. Await it before each `send` that you do
-   * not await.
+   * not await. Unless you need the outcome of each record, `sendAll` is simpler.
    *
    * @throws {ClientError} If the producer is closed or has failed.
    */
   ready(): Promise<void>;
   /**
    * Sends the buffered records without waiting for `lingerMs`, and resolves when every earlier
-   * `send` has settled. A record that fails rejects its own promise, and not this one.
+   * `send` has settled. A record that fails rejects its own promise, and not this one. It does
+   * not wait for the records that a `sendAll` has yet to add to the buffer.
    */
   flush(): Promise<void>;
   /**
@@ -128,10 +173,10 @@ export interface Producer extends AsyncDisposal {
   /** Returns whether the producer is making progress, as a health check needs. It sends no request. */
   status(): ClientStatus;
   /**
-   * Rejects new records, waits for the buffered ones and for running transactions, and closes the
-   * connections. What is unfinished after `timeoutMs` fails with `CLOSED`. That limit defaults to
-   * `deliveryTimeoutMs`. Up to a second of it is reserved to abort a running transaction. It can be
-   * called again with a shorter one.
+   * Rejects new records, including the rest of a `sendAll`, waits for the buffered ones and for
+   * running transactions, and closes the connections. What is unfinished after `timeoutMs` fails
+   * with `CLOSED`. That limit defaults to `deliveryTimeoutMs`. Up to a second of it is reserved to
+   * abort a running transaction. It can be called again with a shorter one.
    */
   close(options?: CloseOptions): Promise<void>;
 }

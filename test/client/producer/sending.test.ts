@@ -280,7 +280,7 @@ describe("a producer's records", () => {
         /partition 1 \(INVALID_RECORD\): the partitions are 0 to 0/,
       ],
       ["an unknown field", { header: ["secret"] }, /"header" is not one of/],
-      ["a list of messages", { messages: ["secret"] }, /Call send\(\) once for each record/],
+      ["a list of messages", { messages: ["secret"] }, /Pass sendAll\(\) one record for each/],
       ["a list as a header", { headers: { id: ["secret"] } }, /header "id" .* repeat its key/],
       ["a misspelled header", { headers: [{ key: "id", val: "secret" }] }, /"id" has no value/],
       [

@@ -113,7 +113,7 @@ class Writer {
   async send(
     topic: string,
     source = "",
-    transaction?: Transaction & { readonly name: string },
+    transaction?: Pick<Transaction, "send"> & { readonly name: string },
   ): Promise<boolean> {
     const world = this.#world;
     const process = this.#process;

@@ -1,0 +1,82 @@
+import { describeCause } from "../errors/causes.ts";
+import { ClientError } from "../errors/client_error.ts";
+import type { ProducerRecord } from "./types.ts";
+
+/** A record that `sendAll` has taken from its source, and that has not been acknowledged. */
+export interface FailedRecord {
+  /** Its position in the source, counted from 0. */
+  readonly index: number;
+  /** The source's own object, and not a copy. */
+  readonly record: ProducerRecord;
+  /** Why it has failed. `sent` is `"no"` if it is certainly not in the log, and else `"maybe"`. */
+  readonly error: ClientError;
+}
+
+/**
+ * Thrown when `producer.sendAll` stops early. Of the first `takenCount` records of the source, all
+ * are written except for the `failures`. No later record has been sent.
+ *
+ * `reason` and the other inherited properties describe what has stopped it. `sent` is `"no"` only if
+ * none of the records is in the log. Logging the error does not print records.
+ *
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { connectProducer, SendAllError } from "kafka-wire";
+ * import { FakeCluster, memoryDial } from "kafka-wire/testing";
+ *
+ * const { brokers, bootstrapServers } = new FakeCluster({ topics: [{ name: "orders" }] });
+ * const producer = await connectProducer({ dialer: memoryDial(brokers), bootstrapServers });
+ * const records = ["a", "b".repeat(2 << 20), "c"].map((value) => ({ topic: "orders", value }));
+ * const error = await producer.sendAll(records).catch((error) => error);
+ * assert.ok(error instanceof SendAllError);
+ * assert.equal(error.reason, "RECORD_TOO_LARGE");
+ * assert.equal(error.takenCount, 2);
+ * assert.deepEqual(error.failures.map(({ index }) => index), [1]);
+ * await producer.close();
+ * ```
+ */
+export class SendAllError extends ClientError {
+  /** Always `"SendAllError"`. */
+  override readonly name: string = "SendAllError";
+  /** How many records it has taken from the source, which is the index of the first that it has not. */
+  readonly takenCount: number;
+  // Loggers print an error's own properties, and these two have the contents of records.
+  readonly #failures: readonly FailedRecord[];
+  readonly #nextRecord: Promise<ProducerRecord | undefined> | undefined;
+
+  /** Creates the error from what has stopped `sendAll`, and from how far that has come. */
+  constructor(
+    failure: ClientError,
+    progress: Pick<SendAllError, "takenCount" | "failures" | "nextRecord">,
+  ) {
+    const { takenCount, failures, nextRecord } = progress;
+    const writtenCount = takenCount - failures.length;
+    const unknownCount = failures.filter(({ error }) => error.sent === "maybe").length;
+    super(describeCause(failure), {
+      ...failure,
+      cause: failure.cause,
+      action: "send all records",
+      sent: writtenCount + unknownCount > 0 ? "maybe" : "no",
+      outcome: `Records taken from the source: ${takenCount}, written: ${writtenCount}, ` +
+        `not written: ${failures.length - unknownCount}, possibly written: ${unknownCount}.`,
+    });
+    this.takenCount = takenCount;
+    this.#failures = failures;
+    this.#nextRecord = nextRecord;
+  }
+
+  /** The records that are not or may not be written, by index. `bufferMemory` limits their number. */
+  get failures(): readonly FailedRecord[] {
+    return this.#failures;
+  }
+
+  /**
+   * Set if an async source had yet to deliver the record at `takenCount`. It resolves to that record,
+   * which is not sent, or to `undefined` if the source ends or throws. Only a source that cannot be
+   * read again needs this.
+   */
+  get nextRecord(): Promise<ProducerRecord | undefined> | undefined {
+    return this.#nextRecord;
+  }
+}
