@@ -481,9 +481,22 @@ describeGuide("docs/guide/admin.md", {
     expect(section.lines).toEqual(["60000"]);
   },
 
+  async "Create an ACL"(section) {
+    await runWithAdmin(section);
+    expect([...section.kafka.acls.values()]).toMatchObject([
+      { principal: "User:billing", resourceName: "orders" },
+      { principal: "User:billing", resourceName: "billing" },
+    ]);
+  },
+
   async "Handle an error"(section) {
     await runWithAdmin(section);
     expect(section.lines).toEqual(["[ 'invoices' ]", "ordres: UNKNOWN_TOPIC_OR_PARTITION"]);
+  },
+}, {
+  defaultConfigs: {
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "super.users": "User:ANONYMOUS",
   },
 });
 

@@ -77,16 +77,21 @@ export class Section {
     const console = { log, warn: log, error: log };
     const scope = { modules, console, process: this.process, ...variables };
     const code = this.examples.shift()!
-      .replace(/^import (.*) from (".*");$/gm, "const $1 = modules[$2];")
+      .replace(/^import ([^;]*) from (".*");$/gm, "const $1 = modules[$2];")
       .replace("localhost:9092", this.kafka.bootstrapServers);
     await AsyncFunction(...Object.keys(scope), `"use strict";\n${code}`)(...Object.values(scope));
   }
 }
 
-/** Declares a test for each heading of a guide that has examples. The test must run all of them. */
+/**
+ * Declares a test for each heading of a guide that has examples. The test must run all of them.
+ *
+ * @param clusterOptions More options of each test's cluster.
+ */
 export function describeGuide(
   file: string,
   tests: Record<string, (section: Section) => Promise<void>>,
+  clusterOptions: testing.FakeClusterOptions = {},
 ): void {
   describe(`the examples in ${file}`, () => {
     for (const text of readFileSync(file, "utf8").split(/^#+ /m)) {
@@ -98,7 +103,8 @@ export function describeGuide(
           name,
           partitions: 2,
         }));
-        const section = new Section(await testing.startCluster({ brokers: 3, topics }), examples);
+        const kafka = await testing.startCluster({ brokers: 3, topics, ...clusterOptions });
+        const section = new Section(kafka, examples);
         onTestFinished(async () => {
           const clients = [...section.consumers, ...section.producers];
           await Promise.all(clients.map((client) => client.close({ timeoutMs: 0 })));

@@ -2,7 +2,13 @@
 
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { ClientError, connectAdmin, connectConsumer, connectProducer } from "../../mod.ts";
+import {
+  ClientError,
+  connectAdmin,
+  connectConsumer,
+  connectProducer,
+  connectShareConsumer,
+} from "../../mod.ts";
 import { checkCluster } from "../../codec/check/mod.ts";
 import { Cluster, CLUSTER_ID } from "./broker.ts";
 import { eventually } from "./eventually.ts";
@@ -90,6 +96,31 @@ describe("the admin client on three brokers", () => {
     await expect(admin.describeConfigs({ client: "shop" })).rejects.toThrow("KIP-649");
     const { clusterId, nodes } = await admin.describeCluster();
     expect([clusterId, ...nodes.map(({ rack }) => rack)]).toEqual([CLUSTER_ID, "r1", "r2", "r3"]);
+  });
+
+  it("moves a share group to an offset for each partition, and deletes it", async () => {
+    const [groupId, topic] = ["workers", "jobs"];
+    await admin.createTopics([{ name: topic, partitions: 2 }]);
+    await admin.alterConfigs({ group: groupId }, { "share.auto.offset.reset": "earliest" });
+    const producer = await connectProducer(options);
+    await producer.sendAll(
+      [0, 0, 0, 1, 1, 1].map((partition) => ({ topic, partition, value: "" })),
+    );
+    await producer.close();
+    const expectDeliveries = async (...expected: string[]) => {
+      const consumer = await connectShareConsumer({ ...options, groupId, topics: [topic] });
+      const seen: string[] = [];
+      const loop = consumer.forEach(({ partition, offset }) => seen.push(`${partition}:${offset}`));
+      await eventually(() => expect([...seen].sort()).toEqual(expected), 60_000);
+      await expect(admin.resetOffsets(groupId, { topic, to: "end" })).rejects.toThrow("Stop its");
+      await Promise.all([loop, consumer.close()]);
+    };
+    await expectDeliveries("0:0", "0:1", "0:2", "1:0", "1:1", "1:2");
+    const offsets = [{ topic, partition: 0, offset: 2n }, { topic, partition: 1, offset: 1n }];
+    await admin.resetOffsets(groupId, offsets);
+    await expectDeliveries("0:2", "1:1", "1:2");
+    await admin.deleteGroups([groupId]);
+    await admin.deleteTopics([topic]);
   });
 
   it("lists, describes and resets groups as kafka-consumer-groups does", async () => {

@@ -13,6 +13,7 @@ import {
   validateOptions,
 } from "../../protocol/options/validate.ts";
 import { quote } from "../../protocol/wire/escape.ts";
+import { formatPartition } from "../cluster/partitions.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import { aPosition } from "../consumer/options.ts";
@@ -109,9 +110,25 @@ function createAdmin(context: Context<ContextSettings>): Omit<Admin, symbol> {
     },
     async resetOffsets(groupId, target) {
       validateOptions({ groupId }, { groupId: aGroupId });
-      const partitions = { ...aListOf(anInteger(0)), required: false };
-      validateOptions(target, { topic: aName, partitions, to: required(aPosition) });
-      const action = `reset the offsets of group ${quote(groupId)} in topic ${quote(target.topic)}`;
+      if (Array.isArray(target)) {
+        const fields = {
+          topic: aName,
+          partition: required(anInteger(0)),
+          offset: required(anOffset),
+        };
+        validateOptions({ offsets: target }, {
+          offsets: aListOf(anObject(fields), formatPartition),
+        });
+      } else {
+        const partitions = { ...aListOf(anInteger(0)), required: false };
+        validateOptions(target, { topic: aName, partitions, to: required(aPosition) });
+      }
+      const topics = [...new Set([target].flat().map(({ topic }) => topic))];
+      const action = describeItems(
+        `reset the offsets of group ${quote(groupId)} in`,
+        "topic",
+        topics,
+      );
       return await retry(action, (it) => resetOffsets(it, groupId, target));
     },
     async deleteGroups(groupIds) {
@@ -136,15 +153,22 @@ function createAdmin(context: Context<ContextSettings>): Omit<Admin, symbol> {
   };
 }
 
+const anOffset: Check = {
+  expected: "an offset as a bigint",
+  test: (value) => typeof value === "bigint" && value >= 0n,
+};
+
 /** Accepts an array in which no name occurs twice. Kafka would reject both of its entries. */
-function aListOf(element: Check): Check {
+function aListOf(
+  element: Check,
+  getName: (item: never) => unknown = (item: { name?: string }) => item.name ?? item,
+): Check {
   const check = required(anArrayOf(element));
-  const isUnique = (items: { name?: string }[]) =>
-    new Set(items.map((item) => item.name ?? item)).size === items.length;
+  const isUnique = (items: never[]) => new Set(items.map(getName)).size === items.length;
   return {
     ...check,
     expected: `an array without duplicates, in which each element is ${element.expected}`,
-    test: (value) => check.test(value) && isUnique(value as { name?: string }[]),
+    test: (value) => check.test(value) && isUnique(value as never[]),
   };
 }
 

@@ -3,6 +3,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { decodeSubscription } from "../../protocol/consumer/consumer_protocol.ts";
 import { OffsetSpec } from "../../protocol/enums.ts";
+import { AlterShareGroupOffsets } from "../../protocol/messages/alter-share-group-offsets.ts";
 import { ConsumerGroupDescribe } from "../../protocol/messages/consumer-group-describe.ts";
 import { DeleteGroups } from "../../protocol/messages/delete-groups.ts";
 import { DescribeGroups } from "../../protocol/messages/describe-groups.ts";
@@ -15,7 +16,7 @@ import { DecodeError, EncodeError } from "../../protocol/wire/mod.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { listAssigned } from "../consumer/group/group_leader.ts";
-import { toCommitTopics } from "../context/topics.ts";
+import { nestByTopic, toCommitTopics } from "../context/topics.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";
 import { createResponseError, throwOnError } from "../errors/response_errors.ts";
@@ -27,9 +28,21 @@ import {
   throwOnTopicError,
   toDescription,
 } from "./metadata.ts";
-import { findOffsets, findPositions, type LedPartition, selectPartitions } from "./offsets.ts";
+import {
+  checkOffsets,
+  findOffsets,
+  findPositions,
+  type LedPartition,
+  selectPartitions,
+} from "./offsets.ts";
 import { type Caller, compareText, type Operation } from "./operation.ts";
-import type { GroupDescription, GroupListing, ListedOffset, OffsetReset } from "./types.ts";
+import type {
+  GroupDescription,
+  GroupListing,
+  ListedOffset,
+  OffsetReset,
+  TopicDescription,
+} from "./types.ts";
 
 export type Group = Omit<GroupDescription, "offsets">;
 export type Member = Group["members"][number];
@@ -194,24 +207,69 @@ async function fetchShareOffsets(caller: Caller, groupId: string): Promise<Progr
 export async function resetOffsets(
   operation: Operation,
   groupId: string,
-  { topic: name, partitions, to }: OffsetReset,
+  target: OffsetReset | readonly ListedOffset[],
 ): Promise<ListedOffset[]> {
-  const topic = (await describeTopics(operation, [name]))[0]!;
-  const offsets = await findPositions(operation, selectPartitions(topic, partitions), to);
-  const { topicId } = topic;
-  const topics = toCommitTopics(offsets.map((it) => ({ ...it, leaderEpoch: -1, topicId })));
+  const names = "to" in target ? [target.topic] : [...new Set(target.map(({ topic }) => topic))];
+  if (names.length === 0) return [];
+  const topics = new Map((await describeTopics(operation, names)).map((it) => [it.name, it]));
+  const select = (topic: string, partitions?: readonly number[]) =>
+    selectPartitions(topics.get(topic)!, partitions);
+  const offsets = "to" in target
+    ? await findPositions(operation, select(target.topic, target.partitions), target.to)
+    : await checkOffsets(
+      operation,
+      target.map(({ topic, partition, offset }) => ({ ...select(topic, [partition])[0]!, offset })),
+    );
+  if (await describeAssignedGroup(operation, groupId, "share")) {
+    await alterShareOffsets(operation, groupId, offsets);
+  } else await commitOffsets(operation, groupId, offsets, topics);
+  return offsets;
+}
+
+async function commitOffsets(
+  operation: Operation,
+  groupId: string,
+  offsets: readonly ListedOffset[],
+  descriptions: ReadonlyMap<string, TopicDescription>,
+): Promise<void> {
+  const topics = toCommitTopics(
+    offsets.map((it) => ({ ...it, leaderEpoch: -1, topicId: descriptions.get(it.topic)!.topicId })),
+  );
   const response = await operation.call(OffsetCommit, { groupId, topics }, toRoute(groupId));
   // What a coordinator returns for a commit from outside a group that has members.
   const { UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS } = ErrorCode;
   const rejections: number[] = [UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS];
-  for (const { errorCode, partitionIndex } of response.topics.flatMap((it) => it.partitions)) {
-    if (!errorCode) operation.succeeded.add(`${name}-${partitionIndex}`);
-    if (!rejections.includes(errorCode)) continue;
-    const details = { reason: "ERROR_RESPONSE", errorCode: ErrorCode.NON_EMPTY_GROUP } as const;
-    throw new ClientError("the group has members", details);
+  for (const { name, partitions } of response.topics) {
+    for (const { errorCode, partitionIndex } of partitions) {
+      if (!errorCode) operation.succeeded.add(`${name}-${partitionIndex}`);
+      if (!rejections.includes(errorCode)) continue;
+      const details = { reason: "ERROR_RESPONSE", errorCode: ErrorCode.NON_EMPTY_GROUP } as const;
+      throw new ClientError("the group has members", details);
+    }
   }
   throwOnError(response);
-  return offsets;
+}
+
+/** A share group has start offsets in place of committed ones (KIP-932). */
+async function alterShareOffsets(
+  operation: Operation,
+  groupId: string,
+  offsets: readonly ListedOffset[],
+): Promise<void> {
+  const topics = nestByTopic(
+    offsets,
+    ({ partition, offset }) => ({ partitionIndex: partition, startOffset: offset }),
+    (topicName, partitions) => ({ topicName, partitions }),
+  );
+  const request = { groupId, topics };
+  const response = await operation.call(AlterShareGroupOffsets, request, toRoute(groupId));
+  if (response.errorCode) throw createResponseError(response.errorCode, response.errorMessage);
+  for (const { topicName, partitions } of response.responses) {
+    for (const { errorCode, partitionIndex } of partitions) {
+      if (!errorCode) operation.succeeded.add(`${topicName}-${partitionIndex}`);
+    }
+  }
+  throwOnError(response);
 }
 
 export async function deleteGroups(

@@ -38,19 +38,29 @@ export async function findPositions(
   const list = (offsets: readonly bigint[]) =>
     partitions.map(({ topic, partition }, i) => ({ topic, partition, offset: offsets[i]! }));
   if (position === "start") return list(await find(OffsetSpec.EARLIEST));
+  if (typeof position === "bigint") {
+    return await checkOffsets(caller, partitions.map((it) => ({ ...it, offset: position })));
+  }
   // The end comes before a search by time, or a record that arrives between them would be skipped.
   const ends = await find(OffsetSpec.LATEST);
   if (position === "end") return list(ends);
-  if (typeof position === "object") {
-    const found = await find(BigInt(position.getTime()));
-    return list(found.map((offset, i) => offset < 0n ? ends[i]! : offset));
-  }
-  return list(await find(OffsetSpec.EARLIEST)).map(({ topic, partition, offset: start }, i) => {
-    if (start <= position && position <= ends[i]!) return { topic, partition, offset: position };
-    const problem = `offset ${position} is outside the log of ${topic}-${partition}, which ` +
-      `starts at ${start} and ends at ${ends[i]}`;
-    const details = { errorCode: ErrorCode.OFFSET_OUT_OF_RANGE, topic, partition };
-    throw new ClientError(problem, { reason: "NO_OFFSET", offset: position, ...details });
+  const found = await find(BigInt(position.getTime()));
+  return list(found.map((offset, i) => offset < 0n ? ends[i]! : offset));
+}
+
+/** Returns the offsets, or throws if one is outside the log of its partition. */
+export async function checkOffsets(
+  caller: Caller,
+  offsets: readonly (LedPartition & ListedOffset)[],
+): Promise<ListedOffset[]> {
+  const ends = await findOffsets(caller, offsets, OffsetSpec.LATEST);
+  const starts = await findOffsets(caller, offsets, OffsetSpec.EARLIEST);
+  return offsets.map(({ topic, partition, offset }, i) => {
+    if (starts[i]! <= offset && offset <= ends[i]!) return { topic, partition, offset };
+    const problem = `offset ${offset} is outside the log of ${topic}-${partition}, which ` +
+      `starts at ${starts[i]} and ends at ${ends[i]}`;
+    const details = { errorCode: ErrorCode.OFFSET_OUT_OF_RANGE, topic, partition, offset };
+    throw new ClientError(problem, { reason: "NO_OFFSET", ...details });
   });
 }
 

@@ -47,12 +47,17 @@ export interface Admin extends AsyncDisposal, Pick<Client, "call"> {
   /** Returns the members and the lag of a group, or rejects with `GROUP_ID_NOT_FOUND`. */
   describeGroup(groupId: string): Promise<GroupDescription>;
   /**
-   * Commits the offsets that `listOffsets` returns for `to`, and returns them. The group must have
-   * no members, and is created if it does not exist.
+   * Sets the committed offsets of a consumer group or the start offsets of a share group, and returns
+   * them. The group must have no members. One that does not exist is created as a consumer group.
+   * Nothing is changed if an offset is outside its log.
    *
-   * @param target `partitions` defaults to all partitions of the topic.
+   * @param target A position in one topic, which stands for the offsets that `listOffsets` returns,
+   *   or an offset for each of any partitions.
    */
-  resetOffsets(groupId: string, target: OffsetReset): Promise<ListedOffset[]>;
+  resetOffsets(
+    groupId: string,
+    target: OffsetReset | readonly ListedOffset[],
+  ): Promise<ListedOffset[]>;
   /** Deletes groups and their committed offsets. They must have no members. */
   deleteGroups(groupIds: readonly string[]): Promise<void>;
   /** Returns every config of a resource by name, including those that have their default. */

@@ -37,7 +37,8 @@ export const ADVICE = {
   skipRecords: "To skip records, call seek().",
   seek: "Call seek() to continue.",
   seekOrReset: 'Call seek() to continue, or set autoOffsetReset to another value than "none".',
-  shareAssignor: "All members need a common assignor in partitionAssignmentStrategy.",
+  shareAssignor:
+    "All members need a common assignor in partitionAssignmentStrategy, and the group must not be a share group.",
   changeInstanceId: "Another running consumer has the same groupInstanceId.",
   removeInstanceId: "Remove groupInstanceId, or use Kafka 2.3 or later.",
   useClassicProtocol: 'Set groupProtocol to "classic", or use Kafka 4.0 or later.',

@@ -3,7 +3,7 @@ import { ErrorCode } from "kafka-wire";
 import { ListGroupsServer, ListOffsetsServer } from "kafka-wire/messages";
 import { describeGroups, hang, P0, P1, type Scenario, scenario } from "../consumer/harness.ts";
 import { runRelease } from "../producer/kit.ts";
-import { configure, connect } from "../share_consumer/kit.ts";
+import { configure, connect, readRest } from "../share_consumer/kit.ts";
 import { allowOnly, getError, OPEN_BY_DEFAULT } from "./kit.ts";
 
 const NINE = Array.from({ length: 9 }, (_, i) => `group-${i}`);
@@ -149,8 +149,6 @@ describe("describeGroup", () => {
       members: [{ clientId: "worker", topics: ["orders"], partitions: [P0, P1] }],
       offsets: [{ ...P0, committed: 1n, end: 5n, lag: 1n }, { ...P1, lag: undefined }],
     });
-    const error = await getError(admin.resetOffsets("g", { topic: "orders", to: "start" }));
-    expect(error.errorCode).toBe(ErrorCode.GROUP_ID_NOT_FOUND);
   });
 
   scenario("follows the coordinator and the leaders", async (site) => {
@@ -247,6 +245,67 @@ describe("resetOffsets", () => {
     site.cluster.injectFault({ kind: "error", api: "OffsetCommit", ...P1, errorCode });
     const error = await getError(admin.resetOffsets("g", { topic: "orders", to: "end" }));
     expect([error.succeeded, error.errors![0]!.partition]).toEqual([["orders-0"], 1]);
+  });
+
+  scenario(
+    "sets a different offset for each partition of several topics, or none",
+    async (site) => {
+      site.append(5);
+      site.append(2, 1);
+      const admin = await site.connectAdmin();
+      await admin.createTopics([{ name: "refunds" }]);
+      const refunds = { topic: "refunds", partition: 0, offset: 0n };
+      const offsets = [{ ...P1, offset: 1n }, refunds, { ...P0, offset: 4n }];
+      const error = await getError(
+        admin.resetOffsets("g", [offsets[0]!, { ...refunds, offset: 1n }]),
+      );
+      expect(error).toMatchObject({ reason: "NO_OFFSET", topic: "refunds", offset: 1n });
+      expect(await admin.resetOffsets("g", [])).toEqual([]);
+      expect(await admin.listGroups()).toEqual([]);
+
+      expect(await admin.resetOffsets("g", offsets)).toEqual(offsets);
+      expect((await admin.describeGroup("g")).offsets.map((it) => it.committed)).toEqual([
+        4n,
+        1n,
+        0n,
+      ]);
+
+      const errorCode = ErrorCode.OFFSET_METADATA_TOO_LARGE;
+      site.cluster.injectFault({ kind: "error", api: "OffsetCommit", ...P1, errorCode });
+      expect((await getError(admin.resetOffsets("g", offsets))).succeeded)
+        .toEqual(["orders-0", "refunds-0"]);
+    },
+  );
+
+  scenario(
+    "rejects a partition that is listed twice, and an offset that is a number",
+    async (site) => {
+      const admin = await site.connectAdmin();
+      await expect(admin.resetOffsets("g", [{ ...P0, offset: 0n }, { ...P0, offset: 1n }]))
+        .rejects.toThrow("without duplicates");
+      await expect(admin.resetOffsets("g", [{ ...P0, offset: 0 as never }])).rejects.toThrow(
+        "bigint",
+      );
+    },
+  );
+
+  scenario("moves a share group once its members have stopped", async (site) => {
+    const admin = await configure(site);
+    site.append(3);
+    const worker = await connect(site);
+    worker.read();
+    await site.sleep(3_000);
+    const error = await getError(admin.resetOffsets("g", { topic: "orders", to: "start" }));
+    expect(error.errorCode).toBe(ErrorCode.NON_EMPTY_GROUP);
+    expect(error.message).toContain("Stop its consumers first");
+    await worker.consumer.close();
+
+    await admin.resetOffsets("g", { topic: "orders", to: "start" });
+    expect(await readRest(site)).toEqual(["0#1", "1#1", "2#1"]);
+    await admin.resetOffsets("g", [{ ...P0, offset: 2n }]);
+    expect(await readRest(site)).toEqual(["2#1"]);
+    await admin.deleteGroups(["g"]);
+    expect(await admin.listGroups()).toEqual([]);
   });
 
   scenario("works after the topic has been recreated", async (site) => {

@@ -46,7 +46,8 @@ const SHELL_ADVICE: Record<typeof ADVICE[keyof typeof ADVICE], string> = {
   [ADVICE.skipRecords]: "To skip records, use --partition and --offset.",
   [ADVICE.seek]: "Use --partition and --offset to continue.",
   [ADVICE.seekOrReset]: "Use --partition and --offset to continue, or change auto.offset.reset.",
-  [ADVICE.shareAssignor]: "All members need a common assignor in partition.assignment.strategy.",
+  [ADVICE.shareAssignor]:
+    "All members need a common assignor in partition.assignment.strategy, and the group must not be a share group.",
   [ADVICE.changeInstanceId]: "Another running consumer has the same group.instance.id.",
   [ADVICE.removeInstanceId]: "Remove group.instance.id, or use Kafka 2.3 or later.",
   [ADVICE.useClassicProtocol]: "Set group.protocol to classic, or use Kafka 4.0 or later.",
