@@ -209,10 +209,18 @@ describeGuide("docs/guide/consuming.md", {
   },
 
   async "Process batches"(section) {
-    section.kafka.appendRecords("orders", ["1", "2"]);
+    section.kafka.appendRecords("orders", [0, 1].map((partition) => ({ partition, value: "7" })));
     const insertRows = createSpy();
-    await runUntil(section, () => expect(insertRows.calls).toEqual([[1, 2]]), { insertRows });
-    expect(section.getCommitted()).toBe(2n);
+    await runUntil(section, () => expect(insertRows.calls.flat()).toEqual([7, 7]), { insertRows });
+    expect([section.getCommitted(0), section.getCommitted(1)]).toEqual([1n, 1n]);
+  },
+
+  async "Decide when and what to commit"(section) {
+    const consumer = await section.connectConsumer({ groupId: "billing", enableAutoCommit: false });
+    await eventually(() => expect(consumer.status().state).toBe("running"));
+    await section.run({ consumer });
+    expect(section.kafka.offsets.get("billing", "orders", 0))
+      .toMatchObject({ offset: 42n, metadata: "flushed" });
   },
 
   async "Handle a record that fails"(section) {
@@ -253,6 +261,15 @@ describeGuide("docs/guide/consuming.md", {
     await eventually(() => expect(cache.load.calls).toEqual([partitions]));
     await section.consumers.at(-1)!.close();
     expect(cache.save.calls).toEqual([partitions]);
+
+    section.kafka.offsets.delete(({ partition }) => partition === 1);
+    section.kafka.appendRecords("orders", [{ partition: 1, timestamp: 0 }, { partition: 1 }]);
+    await section.run();
+    await eventually(() =>
+      expect(section.consumers.at(-1)!.assignment()).toMatchObject([{ position: 1n }, {
+        position: 1n,
+      }])
+    );
   },
 
   async "Read without a group"(section) {
@@ -418,6 +435,27 @@ describeGuide("docs/guide/work-queue.md", {
     await section.run({ sendEmail });
     expect(section.kafka.listDeliveries("emails", "orders")).toMatchObject([{ state: "accepted" }]);
     expect(section.lines).toEqual(["welcome"]);
+  },
+
+  async "Process batches"(section) {
+    const { kafka } = section;
+    const { bootstrapServers } = kafka;
+    const admin = await connectAdmin({ bootstrapServers });
+    await admin.alterConfigs({ group: "g" }, { "share.auto.offset.reset": "earliest" });
+    await admin.close();
+    kafka.appendRecords("orders", ["a", "b"]);
+    const consumer = await connectShareConsumer({
+      bootstrapServers,
+      groupId: "g",
+      topics: ["orders"],
+    });
+    const sendEmails = (texts: string[]) =>
+      section.lines.push(...texts) === 2 && void consumer.close();
+    await section.run({ consumer, sendEmails });
+    expect(kafka.listDeliveries("g", "orders").map(({ state }) => state)).toEqual([
+      "accepted",
+      "accepted",
+    ]);
   },
 
   async "Retry a record or give it up"(section) {

@@ -163,9 +163,7 @@ describe("onPartitionsAssigned", () => {
     let isFailing = true;
     t.on(OffsetFetchServer, (request, next) => {
       const response = next(request)!;
-      const first = response.groups![0]!.topics![0]!.partitions!.find((it) =>
-        it.partitionIndex === 0
-      );
+      const first = response.topics![0]!.partitions!.find((it) => it.partitionIndex === 0);
       if (isFailing && first) Object.assign(first, { errorCode, committedOffset: -1n });
       return response;
     });
@@ -174,18 +172,21 @@ describe("onPartitionsAssigned", () => {
 
   scenario("does not receive a partition until its offset can be read", async (t) => {
     t.append(6);
+    t.append(2, 1);
     t.setCommitted(5);
-    const heal = failFirstPartition(t, ErrorCode.UNKNOWN_SERVER_ERROR);
+    const heal = failFirstPartition(t, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
     const calls: string[] = [];
     const reader = await t.connect({ ...EAGER, ...seekIfNew(calls) });
     await expect(reader.read()).rejects.toMatchObject({ partition: 0 });
     heal();
-    reader.read();
+    // The next request may have failed already.
+    reader.read().catch(() => reader.read());
     await t.until(() => reader.records.length === 1);
     expect([calls, reader.offsets()]).toEqual([["1@undefined", "0@5"], [5]]);
   });
 
   scenario("finds no offset that a commit has taken from autoOffsetReset", async (t) => {
+    t.append(2, 0);
     t.append(4, 1);
     const heal = failFirstPartition(t, ErrorCode.UNSTABLE_OFFSET_COMMIT);
     const reader = await t.start({ ...MANUAL, autoOffsetReset: "latest", ...seekIfNew([]) });
