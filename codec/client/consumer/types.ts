@@ -6,7 +6,11 @@ import type { CloseOptions } from "../context/options.ts";
 import type { RecordBytes } from "../context/record_data.ts";
 import type { ClientStatus } from "../context/status.ts";
 
-/** A consumed record. Its bytes are views of a whole response, so copy those that you keep. */
+/**
+ * A consumed record. Its bytes are views of a whole response, so copy those that you keep.
+ *
+ * `JSON.stringify` and `console.log` give a short form for logs, from which it cannot be restored.
+ */
 export interface ConsumerRecord extends TopicPartition {
   /** The offset in the partition. */
   readonly offset: bigint;

@@ -5,6 +5,7 @@ import { formatPartition, type TopicPartition } from "../../cluster/partitions.t
 import { aTopicName } from "../../cluster/validate_input.ts";
 import { type RecordBytes, replaceHeaders } from "../../context/record_data.ts";
 import type { ConsumerRecord } from "../types.ts";
+import { previewRecord } from "./preview.ts";
 
 /**
  * Where records come from: a partition, between two seeks. A record that was delivered before a seek
@@ -160,6 +161,15 @@ export class FetchedRecord implements ConsumerRecord {
     validateOptions({ topic, headers }, { topic: required(aTopicName), headers: anObject() });
     const { key, value } = this;
     return { topic, key, value, headers: replaceHeaders(this.headers, headers) };
+  }
+
+  toJSON(): object {
+    return previewRecord(this);
+  }
+
+  static {
+    // `console.log` calls this in Node, Deno and Bun. `isolatedDeclarations` rejects it as a method.
+    Reflect.set(this.prototype, Symbol.for("nodejs.util.inspect.custom"), this.prototype.toJSON);
   }
 }
 

@@ -1,0 +1,49 @@
+// The short form in which a record appears in a log.
+
+import { isBytes } from "../../../protocol/wire/mod.ts";
+import type { ConsumerRecord } from "../types.ts";
+
+const MAX_TEXT_BYTES = 200;
+const MAX_BINARY_BYTES = 16;
+const MAX_HEADERS = 10;
+const MAX_HEADER_KEY_LENGTH = 50;
+
+/**
+ * The result has no `key`, `value` or `headers`. Code that takes it for a copy thus fails for every
+ * record, and not only for a long one. It has no header values, which often are credentials.
+ */
+export function previewRecord(record: ConsumerRecord): object {
+  const { topic, partition, offset, timestamp, deliveryCount, headers } = record;
+  const headerKeys = headers.slice(0, MAX_HEADERS).map(({ key }) =>
+    key.length > MAX_HEADER_KEY_LENGTH ? `${key.slice(0, MAX_HEADER_KEY_LENGTH)}…` : key
+  );
+  if (headers.length > MAX_HEADERS) headerKeys.push(`… (${headers.length} headers)`);
+  return {
+    topic,
+    partition,
+    offset: `${offset}`,
+    timestamp,
+    deliveryCount,
+    keyPreview: previewBytes(record.key),
+    valuePreview: previewBytes(record.value),
+    headerKeys,
+  };
+}
+
+function previewBytes(bytes: Uint8Array | null): unknown {
+  // A logger that redacts a field puts its own text there, or removes it.
+  if (!ArrayBuffer.isView(bytes)) return bytes;
+  if (!isBytes(bytes as unknown)) return "(transferred)";
+  const isCut = bytes.length > MAX_TEXT_BYTES;
+  const text = decodeText(bytes.subarray(0, MAX_TEXT_BYTES), isCut);
+  if (text !== undefined) return isCut ? `${text}… (${bytes.length} bytes)` : text;
+  const start = bytes.subarray(0, MAX_BINARY_BYTES);
+  const hex = Array.from(start, (byte) => byte.toString(16).padStart(2, "0")).join("");
+  return `0x${hex}${start.length < bytes.length ? "…" : ""} (${bytes.length} bytes)`;
+}
+
+/** Returns `undefined` unless the bytes are printable UTF-8. A cut can be inside a character. */
+function decodeText(bytes: Uint8Array, isCut: boolean): string | undefined {
+  const text = new TextDecoder().decode(bytes, { stream: isCut });
+  return /(?![\t\n\r])[\p{Cc}\ufffd]/u.test(text) ? undefined : text;
+}
