@@ -187,6 +187,7 @@ export function resolveClientOptions<
   table: OptionTable<Settings>,
   findConflicts?: FindConflicts<NoInfer<Settings>, Options>,
 ): Settings {
+  checkGlobals();
   return resolveOptions(options, table, (settings, given) => [
     ...findConflicts?.(settings, given) ?? [],
     ...findConnectionConflicts(toMachineOptions(settings, SHARED_OPTIONS), given),
@@ -220,4 +221,15 @@ export function toMachineOptions<Options>(
     ...(!secure && { tls: "with-open" }),
   };
   return pickOptions({ ...settings, tls: settings.tls !== false, transport }, table);
+}
+
+/** Without this, a missing global would show as a failure of the dialer, and be retried. */
+function checkGlobals(): void {
+  const missing = ["AbortController", "performance", "ReadableStream", "WritableStream"]
+    .filter((name) => !Reflect.get(globalThis, name));
+  if (missing.length === 0) return;
+  throw new Error(
+    `Cannot connect: this environment lacks the globals ${missing.join(", ")}. ` +
+      'In Jest, use version 28 or later, with testEnvironment: "node".',
+  );
 }

@@ -1,0 +1,12 @@
+import { expect, it, onTestFinished } from "vitest";
+import { connectCluster, connectProducer } from "kafka-wire";
+
+it("connecting names a global that an old Jest hides, even with retryConnect", async () => {
+  const { ReadableStream } = globalThis;
+  Object.assign(globalThis, { ReadableStream: undefined });
+  onTestFinished(() => void Object.assign(globalThis, { ReadableStream }));
+  for (const connect of [connectCluster, connectProducer]) {
+    await expect(connect({ bootstrapServers: "127.0.0.1:1", retryConnect: true }))
+      .rejects.toThrow(/lacks the globals ReadableStream\. In Jest, use version 28/);
+  }
+});
