@@ -13,6 +13,7 @@ import {
   type ShareConsumer,
   type ShareConsumerOptions,
 } from "../../mod.ts";
+import { receiveRepeats } from "../../codec/client/cluster_client/repeated_events.ts";
 import { connectWithLimits as connectConsumer } from "../../codec/client/consumer/consumer.ts";
 import type { Limits } from "../../codec/client/consumer/shared/memory_budget.ts";
 import { connectWithLimits as connectShareConsumer } from "../../codec/client/share_consumer/share_consumer.ts";
@@ -96,7 +97,8 @@ export class Deployment {
       dialer: network.dial,
       clock: network.clientClock,
       seed,
-      onEvent: (event) => events.push(event),
+      // Tests count the attempts of a client by its events.
+      onEvent: receiveRepeats((event: ClientEvent) => events.push(event)),
     });
     this.events.set(client, events);
     this.networks.set(client, network);

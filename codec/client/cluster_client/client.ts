@@ -12,8 +12,9 @@ import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { AbortListeners } from "./abort_listeners.ts";
 import { BootstrapFailures } from "./bootstrap_failures.ts";
 import { createCallCommand, estimateSize } from "./call_command.ts";
-import { createEmitter, type MachineEvent, type NewEvent, toClientEvent } from "./events.ts";
+import { type MachineEvent, type NewEvent, toClientEvent } from "./events.ts";
 import type { CallOptions, ClientSettings } from "./options.ts";
+import { createLimitedEmitter, findAttemptKey, type LimitedEmitter } from "./repeated_events.ts";
 import { describeStall, StallMonitor } from "./stall_monitor.ts";
 
 /** Supports `await using`, if the compiler's libraries declare `Symbol.asyncDispose`. */
@@ -121,6 +122,7 @@ export class BaseClient {
   readonly machine: Omit<Cluster, "handle" | "step" | "poll">;
   protected readonly driver: Driver<ClusterInput, MachineEvent>;
   readonly #settings: ClientSettings;
+  readonly #emitter: LimitedEmitter;
   readonly #isOtherRequest = trackRequest();
   readonly #observers = new Set<(event: MachineEvent) => void>();
   readonly #operations = new Map<number, Operation>();
@@ -132,7 +134,8 @@ export class BaseClient {
   #pendingBytes = 0;
 
   constructor(machine: Cluster, settings: ClientSettings) {
-    this.emit = createEmitter(settings);
+    this.#emitter = createLimitedEmitter(settings);
+    this.emit = this.#emitter.emit;
     this.stalls = new StallMonitor(settings.clock, this.emit);
     this.#settings = settings;
     this.machine = machine;
@@ -237,6 +240,7 @@ export class BaseClient {
       return Promise.reject(error);
     }
     this.stalls.close();
+    this.#emitter.close();
     this.#closing ??= new Promise<void>((resolve) => this.#onMachineClosed = resolve)
       .then(() => this.driver.waitForTransports());
     const timeoutMs = Math.min(options.drainTimeoutMs ?? 0, MAX_TIMEOUT_MS);
@@ -328,7 +332,7 @@ export class BaseClient {
       }
     }
     const clientEvent = toClientEvent(event, this.#settings.clock.nowMs());
-    if (clientEvent) this.emit(clientEvent);
+    if (clientEvent) this.#emitter.emit(clientEvent, findAttemptKey(event));
     for (const observer of this.#observers) void Promise.resolve(event).then(observer);
     const failure = this.#connecting?.failures.handleEvent(event);
     if (failure) this.#abort([this.#connecting!.id], failure);

@@ -17,6 +17,11 @@ export type ClientEvent =
     readonly level: "debug" | "info" | "warn" | "error";
     /** One line for a log, without secrets. Its wording can change, so branch on `type`. */
     readonly message: string;
+    /**
+     * Set if this event stands for that many similar ones, of which it is the latest. A failure that
+     * repeats is reported at once, and then once a minute. A change of state is always reported.
+     */
+    readonly repeats?: number;
   }
   & (
     /** A connection is ready. `nodeId` is `null` for a bootstrap server. */
@@ -96,19 +101,20 @@ export const REMINDER_MS = 60_000;
  */
 export function createEmitter(
   { onEvent, clock }: { readonly onEvent?: (event: ClientEvent) => unknown; readonly clock: Clock },
-): (event: NewEvent) => void {
+): (event: NewEvent, repeats?: number) => void {
   const printedMs = new Map<string, number>();
   const print = (subject: string, message: string) => {
     if (clock.nowMs() < (printedMs.get(subject) ?? -Infinity) + REMINDER_MS) return;
     printedMs.set(subject, clock.nowMs());
     console.warn(`kafka-wire: ${message}`);
   };
-  return (event) => {
-    const message = "error" in event ? event.error.message : escapeControls(event.message);
+  return (event, repeats) => {
+    let message = "error" in event ? event.error.message : escapeControls(event.message);
+    if (repeats) message += ` (Repeated ${repeats === 1 ? "once" : `${repeats} times`}.)`;
     if (onEvent) {
-      Promise.resolve({ ...event, message }).then(onEvent).catch((error) =>
-        print("onEvent", `The onEvent listener has failed: ${getMessage(error)}`)
-      );
+      Promise.resolve({ ...event, message, ...repeats && { repeats } }).then(onEvent).catch((
+        error,
+      ) => print("onEvent", `The onEvent listener has failed: ${getMessage(error)}`));
     } else if (event.level === "warn" || event.level === "error") {
       print("topic" in event ? `${event.type} ${formatPartition(event)}` : event.type, message);
     }

@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { ClientEvent } from "kafka-wire";
+import { receiveRepeats } from "../../../codec/client/cluster_client/repeated_events.ts";
 import { captureWarnings } from "../../support/warnings.ts";
+import { ONE_BROKER, Scenario } from "../consumer/harness.ts";
 import {
   ClusterWorld,
   connected,
@@ -80,6 +82,70 @@ describe("onEvent", () => {
     expect(summarize(others)).toEqual(["warn stalled", "warn stalled", "info recovered"]);
     expect(others[0]!.message).toMatch(/^Cannot connect .* 10 s.*b1:9091.*Check that the broker/);
     await world.end();
+  });
+});
+
+describe("a failure that repeats", () => {
+  const count = (events: readonly ClientEvent[]) =>
+    events.reduce((sum, { repeats = 1 }) => sum + repeats, 0);
+
+  /** Returns the events of a consumer whose brokers are down for a while. */
+  async function runOutage(outageMs: number, wrap: typeof receiveRepeats): Promise<ClientEvent[]> {
+    const events: ClientEvent[] = [];
+    await new Scenario(ONE_BROKER).run(async (t) => {
+      const onEvent = wrap((event: ClientEvent) => events.push(event));
+      const reader = await t.start({ groupId: "g", onEvent });
+      await t.until(() => reader.owned.length === 2);
+      const repairs = t.cluster.brokers.map((it) =>
+        it.injectFault({ kind: "refuse", times: Infinity })
+      );
+      for (const socket of reader.network.listOpenSockets()) socket.cut("ECONNRESET");
+      await t.sleep(outageMs);
+      for (const repair of repairs) repair();
+      t.append(1);
+      await t.until(() => reader.records.length === 1);
+      await t.sleep(1_000);
+    });
+    return events;
+  }
+
+  it("is reported once a minute with its count, and every change of state at once", async () => {
+    const all = await runOutage(65_000, receiveRepeats);
+    const limited = await runOutage(65_000, (listener) => listener);
+    expect(limited.length).toBeLessThan(all.length / 2);
+    expect(count(limited)).toBe(all.length);
+    const isRefusal = (it: ClientEvent) => "reason" in it && it.reason === "CONNECT_REFUSED";
+    const listChanges = (events: ClientEvent[]) =>
+      events.filter((it) => !isRefusal(it) && !["retrying", "commitFailed"].includes(it.type));
+    expect(listChanges(limited)).toEqual(listChanges(all));
+    const summary = limited.find(({ repeats = 0 }) => repeats > 1)!;
+    expect(summary.message).toContain(`(Repeated ${summary.repeats} times.)`);
+  });
+
+  it("is not reported after the connection that has ended it", async () => {
+    const events: ClientEvent[] = [];
+    const world = new ClusterWorld();
+    world.clock.schedule(20_000, refuseAll(world));
+    await world.begin({ onEvent: (event) => events.push(event), retryConnect: true });
+    await world.clock.advance(120_000);
+    await world.end();
+    const index = events.findIndex(({ type }) => type === "connected");
+    expect(events[index - 1]!.repeats).toBeGreaterThan(1);
+    expect(events.slice(index).filter(({ repeats }) => repeats)).toEqual([]);
+  });
+
+  it("has its count reported on close, which leaves no timer", async () => {
+    const events: ClientEvent[] = [];
+    const world = new ClusterWorld();
+    refuseAll(world);
+    const controller = new AbortController();
+    world.clock.schedule(9_000, () => controller.abort());
+    const onEvent = (event: ClientEvent) => events.push(event);
+    await world.failure(
+      world.connecting({ onEvent, retryConnect: true, signal: controller.signal }),
+    );
+    expect(count(events)).toBeGreaterThan(events.length);
+    expectNothingLeft(world);
   });
 });
 

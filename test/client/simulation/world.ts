@@ -1,6 +1,7 @@
 // The cluster, the client processes and the history of one run.
 
 import { decodeFinishedOffsets } from "../../../codec/client/consumer/group/finished_offsets.ts";
+import { receiveRepeats } from "../../../codec/client/cluster_client/repeated_events.ts";
 import { isTransient } from "../../../codec/client/errors/client_error.ts";
 import {
   ClientError,
@@ -456,7 +457,7 @@ export class Process {
       clientId: this.name,
       dialer: this.network.dial,
       clock: { nowMs: this.#nowMs, schedule: this.#schedule },
-      onEvent: (event) => this.#handleEvent(event),
+      onEvent: receiveRepeats((event: ClientEvent) => this.#handleEvent(event)),
       seed: world.random.uint32(),
       requestTimeoutMs: world.random.one([2_000, 5_000, 30_000]),
       enableDynamicConfig: world.random.chance(10) && "auto",

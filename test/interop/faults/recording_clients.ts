@@ -10,6 +10,7 @@ import {
   type ConsumerRecord,
   type RecordMetadata,
 } from "../../../mod.ts";
+import { receiveRepeats } from "../../../codec/client/cluster_client/repeated_events.ts";
 import type { Observation, Partition } from "../../client/history/history.ts";
 import type { Note, Workload } from "./workloads.ts";
 
@@ -180,10 +181,10 @@ async function copy(
 }
 
 function recordErrors({ record }: Context, client: string): (event: ClientEvent) => void {
-  return ({ type, message }) => {
+  return receiveRepeats(({ type, message }: ClientEvent) => {
     if (type !== "retrying" && type !== "commitFailed") return;
     record({ type: "note", client, what: type, message });
-  };
+  });
 }
 
 function recordResult(

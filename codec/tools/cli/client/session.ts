@@ -1,4 +1,5 @@
 import type { ClientEvent } from "../../../client/cluster_client/events.ts";
+import { receiveRepeats } from "../../../client/cluster_client/repeated_events.ts";
 import type { ClusterClientOptions } from "../../../client/cluster_client/cluster_client.ts";
 import { type Clock, systemClock } from "../../../client/driver/clock.ts";
 import { CliError } from "../errors.ts";
@@ -101,7 +102,7 @@ export class Session {
   }
 
   /** Prints the warnings of a client, and the other events that a user should see. */
-  readonly handleEvent = (event: ClientEvent): void => {
+  readonly handleEvent = receiveRepeats((event: ClientEvent): void => {
     const { type, level } = event;
     const message = "error" in event ? describeError(event.error) : event.message;
     this.#hasConnected ||= type === "connected";
@@ -114,5 +115,5 @@ export class Session {
     if (level === "debug" || level === "info" && !isNotable) return;
     const mayRepeat = type === "lost" || type === "commitFailed";
     this.#output.printError(mayRepeat ? `${message} Records may be printed again.` : message);
-  };
+  });
 }

@@ -2,6 +2,7 @@ import type { ConsumerOptions } from "../../../client/consumer/options.ts";
 import type { ConsumerRecord, PartitionProgress } from "../../../client/consumer/types.ts";
 import { formatPartition } from "../../../client/cluster/partitions.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
+import { receiveRepeats } from "../../../client/cluster_client/repeated_events.ts";
 import { CliError } from "../errors.ts";
 import { isWhole, type Line } from "../output.ts";
 import type { Session } from "./session.ts";
@@ -48,11 +49,11 @@ export async function readTail(
           if (offset > 0n) partial.set(formatPartition(partition), partition);
         }
       },
-      onEvent(event) {
+      onEvent: receiveRepeats((event) => {
         // Retention has deleted the older records, so the consumer continues at the start.
         if (event.type === "offsetReset") partial.delete(formatPartition(event));
         else session.handleEvent(event);
-      },
+      }),
     }, (batch) => {
       for (const [key, records] of groupBy(batch, formatPartition)) {
         for (const record of records.slice(-count)) tails.add(key, format(record));
