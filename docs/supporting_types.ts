@@ -73,3 +73,5 @@ export type { FakeAction } from "../codec/testing/faults/faults.ts";
 export type { CommittedOffset } from "../codec/testing/groups/offset_store.ts";
 export type { StableGroupOptions } from "../codec/testing/groups/wait_for_stable_group.ts";
 export type { FakeNodeOptions } from "../codec/testing/node_options.ts";
+export type { MetricClass, MetricsRegistry } from "../codec/telemetry/metrics.ts";
+export type { Span, SpanAttributes } from "../codec/telemetry/tracing.ts";

@@ -5,6 +5,7 @@ import { findBuiltin } from "./builtins.ts";
 interface Channel {
   /** It is a method in Workers that have an older compatibility date. */
   readonly hasSubscribers: boolean | (() => boolean);
+  subscribe(subscriber: (message: never) => void): void;
 }
 
 type EventName = "start" | "end" | "asyncStart" | "asyncEnd" | "error";

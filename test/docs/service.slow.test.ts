@@ -66,7 +66,9 @@ it("the service waits for Kafka, retries, gives up, reports and shuts down", asy
   expect(charges.filter((it) => it !== "slow")).toEqual(["flaky", "flaky", "next"]);
   expect(await kafka.readRecords("orders-dead")).toMatchObject([{ key: "b", value: "not JSON" }]);
   expect(await probe()).toEqual([200, 200]);
-  expect(await (await get("/metrics")).text()).toMatch(/^kafka_consumer_record_retries_total 1$/m);
+  expect(await (await get("/metrics")).text()).toMatch(
+    /^kafka_consumer_record_retries_total{.*} 1$/m,
+  );
 
   service.signal("SIGTERM");
   await eventually(async () => expect(await probe()).toEqual([503, 200]));

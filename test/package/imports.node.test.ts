@@ -13,6 +13,7 @@ const ALLOWED: Record<string, readonly string[]> = {
   analysis: ["platform", "protocol", "capture"],
   check: ["platform", "protocol", "client", "capture", "analysis"],
   proxy: ["platform", "protocol", "client"],
+  telemetry: ["platform", "protocol", "client"],
   testing: ["platform", "protocol", "client", "proposals"],
   "mod.ts": ["platform", "protocol", "client"],
 };

@@ -2,10 +2,15 @@ import { execFile } from "node:child_process";
 import { cpSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import process from "node:process";
 import { TARBALL } from "./pack.ts";
 
 /** The packages that `npm ci --prefix test/package/toolchains` installs. */
 export const TOOLCHAINS: string = resolve("test/package/toolchains/node_modules");
+
+const architecture = process.arch === "arm64" ? "aarch64" : process.arch;
+/** Without its install script, the `bun` package does not link the binary of this platform. */
+export const BUN: string = `${TOOLCHAINS}/@oven/bun-${process.platform}-${architecture}/bin/bun`;
 
 /** A new project outside the repository, with the packed package and the files in `application`. */
 export class Project {

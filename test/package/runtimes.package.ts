@@ -12,7 +12,7 @@ import { toHex } from "../support/hex.ts";
 import { normalizeJson } from "../support/json_text.ts";
 import { Program } from "../support/program.ts";
 import { createPage, openPage } from "./browser.ts";
-import { Project, TOOLCHAINS } from "./project.ts";
+import { BUN, Project, TOOLCHAINS } from "./project.ts";
 
 const EXPECTED = {
   vectors: 9_724,
@@ -84,10 +84,7 @@ describe("the installed package", () => {
   });
 
   it("works on Bun", async () => {
-    // Without its install script, the `bun` package does not link the binary of this platform.
-    const architecture = process.arch === "arm64" ? "aarch64" : process.arch;
-    const bun = `${TOOLCHAINS}/@oven/bun-${process.platform}-${architecture}/bin/bun`;
-    expect(await runServer(bun)).toEqual(EXPECTED);
+    expect(await runServer(BUN)).toEqual(EXPECTED);
   });
 
   for (const hasNodeCompat of [false, true]) {

@@ -32,6 +32,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["webSocketDialer, workersDialer", "kafka-wire/client", 2_400],
   ["followConfig", "kafka-wire/dynamic-config", 14_000],
   ["canaryPartitioner", "kafka-wire/pods", 2_450],
+  ["enableTracing, registerMetrics", "kafka-wire/telemetry", 5_400],
 ];
 
 /** Returns the code of a bundle, and the source files that contribute to it. */
@@ -62,6 +63,12 @@ describe("a bundle", () => {
       expect(gzipSync(text, { level: 9 }).length).toBeLessThanOrEqual(maxBytes);
     });
   }
+
+  it("of all clients contains no code of kafka-wire/telemetry", async () => {
+    const names = "connectProducer, connectConsumer, connectShareConsumer, connectAdmin";
+    const { files } = await bundle(names, "kafka-wire");
+    expect(files.filter((file) => file.includes("codec/telemetry/"))).toEqual([]);
+  });
 
   const CLIENTS: [names: string, folders: string[]][] = [
     ["connectBroker, connectCluster, throwOnError", []],

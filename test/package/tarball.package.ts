@@ -1,13 +1,13 @@
 // Checks what the package contains, and that Node, TypeScript and Jest resolve it.
 
 import { buildSync } from "esbuild";
-import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { TARBALL } from "./pack.ts";
-import { Project, TOOLCHAINS } from "./project.ts";
+import { BUN, Project, TOOLCHAINS } from "./project.ts";
 
 const project = await Project.create();
 
@@ -136,6 +136,27 @@ describe("an application in TypeScript", () => {
     const options = "--strict --target es2022 --lib es2022,esnext.disposable,dom --module nodenext";
     for (const tsc of [tsc5, tsc6]) await project.run(tsc, ...options.split(" "), "disposal.ts");
     expect(await project.run("node", "disposal.js")).toBe("paid\n");
+  });
+
+  it("passes OpenTelemetry and prom-client to kafka-wire/telemetry, and logs a record", async () => {
+    for (const name of ["@opentelemetry", "prom-client"]) {
+      symlinkSync(resolve("node_modules", name), `${project.folder}/node_modules/${name}`);
+    }
+    cpSync(`${project.folder}/telemetry.ts`, `${project.folder}/telemetry.cts`);
+    const options = `--strict --skipLibCheck ${DOM} --module node16`.split(" ");
+    await project.run(tsc5, ...options, "telemetry.ts", "telemetry.cts");
+    const commands = [
+      ["node", "telemetry.js"],
+      ["node", "--no-experimental-require-module", "telemetry.cjs"],
+      ["deno", "run", "-A", "telemetry.js"],
+      [BUN, "telemetry.js"],
+    ];
+    for (const [command, ...args] of commands) {
+      const output = await project.run(command!, ...args);
+      expect(output).toMatch(/valuePreview: .*paid/);
+      expect(output).toContain("\nsend orders,process orders\n");
+      expect(output).toContain('kafka_producer_records_sent_total{client_id="kafka-wire"} 1');
+    }
   });
 
   it("type-checks on Deno", async () => {

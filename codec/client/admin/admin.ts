@@ -49,7 +49,7 @@ type Steps<Result> = (operation: Operation) => Promise<Result>;
  */
 export async function connectAdmin(options: AdminOptions): Promise<Admin> {
   const settings = resolveClientOptions(options, CONTEXT_OPTIONS);
-  return await Context.open(settings, (context) => Promise.resolve(createAdmin(context)));
+  return await Context.open("admin", settings, (context) => Promise.resolve(createAdmin(context)));
 }
 
 /** Validates the arguments of each method, and runs its steps as one operation. */

@@ -120,7 +120,7 @@ export async function connectWithLimits(
   limits: Partial<Limits>,
 ): Promise<Consumer> {
   const settings = resolveClientOptions(options, CONSUMER_OPTIONS, findConsumerConflicts);
-  return await Context.open(settings, async (context: ConsumerContext) => {
+  return await Context.open("consumer", settings, async (context: ConsumerContext) => {
     const { groupId, groupProtocol } = settings;
     if (groupId !== undefined) {
       await context.retryConnect(() => MEMBERSHIPS[groupProtocol].checkSupport(context));

@@ -12,6 +12,7 @@ import { exponentialBackoff } from "../machine/backoff.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { Random } from "../machine/random.ts";
 import { ClusterWatcher } from "./cluster_watcher.ts";
+import { addOpenClient, type ClientKind, type MetricsSource } from "./open_clients.ts";
 import type { ContextSettings } from "./options.ts";
 import type { ClientStatus, Wait, Work } from "./status.ts";
 import { Tasks } from "./tasks.ts";
@@ -47,15 +48,17 @@ export class Context<Settings extends ContextSettings> {
   };
   readonly #resultListeners: ResultListener[] = [];
   readonly #isOtherRequest = trackRequest();
+  #removeFromOpenClients = () => {};
 
   /**
    * Connects to the cluster and passes the context to `start`, which creates the client. Closes the
    * context if that fails or the signal is aborted meanwhile.
    */
   static async open<
-    Settings extends ContextSettings,
-    Client extends { close(): Promise<void> },
+    Settings extends ContextSettings & { readonly groupId?: string | undefined },
+    Client extends Partial<MetricsSource> & { close(): Promise<void> },
   >(
+    kind: ClientKind,
     settings: Settings,
     start: (context: Context<Settings>) => Promise<Client>,
   ): Promise<Client & AsyncDisposal> {
@@ -74,6 +77,11 @@ export class Context<Settings extends ContextSettings> {
       if (!signal?.aborted) throw error;
       const problem = "the signal was aborted";
       throw createFailureError("connect", { reason: "ABORTED", problem, cause: signal.reason });
+    }
+    if (!context.tasks.isClosed) {
+      const { clientId, groupId } = settings;
+      const source = kind === "admin" ? context.#toMetricsSource() : client as MetricsSource;
+      context.#removeFromOpenClients = addOpenClient({ kind, clientId, groupId, source });
     }
     return makeDisposable(client);
   }
@@ -208,6 +216,14 @@ export class Context<Settings extends ContextSettings> {
   /** Ends all waits and calls, and closes the connections. */
   async close(): Promise<void> {
     this.tasks.close();
-    await this.client.close();
+    await this.client.close().finally(this.#removeFromOpenClients);
+  }
+
+  /** Stands in for the admin client, which has no `metrics` or `status`. */
+  #toMetricsSource(): MetricsSource {
+    return {
+      metrics: () => this.client.requestMetrics,
+      status: () => this.getStatus(this.tasks.isClosed ? "closed" : "running", Infinity),
+    };
   }
 }

@@ -212,7 +212,8 @@ export class Accumulator implements QueueOwner {
     if (!channel || !hasSubscribers(channel)) {
       return this.#add(input, checkOpen, resolve, reject, isAdmitted);
     }
-    const trace: SendTrace = { record: Object(input), headers: {} };
+    const { clientId } = this.context.settings;
+    const trace: SendTrace = { record: Object(input), clientId, headers: {} };
     // The caller does not get the promise of `tracePromise`, which could settle after `flush`.
     const run = () =>
       new Promise<RecordMetadata>((resolveTrace, rejectTrace) => {

@@ -87,7 +87,7 @@ export async function connectProducer(options: ProducerOptions): Promise<Produce
     options,
   );
   const compression = selectCompression(settings);
-  return await Context.open(settings, async (context: ProducerContext) => {
+  return await Context.open("producer", settings, async (context: ProducerContext) => {
     const producer = new ProducerImpl(context, compression);
     await context.retryConnect(() => producer.start());
     return producer;

@@ -68,6 +68,8 @@ export interface WrittenPartition {
 export interface SendTrace {
   /** The caller's record, which has not been validated yet. Do not modify it. */
   readonly record: ProducerRecord;
+  /** The producer's `clientId`. */
+  readonly clientId: string | null;
   /** A subscriber to `start` can add headers here. They replace the record's with the same key. */
   readonly headers: { [key: string]: RecordData | undefined };
   /** Where the record was written, from the `asyncStart` event on. */

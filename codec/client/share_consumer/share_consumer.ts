@@ -74,7 +74,7 @@ export async function connectWithLimits(
   limits: Partial<Limits>,
 ): Promise<ShareConsumer> {
   const settings = resolveClientOptions(options, SHARE_CONSUMER_OPTIONS);
-  return await Context.open(settings, async (context: ShareContext) => {
+  return await Context.open("share_consumer", settings, async (context: ShareContext) => {
     await context.retryConnect(() => ShareMembership.checkSupport(context));
     limitDisconnects(context);
     const subscription = new Subscription(context);

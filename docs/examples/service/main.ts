@@ -4,9 +4,12 @@ import { createServer } from "node:http";
 import process from "node:process";
 import { connectConsumer, connectProducer } from "kafka-wire";
 import type { Consumer, ConsumerRecord, Producer } from "kafka-wire";
-import { register } from "prom-client";
-import { registerLag, registerMetrics } from "./metrics.ts";
-import "./tracing.ts";
+import { enableTracing, registerMetrics } from "kafka-wire/telemetry";
+import * as otel from "@opentelemetry/api";
+import * as prometheus from "prom-client";
+
+enableTracing(otel);
+registerMetrics(prometheus);
 
 const { KAFKA_BROKERS = "localhost:9092", PORT = "8080", BILLING_URL } = process.env;
 if (!BILLING_URL) throw new Error("Set BILLING_URL.");
@@ -27,6 +30,7 @@ const server = createServer(async ({ url }, response) => {
     reply(!!clients && statuses.every(({ state }) => state === "running" || state === "joining"));
   } else if (url === "/live") reply(statuses.every((it) => it.oldestRecordAgeMs < 240_000));
   else if (url === "/metrics") {
+    const { register } = prometheus;
     response.setHeader("content-type", register.contentType).end(await register.metrics());
   } else response.writeHead(404).end();
 }).listen(Number(PORT));
@@ -40,9 +44,6 @@ const options = { bootstrapServers: KAFKA_BROKERS, retryConnect: true, onEvent: 
 const producer = await connectProducer({ ...options, allowAutoCreateTopics: false });
 const consumer = await connectConsumer({ ...options, groupId: "billing", topics: ["orders"] });
 clients = { producer, consumer };
-registerMetrics("producer", producer);
-registerMetrics("consumer", consumer);
-registerLag(consumer);
 
 async function bill(record: ConsumerRecord): Promise<void> {
   const response = await fetch(BILLING_URL!, {
