@@ -213,6 +213,15 @@ describe("the properties of producers and consumers", () => {
     expect(read("client.rack=eu-west-1a")).toEqual({ clientRack: "eu-west-1a" });
   });
 
+  it("cap versions and turn off checksums", () => {
+    expect(read("max.api.versions=JoinGroup:5, Fetch : 11", "check.crcs=false"))
+      .toMatchObject({ maxApiVersions: { JoinGroup: 5, Fetch: 11 }, checkCrcs: false });
+    expect(read("max.api.versions=")).toMatchObject({ maxApiVersions: {} });
+    expect(() => read("max.api.versions=JoinGroup=5")).toThrow("a list such as JoinGroup:5");
+    expect(() => read("max.api.versions=JoinGruop:5"))
+      .toThrow('Did you mean "max.api.versions.JoinGroup"?');
+  });
+
   it("name assignors as Java or librdkafka does", () => {
     const list = `${JAVA}.CooperativeStickyAssignor, roundrobin,${JAVA}.RangeAssignor`;
     expect(read(`partition.assignment.strategy=${list}`).partitionAssignmentStrategy)

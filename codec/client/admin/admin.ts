@@ -16,6 +16,7 @@ import { quote } from "../../protocol/wire/escape.ts";
 import { formatPartition } from "../cluster/partitions.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
+import { checkVersionCaps } from "../cluster_client/version_caps.ts";
 import { aPosition } from "../consumer/options.ts";
 import { Context } from "../context/context.ts";
 import { CONTEXT_OPTIONS, type ContextSettings } from "../context/options.ts";
@@ -49,6 +50,8 @@ type Steps<Result> = (operation: Operation) => Promise<Result>;
  */
 export async function connectAdmin(options: AdminOptions): Promise<Admin> {
   const settings = resolveClientOptions(options, CONTEXT_OPTIONS);
+  // Version 0 of these means the offsets in ZooKeeper, and of ListOffsets, those of log segments.
+  checkVersionCaps(settings, "manage offsets", { ListOffsets: 1, OffsetCommit: 1, OffsetFetch: 1 });
   return await Context.open("admin", settings, (context) => Promise.resolve(createAdmin(context)));
 }
 

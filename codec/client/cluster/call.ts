@@ -43,6 +43,7 @@ export class Call<Kind extends Command = Command> {
   /** A copy of the command's message if topic IDs were added. */
   sentMessage: unknown;
   sentVersion = -1;
+  sentSize = 0;
   nodeId: number | undefined;
   lastFailure: RequestFailureReason | undefined;
   errorCode: number | undefined;

@@ -9,6 +9,7 @@
 //   ConnectionPool    one `Connection` machine per node, plus one per coordinator node
 //   NodeSelector      the least loaded of several nodes
 //   RedirectMonitor   warnings about redirect rules that send requests to the wrong broker
+//   DropMonitor       warnings about API versions that a broker cannot handle
 //   RequestQueue      the pending calls, grouped by what each waits for
 //   Dispatcher        routes, sends, retries and ends calls
 //   MetadataUpdater   sends metadata requests, applies the responses, and rebootstraps
@@ -24,8 +25,14 @@
 
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { throwOnErrors } from "../../protocol/options/validate.ts";
+import { DecodeError } from "../../protocol/wire/mod.ts";
 import { LENIENT_DECODING } from "../connection/calls.ts";
-import type { ConnectionEffect, ResponseEvent, VersionTable } from "../connection/effects.ts";
+import type {
+  ConnectionEffect,
+  RequestFailureReason,
+  ResponseEvent,
+  VersionTable,
+} from "../connection/effects.ts";
 import { isRetriable, isRoutine } from "../connection/failure.ts";
 import type { Disconnected } from "../connection/rejected_logins.ts";
 import { findConnectionConflicts, type NodeOptions } from "../connection/options.ts";
@@ -35,6 +42,7 @@ import type { CommandResult, Machine } from "../machine/machine.ts";
 import type { Command, RequestCall } from "./call.ts";
 import { ConnectionPool } from "./connection_pool.ts";
 import { Dispatcher } from "./dispatcher.ts";
+import { DropMonitor } from "./drop_monitor.ts";
 import type { ClusterEffect } from "./effects.ts";
 import { ClusterEngine, type Timer, TIMERS } from "./engine.ts";
 import { collectErrorCodes, getThrottleMs, isStaleMetadataError } from "./error_codes.ts";
@@ -92,6 +100,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   readonly #schedule: RefreshSchedule;
   readonly #pool: ConnectionPool;
   readonly #redirects: RedirectMonitor;
+  readonly #drops: DropMonitor;
   readonly #dispatcher: Dispatcher;
   readonly #updater: MetadataUpdater;
   #state: "open" | "draining" | "closed" = "open";
@@ -119,7 +128,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const pool = this.#pool = new ConnectionPool(engine, cache, health);
     const redirects = this.#redirects = new RedirectMonitor(engine, cache, pool);
     const selector = new NodeSelector(engine, pool, health);
-    const parts = { settings, engine, queue, cache, schedule, pool, health, selector };
+    const drops = this.#drops = new DropMonitor(engine);
+    const parts = { settings, engine, queue, cache, schedule, pool, health, selector, drops };
     this.#dispatcher = new Dispatcher(parts);
     this.#updater = new MetadataUpdater(parts, redirects, this.#dispatcher);
   }
@@ -344,7 +354,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         return this.#dispatcher.handleFlushed(this.#queue.takeRequest(effect.id)!);
       case "requestFailed": {
         const call = this.#queue.takeRequest(effect.id);
-        if (!call) return this.#updater.handleRequestFailure(effect.id);
+        if (!call) return this.#updater.handleRequestFailure(connection, effect);
+        this.#recordFailure(connection, call, effect.reason);
         return this.#dispatcher.handleRequestFailure(call, effect, this.#state === "closed");
       }
       case "hint":
@@ -388,8 +399,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       throttleMs = getThrottleMs(api, event.apiVersion, response);
       errorCodes = collectErrorCodes(response);
     } catch (error) {
+      if (error instanceof DecodeError) this.#recordFailure(connection, call, "DECODE");
       return this.#dispatcher.handleDecodeError(call, error);
     }
+    this.#drops.recordResponse(connection, api.key);
     if (throttleMs > 0) connection.handle({ type: "throttle", throttleMs });
     const isStale = errorCodes.some(isStaleMetadataError);
     // Most responses have no errors, and nothing needs their partitions.
@@ -421,11 +434,21 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#dispatcher.handleResponse(call, response, errorCodes, results);
   }
 
+  #recordFailure(
+    connection: NodeConnection,
+    call: RequestCall,
+    reason: RequestFailureReason,
+  ): void {
+    const request = { api: call.command.api, version: call.sentVersion, size: call.sentSize };
+    this.#drops.recordFailure(connection, request, reason);
+  }
+
   #handleReady(connection: NodeConnection): void {
     this.#hasReportedOutage = this.#wasDropped = false;
     this.#pool.handleReady(connection);
     if (!connection.isRetired) this.#health.recordReady(connection.nodeId);
     this.#redirects.handleReady(connection);
+    this.#drops.recordReady(connection);
     this.#updater.handleReady(connection);
   }
 
@@ -437,6 +460,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       for (const other of this.#pool.all()) other.prepareToSend();
     }
     if (isRoutine(reason)) return;
+    if (event.phase !== "ready") this.#drops.recordFailedAttempt(connection);
     this.#updater.handleDisconnect(event);
     if (detail.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED && !this.#settings.onlyNode) {
       // The broker is not the expected node (KIP-1242). If a redirect rule led there, a rebootstrap

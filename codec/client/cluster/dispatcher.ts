@@ -231,6 +231,7 @@ export class Dispatcher extends ClusterParts {
       return this.fail(call, "ENCODE", getMessage(error), { error });
     }
     call.sentVersion = request.apiVersion;
+    call.sentSize = request.body.length;
     this.queue.markInFlight(call, connection, request.id);
   }
 

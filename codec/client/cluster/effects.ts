@@ -149,6 +149,19 @@ export type ClusterEvent =
       readonly dialled: Endpoint;
       readonly sharedWith: readonly number[];
     }
+    /**
+     * A broker keeps closing the connection at a request of this API while others work, or with
+     * `isUndecodable`, its responses cannot be decoded. It may handle `lowerVersion`, if there is one.
+     * The event is repeated every minute. A bootstrap address has `nodeId` `null`.
+     */
+    | {
+      readonly type: "requestsDropped";
+      readonly nodeId: number | null;
+      readonly api: string;
+      readonly version: number;
+      readonly lowerVersion: number | null;
+      readonly isUndecodable: boolean;
+    }
     /** Connections to all known nodes have failed. The cluster keeps trying. */
     | { readonly type: "allNodesDown" }
     /**

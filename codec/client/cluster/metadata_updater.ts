@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
-import { findCommonVersion } from "../connection/calls.ts";
-import type { ResponseEvent } from "../connection/effects.ts";
+import { describeUnsupportedApi, findCommonVersion } from "../connection/calls.ts";
+import type { RequestFailureReason, ResponseEvent } from "../connection/effects.ts";
 import type { Disconnected } from "../connection/rejected_logins.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import type { FailureReason } from "../machine/failure.ts";
@@ -136,9 +136,13 @@ export class MetadataUpdater extends ClusterParts {
   }
 
   #rejectBootstrap(connection: NodeConnection): void {
-    const detail = this.settings.usesControllers
+    let detail = this.settings.usesControllers
       ? "the node is not a controller; list brokers as bootstrap servers"
       : "the node does not support Metadata; list controllers as bootstrap controllers";
+    const range = connection.versions[this.#api.key];
+    if (range?.uncappedMax !== undefined && !this.#supportsApi(connection)) {
+      detail = `the node ${describeUnsupportedApi(this.#api, range)}`;
+    }
     connection.handle({ type: "fail", id: -1, detail, mismatch: true });
   }
 
@@ -152,8 +156,18 @@ export class MetadataUpdater extends ClusterParts {
     this.#failRefresh();
   }
 
-  handleRequestFailure(requestId: number): void {
-    if (this.schedule.inFlight?.requestId === requestId) this.#failRefresh();
+  handleRequestFailure(
+    connection: NodeConnection,
+    { id, reason }: { readonly id: number; readonly reason: RequestFailureReason },
+  ): void {
+    if (this.schedule.inFlight?.requestId !== id) return;
+    this.#recordFailure(connection, reason);
+    this.#failRefresh();
+  }
+
+  #recordFailure(connection: NodeConnection, reason: RequestFailureReason): void {
+    const version = findCommonVersion(this.#api, connection.versions)!;
+    this.drops.recordFailure(connection, { api: this.#api, version, size: 0 }, reason);
   }
 
   handleResponse(connection: NodeConnection, { id, body, apiVersion }: ResponseEvent): void {
@@ -162,9 +176,11 @@ export class MetadataUpdater extends ClusterParts {
     try {
       update = this.#api.decodeResponse(body, apiVersion);
     } catch (error) {
+      this.#recordFailure(connection, "DECODE");
       connection.handle({ type: "fail", id, detail: (error as Error).message });
       return this.#handleUnusableResponse(connection);
     }
+    this.drops.recordResponse(connection, this.#api.key);
     const { errorCode, nodes, clusterId } = update;
     const throttleMs = getThrottleMs(this.#api, apiVersion, update);
     if (throttleMs > 0) connection.handle({ type: "throttle", throttleMs });

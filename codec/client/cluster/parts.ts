@@ -1,4 +1,5 @@
 import type { ConnectionPool } from "./connection_pool.ts";
+import type { DropMonitor } from "./drop_monitor.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { MetadataCache } from "./metadata_cache.ts";
 import type { NodeHealth } from "./node_health.ts";
@@ -16,6 +17,7 @@ export abstract class ClusterParts {
   declare readonly pool: ConnectionPool;
   declare readonly health: NodeHealth;
   declare readonly selector: NodeSelector;
+  declare readonly drops: DropMonitor;
   declare readonly queue: RequestQueue;
 
   constructor(parts: ClusterParts) {

@@ -22,6 +22,7 @@ import {
   resolveClientOptions,
   toMachineOptions,
 } from "./options.ts";
+import { checkVersionCaps } from "./version_caps.ts";
 
 /** The options of `connectCluster`. It requires `bootstrapServers` or `bootstrapControllers`. */
 export interface ClusterClientOptions
@@ -120,6 +121,7 @@ export async function connectClusterClient(
   settings: Omit<ClusterClientSettings, "topics">,
   topics?: ClusterClientOptions["topics"],
 ): Promise<ClusterClientImpl & AsyncDisposal> {
+  checkVersionCaps(settings, "fetch metadata without creating topics", { Metadata: 4 });
   const machine = new Cluster(toMachineOptions(settings, CLUSTER_OPTIONS));
   const client = new ClusterClientImpl(machine, settings);
   const command = { type: "refreshMetadata", id: client.createId() } as const;

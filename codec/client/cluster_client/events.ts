@@ -32,6 +32,11 @@ export type ClientEvent =
     | { readonly type: "throttled" }
     /** The addresses of these nodes seem to lead to other brokers. */
     | { readonly type: "misrouted"; readonly nodeIds: readonly number[] }
+    /**
+     * A broker keeps dropping this version of an API, or sends responses that cannot be decoded. The
+     * message has the `maxApiVersions` to try. It is repeated every minute.
+     */
+    | { readonly type: "requestsDropped"; readonly api: string; readonly version: number }
     /** A request has failed, and will be sent again. */
     | { readonly type: "retrying"; readonly error: ClientError }
     /** Work has made no progress for ten seconds. It is repeated every minute until `recovered`. */
@@ -139,6 +144,17 @@ export function toClientEvent(event: MachineEvent, nowMs: number): NewEvent | un
       const delayMs = Math.max(Math.round(event.untilMs - nowMs), 0);
       const message = `A broker has throttled the client for ${delayMs} ms, because of a quota.`;
       return { type: "throttled", level: "info", message };
+    }
+    case "requestsDropped": {
+      const { type, nodeId, api, version, lowerVersion, isUndecodable } = event;
+      const node = nodeId === null ? "The broker" : `Node ${nodeId}`;
+      const problem = isUndecodable
+        ? `${node} keeps responding to ${api} version ${version} with data that cannot be decoded.`
+        : `${node} keeps closing the connection when it receives ${api} version ${version}, while other requests work.`;
+      const advice = lowerVersion === null
+        ? "There is no lower version to try, so check the broker's log."
+        : `It may not implement that version. Try maxApiVersions: { ${api}: ${lowerVersion} }, or max.api.versions=${api}:${lowerVersion} in a properties file.`;
+      return { type, level: "warn", message: `${problem} ${advice}`, api, version };
     }
     // Neither is a warning: a gateway can serve many brokers, and a broker's metadata can lag.
     case "redirectCollapse": {

@@ -13,7 +13,7 @@ import type { SendCommand } from "./inputs.ts";
 import { findUnsupportedValue, suggestAlternative } from "./old_brokers.ts";
 import { moveTopicNames, selectVersion } from "./topic_ids.ts";
 
-type Range = { readonly min: number; readonly max: number };
+type Range = VersionTable[number];
 
 /**
  * Encodes a request as a `send` command, at the highest version that both sides support and that can
@@ -76,15 +76,19 @@ function encodeRequest<Req>(
 ): { apiVersion: number; body: Uint8Array } {
   const lowest = Math.max(api.minVersion, range.min);
   const apiVersion = selectVersion(api, message, lowest, highest);
+  const explainVersion = (path: Path, minVersion: number) => {
+    const { min, max, uncappedMax = max } = range;
+    if (max >= minVersion) return `the request uses version ${apiVersion}`;
+    if (uncappedMax >= minVersion) return `the client caps ${api.name} at ${max}`;
+    return `the broker is too old and supports only versions ${min} to ${uncappedMax}.` +
+      suggestAlternative(api.name, path.at(-1));
+  };
   const needsVersion = (path: Path, minVersion: number) =>
     new EncodeError(
       `${api.name}Request`,
       path,
       `this value needs version ${minVersion} or later, but ` +
-        (range.max < minVersion
-          ? `the broker is too old and supports only versions ${range.min} to ${range.max}.` +
-            suggestAlternative(api.name, path.at(-1))
-          : `the request uses version ${apiVersion}`),
+        explainVersion(path, minVersion),
     );
   const unsupported = findUnsupportedValue(api.key, message, apiVersion);
   if (unsupported) throw needsVersion(unsupported.path, unsupported.minVersion);
@@ -113,7 +117,10 @@ export function describeUnsupportedApi(
   const wanted = minVersion === maxVersion
     ? `the request needs version ${minVersion}`
     : `this client supports ${minVersion} to ${maxVersion}`;
-  return `supports ${name} versions ${range.min} to ${range.max}, but ${wanted}`;
+  const { min, max, uncappedMax = max } = range;
+  const isCapped = Math.min(maxVersion, uncappedMax) >= Math.max(minVersion, min);
+  const obstacle = isCapped ? `the client caps it at ${max}` : wanted;
+  return `supports ${name} versions ${min} to ${uncappedMax}, but ${obstacle}`;
 }
 
 /** Accepts what the Java client accepts in a response, because not every broker is Apache Kafka. */

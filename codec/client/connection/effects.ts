@@ -206,9 +206,16 @@ export interface ResponseEvent {
   readonly latencyMs: number;
 }
 
-/** The versions that a broker supports, by API key. Both bounds are inclusive. */
+/**
+ * The versions that a broker supports, by API key. Both bounds are inclusive. If `maxApiVersions` has
+ * lowered `max`, which can then be below `min`, `uncappedMax` is what the broker has reported.
+ */
 export type VersionTable = {
-  readonly [apiKey: number]: { readonly min: number; readonly max: number };
+  readonly [apiKey: number]: {
+    readonly min: number;
+    readonly max: number;
+    readonly uncappedMax?: number;
+  };
 };
 
 /** Where and how a connection failed. */

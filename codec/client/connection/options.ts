@@ -1,3 +1,4 @@
+import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import {
   aBoolean,
@@ -13,6 +14,7 @@ import {
 } from "../../protocol/options/validate.ts";
 import {
   aProtocolString,
+  copyOptions,
   type OptionTable,
   property,
   type Resolved,
@@ -89,6 +91,13 @@ export interface ConnectionOptions {
   readonly receiveMaxFrameBytes?: number;
   /** Which of the resolved addresses to try. Default `"any"`. */
   readonly addressFamily?: AddressFamily;
+  /**
+   * The highest version to use of each API, such as `{ JoinGroup: 5 }`, for a broker that advertises
+   * a version but cannot handle it. A cap that rules out a feature in use, such as `read_committed`,
+   * fails like a broker that is too old. In a properties file, write
+   * `max.api.versions=JoinGroup:5,Fetch:11`. Default `{}`.
+   */
+  readonly maxApiVersions?: { readonly [Api in keyof typeof ApiKey]?: number };
 }
 
 /** What a transport can do. This determines which actions a connection emits. */
@@ -176,6 +185,10 @@ export const SHARED_OPTIONS: OptionTable<SharedSettings> = /* @__PURE__ */ (() =
   ),
   receiveMaxFrameBytes: property("receive.max.frame.bytes", anInteger(4), 104_857_600),
   addressFamily: property("address.family", oneOf("any", "first", 4, 6), "any"),
+  maxApiVersions: property("max.api.versions", {
+    ...anObject(Object.fromEntries(Object.keys(ApiKey).map((api) => [api, anInteger(0, 32_767)]))),
+    convert: copyOptions,
+  }, {}),
 }))();
 
 export const NODE_OPTIONS: OptionTable<Required<NodeOptions>> = /* @__PURE__ */ (() => ({

@@ -1,4 +1,4 @@
-import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ApiVersions, type ApiVersionsResponse } from "../../protocol/messages/api-versions.ts";
 import { LENIENT_DECODING } from "./calls.ts";
 import type { VersionTable } from "./effects.ts";
@@ -46,7 +46,8 @@ export class VersionNegotiator {
 
   start(timeoutMs: number): void {
     this.hasRetried = false;
-    this.send(this.ids ? FIRST_VERSION_WITH_IDS : DEFAULT_VERSION, timeoutMs);
+    const version = this.ids ? FIRST_VERSION_WITH_IDS : DEFAULT_VERSION;
+    this.send(Math.min(version, this.options.maxApiVersions.ApiVersions ?? version), timeoutMs);
   }
 
   /** Repeats the last request, only to see whether the broker still responds. */
@@ -96,11 +97,23 @@ export class VersionNegotiator {
       const message = `ApiVersions failed with error code ${errorCode}`;
       return { reason: "NEGOTIATION_FAILED", errorCode, message };
     }
-    this.versions = Object.fromEntries(
-      apiKeys.map(({ apiKey, minVersion: min, maxVersion: max }) => [apiKey, { min, max }]),
-    );
+    this.versions = createVersionTable(apiKeys, this.options.maxApiVersions);
     return "done";
   }
+}
+
+/** Returns the versions in an ApiVersions response that the client may use. */
+export function createVersionTable(
+  apiKeys: ApiVersionsResponse["apiKeys"],
+  maxApiVersions: ConnectionSettings["maxApiVersions"],
+): VersionTable {
+  const caps = new Map<number, number | undefined>(
+    Object.entries(maxApiVersions).map(([api, cap]) => [ApiKey[api as keyof typeof ApiKey], cap]),
+  );
+  return Object.fromEntries(apiKeys.map(({ apiKey, minVersion: min, maxVersion: max }) => {
+    const cap = caps.get(apiKey) ?? max;
+    return [apiKey, cap < max ? { min, max: cap, uncappedMax: max } : { min, max }];
+  }));
 }
 
 /** Returns the highest version of ApiVersions that a rejection lists, or 0 if it does not say. */

@@ -80,6 +80,7 @@ import type {
   PauseTarget,
   Position,
 } from "./types.ts";
+import { checkConsumerCaps } from "./version_caps.ts";
 
 const MEMBERSHIPS = { classic: ClassicMembership, consumer: ConsumerMembership };
 const DEFAULT_RETRY_DELAY_MS = 1_000;
@@ -120,6 +121,7 @@ export async function connectWithLimits(
   limits: Partial<Limits>,
 ): Promise<Consumer> {
   const settings = resolveClientOptions(options, CONSUMER_OPTIONS, findConsumerConflicts);
+  checkConsumerCaps(settings);
   return await Context.open("consumer", settings, async (context: ConsumerContext) => {
     const { groupId, groupProtocol } = settings;
     if (groupId !== undefined) {

@@ -108,6 +108,11 @@ export interface ConsumerOptions extends CommonOptions {
   readonly fetchMaxBytes?: number;
   /** How much it fetches of one partition at a time. A larger batch is still returned. Default 1 MiB. */
   readonly maxPartitionFetchBytes?: number;
+  /**
+   * Whether to verify the checksum of each batch. Default `true`. With `false`, records that were
+   * damaged on a disk or on the network can be delivered.
+   */
+  readonly checkCrcs?: boolean;
   /** Adds to or replaces the default decompressors. zstd has one only if the runtime does. */
   readonly decompressors?: { readonly [codec in Codec]?: Decompress };
   /**
@@ -202,6 +207,7 @@ export const CONSUMER_OPTIONS: OptionTable<ConsumerSettings> = /* @__PURE__ */ (
     fetchMaxWaitMs: property("fetch.max.wait.ms", anInteger(1), 500),
     fetchMaxBytes: property("fetch.max.bytes", anInteger(1), 50 << 20),
     maxPartitionFetchBytes: property("max.partition.fetch.bytes", anInteger(1), 1 << 20),
+    checkCrcs: property("check.crcs", aBoolean, true),
     decompressors: codecFunctions,
     onPartitionsAssigned: aFunction,
     onPartitionsRevoked: aFunction,

@@ -42,6 +42,7 @@ export const ADVICE = {
   changeInstanceId: "Another running consumer has the same groupInstanceId.",
   removeInstanceId: "Remove groupInstanceId, or use Kafka 2.3 or later.",
   useClassicProtocol: 'Set groupProtocol to "classic", or use Kafka 4.0 or later.',
+  raiseCap: "Raise or remove that cap in maxApiVersions.",
 } as const;
 
 const BY_REASON: { readonly [Reason in ClientErrorReason]?: string } = /* @__PURE__ */ (() => ({

@@ -37,7 +37,7 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `NO_OFFSET` | A partition has no valid position, and the consumer may not reset it. |
  * | `CORRUPT_BATCH` | A fetched batch is damaged. `offset` is where the consumer has stopped. |
  * | `UNSUPPORTED_BATCH` | A fetched batch needs a decompressor that is missing, is too large to decode, or has had its buffer transferred. |
- * | `UNSUPPORTED_VERSION` | The broker is too old for an option of the producer or the consumer. |
+ * | `UNSUPPORTED_VERSION` | The broker is too old for an option of the producer or the consumer, or `maxApiVersions` rules it out. |
  */
 export type ClientErrorReason =
   | RequestFailureReason

@@ -16,10 +16,11 @@ import { TxnOffsetCommit } from "../../protocol/messages/txn-offset-commit.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
+import { checkVersionCaps } from "../cluster_client/version_caps.ts";
 import type { Work } from "../context/status.ts";
 import { nestByTopic, toCommitTopics } from "../context/topics.ts";
 import type { MemberIdentity, PartitionOffset } from "../context/transaction_input.ts";
-import { SOFTWARE } from "../connection/version_negotiator.ts";
+import { createVersionTable, SOFTWARE } from "../connection/version_negotiator.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
 import { createPartitionError, findFailures, throwOnError } from "../errors/response_errors.ts";
 import type { ProducerContext } from "./options.ts";
@@ -32,7 +33,7 @@ const FIRST_V2_VERSIONS: { readonly [apiKey: number]: number } = /* @__PURE__ */
   [ApiKey.TxnOffsetCommit]: 5,
 }))();
 /** The first version of InitProducerId that raises an epoch without fencing a successor (KIP-360). */
-const FIRST_RENEWAL_VERSION = 3;
+export const FIRST_RENEWAL_VERSION = 3;
 /** The first version of TxnOffsetCommit that identifies the group member (KIP-447). */
 const FIRST_MEMBER_VERSION = 3;
 /** Later versions of AddPartitionsToTxn are for brokers. */
@@ -84,11 +85,11 @@ export class TransactionCoordinator {
   /** Requests a new epoch. The coordinator first ends the transaction of any earlier one. */
   async init(deadlineMs: number): Promise<void> {
     const context = this.#context;
-    const { transactionTimeoutMs } = context.settings;
+    const { transactionTimeoutMs, maxApiVersions } = context.settings;
     await context.retry(this.work, async (timeoutMs) => {
       const { apiKeys, finalizedFeatures } = await this.#call(ApiVersions, SOFTWARE, timeoutMs);
-      const getMaxVersion = (key: number) =>
-        apiKeys.find(({ apiKey }) => apiKey === key)?.maxVersion ?? 0;
+      const versions = createVersionTable(apiKeys, maxApiVersions);
+      const getMaxVersion = (key: number) => versions[key]?.max ?? 0;
       const feature = finalizedFeatures.find(({ name }) => name === "transaction.version");
       const hasV2 = (feature?.maxVersionLevel ?? 0) >= 2 &&
         Object.entries(FIRST_V2_VERSIONS).every(([key, first]) => getMaxVersion(+key) >= first);
@@ -135,6 +136,9 @@ export class TransactionCoordinator {
     timeoutMs: number,
   ): Promise<void> {
     const { groupId } = member;
+    checkVersionCaps(this.#context.settings, "fence the offsets of a transaction", {
+      TxnOffsetCommit: FIRST_MEMBER_VERSION,
+    });
     if (!this.#canFenceMembers) {
       const problem =
         "the input option requires Kafka 2.5 or later. An older broker would accept " +

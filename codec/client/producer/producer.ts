@@ -57,6 +57,7 @@ import type {
   Transaction,
   TransactionOptions,
 } from "./types.ts";
+import { checkProducerCaps } from "./version_caps.ts";
 
 const TOPIC_CHECK_INTERVAL_MS = 10_000;
 /** The most that `close` reserves of its time limit to abort a transaction. */
@@ -86,6 +87,7 @@ export async function connectProducer(options: ProducerOptions): Promise<Produce
     resolveClientOptions(options, PRODUCER_OPTIONS, findProducerConflicts),
     options,
   );
+  checkProducerCaps(settings);
   const compression = selectCompression(settings);
   return await Context.open("producer", settings, async (context: ProducerContext) => {
     const producer = new ProducerImpl(context, compression);

@@ -71,7 +71,7 @@ const REJECTIONS: readonly number[] = /* @__PURE__ */ (() => [
 ])();
 
 /** The first version of Produce that allows zstd (KIP-110). */
-const FIRST_ZSTD_VERSION = 7;
+export const FIRST_ZSTD_VERSION = 7;
 const NO_OFFSET: Acknowledgement = { baseOffset: -1n, logAppendTimeMs: -1n };
 /**
  * Without `lingerMs`, a batch waits only for a response from its broker, as in Nagle's algorithm. So

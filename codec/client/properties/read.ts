@@ -11,6 +11,7 @@ import { ASSIGNORS_PROPERTY, findUnsupportedClasses } from "./java_classes.ts";
 import { parseProperties } from "./parse.ts";
 import { type Properties, validateProperties } from "./properties.ts";
 import { parseSecurityProperties, type SecurityContext } from "./security.ts";
+import { VERSION_CAPS_PROPERTY } from "./version_caps.ts";
 
 /** The options that a properties file can set, for any kind of client. */
 export interface ClientProperties
@@ -77,6 +78,7 @@ export function toClientOptions(
     ...PRODUCER_OPTIONS,
     ...CONSUMER_OPTIONS,
     partitionAssignmentStrategy: ASSIGNORS_PROPERTY,
+    maxApiVersions: VERSION_CAPS_PROPERTY,
   }, properties);
   for (const { option, issue } of problems) if (option! in CLUSTER_OPTIONS) issues.push(issue);
   throwOnErrors(issues);

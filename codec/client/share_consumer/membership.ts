@@ -2,6 +2,7 @@ import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { MemberEpoch } from "../../protocol/enums.ts";
 import { ShareGroupHeartbeat } from "../../protocol/messages/share-group-heartbeat.ts";
 import { randomUuid } from "../../protocol/uuids.ts";
+import { checkVersionCaps } from "../cluster_client/version_caps.ts";
 import type { Subscription } from "../consumer/shared/subscription.ts";
 import type { Work } from "../context/status.ts";
 import { addContext, toClientError } from "../errors/causes.ts";
@@ -12,6 +13,8 @@ import type { Queue } from "./queue.ts";
 
 /** The first version of ShareFetch that can limit the acquired records, and renew locks. */
 const MIN_FETCH_VERSION = 2;
+/** The first version of Metadata with topic IDs, which are all that an assignment has. */
+const FIRST_TOPIC_ID_VERSION = 10;
 /** A frozen coordinator must leave time to find its successor within the default session of 45 s. */
 const HEARTBEAT_TIMEOUT_MS = 10_000;
 
@@ -48,11 +51,17 @@ export class ShareMembership {
     return this.assignment.length > 0 || this.#subscription.listPartitions().length === 0;
   }
 
-  /** @throws {ClientError} If the brokers do not have share groups. */
-  static async checkSupport({ client }: ShareContext): Promise<void> {
+  /** @throws {ClientError} If the brokers do not have share groups, or a cap rules them out. */
+  static async checkSupport({ client, settings }: ShareContext): Promise<void> {
+    const action = "use a share group";
+    checkVersionCaps(settings, action, {
+      Metadata: FIRST_TOPIC_ID_VERSION,
+      ShareFetch: MIN_FETCH_VERSION,
+      ShareAcknowledge: MIN_FETCH_VERSION,
+    });
     const { versions } = await client.ready("any");
     if ((versions[ApiKey.ShareFetch]?.max ?? 0) >= MIN_FETCH_VERSION) return;
-    const details = { action: "use a share group", advice: NEEDS_KAFKA };
+    const details = { action, advice: NEEDS_KAFKA };
     throw new ClientError("the broker is too old", { reason: "UNSUPPORTED_VERSION", ...details });
   }
 

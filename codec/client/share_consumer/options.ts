@@ -12,7 +12,12 @@ export interface ShareConsumerOptions extends
   Omit<CommonOptions, "enableDynamicConfig">,
   Pick<
     ConsumerOptions,
-    "topics" | "acknowledgementMode" | "fetchMaxWaitMs" | "fetchMaxBytes" | "decompressors"
+    | "topics"
+    | "acknowledgementMode"
+    | "fetchMaxWaitMs"
+    | "fetchMaxBytes"
+    | "checkCrcs"
+    | "decompressors"
   > {
   /** The share group. A consumer group cannot have the same ID. */
   readonly groupId?: string;
@@ -53,6 +58,7 @@ export const SHARE_CONSUMER_OPTIONS: OptionTable<ShareSettings> = /* @__PURE__ *
   clientRack: CONSUMER_OPTIONS.clientRack,
   fetchMaxWaitMs: CONSUMER_OPTIONS.fetchMaxWaitMs,
   fetchMaxBytes: CONSUMER_OPTIONS.fetchMaxBytes,
+  checkCrcs: CONSUMER_OPTIONS.checkCrcs,
   decompressors: CONSUMER_OPTIONS.decompressors,
 }))();
 

@@ -1,13 +1,17 @@
 import {
+  type AdminOptions,
   type BrokerOptions,
   ClientError,
   type ClusterClientOptions,
+  connectAdmin,
   connectBroker,
   connectCluster,
   connectConsumer,
   connectProducer,
+  connectShareConsumer,
   type ConsumerOptions,
   type ProducerOptions,
+  type ShareConsumerOptions,
 } from "kafka-wire";
 import { FakeCluster, type FakeClusterOptions, memoryDial, VirtualClock } from "kafka-wire/testing";
 
@@ -44,6 +48,17 @@ export class Deployment {
     const { bootstrapServers } = this.kafka;
     const all = { ...this.#common, bootstrapServers, topics: ["t"], ...options };
     return this.clock.run(connectConsumer(all as ConsumerOptions));
+  }
+
+  connectShareConsumer(options: ShareConsumerOptions = {}) {
+    const { bootstrapServers } = this.kafka;
+    const all = { ...this.#common, bootstrapServers, groupId: "g", topics: ["t"], ...options };
+    return this.clock.run(connectShareConsumer(all));
+  }
+
+  connectAdmin(options: AdminOptions = {}) {
+    const { bootstrapServers } = this.kafka;
+    return this.clock.run(connectAdmin({ ...this.#common, bootstrapServers, ...options }));
   }
 
   /** Returns how many requests of an API the brokers have received. */

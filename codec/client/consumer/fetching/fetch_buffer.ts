@@ -136,12 +136,17 @@ export class FetchBuffer {
   }
 
   /** Adds a partition of a Fetch response, and calls `onBatch` for each new batch. */
-  add(fetched: FetchedPartition, nowMs: number, onBatch: (batch: Batch) => void): void {
+  add(
+    fetched: FetchedPartition,
+    nowMs: number,
+    onBatch: (batch: Batch) => void,
+    checkCrcs = true,
+  ): void {
     // The Fetch was sent before `decode` failed, so these batches follow a gap.
     if (this.#error) return;
     const { fetchOffset } = this;
     try {
-      for (const { batch } of scanBatches(fetched, {})) {
+      for (const { batch } of scanBatches(fetched, { crc: checkCrcs ? "throw" : "skip" })) {
         if (batch.lastOffset < this.#fetchOffset) continue;
         if (this.#bytes === 0) this.#memory?.expectBatch(batch.bytes.length);
         this.#bytes += batch.bytes.length;

@@ -102,7 +102,7 @@ export class Responses {
       buffer.add(result, nowMs, ({ partitionLeaderEpoch, baseOffset, bytes }) => {
         counters.bytesReceived += bytes.length;
         partition.epochs.add(partitionLeaderEpoch, baseOffset);
-      });
+      }, settings.checkCrcs);
       if (wasWaiting) assignment.turnOrder.addLive(partition);
       else assignment.turnOrder.add(partition);
       assignment.markChangedSilently(partition);

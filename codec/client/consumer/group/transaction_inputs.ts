@@ -7,6 +7,7 @@ import type { Positions } from "../fetching/positions.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 import { FetchedRecord, isIntact } from "../shared/record.ts";
+import { checkTransactionInputCaps } from "../version_caps.ts";
 import type { Committer } from "./committer.ts";
 import type { Membership } from "./membership.ts";
 import { createStaleError, getOwner } from "./stale_records.ts";
@@ -82,6 +83,7 @@ export class TransactionInputs {
       confirmTopics: (offsets) => this.#committer.confirmTopics(offsets),
       checkCurrent: () => {
         if (this.#context.settings.enableAutoCommit) throw createAutoCommitError();
+        checkTransactionInputCaps(this.#context.settings);
         if (first.offset < getOwner(this.#assignment, last).commits.floor) {
           throw createStaleError(first, "it has been committed already");
         }

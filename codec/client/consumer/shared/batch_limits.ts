@@ -7,11 +7,12 @@ import { ClientError } from "../../errors/client_error.ts";
 import type { ConsumerSettings } from "../options.ts";
 import { getMaxBatchBytes } from "./memory_budget.ts";
 
-type DecodeSettings = Pick<ConsumerSettings, "fetchMaxBytes" | "decompressors">;
+type DecodeSettings = Pick<ConsumerSettings, "fetchMaxBytes" | "checkCrcs" | "decompressors">;
 
 export function getBatchOptions(settings: DecodeSettings): OpenBatchOptions {
   const size = getMaxBatchBytes(settings.fetchMaxBytes);
   return {
+    crc: settings.checkCrcs ? "throw" : "skip",
     decompressors: settings.decompressors,
     limits: { decompressedBytes: size, budget: size, elements: Infinity },
     replaceInvalidUtf8: true,

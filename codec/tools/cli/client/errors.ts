@@ -51,6 +51,7 @@ const SHELL_ADVICE: Record<typeof ADVICE[keyof typeof ADVICE], string> = {
   [ADVICE.changeInstanceId]: "Another running consumer has the same group.instance.id.",
   [ADVICE.removeInstanceId]: "Remove group.instance.id, or use Kafka 2.3 or later.",
   [ADVICE.useClassicProtocol]: "Set group.protocol to classic, or use Kafka 4.0 or later.",
+  [ADVICE.raiseCap]: "Raise or remove that cap in max.api.versions.",
 };
 
 /** The flag for each option that has one, and otherwise its Kafka property. */

@@ -1,0 +1,23 @@
+import {
+  aString,
+  findOptionIssues,
+  invalidOption,
+  throwOnErrors,
+} from "../../protocol/options/validate.ts";
+import { SHARED_OPTIONS } from "../connection/options.ts";
+import { type Option, property } from "../machine/options.ts";
+
+/** Replaces the row of `maxApiVersions`, because a file has text where the option has an object. */
+export const VERSION_CAPS_PROPERTY: Option = /* @__PURE__ */ (() => {
+  const convert = (list: string, name: string) => {
+    const entries = (list === "" ? [] : list.split(",")).map((entry) => {
+      const [, api, version] = /^\s*(\w+)\s*:\s*(\d+)\s*$/.exec(entry) ?? [];
+      if (!api) throwOnErrors([invalidOption(name, "a list such as JoinGroup:5,Fetch:11", list)]);
+      return [api, Number(version)];
+    });
+    const caps = Object.fromEntries(entries);
+    throwOnErrors(findOptionIssues(caps, SHARED_OPTIONS.maxApiVersions.fields!, name));
+    return caps;
+  };
+  return property("max.api.versions", { ...aString, convert });
+})();

@@ -1,0 +1,180 @@
+import { describe, expect, it } from "vitest";
+import { type ClientEvent, type ConsumerOptions, ErrorCode } from "kafka-wire";
+import { ApiKey, ListGroups, Metadata, Produce } from "kafka-wire/messages";
+import { FetchServer } from "kafka-wire/messages/fetch";
+import { FindCoordinatorServer } from "kafka-wire/messages/find-coordinator";
+import { JoinGroupServer } from "kafka-wire/messages/join-group";
+import { MetadataServer } from "kafka-wire/messages/metadata";
+import type { FakeClusterOptions } from "kafka-wire/testing";
+import { Deployment } from "./kit.ts";
+
+const { NOT_COORDINATOR } = ErrorCode;
+const ALWAYS = { times: Infinity };
+
+function setUp(options: FakeClusterOptions = {}) {
+  const site = new Deployment({ brokers: 3, topics: [{ name: "t", partitions: 3 }], ...options });
+  const warnings: ClientEvent[] = [];
+  const onEvent = (event: ClientEvent) => event.type === "requestsDropped" && warnings.push(event);
+  return {
+    site,
+    warnings,
+    onEvent,
+    /** Runs a member of a group for some time. */
+    async consume(during: () => Promise<unknown>, options: ConsumerOptions = {}) {
+      const consumer = await site.connectConsumer({ groupId: "g", onEvent, ...options });
+      consumer.forEach(() => {}).catch(() => {});
+      await during();
+      await site.clock.run(consumer.close({ timeoutMs: 0 }).catch(() => {}));
+    },
+  };
+}
+
+describe("a broker that keeps dropping one kind of request", () => {
+  for (const kind of ["close", "reset"] as const) {
+    for (const api of ["FindCoordinator", "JoinGroup", "Heartbeat", "Fetch"] as const) {
+      it(`is reported once with the cap to try, after each ${api} ends in a ${kind}`, async () => {
+        const { site, warnings, consume } = setUp();
+        site.kafka.injectFault({ kind, api, ...ALWAYS });
+        await consume(() => site.clock.advance(25_000));
+        const { apiVersion: version } = site.kafka.brokers.flatMap(({ requests }) => requests)
+          .find(({ apiName }) => apiName === api)!;
+        expect(warnings).toMatchObject([{ level: "warn", api, version }]);
+        expect(warnings[0]!.message).toContain(`closing the connection when it receives ${api}`);
+        expect(warnings[0]!.message).toContain(`maxApiVersions: { ${api}: ${version - 1} }`);
+      });
+    }
+  }
+
+  it("is reported by a producer, and again after a minute", async () => {
+    const { site, warnings, onEvent } = setUp();
+    const producer = await site.connectProducer({ onEvent });
+    site.kafka.injectFault({ kind: "close", api: "Produce", ...ALWAYS });
+    await site.clock.run(producer.send({ topic: "t", value: "v" }).catch(() => {}));
+    expect(warnings).toMatchObject([{ api: "Produce" }, { api: "Produce" }]);
+    await site.clock.run(producer.close());
+  });
+
+  it("is reported by the admin client", async () => {
+    const { site, warnings, onEvent } = setUp();
+    const admin = await site.connectAdmin({ onEvent });
+    site.kafka.injectFault({ kind: "close", api: "ListGroups", ...ALWAYS });
+    await site.clock.run(admin.listGroups().catch(() => {}));
+    expect(warnings).toMatchObject([{ api: "ListGroups" }]);
+    await site.clock.run(admin.close());
+  });
+
+  it("gets no cap that the broker would reject", async () => {
+    const { site, warnings, consume } = setUp({ versions: { JoinGroup: { min: 5, max: 5 } } });
+    site.kafka.injectFault({ kind: "close", api: "JoinGroup", ...ALWAYS });
+    await consume(() => site.clock.advance(20_000));
+    expect(warnings[0]!.message).toContain("no lower version");
+    expect(warnings[0]!.message).not.toContain("maxApiVersions");
+  });
+});
+
+describe("a broker whose responses cannot be decoded", () => {
+  for (const server of [FindCoordinatorServer, JoinGroupServer, FetchServer, MetadataServer]) {
+    const api = server.name;
+    it(`is reported with the cap to try for ${api}`, async () => {
+      const { site, warnings, consume } = setUp();
+      await consume(async () => {
+        const broken = { ...server as typeof FetchServer, encodeResponse: () => Uint8Array.of(0) };
+        for (const broker of site.kafka.brokers) {
+          broker.on(broken, (request, context) => context.next(request));
+        }
+        site.kafka.injectFault({ kind: "error", api: "Heartbeat", errorCode: NOT_COORDINATOR });
+        await site.clock.advance(20_000);
+      }, { metadataMaxAgeMs: 1_000 });
+      expect(warnings).toMatchObject([{ api }]);
+      expect(warnings[0]!.message).toMatch(/cannot be decoded.*Try maxApiVersions/);
+    });
+  }
+});
+
+describe("no cap is advised", () => {
+  it("for a fault that passes within seconds, however often it returns", async () => {
+    const { site, warnings, consume } = setUp();
+    await consume(async () => {
+      for (let i = 0; i < 3; i++) {
+        const remove = site.kafka.injectFault({ kind: "close", api: "Fetch", ...ALWAYS });
+        await site.clock.advance(8_000);
+        remove();
+        await site.clock.advance(3_000);
+      }
+    });
+    expect(warnings).toEqual([]);
+  });
+
+  it("for one bad broker, while the others handle the same version", async () => {
+    const { site, warnings, consume } = setUp();
+    site.kafka.broker(2).injectFault({ kind: "close", api: "Fetch", ...ALWAYS });
+    await consume(() => site.clock.advance(30_000));
+    expect(warnings).toEqual([]);
+  });
+
+  it("for a gateway that responds only to ApiVersions", async () => {
+    const { site, warnings, consume } = setUp();
+    await consume(async () => {
+      await site.clock.advance(5_000);
+      for (const api of Object.keys(ApiKey).filter((it) => it !== "ApiVersions")) {
+        site.kafka.injectFault({ kind: "close", api, ...ALWAYS });
+      }
+      await site.clock.advance(20_000);
+    });
+    expect(warnings).toEqual([]);
+  });
+
+  it("for a broker that keeps restarting while a request is in flight", async () => {
+    const { site, warnings, onEvent } = setUp();
+    const client = await site.connectBroker({ onEvent });
+    for (let i = 0; i < 10; i++) {
+      await site.clock.run(client.call(Metadata, { topics: [] }));
+      site.kafka.injectFault({ kind: "reset", api: "ListGroups" });
+      site.kafka.injectFault({ kind: "refuse", times: 6 });
+      await expect(site.clock.run(client.call(ListGroups, {}))).rejects.toThrow();
+    }
+    expect(site.clock.nowMs()).toBeGreaterThan(15_000);
+    expect(warnings).toEqual([]);
+    await site.clock.run(client.close());
+  });
+
+  for (const [idleMs, count] of [[4_000, 0], [0, 1]] as const) {
+    it(`for a load balancer's idle timeout: ${count} warnings after ${idleMs} ms idle`, async () => {
+      const { site, warnings, onEvent } = setUp();
+      const client = await site.connectBroker({ onEvent });
+      site.kafka.injectFault({ kind: "reset", api: "ListGroups", ...ALWAYS });
+      for (let i = 0; i < 8; i++) {
+        await site.clock.run(client.call(Metadata, { topics: [] }));
+        await site.clock.advance(idleMs);
+        await expect(site.clock.run(client.call(ListGroups, {}))).rejects.toThrow();
+        await site.clock.advance(4_000 - idleMs);
+      }
+      expect(warnings).toHaveLength(count);
+      await site.clock.run(client.close());
+    });
+  }
+
+  it("for a connection that is cut while a long poll waits", async () => {
+    const { site, warnings, consume } = setUp();
+    // Unlike "close", this fault waits until the response is due.
+    site.kafka.injectFault({ kind: "truncate", bytes: 0, api: "Fetch", ...ALWAYS });
+    await consume(() => site.clock.advance(50_000), { fetchMaxWaitMs: 4_000 });
+    expect(site.count("Fetch")).toBeGreaterThan(10);
+    expect(warnings).toEqual([]);
+  });
+
+  it("for requests that may exceed the broker's size limit", async () => {
+    const { site, warnings, onEvent } = setUp();
+    const client = await site.connectBroker({ onEvent });
+    site.kafka.injectFault({ kind: "close", api: "Produce", ...ALWAYS });
+    const partitionData = [{ index: 0, records: new Uint8Array(600_000) }];
+    const request = { acks: -1, timeoutMs: 1_000, topicData: [{ name: "t", partitionData }] };
+    for (let i = 0; i < 6; i++) {
+      await site.clock.run(client.call(Metadata, { topics: [] }));
+      await expect(site.clock.run(client.call(Produce, request))).rejects.toThrow();
+      await site.clock.advance(3_000);
+    }
+    expect(warnings).toEqual([]);
+    await site.clock.run(client.close());
+  });
+});
