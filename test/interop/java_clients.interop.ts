@@ -20,6 +20,7 @@ import {
   Produce,
 } from "../../codec/protocol/catalog/mod.ts";
 import { encodeBatch } from "../../codec/protocol/records/mod.ts";
+import { readResults, startClusterTest } from "../cluster/command.ts";
 import { Program } from "../support/program.ts";
 import { Broker } from "./broker.ts";
 import { eventually } from "./eventually.ts";
@@ -202,6 +203,23 @@ it("the share consumer accepts, releases and rejects committed records, and leav
   expect(deliveries.sort()).toEqual(["accept 1", "accept 1", "reject 1", "release 1", "release 2"]);
   expect(consumer.metrics())
     .toMatchObject({ recordsAccepted: 3, recordsReleased: 1, recordsRejected: 1, locksLost: 0 });
+});
+
+it("npm run test:cluster passes, and leaves no topic or group", async () => {
+  await using admin = await connectAdmin({ bootstrapServers: address });
+  const list =
+    async () => [await admin.listTopics(), (await admin.listGroups()).map((it) => it.groupId)];
+  const before = await list();
+  // That step waits for a heartbeat, which takes five seconds.
+  const program = startClusterTest(
+    [`bootstrap.servers=${address}`],
+    "--skip",
+    "consumer-rebalance",
+  );
+  await program.finish();
+  expect(Object.entries(readResults(program)).filter(([, result]) => result !== "works"))
+    .toEqual([["consumer-rebalance", "left out"]]);
+  expect(await list()).toEqual(before);
 });
 
 it("the test broker shuts down and its directory is removed", async () => {
