@@ -372,6 +372,20 @@ describeGuide("docs/guide/from-kafkajs.md", {
     await running;
   },
 
+  async "Process batches"(section) {
+    section.kafka.appendRecords("orders", [0, 1].map((partition) => ({ partition, value: "7" })));
+    const store = createSpy();
+    await runUntil(section, () => expect(store.calls).toEqual(["orders", "orders"]), { store });
+    expect([section.getCommitted(0), section.getCommitted(1)]).toEqual([1n, 1n]);
+  },
+
+  async "Commit and seek"(section) {
+    section.kafka.appendRecords("orders", Array(50).fill("1"));
+    await section.run();
+    const { value } = await section.consumers[0]![Symbol.asyncIterator]().next();
+    expect(value.offset).toBe(42n);
+  },
+
   async "Move a running group"(section) {
     const [theirs, ours]: [string[], string[]] = [[], []];
     const append = async (value: string) => {
