@@ -75,12 +75,24 @@ export class Section {
       ...packages,
     };
     const console = { log, warn: log, error: log };
-    const scope = { modules, console, process: this.process, ...variables };
-    const code = this.examples.shift()!
-      .replace(/^import ([^;]*) from (".*");$/gm, "const $1 = modules[$2];")
-      .replace("localhost:9092", this.kafka.bootstrapServers);
-    await AsyncFunction(...Object.keys(scope), `"use strict";\n${code}`)(...Object.values(scope));
+    const code = this.examples.shift()!.replace("localhost:9092", this.kafka.bootstrapServers);
+    await runCode(code, modules, { console, process: this.process, ...variables });
   }
+}
+
+/** Runs an example, whose imports come from `modules`. */
+export async function runCode(code: string, modules: object, variables: object): Promise<void> {
+  const scope = { modules, ...variables };
+  const body = code.replace(/^import ([^;]*) from (".*");$/gm, "const $1 = modules[$2];");
+  await AsyncFunction(...Object.keys(scope), `"use strict";\n${body}`)(...Object.values(scope));
+}
+
+/** Returns the heading and the examples of each section of a guide. */
+export function readSections(file: string): { heading: string; examples: string[] }[] {
+  return readFileSync(file, "utf8").split(/^#+ /m).map((text) => ({
+    heading: text.split("\n")[0]!,
+    examples: Array.from(text.matchAll(/```js ignore\n(.*?)```/gs), ([, code]) => code!),
+  }));
 }
 
 /**
@@ -94,9 +106,7 @@ export function describeGuide(
   clusterOptions: testing.FakeClusterOptions = {},
 ): void {
   describe(`the examples in ${file}`, () => {
-    for (const text of readFileSync(file, "utf8").split(/^#+ /m)) {
-      const heading = text.split("\n")[0]!;
-      const examples = Array.from(text.matchAll(/```js ignore\n(.*?)```/gs), ([, code]) => code!);
+    for (const { heading, examples } of readSections(file)) {
       if (examples.length === 0 && !(heading in tests)) continue;
       it(`work as "${heading}" describes`, async () => {
         const topics = ["orders", "orders-dead", "invoices"].map((name) => ({
