@@ -174,7 +174,7 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * Like `forEach`, but calls `handler` with batches, as `batches` returns them. A partition is in one
    * batch at a time, and the partitions that have a backlog are spread over the free handlers.
    *
-   * If a handler throws, all its records are delivered again. `forEachBatch` then continues if the
+   * If a handler throws, its unfinished records are delivered again. `forEachBatch` then continues if the
    * `signal` of any of them has aborted, and rejects otherwise.
    */
   forEachBatch(

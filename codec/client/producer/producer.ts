@@ -329,7 +329,8 @@ function toTransactionInputs(records: readonly object[]): TransactionInput[] {
   return [...groupBy(records, (it) => Object(it).signal)].flatMap(([signal, ofPartition]) => {
     const createInputs = inputFactories.get(signal);
     if (createInputs) return createInputs(ofPartition);
-    const message = "expected records as a consumer with a groupId has delivered them";
+    const message =
+      "expected records as a consumer with a groupId has delivered them, and not copies";
     throw new OptionsError([settingError("UNSUPPORTED", "input", message)]);
   });
 }

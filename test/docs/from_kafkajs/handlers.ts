@@ -148,8 +148,9 @@ export const HANDLERS: Comparison[] = [
     expected: { peak: 4, hasSharedPartition: false, delivered: Array(8).fill(range(0, 4)) },
   },
   {
-    name: "partitions without a backlog share a batch, and so do not run concurrently",
-    covers: ["Partitions without a backlog share one"],
+    name:
+      "with maxWaitMs, partitions without a backlog share a batch, and so do not run concurrently",
+    covers: ["partitions without a backlog share one batch"],
     prepare: (side) => side.createTopic(8, 4),
     kafkajs: (side) => runFourBatches(side),
     async kafkaWire(side) {
