@@ -1,5 +1,6 @@
 // Compares what clients observed with what the logs hold. It knows nothing of how they work.
 
+import { checkBatches } from "./batches.ts";
 import { checkCauses } from "./causes.ts";
 import { checkDeliveries, mustFollow } from "./deliveries.ts";
 import {
@@ -27,6 +28,7 @@ export function checkHistory(unsorted: History): Violation[] {
     const inputs = history.logs.filter(({ topic }) => group.topics.includes(topic));
     const demands = inputs.flatMap((log) => checkReads(history, group, log, report));
     checkDeliveries(history.events, group, report);
+    checkBatches(history.events, group, report);
     checkIdleHandlers(history, group, report);
     if (group.copiesTo !== undefined) checkCopy(history, group, demands, report);
   }

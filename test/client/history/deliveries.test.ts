@@ -10,7 +10,12 @@ const KEYS = ["a", "a", "b", null, null];
 /** A number stands for a wait of that many milliseconds. */
 type Step = Observation | number | readonly Step[];
 
-function check(steps: Step, group = {}, beforeSends: Step = []): string[] {
+function check(
+  steps: Step,
+  group = {},
+  beforeSends: Step = [],
+  afterSends: Step = own("assigned"),
+): string[] {
   const records = KEYS.map((_, offset) => ({ offset, id: `${offset}`, isCommitted: true }));
   const sends = KEYS.map((key, i) => ({ type: "send", client: "p", id: `${i}`, key } as const));
   const events: HistoryEvent[] = [];
@@ -20,7 +25,7 @@ function check(steps: Step, group = {}, beforeSends: Step = []): string[] {
     else if ("type" in step) events.push({ ...step, atMs });
     else step.forEach(add);
   };
-  add([beforeSends, sends, own("assigned"), steps]);
+  add([beforeSends, sends, afterSends, steps]);
   const groups = [{ name: "g", topics: ["in"], hasStopped: true, ...group }];
   const violations = checkHistory({ events, logs: [{ ...HERE, records }], groups });
   return [...new Set(violations.map(({ kind }) => kind))];
@@ -226,5 +231,64 @@ describe("checkHistory, for a member that states how promptly it starts records"
     const retried = [start("partition", 2), 9_000, a0.retry, a0.end];
     expect(checkCalm(retried, 1_200, deliver(0, 2).start)).toEqual([]);
     expect(checkCalm(retried, 2_000, deliver(0, 2).start)).toEqual(["idleHandler"]);
+  });
+});
+
+describe("checkHistory, for a member that reads batches", () => {
+  const OPTIONS = { maxRecords: 3, maxWaitMs: 1_000, concurrency: 2 };
+  const expectation = { maxIdleMs: 500, minRecordsAhead: 100, hasAmpleMemory: true };
+  const start: Step = {
+    type: "loopStarted",
+    ...MEMBER,
+    ordering: "delivery",
+    concurrency: 2,
+    expectation,
+  };
+
+  function batch(offsets: number[], deliveryCount = 1, options = {}) {
+    const subject = { ...MEMBER, batch: nextDelivery++ };
+    const records = offsets.map((offset) => deliver(offset, deliveryCount));
+    const ended = { type: "batchEnded", ...subject } as const;
+    return {
+      start: [
+        { type: "batchStarted", ...subject, size: offsets.length, ...OPTIONS, ...options } as const,
+        records.map((it) => ({ ...it.start, ...subject })),
+      ],
+      finish: [records.map((it) => [it.finish, it.end]), ended],
+      throwAfterLoss: [records.map((it) => ({ ...it.end, hasThrown: true })), ended],
+    };
+  }
+
+  it("finds a batch that is empty, too large or out of order", () => {
+    expect(check([start, batch([0, 1, 2]).start])).toEqual([]);
+    expect(check([start, batch([]).start])).toEqual(["wrongBatch"]);
+    expect(check([start, batch([0, 1, 2, 3]).start])).toEqual(["wrongBatch"]);
+    expect(check([start, batch([1, 0]).start])).toContain("reordered");
+  });
+
+  it("finds a partition in two batches, and too many batches", () => {
+    const first = batch([0, 1]);
+    expect(check([start, first.start, first.finish, batch([2]).start])).toEqual([]);
+    expect(check([start, first.start, batch([2]).start])).toEqual(["startedEarly"]);
+    expect(check([start, first.start, batch([2], 1, { concurrency: 1 }).start]))
+      .toContain("tooManyHandlers");
+  });
+
+  it("requires the records of a handler that has thrown again", () => {
+    const first = batch([0, 1]);
+    const thrown = [start, first.start, first.throwAfterLoss];
+    expect(check([thrown, batch([0, 1], 2).start])).toEqual([]);
+    expect(check([thrown, batch([2]).start])).toEqual(["startedEarly"]);
+  });
+
+  it("wants a batch to wait until it is full, until maxWaitMs, or until a close or a rebalance", () => {
+    const checkWait = (...steps: Step[]) =>
+      check(steps, { isUndisturbed: true }, [{ type: "calm" }, start, own("assigned"), 5_000], []);
+    expect(checkWait(100, batch([0, 1, 2]).start)).toEqual([]);
+    expect(checkWait(1_200, batch([0]).start)).toEqual([]);
+    expect(checkWait(100, batch([0]).start)).toEqual(["unfilledBatch"]);
+    expect(checkWait(2_000, batch([0]).start)).toEqual(["idleHandler"]);
+    expect(checkWait(100, { type: "closed", client: "c" }, batch([0]).start)).toEqual([]);
+    expect(checkWait(100, batch([0]).start, own("revoked"))).toEqual([]);
   });
 });

@@ -17,6 +17,8 @@ import {
 const TOLERANCE_MS = 50;
 /** How long a rebalance waits for an acknowledgement that holds up no other record. */
 const ACKNOWLEDGE_WAIT_MS = 5_000;
+/** Covers the time to the next heartbeat, and to join again. */
+const CONFIRMATION_MS = 4_000;
 
 interface Delivery {
   readonly event: EventOf<"delivered">;
@@ -34,6 +36,8 @@ interface Member {
   failedMs: number;
   /** When it last did something that can let another record start. */
   activeMs: number;
+  /** Until when it may hold records back, because a long rebalance may have outlasted its session. */
+  heldUntilMs?: number;
   /** The deliveries whose handlers are running, including those of former assignments. */
   readonly running: Set<Delivery>;
 }
@@ -118,6 +122,9 @@ export function checkDeliveries(
         }
         break;
       }
+      case "unconfirmed":
+        if (member) member.heldUntilMs = atMs + CONFIRMATION_MS;
+        break;
       case "sought":
         // A member that seeks forgets what its predecessors have finished.
         getHandedOver(event).clear();
@@ -161,7 +168,9 @@ export function checkDeliveries(
       case "handlerEnded":
         if (!member) break;
         for (const it of member.running) {
-          if (it.event.delivery === event.delivery) member.running.delete(it);
+          if (it.event.delivery !== event.delivery) continue;
+          member.running.delete(it);
+          if (event.hasThrown && it.state === "started") it.state = "returned";
         }
         if (event.hasFailed) member.failedMs = Math.min(member.failedMs, atMs);
         member.activeMs = atMs;
@@ -201,11 +210,13 @@ function checkFormerOwner(
 
 /** A handler holds up its key even if a seek, a retry or an acknowledgement has ended its delivery. */
 function checkHandlers({ loop, running, failedMs }: Member, next: Delivery, fail: Report): void {
-  const { topic, partition, atMs } = next.event;
+  const { topic, partition, atMs, batch } = next.event;
+  if (atMs > failedMs) fail("startedEarly", "although a handler of its loop has thrown");
+  // `checkBatches` has the rules for those.
+  if (batch !== undefined) return;
   if (running.size >= (loop.concurrency ?? Infinity)) {
     fail("tooManyHandlers", `while ${running.size} handlers are running`);
   }
-  if (atMs > failedMs) fail("startedEarly", "although a handler of its loop has thrown");
   for (const { event, key } of running) {
     const isHere = event.topic === topic && event.partition === partition;
     if (isHere && mustFollow(next.ordering, next.key, key)) {
@@ -243,9 +254,13 @@ function checkSequence(
 
 /** A record that the member has for certain waits only for its handlers and retries. */
 function checkPromptness(member: Member, { deliveries }: Assignment, next: Delivery, fail: Report) {
-  const { offset, atMs } = next.event;
+  const { offset, atMs, batch } = next.event;
+  // In a batch, a partition's first record decides.
+  if (batch !== undefined && [...deliveries.values()].some((it) => it.event.batch === batch)) {
+    return;
+  }
   // The requests of a loop without a handler are not in the history.
-  if (member.loop.concurrency === undefined) return;
+  if (member.loop.concurrency === undefined || atMs < (member.heldUntilMs ?? 0)) return;
   if (![...deliveries.keys()].some((other) => other >= offset)) return;
   const dueTimes = [...deliveries.values()].map(({ dueMs }) => dueMs).filter((it) => it <= atMs);
   const idleMs = atMs - Math.max(member.activeMs, ...dueTimes);

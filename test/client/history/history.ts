@@ -53,6 +53,8 @@ export interface Expectation {
   readonly maxIdleMs: number;
   /** How far each partition gets ahead of its oldest unfinished record, whatever the others do. */
   readonly minRecordsAhead: number;
+  /** Whether no limit on memory or on unfinished records keeps a batch from filling. */
+  readonly hasAmpleMemory?: boolean;
 }
 
 /** `client` names one producer or consumer. After a restart it has another name. */
@@ -106,17 +108,46 @@ export type Observation =
     readonly client: string;
     readonly group: string;
     readonly ordering: Ordering;
-    /** Only for `forEach`, whose handlers record `handlerEnded`. */
+    /** Only for a loop that records `handlerEnded`, which it does for each record of a batch. */
     readonly concurrency?: number | undefined;
     /** Whether the previous loop was ended while it may have had a record on its way to the member. */
     readonly followsCancellation?: boolean;
     readonly expectation?: Expectation | undefined;
   }
-  | { readonly type: "delivered"; readonly deliveryCount?: number } & Delivery
+  /** A `delivered` with this `batch` follows for each record. */
+  | {
+    readonly type: "batchStarted";
+    readonly client: string;
+    readonly group: string;
+    /** Each batch of a client has its own number. */
+    readonly batch: number;
+    readonly size: number;
+    readonly maxRecords: number;
+    readonly maxWaitMs: number;
+    /** Only for a loop that records `batchEnded`. */
+    readonly concurrency?: number | undefined;
+  }
+  | {
+    readonly type: "batchEnded";
+    readonly client: string;
+    readonly group: string;
+    readonly batch: number;
+  }
+  | {
+    readonly type: "delivered";
+    readonly deliveryCount?: number;
+    readonly batch?: number | undefined;
+  } & Delivery
   /** In a transaction, a record is finished at the end of the callback. */
   | { readonly type: "finished" } & Delivery
   | { readonly type: "retried"; readonly delayMs: number } & Delivery
-  | { readonly type: "handlerEnded"; readonly hasFailed: boolean } & Delivery
+  | {
+    readonly type: "handlerEnded";
+    /** Whether it has thrown, and that ends the loop. */
+    readonly hasFailed: boolean;
+    /** Whether it has thrown, even if the loop continues because a partition is lost. */
+    readonly hasThrown?: boolean;
+  } & Delivery
   /** The member passes this record to `commit`, which can then leave out older ones with its key. */
   | { readonly type: "commitRequested" } & Delivery
   /** Records may be delivered again, because a transaction has failed. */
@@ -144,6 +175,8 @@ export type Observation =
     readonly group: string;
     readonly offset: number;
   } & Partition
+  /** A heartbeat has not confirmed a member, which waits for the assignment of a new generation. */
+  | { readonly type: "unconfirmed"; readonly client: string; readonly group: string }
   /** From now on, nothing fails. */
   | { readonly type: "calm" }
   /** A tool has set the offset of a group without members. Every record from there on is due again. */
@@ -241,6 +274,8 @@ export interface Violation {
     | "startedLate"
     | "idleHandler"
     | "tooManyHandlers"
+    | "wrongBatch"
+    | "unfilledBatch"
     | "wrongDeliveryCount"
     | "wrongCause";
   readonly message: string;

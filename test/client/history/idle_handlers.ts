@@ -1,5 +1,6 @@
-// Checks that no handler stays idle while its member has a record that may start. It covers the
-// records that are written after `calm`, and the loops that state an `expectation`.
+// Checks that no handler stays idle while its member has a record that may start, beyond the
+// `maxWaitMs` of a batch, and that a batch with space leaves no such record out. It covers the records
+// that are written after `calm`, and the loops that state an `expectation`.
 
 import { mustFollow } from "./deliveries.ts";
 import {
@@ -24,6 +25,13 @@ interface Written {
   readonly atMs: number;
 }
 
+interface Idle {
+  readonly sinceMs: number;
+  readonly offset: number;
+  /** The first batch with space that started when the record must have arrived. */
+  batch?: EventOf<"batchStarted">;
+}
+
 interface Assignment extends Partition {
   readonly records: readonly Written[];
   readonly readyMs: number;
@@ -34,11 +42,13 @@ interface Assignment extends Partition {
   /** The highest offset that the member has requested. */
   fetchOffset: number;
   /** Since when a handler has been free and one of its records could have started. */
-  idle: { readonly sinceMs: number; readonly offset: number } | undefined;
+  idle: Idle | undefined;
 }
 
 interface Member {
   loop?: EventOf<"loopStarted"> | undefined;
+  /** The latest batch of that loop. */
+  batch?: EventOf<"batchStarted"> | undefined;
   readonly assignments: Map<string, Assignment>;
   readonly running: Map<number | undefined, EventOf<"delivered">>;
 }
@@ -76,7 +86,17 @@ export function checkIdleHandlers({ events, logs }: History, group: Group, repor
     switch (event.type) {
       case "loopStarted":
         member.loop = event;
+        member.batch = undefined;
         break;
+      case "batchStarted": {
+        member.batch = event;
+        const { hasAmpleMemory, maxIdleMs = 0 } = member.loop?.expectation ?? {};
+        if (!hasAmpleMemory || event.size === event.maxRecords) break;
+        for (const { idle } of member.assignments.values()) {
+          if (idle && atMs - idle.sinceMs > maxIdleMs) idle.batch ??= event;
+        }
+        break;
+      }
       case "assigned":
         for (const it of event.partitions) {
           member.assignments.set(getName(it), {
@@ -114,7 +134,12 @@ export function checkIdleHandlers({ events, logs }: History, group: Group, repor
         if (member.loop?.concurrency !== undefined) member.running.set(event.delivery, event);
         if (!assignment) break;
         const { idle, deliveries } = assignment;
-        if (idle && atMs - idle.sinceMs > member.loop!.expectation!.maxIdleMs) {
+        if (idle?.batch && idle.batch !== member.batch) {
+          const what = `a batch with space has left out ${formatPlace(event, idle.offset)}`;
+          report("unfilledBatch", `${client}: ${what} at ${idle.batch.atMs} ms`);
+        }
+        const waitMs = member.batch?.maxWaitMs ?? 0;
+        if (idle && atMs - idle.sinceMs > member.loop!.expectation!.maxIdleMs + waitMs) {
           const place = formatPlace(event, idle.offset);
           const time = `from ${idle.sinceMs} to ${atMs} ms`;
           report("idleHandler", `${client}: a handler was idle ${time}, but ${place} could start`);
@@ -145,7 +170,9 @@ function findStartable(
   finishedIds: ReadonlySet<string>,
   nowMs: number,
 ): number | undefined {
-  if (!loop?.expectation || running.size >= (loop.concurrency ?? 0) || nowMs < readyMs) return;
+  if (!loop?.expectation || nowMs < readyMs) return;
+  const handlers = new Set(Array.from(running.values(), (it) => it.batch ?? it));
+  if (handlers.size >= (loop.concurrency ?? 0)) return;
   const { ordering, expectation: { minRecordsAhead } } = loop;
   const runningOffsets = new Set<number>();
   for (const it of running.values()) {

@@ -119,4 +119,28 @@ describe("checkQueue", () => {
     expect(check([left, fetch(5)], { ...UNDISTURBED, states }))
       .toEqual(["wastedDelivery", "droppedUnseen"]);
   });
+
+  const batching = { maxRecords: 2, maxWaitMs: 500, hasAmpleMemory: true };
+  const BATCHES: Step = { type: "loopStarted", client: "a", concurrency: 1, batching };
+  const batch = (size: number) => ({ type: "batchStarted", client: "a", size } as const);
+
+  it("bounds a batch, and wants a redelivery in one of its own", () => {
+    const checkBatch = (size: number, deliveryCount: number) =>
+      check([BATCHES, fetch(deliveryCount), batch(size), deliver(deliveryCount)], {
+        hasStopped: true,
+      });
+    expect([checkBatch(2, 1), checkBatch(1, 2)]).toEqual([[], []]);
+    for (const it of [checkBatch(0, 1), checkBatch(3, 1), checkBatch(2, 2)]) {
+      expect(it).toEqual(["wrongBatch"]);
+    }
+  });
+
+  it("wants a batch with space to wait for maxWaitMs if nothing fails, and no longer", () => {
+    const startAt = (atMs: number) =>
+      check(
+        [BATCHES, fetch(1, "a", 30_000), { ...batch(1), atMs }, { ...deliver(), atMs }],
+        UNDISTURBED,
+      );
+    expect([100, 600, 2_000].map(startAt)).toEqual([["unfilledBatch"], [], ["idleHandler"]]);
+  });
 });

@@ -3,6 +3,7 @@
 
 import type { LogRecord } from "./history.ts";
 import type {
+  Batching,
   Outcome,
   Place,
   QueueEvent,
@@ -11,10 +12,12 @@ import type {
   Range,
 } from "./queue_history.ts";
 
-/** How long a first delivery waits for a handler before it is released. */
+/** How long a first delivery waits for a handler before it is released, beyond `maxWaitMs`. */
 const MAX_WAIT_MS = 2_000;
 /** The release can have to wait for a timer, a long poll and a renewal on a slow link. */
 const RELEASE_DELAY_MS = 2_000;
+/** A batch can have to wait for the response to a request in flight, on a slow link. */
+const BATCH_DELAY_MS = 1_000;
 const DEFAULT_DELIVERY_LIMIT = 5;
 
 type EventOf<Type> = QueueEvent & { readonly type: Type };
@@ -36,6 +39,7 @@ interface Acquisition {
   readonly deliveryCount: number;
   readonly requestedMs: number;
   readonly respondedMs: number;
+  readonly lockMs: number;
   /** When the client released it without having delivered it. */
   releasedMs?: number;
 }
@@ -70,6 +74,13 @@ class Client {
   isTapped = false;
   handlerCount = 0;
   concurrency: number | undefined;
+  /** Since when it has had a free handler. */
+  freeSinceMs = 0;
+  batching: Batching | undefined;
+  /** The highest `maxWaitMs` of its loops. A record can stay from one to the next. */
+  maxWaitMs = 0;
+  /** The size of its latest batch, and the acquisitions of the records that have followed so far. */
+  batch = { size: 0, acquisitions: [] as Acquisition[] };
   maxWaiting = Infinity;
   hasLeftLoop = false;
   closingMs = Infinity;
@@ -118,7 +129,16 @@ class QueueChecker {
         client.concurrency = event.concurrency;
         client.maxWaiting = event.maxWaiting ?? Infinity;
         client.hasLeftLoop = false;
+        client.freeSinceMs = event.atMs;
+        client.batching = event.batching;
+        client.maxWaitMs = Math.max(client.maxWaitMs, event.batching?.maxWaitMs ?? 0);
         return;
+      case "batchStarted":
+        client.batch = { size: event.size, acquisitions: [] };
+        if (event.size < 1 || event.size > client.batching!.maxRecords) {
+          this.#report("wrongBatch", describeBatch(client, event));
+        }
+        return this.#startHandler(client, describeBatch(client, event));
       case "loopLeft":
         client.hasLeftLoop = true;
         return;
@@ -131,7 +151,7 @@ class QueueChecker {
         return;
       }
       case "handlerEnded":
-        client.handlerCount--;
+        if (client.handlerCount-- === client.concurrency) client.freeSinceMs = event.atMs;
         return;
       case "lockLost":
         return this.#lose(client, event);
@@ -162,20 +182,48 @@ class QueueChecker {
     if (item.record && item.record.id !== event.id) {
       this.#report("unknownRecord", `${what} as ${event.id}, but it is ${item.record.id}`);
     } else if (item.record && !this.#isVisible(item)) this.#report("abortedRead", what);
-    if (client.concurrency !== undefined && ++client.handlerCount > client.concurrency) {
-      this.#report("tooManyHandlers", `${what} to handler ${client.handlerCount}`);
+    if (!client.batching) this.#startHandler(client, what);
+    else if (event.deliveryCount > 1 && client.batch.size > 1) {
+      this.#report("wrongBatch", `${what} again, in a batch of ${client.batch.size}`);
     }
     if (!client.isTapped) return;
 
     const index = holding.undelivered.findIndex((it) => it.deliveryCount === event.deliveryCount);
     const [acquisition] = index < 0 ? [] : holding.undelivered.splice(index, 1);
-    if (acquisition) this.#checkWait(event, item, acquisition);
+    if (acquisition) this.#checkWait(client, event, item, acquisition);
+    const { size, acquisitions } = client.batch;
+    if (acquisition && client.batching && acquisitions.push(acquisition) === size) {
+      this.#checkBatchStart(client, event);
+    }
     // A former leader's response can still be on its way, or wait in a buffer.
     const mayBeStale = acquisition && !this.#history.isUndisturbed;
     if ((mayBeStale ? acquisition.requestedMs : event.atMs) > item.confirmedMs) {
       this.#report("deliveredAgain", `${what}, but it was finished at ${item.confirmedMs} ms`);
     } else if (!acquisition || event.atMs > holding.expiresMs) {
       this.#report("deliveredWithoutLock", what);
+    }
+  }
+
+  #startHandler(client: Client, what: string): void {
+    if (client.concurrency === undefined || ++client.handlerCount <= client.concurrency) return;
+    this.#report("tooManyHandlers", `${what}, in handler ${client.handlerCount}`);
+  }
+
+  /** A batch of first deliveries starts when it is full, or has waited for `maxWaitMs`. */
+  #checkBatchStart(client: Client, event: QueueEvent): void {
+    const { maxRecords, maxWaitMs, hasAmpleMemory } = client.batching!;
+    const { size, acquisitions } = client.batch;
+    const { deliveryCount, requestedMs, respondedMs, lockMs } = acquisitions[0]!;
+    if (!this.#history.isUndisturbed || !hasAmpleMemory || deliveryCount > 1) return;
+    const waitedMs = event.atMs - respondedMs;
+    const what = `${describeBatch(client, event)}, after ${waitedMs} ms`;
+    if (event.atMs > Math.max(respondedMs + maxWaitMs, client.freeSinceMs) + BATCH_DELAY_MS) {
+      this.#report("idleHandler", what);
+    }
+    // The handler gets half of the time for which the lock is certain to last.
+    const minWaitMs = Math.min(maxWaitMs, Math.floor((requestedMs + lockMs - respondedMs) / 2));
+    if (size < maxRecords && waitedMs < minWaitMs && event.atMs < client.closingMs) {
+      this.#report("unfilledBatch", what);
     }
   }
 
@@ -210,16 +258,21 @@ class QueueChecker {
         const acquisition = holding.undelivered.at(-1);
         if (delivery || !acquisition) continue;
         acquisition.releasedMs ??= event.atMs;
-        this.#checkWait(event, item, acquisition);
+        this.#checkWait(client, event, item, acquisition);
       }
     }
   }
 
   /** Is called when a record stops waiting for a handler. */
-  #checkWait({ client, atMs }: QueueEvent, item: Item, acquisition: Acquisition): void {
+  #checkWait(
+    { maxWaitMs }: Client,
+    { client, atMs }: QueueEvent,
+    item: Item,
+    acquisition: Acquisition,
+  ): void {
     const waitedMs = atMs - acquisition.respondedMs;
     if (!this.#history.isUndisturbed || acquisition.deliveryCount > 1) return;
-    if (waitedMs <= MAX_WAIT_MS + RELEASE_DELAY_MS) return;
+    if (waitedMs <= MAX_WAIT_MS + maxWaitMs + RELEASE_DELAY_MS) return;
     this.#report("hoarded", `${client} has kept ${item.name} for ${waitedMs} ms, until ${atMs} ms`);
   }
 
@@ -244,7 +297,12 @@ class QueueChecker {
         const holding = client.getHolding(item);
         holding.expiresMs = expiresMs;
         holding.lostMs = undefined;
-        holding.undelivered.push({ deliveryCount, requestedMs, respondedMs: event.atMs });
+        holding.undelivered.push({
+          deliveryCount,
+          requestedMs,
+          respondedMs: event.atMs,
+          lockMs: event.lockMs,
+        });
         item.deliveryCount = Math.max(item.deliveryCount, deliveryCount);
         if (this.#isVisible(item)) client.waiting.add(holding);
       }
@@ -334,4 +392,8 @@ class QueueChecker {
   #report(kind: QueueViolation["kind"], message: string): void {
     this.#violations.push({ kind, message });
   }
+}
+
+function describeBatch({ batch, batching }: Client, { client, atMs }: QueueEvent): string {
+  return `${client} has started ${batch.size} out of ${batching!.maxRecords} records at ${atMs} ms`;
 }

@@ -16,6 +16,14 @@ export interface Range {
   readonly lastOffset: number;
 }
 
+/** The options of a loop over batches. */
+export interface Batching {
+  readonly maxRecords: number;
+  readonly maxWaitMs: number;
+  /** Whether no limit on memory or on unfinished records holds a batch up, or keeps it from filling. */
+  readonly hasAmpleMemory?: boolean;
+}
+
 /** `client` names one share consumer. After a restart it has another name. */
 export type QueueObservation =
   & { readonly client: string }
@@ -23,11 +31,14 @@ export type QueueObservation =
     // The application.
     | {
       readonly type: "loopStarted";
-      /** Only for `forEach`, whose handlers record `handlerEnded`. */
+      /** Only for a loop that records `handlerEnded`, which it does once for a batch. */
       readonly concurrency?: number | undefined;
       /** How many acquired records may wait for a handler from now on. */
       readonly maxWaiting?: number | undefined;
+      readonly batching?: Batching | undefined;
     }
+    /** A `delivered` follows for each record. */
+    | { readonly type: "batchStarted"; readonly size: number }
     /** Each `delivery` of a client has its own number. */
     | {
       readonly type: "delivered";
@@ -92,6 +103,9 @@ export interface QueueViolation {
     | "unreported"
     | "tooManyHandlers"
     | "tooManyWaiting"
+    | "wrongBatch"
+    | "unfilledBatch"
+    | "idleHandler"
     | "wastedDelivery"
     | "droppedUnseen"
     | "hoarded";

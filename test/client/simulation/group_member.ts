@@ -2,19 +2,24 @@
 // and another one after each failure.
 
 import type { Consumer, ConsumerOptions, ConsumerRecord } from "../../../mod.ts";
+import { groupBy } from "../../../codec/protocol/group_by.ts";
 import type { Expectation, Ordering } from "../history/history.ts";
 import type { UnevenWork } from "./uneven_work.ts";
 import {
   ApplicationError,
+  chooseBatching,
   connectMember,
   describeRecord,
   maybeSeek,
   supervise,
+  takeBatch,
   work,
 } from "./workloads.ts";
-import { GROUP, type Process, type World } from "./world.ts";
+import { GROUP, INPUT, type Process, type World } from "./world.ts";
 
 type Records = readonly ConsumerRecord[];
+
+type Batching = ReturnType<typeof chooseBatching>;
 
 const RETRY_DELAYS_MS = [0, 0, 5, 200, 200, 1_000, 3_000, 20_000];
 
@@ -54,6 +59,10 @@ class Member {
   readonly #retryPercent: number;
   readonly #expectation: Expectation | undefined;
   readonly #deliveries = new Map<ConsumerRecord, number>();
+  /** Whether it also calls `commitOffsets`. It then has to receive each partition's records in order. */
+  readonly #choosesOffsets: boolean;
+  /** The offsets that it has received and not finished, by the signal of their assignment. */
+  readonly #unfinished = new Map<AbortSignal, Set<bigint>>();
   #isReadingAhead = false;
   /** Whether a loop that reads ahead is waiting for its next item, or was when it ended. */
   #isRequesting = false;
@@ -72,70 +81,144 @@ class Member {
     this.#isExplicit = options.acknowledgementMode === "explicit";
     this.#commitPercent = options.enableAutoCommit ? 3 : 20;
     this.#retryPercent = world.random.one([0, 3, 15]);
+    // An offset without a leader epoch does not show the next owner that the log was truncated.
+    this.#choosesOffsets = !options.enableAutoCommit && !world.mayTruncate &&
+      world.random.chance(40);
   }
 
   async runLoop(): Promise<void> {
-    const consumer = this.#consumer;
-    const prefersForEach = this.#world.unevenWork && this.#world.random.chance(70);
-    const loop = prefersForEach ? "forEach" : this.#world.choose("loop", [
-      "records",
-      "batches",
-      "forEach",
-      "forEach",
-      "forEach",
-    ]);
-    this.#isReadingAhead = this.#isExplicit && loop !== "forEach";
+    const world = this.#world;
+    const loop = world.unevenWork && world.random.chance(70)
+      ? world.choose("unevenLoop", ["forEach", "forEach", "forEachBatch"])
+      : world.choose("loop", [
+        "records",
+        "batches",
+        "forEach",
+        "forEach",
+        "forEach",
+        "forEachBatch",
+      ]);
+    this.#isReadingAhead = this.#isExplicit && (loop === "records" || loop === "batches");
     if (loop === "forEach") return await this.#forEach();
-    this.#recordLoop(loop === "records" && !this.#isExplicit ? "partition" : "delivery");
-    const items = loop === "records" ? consumer : consumer.batches();
-    const toRecords = (item: ConsumerRecord | { records: Records }) =>
-      this.#receive("records" in item ? item.records : [item]);
-    if (this.#isReadingAhead) return await this.#readAhead(items, toRecords);
-    for await (const item of items) await this.#handle(toRecords(item));
+    if (loop === "forEachBatch") return await this.#forEachBatch();
+    if (loop === "batches") return await this.#iterateBatches();
+    this.#recordLoop(this.#isExplicit ? "delivery" : "partition");
+    const toRecords = (record: ConsumerRecord) => this.#receive([record]);
+    if (this.#isReadingAhead) return await this.#readAhead(this.#consumer, toRecords);
+    for await (const record of this.#consumer) await this.#handle(toRecords(record));
   }
 
   /** Returns whether it has succeeded. */
-  commit(finished?: ConsumerRecord): Promise<boolean> {
-    if (finished) this.#process.record({ type: "commitRequested", ...this.#describe(finished) });
+  commit(finished?: ConsumerRecord | Records): Promise<boolean> {
+    for (const it of [finished ?? []].flat()) {
+      this.#process.record({ type: "commitRequested", ...this.#describe(it) });
+    }
     return this.#consumer.commit(finished).then(() => true, (error) => {
       this.#process.checkCommitError(error);
       return false;
     });
   }
 
+  /** Commits the partitions of these records up to them, or up to an unfinished one. */
+  async #commitOffsets(records: Records): Promise<void> {
+    const world = this.#world;
+    const offsets = records.filter(({ signal }) => !signal.aborted).map((record) => {
+      const { topic, partition, signal } = record;
+      const offset = [...this.#unfinished.get(signal)!]
+        .reduce((a, b) => a < b ? a : b, record.offset + 1n);
+      return { topic, partition, offset, metadata: world.random.one([undefined, "flushed"]) };
+    });
+    // This one must fail by itself. It would make the partition's owner skip records.
+    const foreign = { topic: INPUT, partition: world.random.below(4), offset: 1_000_000n };
+    const isOwned = this.#consumer.assignment().some((it) => it.partition === foreign.partition);
+    world.note(isOwned ? "commitOffsets:own" : "commitOffsets:foreign");
+    await this.#consumer.commitOffsets(isOwned ? offsets : [foreign, ...offsets]).then(
+      () => isOwned || world.reportProblem(`A commit of ${this.#process.name} was not rejected`),
+      (error) => this.#process.checkCommitError(error),
+    );
+  }
+
   async #forEach(): Promise<void> {
     const world = this.#world;
     const prefersKey = world.unevenWork && world.random.chance(40);
-    const name = prefersKey ? "key" : world.choose("ordering", [
-      "default",
-      "partition",
-      "key",
-      "key",
-      "key",
-      "unordered",
-    ]);
+    const name = this.#choosesOffsets
+      ? "partition"
+      : prefersKey
+      ? "key"
+      : world.choose("ordering", [
+        "default",
+        "partition",
+        "key",
+        "key",
+        "key",
+        "unordered",
+      ]);
     const ordering = name === "default" ? undefined : name;
     const concurrency = world.random.one(world.unevenWork ? [3, 8, 50, 200] : [1, 3, 3, 8, 50]);
     const acknowledgesLater = this.#isExplicit && world.random.chance(60);
     this.#recordLoop(ordering ?? (this.#isExplicit ? "delivery" : "partition"), concurrency);
-    await this.#consumer.forEach(async (record) => {
-      const records = this.#receive([record]);
-      let hasFailed = false;
-      try {
-        if (!acknowledgesLater) return await this.#handle(records);
-        this.#handle(records).catch((error) => {
-          if (!(error instanceof ApplicationError)) throw error;
-          this.#retry(records);
-        });
-        if (world.random.chance(50)) await work(world, this.#process);
-      } catch (error) {
-        // `forEach` ignores the error if the partition is lost.
-        hasFailed = !record.signal.aborted;
-        throw error;
-      } finally {
-        this.#process.record({ type: "handlerEnded", ...this.#describe(record), hasFailed });
+    await this.#consumer.forEach(
+      (record) => this.#runHandler(this.#receive([record]), acknowledgesLater),
+      { concurrency, ordering },
+    );
+  }
+
+  async #forEachBatch(): Promise<void> {
+    const world = this.#world;
+    const options = { ...chooseBatching(world), concurrency: world.random.one([1, 2, 3, 8]) };
+    const acknowledgesLater = this.#isExplicit && world.random.chance(60);
+    this.#recordLoop("delivery", options.concurrency);
+    await this.#consumer.forEachBatch(
+      (batch) => this.#runBatchHandler(batch, options, acknowledgesLater),
+      options,
+    );
+  }
+
+  async #iterateBatches(): Promise<void> {
+    const options = chooseBatching(this.#world);
+    const batches = this.#consumer.batches(options);
+    this.#recordLoop("delivery", this.#isReadingAhead ? undefined : 1);
+    if (this.#isReadingAhead) {
+      return await this.#readAhead(batches, (batch) => this.#receiveBatch(batch, options).records);
+    }
+    for await (const batch of batches) {
+      await this.#runBatchHandler(batch, { ...options, concurrency: 1 }, false);
+    }
+  }
+
+  async #runBatchHandler(
+    batch: ConsumerRecord[],
+    options: Batching & { readonly concurrency: number },
+    acknowledgesLater: boolean,
+  ): Promise<void> {
+    const { records, ...subject } = this.#receiveBatch(batch, options);
+    try {
+      await this.#runHandler(records, acknowledgesLater);
+    } finally {
+      this.#process.record({ type: "batchEnded", ...subject });
+    }
+  }
+
+  async #runHandler(records: Records, acknowledgesLater: boolean): Promise<void> {
+    const world = this.#world;
+    let hasThrown = false;
+    try {
+      if (!acknowledgesLater) return await this.#handle(records, true);
+      this.#handle(records).catch((error) => {
+        if (!(error instanceof ApplicationError)) throw error;
+        this.#retry(records);
+      });
+      if (world.random.chance(50)) await work(world, this.#process);
+    } catch (error) {
+      hasThrown = true;
+      throw error;
+    } finally {
+      // The loop ignores the error if a partition is lost.
+      const hasFailed = hasThrown && !records.some(({ signal }) => signal.aborted);
+      for (const it of records) {
+        this.#process.record({ type: "handlerEnded", ...this.#describe(it), hasThrown, hasFailed });
       }
-    }, { concurrency, ordering });
+    }
   }
 
   /** Works on several items at once. Like a stream, it ends the loop without waiting if one fails. */
@@ -159,14 +242,21 @@ class Member {
     await Promise.race([read(), failure]).finally(() => loop.return!());
   }
 
-  async #handle(records: Records): Promise<void> {
+  /** @param heedsSignals Whether it may throw because a record's signal has aborted. */
+  async #handle(received: Records, heedsSignals = false): Promise<void> {
     const world = this.#world;
     const process = this.#process;
     const consumer = this.#consumer;
     const { random } = world;
-    const last = records.at(-1)!;
-    if (!world.unevenWork) await work(world, process);
-    else if (!await this.#workUnevenly(world.unevenWork, records)) return;
+    const { unevenWork } = world;
+    await (unevenWork ? this.#workUnevenly(unevenWork, received) : work(world, process));
+    if (heedsSignals && received.some(({ signal }) => signal.aborted) && random.chance(70)) {
+      throw new ApplicationError();
+    }
+    const records = [...groupBy(received, ({ partition }) => partition).values()]
+      .filter((part) => !unevenWork || !this.#settleFailure(unevenWork, part)).flat();
+    const last = records.at(-1);
+    if (!last) return;
     const isRetried = world.phase === "faults" && random.chance(this.#retryPercent);
     // Otherwise a record could be on its way to the loop, and appear to follow the retry or the seek.
     if (this.#isReadingAhead && (isRetried || world.hasHabit("seeks"))) await process.sleep(1);
@@ -178,10 +268,10 @@ class Member {
     if (this.#isExplicit) consumer.acknowledge(random.chance(50) ? records : finished);
     const isReplayed = (maybeSeek(world, process, consumer, last, 10) ?? Infinity) <= last.offset;
     if (random.chance(isReplayed ? 50 : this.#commitPercent)) {
-      const isCommitted = await this.commit(last);
+      const isCommitted = await this.commit(random.chance(50) ? last : records);
       // The history cannot tell such a commit from one that was on its way before the seek.
       if (isCommitted && isReplayed) world.reportProblem("A commit has passed a seek back");
-    }
+    } else if (this.#choosesOffsets && random.chance(30)) await this.#commitOffsets(records);
     // The handler outlasts its delivery.
     if ((isRetried || this.#isExplicit) && random.chance(20)) await process.sleep(30);
     if (world.isUndisturbed || world.phase !== "faults" || !random.chance(3)) return;
@@ -190,8 +280,7 @@ class Member {
     void process.sleep(random.below(5_000)).then(() => consumer.resume(paused));
   }
 
-  /** Returns whether all records have succeeded. Otherwise it has settled them. */
-  async #workUnevenly(unevenWork: UnevenWork, records: Records): Promise<boolean> {
+  async #workUnevenly(unevenWork: UnevenWork, records: Records): Promise<void> {
     const world = this.#world;
     const process = this.#process;
     const durationMs = unevenWork.chooseDurationMs(records[0]!);
@@ -201,6 +290,11 @@ class Member {
       await work(world, process);
       if (this.#isReadingAhead) await process.sleep(1);
     }
+  }
+
+  /** Returns whether one of a partition's records has failed. It has then settled them all. */
+  #settleFailure(unevenWork: UnevenWork, records: Records): boolean {
+    const world = this.#world;
     for (const [i, record] of records.entries()) {
       const outcome = unevenWork.chooseOutcome(record);
       if (outcome === "finish") continue;
@@ -210,9 +304,9 @@ class Member {
       if (outcome === "retry") {
         this.#retry(records.slice(i), world.random.one([1_000, 4_000, 8_000]));
       } else this.#seekTo(record, outcome);
-      return false;
+      return true;
     }
-    return true;
+    return false;
   }
 
   /** Seeks as a handler does that knows only its own record. */
@@ -228,7 +322,10 @@ class Member {
   }
 
   #recordFinished(records: Records): void {
-    for (const it of records) this.#process.record({ type: "finished", ...this.#describe(it) });
+    for (const it of records) {
+      this.#unfinished.get(it.signal)!.delete(it.offset);
+      this.#process.record({ type: "finished", ...this.#describe(it) });
+    }
   }
 
   #retry(records: Records, delayMs = this.#world.random.one(RETRY_DELAYS_MS)): void {
@@ -239,11 +336,19 @@ class Member {
     this.#consumer.retry(records, { delayMs });
   }
 
-  #receive(records: Records): Records {
+  #receiveBatch(given: ConsumerRecord[], options: Batching) {
+    const records = takeBatch(this.#world, given);
+    const subject = { client: this.#process.name, group: GROUP, batch: this.#deliveries.size };
+    this.#process.record({ type: "batchStarted", ...subject, size: records.length, ...options });
+    return { ...subject, records: this.#receive(records, subject.batch) };
+  }
+
+  #receive(records: Records, batch?: number): Records {
     for (const record of records) {
+      const { deliveryCount, signal, offset } = record;
       this.#deliveries.set(record, this.#deliveries.size);
-      const { deliveryCount } = record;
-      this.#process.record({ type: "delivered", ...this.#describe(record), deliveryCount });
+      this.#unfinished.set(signal, (this.#unfinished.get(signal) ?? new Set<bigint>()).add(offset));
+      this.#process.record({ type: "delivered", ...this.#describe(record), deliveryCount, batch });
     }
     return records;
   }

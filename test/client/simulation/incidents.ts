@@ -124,12 +124,16 @@ export function truncate(world: World, partition: number, wantedOffset: number):
 }
 
 export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
+  /** There are so many codes that one at a time would leave some out of the slow suite. */
   error(world) {
-    const [api, errorCode] = [pickApi(world), world.random.one(RETRIABLE_CODES)];
-    // For a reader, this one means that the log is damaged.
-    const isRead = ["Fetch", "ListOffsets", "OffsetForLeaderEpoch"].includes(api);
-    if (isRead && errorCode === ErrorCode.CORRUPT_MESSAGE) return;
-    return inject(world, { kind: "error", api, errorCode });
+    const injectOne = () => {
+      const [api, errorCode] = [pickApi(world), world.random.one(RETRIABLE_CODES)];
+      // For a reader, this one means that the log is damaged.
+      const isRead = ["Fetch", "ListOffsets", "OffsetForLeaderEpoch"].includes(api);
+      if (isRead && errorCode === ErrorCode.CORRUPT_MESSAGE) return;
+      return inject(world, { kind: "error", api, errorCode });
+    };
+    return Promise.all([injectOne(), injectOne(), injectOne()]);
   },
   appliedError(world) {
     const api = pickApi(world);

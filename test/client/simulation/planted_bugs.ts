@@ -17,6 +17,8 @@ type Problem =
   | "buffers too much"
   | "A commit of"
   | "has left"
+  | "Cannot retry"
+  | "wrong offset"
   | "too much memory"
   | "out of order";
 
@@ -99,7 +101,7 @@ export const BUGS: readonly Bug[] = [
     file: "consumer/group/transaction_inputs.ts",
     correct: "last.offset >= partition.commits.floor",
     wrong: "false",
-    kinds: ["lost"],
+    kinds: ["lost", "Cannot retry"],
     isRelevant: ({ reader }) => reader === "copy",
   },
   {
@@ -244,10 +246,10 @@ export const BUGS: readonly Bug[] = [
     focus: { reader: "none", incidents: ["lostResponse", "uncertainWrites"], changes: [] },
   },
   {
-    name: "commits the lowest offset of a transaction's inputs",
-    file: "producer/transactions.ts",
-    correct: "a.offset > b.offset",
-    wrong: "a.offset < b.offset",
+    name: "commits only the first record of a transaction's input",
+    file: "consumer/group/transaction_inputs.ts",
+    correct: "partition.describeOffset(nextOffset)",
+    wrong: "partition.describeOffset(first.offset + 1n)",
     kinds: ["duplicated", "no progress"],
     isRelevant: ({ reader }) => reader === "copy",
   },
@@ -387,7 +389,7 @@ export const BUGS: readonly Bug[] = [
     file: "consumer/delivery/delivery.ts",
     correct: "isDone() && !isPatient()",
     wrong: "isDone()",
-    kinds: ["twoOwners"],
+    kinds: ["twoOwners", "duplicated"],
     isRelevant: deploysCalmly,
   },
   {
@@ -397,6 +399,72 @@ export const BUGS: readonly Bug[] = [
     wrong: "true",
     kinds: ["skipped", "commitBeyondProcessed"],
     isRelevant: (plan) => isUneven(plan) && plan.maySeek,
+  },
+  {
+    name: "gives each partition of a batch all of maxRecords",
+    file: "consumer/delivery/delivery.ts",
+    correct: "request.maxRecords - count",
+    wrong: "request.maxRecords",
+    kinds: ["wrongBatch"],
+    isRelevant: isGroup,
+  },
+  {
+    name: "puts a partition into two batches at once",
+    file: "consumer/delivery/delivery.ts",
+    correct: "part && !isShared",
+    wrong: "part && !isShared && part.entries.length < 2",
+    kinds: ["startedEarly"],
+    isRelevant: isUneven,
+  },
+  {
+    name: "delivers only the first partition of a batch again after its handler has thrown",
+    file: "consumer/delivery/delivery.ts",
+    correct: "partition.unfinished.stop(entry, outcome)",
+    wrong: 'partition.unfinished.stop(entry, hasFailed && part !== turn[0] ? "finished" : outcome)',
+    kinds: ["skipped", "commitBeyondProcessed"],
+    isRelevant: (plan) => isGroup(plan) && !isUneven(plan),
+    focus: { modes: [], incidents: ["busyGroup"], changes: [], isUndisturbed: false },
+  },
+  {
+    name: "starts a batch without waiting for it to fill",
+    file: "consumer/delivery/batch_selection.ts",
+    correct: "count >= maxRecords",
+    wrong: "count > 1",
+    kinds: ["unfilledBatch"],
+    isRelevant: isCalm,
+  },
+  {
+    name: "lets a batch wait far longer than its maxWaitMs",
+    file: "consumer/delivery/batch_selection.ts",
+    correct: "(hasBacklog ? startableMs : arrivedMs) + maxWaitMs",
+    wrong: "(hasBacklog ? startableMs : arrivedMs) + 5 * maxWaitMs",
+    kinds: ["idleHandler"],
+    isRelevant: isCalm,
+  },
+  {
+    name: "leaves the other partitions out of a batch that has space",
+    file: "consumer/delivery/batch_selection.ts",
+    correct: "missingCount <= 0",
+    wrong: "true",
+    kinds: ["unfilledBatch"],
+    isRelevant: isCalm,
+  },
+  {
+    name: "delivers only the first partition of an aborted transaction again",
+    file: "producer/transactions.ts",
+    correct: "input.end(outcome)",
+    wrong:
+      'input.end(input.offset.partition === inputs[0].offset.partition ? outcome : "committed")',
+    kinds: ["lost"],
+    isRelevant: ({ reader }) => reader === "copy",
+  },
+  {
+    name: "calls onPartitionsAssigned before it has the committed offsets",
+    file: "consumer/group/rebalancer.ts",
+    correct: "!this.#context.settings.onPartitionsAssigned",
+    wrong: "true",
+    kinds: ["wrong offset"],
+    isRelevant: isUndisturbed,
   },
   {
     name: "reserves no memory for a partition's unfinished records",
@@ -514,8 +582,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "accepts the record of a handler that has thrown",
     file: "share_consumer/queue.ts",
-    correct: "turn.job?.lock.settle(AcknowledgeType.RELEASE)",
-    wrong: "turn.job?.lock.settle(AcknowledgeType.ACCEPT)",
+    correct: "lock.settle(AcknowledgeType.RELEASE)",
+    wrong: "lock.settle(AcknowledgeType.ACCEPT)",
     kinds: ["acceptedEarly"],
     isRelevant: isShare,
   },
@@ -574,8 +642,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "fetches although its buffer is full",
     file: "share_consumer/queue.ts",
-    correct: "freeSlots + prefetch - bufferedCount",
-    wrong: "freeSlots + prefetch + 1",
+    correct: "capacity + prefetch - bufferedCount",
+    wrong: "capacity + prefetch + 1",
     kinds: ["tooManyWaiting"],
     isRelevant: isShare,
     focus: { handlers: "slow" },
@@ -660,6 +728,22 @@ export const BUGS: readonly Bug[] = [
     kinds: ["too much memory"],
     isRelevant: isUndisturbedShare,
     focus: { handlers: "uneven" },
+  },
+  {
+    name: "puts a redelivery into a batch with other records",
+    file: "share_consumer/queue.ts",
+    correct: "buffer.hasRedeliveries ? 1 : request.maxRecords",
+    wrong: "request.maxRecords",
+    kinds: ["wrongBatch"],
+    isRelevant: isShare,
+  },
+  {
+    name: "lets a batch of acquired records wait for twice its maxWaitMs",
+    file: "share_consumer/queue.ts",
+    correct: "Math.min(maxWaitMs, (lock.expiresMs - lock.sinceMs) / 2)",
+    wrong: "Math.min(2 * maxWaitMs, (lock.expiresMs - lock.sinceMs) / 2)",
+    kinds: ["idleHandler"],
+    isRelevant: isUndisturbedShare,
   },
   {
     name: "leaves a timer behind when it closes a share session",

@@ -23,7 +23,7 @@ import type {
 } from "../history/queue_history.ts";
 import { tapShareRequests } from "../history/share_tap.ts";
 import type { Plan } from "./simulation.ts";
-import { ApplicationError, supervise, work } from "./workloads.ts";
+import { ApplicationError, chooseBatching, supervise, takeBatch, work } from "./workloads.ts";
 import {
   GROUP,
   INPUT,
@@ -38,6 +38,7 @@ import {
 const MAX_IDLE_REQUESTS = 100;
 /** More than a record of a run takes on average, after decoding. */
 const MAX_RECORD_BYTES = 400;
+const AMPLE_BYTES = 1 << 20;
 
 type WithoutClient<Observation> = Observation extends unknown ? Omit<Observation, "client"> : never;
 
@@ -169,7 +170,8 @@ class Worker {
   readonly #isExplicit: boolean;
   #consumer!: ShareConsumer;
   #deliveryCount = 0;
-  #maxConcurrency = 1;
+  /** The most records that the handlers of one of its loops can have. */
+  #maxCapacity = 1;
   /** When the records were delivered that are in progress, or may have exceeded `maxPollIntervalMs`. */
   readonly #startsMs = new Map<ConsumerRecord, number>();
   readonly #unfinished = new Set<ConsumerRecord>();
@@ -191,7 +193,7 @@ class Worker {
       maxPollRecords: random.one([2, 10, 500]),
       maxPollIntervalMs: world.isUndisturbed ? 300_000 : random.one([MIN_POLL_INTERVAL_MS, 60_000]),
       fetchMaxWaitMs: random.one([500, 5_000, 20_000]),
-      fetchMaxBytes: random.one([300, 3_000, 1 << 20, 1 << 20]),
+      fetchMaxBytes: random.one([300, 3_000, AMPLE_BYTES, AMPLE_BYTES]),
       decompressors: {
         snappy: (bytes) => process.sleep(random.below(30)).then(() => decompressSnappy(bytes)),
       },
@@ -246,29 +248,51 @@ class Worker {
   async runLoop(): Promise<void> {
     const world = this.#world;
     const { random, cluster } = world;
-    const isForEach = world.choose("shareLoop", ["records", "forEach", "forEach"]) === "forEach";
-    const concurrency = isForEach ? random.one([1, 3, 8, 50]) : undefined;
-    this.#maxConcurrency = Math.max(this.#maxConcurrency, concurrency ?? 1);
+    const consumer = this.#consumer;
+    const loop = world.choose("shareLoop", [
+      "records",
+      "batches",
+      "forEach",
+      "forEach",
+      "forEachBatch",
+    ]);
+    const hasHandler = loop === "forEach" || loop === "forEachBatch";
+    const options = loop === "batches" || loop === "forEachBatch"
+      ? chooseBatching(world)
+      : undefined;
+    const concurrency = hasHandler ? random.one([1, 3, 8, 50]) : 1;
+    this.#maxCapacity = Math.max(this.#maxCapacity, concurrency * (options?.maxRecords ?? 1));
     // The others do not wait for a broker that is slow to respond.
-    const perBroker = this.#options.maxPollRecords + this.#maxConcurrency;
-    const maxWaiting = cluster.brokers.length * perBroker;
-    this.#record({ type: "loopStarted", concurrency, maxWaiting });
+    const maxWaiting = cluster.brokers.length * (this.#options.maxPollRecords + this.#maxCapacity);
+    const hasAmpleMemory = this.#options.fetchMaxBytes === AMPLE_BYTES &&
+      this.#limits.maxRecordsAhead === undefined;
+    const batching = options && { ...options, hasAmpleMemory };
+    this.#record({ type: "loopStarted", concurrency, maxWaiting, batching });
     const acknowledgesLater = this.#isExplicit && random.chance(40);
-    const handle = async (record: ConsumerRecord) => {
-      const handling = this.#handle(record, !acknowledgesLater && (isForEach || !this.#isExplicit));
-      if (!acknowledgesLater) await handling;
+    const handle = async (given: ConsumerRecord | ConsumerRecord[]) => {
+      const records = Array.isArray(given) ? takeBatch(world, given) : [given];
+      if (batching) this.#record({ type: "batchStarted", size: records.length });
+      const handling = this.#handle(
+        records,
+        !acknowledgesLater && (hasHandler || !this.#isExplicit),
+      );
+      try {
+        if (!acknowledgesLater) await handling;
+      } finally {
+        this.#record({ type: "handlerEnded" });
+      }
     };
     try {
-      if (isForEach) {
-        await this.#consumer.forEach(
-          (record) => handle(record).finally(() => this.#record({ type: "handlerEnded" })),
-          { concurrency },
-        );
-      } else for await (const record of this.#consumer) await handle(record);
+      if (loop === "forEach") await consumer.forEach(handle, { concurrency });
+      else if (loop === "forEachBatch") {
+        await consumer.forEachBatch(handle, { ...options, concurrency });
+      } else {for await (const item of options ? consumer.batches(options) : consumer) {
+          await handle(item);
+        }}
     } catch (error) {
       if (error instanceof ApplicationError) {
         world.note("shareHandlerThrew");
-        if (!isForEach) this.#record({ type: "loopLeft" });
+        if (!hasHandler) this.#record({ type: "loopLeft" });
         if (this.#queue.isUneven && random.chance(70)) this.restart();
         return;
       }
@@ -277,38 +301,53 @@ class Worker {
     }
   }
 
-  /** @param mayThrow Whether an exception releases the record. */
-  async #handle(record: ConsumerRecord, mayThrow: boolean): Promise<void> {
+  /** @param mayThrow Whether an exception releases the records. */
+  async #handle(records: readonly ConsumerRecord[], mayThrow: boolean): Promise<void> {
     const world = this.#world;
     const { random, clock } = world;
+    const deliveries = records.map((record) => this.#receive(record));
+    this.#checkMemory();
+    const failure = await this.#work(records).catch((error) => error as ApplicationError);
+    let acknowledgedCount = 0;
+    for (const [i, record] of records.entries()) {
+      this.#unfinished.delete(record);
+      if (clock.nowMs() < this.#startsMs.get(record)! + MIN_POLL_INTERVAL_MS) {
+        this.#startsMs.delete(record);
+      }
+      const isUnusual = world.phase === "faults" && random.chance(12);
+      const usual = isUnusual ? random.one(["release", "release", "reject"] as const) : "accept";
+      // Part of a batch can succeed before its handler throws.
+      const hasFailed = failure && (i === records.length - 1 || random.chance(80));
+      const outcome: Outcome = hasFailed ? "release" : usual;
+      this.#record({ type: "settled", delivery: deliveries[i]!, outcome });
+      if (hasFailed && mayThrow) continue;
+      if (!this.#isExplicit && !failure && outcome === "accept" && random.chance(90)) continue;
+      this.#consumer.acknowledge(record, outcome);
+      acknowledgedCount++;
+    }
+    if (failure && mayThrow) throw failure;
+    // The handler outlasts its locks.
+    const maySleep = acknowledgedCount === records.length && !world.isUndisturbed;
+    if (maySleep && random.chance(5)) await this.#process.sleep(300);
+  }
+
+  /** Returns the number of the delivery. */
+  #receive(record: ConsumerRecord): number {
     const { partition, offset, deliveryCount, value } = record;
     const delivery = this.#deliveryCount++;
     const place = { partition, offset: Number(offset), id: parseValue(value).id };
     this.#record({ type: "delivered", delivery, deliveryCount, ...place });
-    this.#startsMs.set(record, clock.nowMs());
+    this.#startsMs.set(record, this.#world.clock.nowMs());
     this.#unfinished.add(record);
-    this.#checkMemory();
-    const failure = await this.#work(record).catch((error) => error as ApplicationError);
-    this.#unfinished.delete(record);
-    if (clock.nowMs() < this.#startsMs.get(record)! + MIN_POLL_INTERVAL_MS) {
-      this.#startsMs.delete(record);
-    }
-    const isUnusual = world.phase === "faults" && random.chance(12);
-    const usual = isUnusual ? random.one(["release", "release", "reject"] as const) : "accept";
-    const outcome: Outcome = failure ? "release" : usual;
-    this.#record({ type: "settled", delivery, outcome });
-    if (failure && mayThrow) throw failure;
-    if (!this.#isExplicit && outcome === "accept" && random.chance(90)) return;
-    this.#consumer.acknowledge(record, outcome);
-    // The handler outlasts its lock.
-    if (!world.isUndisturbed && random.chance(5)) await this.#process.sleep(300);
+    return delivery;
   }
 
-  async #work({ offset }: ConsumerRecord): Promise<void> {
+  async #work(records: readonly ConsumerRecord[]): Promise<void> {
     const world = this.#world;
     const { handlerMs, isUneven, poisonInterval } = this.#queue;
     if (world.phase !== "faults") return;
-    if (isUneven && (Number(offset) + 1) % poisonInterval === 0) throw new ApplicationError();
+    const hasPoison = records.some(({ offset }) => (Number(offset) + 1) % poisonInterval === 0);
+    if (isUneven && hasPoison) throw new ApplicationError();
     if (isUneven && world.random.chance(4)) await this.#process.sleep(handlerMs * 3_000);
     if (handlerMs > 0) await this.#process.sleep((handlerMs + world.random.below(handlerMs)) >> 1);
     if (!world.isUndisturbed && world.random.chance(30)) await work(world, this.#process);

@@ -16,10 +16,13 @@ const EXPECTED = [
   ...PROTOCOLS.map((protocol) => `protocol:${protocol}`),
   ...`
     transactionVersion:1 transactionVersion:2 compression:slow member:static reader:copy
-    loop:records loop:batches loop:forEach commits:auto commits:manual
+    loop:records loop:batches loop:forEach loop:forEachBatch commits:auto commits:manual
     ordering:default ordering:partition ordering:key ordering:unordered
     acknowledgement:implicit acknowledgement:explicit copy:explicit inputs:swapped
-    retry:record retry:batch retry:input
+    retry:record retry:batch retry:input batch:spanning maxWaitMs:0 maxWaitMs:5000
+    copyLoop:batches copyLoop:forEachBatch copyLoop:forEach unevenLoop:forEachBatch
+    commitOffsets:own commitOffsets:foreign assigned:committed
+    shareLoop:batches shareLoop:forEachBatch
     producersForgotten handlerThrew fenced sent:no sent:maybe
     send:DELIVERY_TIMEOUT send:QUEUE_FULL send:CLOSED errorCode:${ErrorCode.MESSAGE_TOO_LARGE}
     transaction:committed transaction:aborted transaction:unknown

@@ -9,6 +9,7 @@ import { checkHistory } from "../history/check.ts";
 import { type Group, type HistoryEvent, select, type Violation } from "../history/history.ts";
 import type { QueueViolation } from "../history/queue_history.ts";
 import { CHANGES } from "./changes.ts";
+import { copy } from "./copier.ts";
 import { FETCH_INCIDENTS } from "./fetch_incidents.ts";
 import { consume } from "./group_member.ts";
 import { INCIDENTS, SHARE_INCIDENTS } from "./incidents.ts";
@@ -16,7 +17,7 @@ import { OFFSET_INCIDENTS } from "./offset_incidents.ts";
 import { WorkQueue } from "./share_worker.ts";
 import { Tail } from "./tail.ts";
 import { UNEVEN_INCIDENTS } from "./uneven_work.ts";
-import { chooseMember, copy, MODES, produce, PROTOCOLS } from "./workloads.ts";
+import { chooseMember, MODES, produce, PROTOCOLS } from "./workloads.ts";
 import { GROUP, INPUT, OUTPUT, World } from "./world.ts";
 
 export interface Run {

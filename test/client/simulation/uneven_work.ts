@@ -14,6 +14,7 @@ const ROUND_TRIP_MS = 130;
 /** A partition that needs memory waits this long before the buffers of blocked ones are trimmed. */
 const TRIM_DELAY_MS = 100;
 const AMPLE_BYTES = 1 << 20;
+const AMPLE_RECORDS = 5_000;
 const LONGEST_HANDLER_MS = 8_000;
 
 /** What the consumer counts for a response, and for a decoded record, besides their bytes. */
@@ -147,7 +148,7 @@ export class UnevenWork {
     const fetchMaxBytes = world.choose("fetchMaxBytes", [6_000, 30_000, AMPLE_BYTES]);
     const options: ConsumerOptions = { fetchMaxBytes, fetchMaxWaitMs: FETCH_MAX_WAIT_MS };
     const limits: Limits = {
-      maxRecordsAhead: world.choose("maxRecordsAhead", [5, 30, 5_000, 5_000]),
+      maxRecordsAhead: world.choose("maxRecordsAhead", [5, 30, AMPLE_RECORDS, AMPLE_RECORDS]),
       maxUnfinishedBytes: world.choose("maxUnfinishedBytes", [30_000, AMPLE_BYTES, AMPLE_BYTES]),
     };
     // A topic that is created again has at most 4 partitions, or as many as before.
@@ -162,6 +163,8 @@ export class UnevenWork {
       // It may have to connect to a leader, and then to the follower that this one names.
       maxIdleMs: 2 * (fetchMs + 3 * roundTripMs) + memoryMs + handlerMs,
       minRecordsAhead: Math.min(limits.maxRecordsAhead, Math.floor(reservedCount)),
+      hasAmpleMemory: Math.min(fetchMaxBytes, limits.maxUnfinishedBytes) === AMPLE_BYTES &&
+        limits.maxRecordsAhead === AMPLE_RECORDS,
     };
     return { options, limits, expectation };
   }

@@ -5,7 +5,6 @@ import {
   ClientError,
   connectProducer,
   type Consumer,
-  type ConsumerBatch,
   type ConsumerOptions,
   type ConsumerRecord,
   type Producer,
@@ -25,7 +24,6 @@ import {
   INPUT,
   MIN_POLL_INTERVAL_MS,
   OTHER,
-  OUTPUT,
   parseValue,
   Process,
   type Role,
@@ -66,7 +64,7 @@ export async function supervise(
 }
 
 /** A producer whose sends and transactions go into the history. */
-class Writer {
+export class Writer {
   readonly producer: Producer;
   readonly #world: World;
   readonly #process: Process;
@@ -154,7 +152,7 @@ class Writer {
   async transact(
     topic: string,
     sources: readonly string[],
-    input?: { readonly batches: readonly ConsumerBatch[]; finish(): void },
+    input?: { readonly records: ConsumerRecord | readonly ConsumerRecord[]; finish(): void },
   ): Promise<boolean> {
     const world = this.#world;
     const process = this.#process;
@@ -174,7 +172,7 @@ class Writer {
         }
         await work(world, process);
         input?.finish();
-      }, { input: input?.batches ?? [] });
+      }, { input: input?.records ?? [] });
       return end("committed");
     } catch (error) {
       if (error instanceof ApplicationError) return end("aborted");
@@ -283,6 +281,7 @@ export function connectMember(
   const { random } = world;
   const listen =
     (type: "assigned" | "revoked" | "lost"): RebalanceListener => async (partitions, consumer) => {
+      if (type === "assigned") checkCommitted(world, process, consumer, partitions);
       process.record({ type, client: process.name, group: GROUP, partitions });
       if (random.chance(20)) await process.sleep(random.one([10, 2_000]));
       if (type !== "assigned") return;
@@ -310,6 +309,33 @@ export function connectMember(
   };
   world.trace(() => `${process.name} connects with ${toJson({ ...options, ...limits })}`);
   return process.connect((common) => connectWithLimits({ ...common, ...options }, limits));
+}
+
+/** Reports a new partition whose `committed` is not what the group has, or had when it was read. */
+function checkCommitted(
+  world: World,
+  { name, startMs, isRunning }: Process,
+  consumer: Consumer,
+  partitions: readonly Partition[],
+): void {
+  // The deletion of a topic also deletes its offsets.
+  if (!isRunning || world.hasDeleted(INPUT)) return;
+  const releases = select(world.events, "revoked", "lost").filter(({ client }) => client === name);
+  for (const { partition, committed } of consumer.assignment()) {
+    const isHere = (it: Partition) => it.partition === partition;
+    if (!partitions.some(isHere)) continue;
+    // After a fault, a late commit or another owner can have changed it since.
+    const sinceMs = world.isUndisturbed
+      ? Infinity
+      : releases.findLast((it) => it.partitions.some(isHere))?.atMs ?? startMs;
+    const commits = select(world.events, "committed").filter(isHere);
+    const offsets = [undefined, ...commits.map(({ offset }) => BigInt(offset))]
+      .slice(commits.filter(({ atMs }) => atMs < sinceMs).length);
+    if (committed !== undefined) world.seen.add("assigned:committed");
+    if (offsets.includes(committed)) continue;
+    const found = `${committed} instead of ${offsets.at(-1)} in ${INPUT}-${partition}`;
+    world.reportProblem(`${name} is assigned with the wrong offset: ${found}`);
+  }
 }
 
 /** Goes back or forward to any offset in the log, with a probability of `percent` %, and returns it. */
@@ -388,62 +414,18 @@ export function describeRecord({ name }: Process, record: ConsumerRecord) {
   return { client: name, group: GROUP, topic, partition, offset: Number(offset), id };
 }
 
-/** Copies the input topic to the output topic, exactly once. */
-export function copy(
-  world: World,
-  options: ConsumerOptions,
-  transactionalId: string,
-): Promise<void> {
-  return supervise(world, "copier", async (process) => {
-    const writer = await Writer.connect(world, process, "transactional", transactionalId);
-    const acknowledgementMode = world.choose("copy", ["implicit", "explicit"]);
-    const own = { ...options, enableAutoCommit: false, acknowledgementMode };
-    const consumer = await connectMember(world, process, own);
-    if (!process.isRunning || world.phase === "end") return;
-    const { random } = world;
-    const loop = consumer.batches({ maxRecords: random.one([3, 10]) })[Symbol.asyncIterator]();
-    const joinsBatches = random.chance(acknowledgementMode === "explicit" ? 70 : 35);
-    const recordAll = (type: "delivered" | "finished", records: readonly ConsumerRecord[]) => {
-      for (const it of records) process.record({ type, ...describeRecord(process, it) });
-    };
-    const request = async () => {
-      const { done, value } = await loop.next();
-      if (done) return undefined;
-      recordAll("delivered", value.records);
-      return value;
-    };
-    const transact = async (batches: readonly ConsumerBatch[]) => {
-      const records = batches.flatMap(({ records }) => records);
-      const sources = records.map(({ value }) => parseValue(value).id);
-      const finish = () => recordAll("finished", records);
-      if (await writer.transact(OUTPUT, sources, { batches, finish })) return true;
-      process.record({ type: "rewound", client: process.name });
-      if (random.chance(50)) await process.sleep(500);
-      else {
-        world.note("retry:input");
-        for (const it of batches) consumer.retry(it, { delayMs: random.one([200, 2_000]) });
-      }
-      return false;
-    };
-    // A request for a second batch that takes too long provides the next transaction's first.
-    let requested: Promise<ConsumerBatch | undefined> | undefined;
-    while (!process.hasGivenUp) {
-      const first = await (requested ?? request());
-      if (!first) return;
-      requested = joinsBatches && random.chance(70) ? request() : undefined;
-      const second = requested && await Promise.race([requested, process.sleep(300)]);
-      if (second) {
-        requested = undefined;
-        world.note(second.partition === first.partition ? "inputs:samePartition" : "inputs:two");
-      }
-      // The first batch is unfinished then, so the second of the same partition must be rejected.
-      const isSwapped = second && acknowledgementMode === "explicit" && random.chance(60);
-      if (isSwapped) {
-        world.note("inputs:swapped");
-        await transact([second]);
-      }
-      const isCommitted = await transact(second && !isSwapped ? [first, second] : [first]);
-      if (isCommitted && !requested) maybeSeek(world, process, consumer, first, 20);
-    }
-  });
+/** Returns the options of a loop over batches. */
+export function chooseBatching(world: World, sizes: readonly number[] = [1, 3, 10, 40, 500]) {
+  const maxWaitMs = world.choose("maxWaitMs", [0, 0, 20, 300, 1_500, 5_000]);
+  return { maxRecords: world.random.one(sizes), maxWaitMs };
+}
+
+/** Returns the records of a batch, and then changes the array as an application may. */
+export function takeBatch(world: World, batch: ConsumerRecord[]): readonly ConsumerRecord[] {
+  const records = [...batch];
+  if (records.some((it) => it.partition !== records[0]!.partition)) {
+    world.seen.add("batch:spanning");
+  }
+  if (world.random.chance(50)) batch.reverse().splice(world.random.below(2));
+  return records;
 }

@@ -14,6 +14,7 @@ import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
 import { ConsumerGroupHeartbeatServer } from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";
 import { FetchServer } from "../../../codec/protocol/messages/fetch.ts";
+import { HeartbeatServer } from "../../../codec/protocol/messages/heartbeat.ts";
 import { InitProducerIdServer } from "../../../codec/protocol/messages/init-producer-id.ts";
 import { ABORT_TYPE, readControlType } from "../../../codec/protocol/records/control_record.ts";
 import { readBatches } from "../../../codec/protocol/records/read_batches.ts";
@@ -103,6 +104,8 @@ export class World {
   isGroupStopped = false;
   /** Whether an offset in the input topic can have meant different records at different times. */
   hasReplacedRecords = false;
+  /** Whether an incident can cut a log back. */
+  readonly mayTruncate: boolean;
   /** The obstacle that stays, and the roles that it stops. */
   permanent: { readonly id: string; readonly stops: readonly Role[] } | undefined;
   /** The users that can log in. The brokers ask for a login only if a change needs that. */
@@ -128,6 +131,7 @@ export class World {
     this.changes = changes;
     this.reader = reader;
     this.isUndisturbed = plan.isUndisturbed;
+    this.mayTruncate = plan.incidents.some((it) => /truncatedLog|replacedRecords/.test(it));
     this.#maxMessageBytes = random.chance(25) ? 300 : 100_000;
     this.isCompacted = changes.includes("invalidRecords") && random.chance(50);
     this.requiresLogin = changes.includes("rejectedLogins") || changes.includes("removedUser");
@@ -378,6 +382,13 @@ export class World {
         const response = context.next(request);
         return response && { ...response, heartbeatIntervalMs: 3_000 };
       });
+      broker.on(HeartbeatServer, (request, context) => {
+        const response = context.next(request);
+        if (response?.errorCode === ErrorCode.ILLEGAL_GENERATION) {
+          this.record({ type: "unconfirmed", client: context.clientId!, group: request.groupId });
+        }
+        return response;
+      });
       if (this.#trace) this.#traceRequests(broker);
     }
   }
@@ -410,8 +421,8 @@ export class Process {
   state: "running" | "closing" | "crashed" = "running";
   /** Whether a client has reported the permanent obstacle, so that the application has given up. */
   hasGivenUp = false;
+  readonly startMs: number;
   readonly #world: World;
-  readonly #startMs: number;
   #isConnecting = false;
   readonly #clients: Client[] = [];
   #timerCount = 0;
@@ -422,7 +433,7 @@ export class Process {
     const { random, clock, cluster } = this.#world = world;
     this.name = world.createId(role);
     this.role = role;
-    this.#startMs = clock.nowMs();
+    this.startMs = clock.nowMs();
     this.network = new Network(
       (host) =>
         this.state === "crashed" ? undefined : cluster.brokers.find((it) => it.host === host),
@@ -485,7 +496,7 @@ export class Process {
       client: this.name,
       operation,
       topic,
-      startMs: this.#startMs,
+      startMs: this.startMs,
       endMs: clock.nowMs(),
       error: toFailure(error),
     });
