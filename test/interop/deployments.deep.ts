@@ -4,17 +4,25 @@
 import { existsSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { connectAdmin, connectCluster, connectProducer, type ConsumerOptions } from "../../mod.ts";
+import {
+  connectAdmin,
+  connectCluster,
+  connectConsumer,
+  connectProducer,
+  type ConsumerOptions,
+} from "../../mod.ts";
 import { FindCoordinator, OffsetFetch } from "../../codec/protocol/catalog/mod.ts";
 import { Program } from "../support/program.ts";
 import { callUntilSuccess } from "../support/until_success.ts";
 import { Broker, Cluster } from "./broker.ts";
-import { Service, type Work } from "./deployments/service.ts";
+import { type Loop, Service, type Work } from "./deployments/service.ts";
 import { eventually } from "./eventually.ts";
 import { JavaClients } from "./mixed_groups/java_clients.ts";
 import { Group, java, kafkajs, type Member } from "./mixed_groups/members.ts";
 
-const PARTITIONS = [0, 1, 2, 3, 4, 5];
+const PARTITIONS = 6;
+/** Each member then has more partitions than handlers, so that its batches span them. */
+const BATCH_PARTITIONS = 24;
 const MEMBERS = 3;
 const DEPLOYMENTS = 6;
 const TIMEOUT_MS = 120_000;
@@ -41,26 +49,29 @@ async function setUp(
   ports: readonly number[],
   name: string,
   protocol: Protocol,
+  loop: Loop = "forEach",
   chooseWork?: (index: number) => Work,
 ) {
   const bootstrapServers = `127.0.0.1:${ports[0]}`;
   const admin = await connectAdmin({ bootstrapServers });
   const client = await connectCluster({ bootstrapServers });
   const producer = await connectProducer({ bootstrapServers });
-  const service = new Service(name, { bootstrapServers, ...protocol }, chooseWork);
+  const service = new Service(name, { bootstrapServers, ...protocol }, loop, chooseWork);
   onTestFinished(async () => {
     await service.closeAll();
     await Promise.all([admin.close(), client.close(), producer.close()]);
     console.log(service.formatCounts());
   });
-  await admin.createTopics([
-    { name, partitions: PARTITIONS.length, replicationFactor: ports.length },
-  ]);
+  const partitions = loop === "forEach" ? PARTITIONS : BATCH_PARTITIONS;
+  const sizes = { partitions, replicationFactor: ports.length };
+  const names = loop === "copy" ? [name, service.output] : [name];
+  await admin.createTopics(names.map((name) => ({ name, ...sizes })));
   // This creates the offsets topic, for which kafkajs would not wait long enough.
   await callUntilSuccess(client, FindCoordinator, { coordinatorKeys: [name] });
 
   async function readCommits() {
-    const groups = [{ groupId: name, topics: [{ name, partitionIndexes: PARTITIONS }] }];
+    const partitionIndexes = Array.from({ length: partitions }, (_, i) => i);
+    const groups = [{ groupId: name, topics: [{ name, partitionIndexes }] }];
     const route = { coordinator: "group", key: name } as const;
     const response = await callUntilSuccess(client, OffsetFetch, { groups }, { route });
     return response.groups[0]!.topics[0]!.partitions;
@@ -123,6 +134,40 @@ describe("a rolling deployment loses, repeats and reorders nothing", () => {
       expect(longestMetadata).toBeGreaterThan(0);
     });
   }
+
+  async function deployBatches(loop: Loop, protocol: Protocol): Promise<Site> {
+    const site = await setUp(cluster.ports, loop, protocol, loop);
+    const { service } = site;
+    await deploy(site, () => {});
+    expect(service.listUnfinished().slice(0, 20)).toEqual([]);
+    expect(service.repeated).toBe(0);
+    expect(service.reordered.slice(0, 20)).toEqual([]);
+    expect(Math.max(...service.batchSpans)).toBeGreaterThan(1);
+    return site;
+  }
+
+  it("with concurrent batches", async () => {
+    await deployBatches("forEachBatch", PROTOCOLS.cooperative);
+  });
+
+  it("with concurrent batches that are copied in transactions", async () => {
+    const { service, bootstrapServers } = await deployBatches("copy", PROTOCOLS.consumer);
+    const copies: string[] = [];
+    // The markers of the last transaction can follow its commit.
+    await eventually(async () => {
+      copies.length = 0;
+      await using reader = await connectConsumer({
+        bootstrapServers,
+        topics: [service.output],
+        isolationLevel: "read_committed",
+        until: "end",
+      });
+      for await (const record of reader) copies.push(record.text());
+      expect(copies.length).toBe(service.produced.length);
+    });
+    expect(copies.sort()).toEqual(service.produced.toSorted());
+    expect(service.retries).toBeGreaterThan(0);
+  });
 });
 
 describe("a rolling deployment loses nothing in a group that it shares with", () => {
@@ -157,7 +202,7 @@ describe("a rolling deployment loses nothing in a group that it shares with", ()
 describe("after a close with one busy key and handlers of 100 ms", () => {
   /** Closes the only member when nothing but the busy key is left of a backlog. */
   async function closeEarly(name: string): Promise<Site> {
-    const site = await setUp(cluster.ports, name, {}, () => ({ durationMs: 100 }));
+    const site = await setUp(cluster.ports, name, {}, "forEach", () => ({ durationMs: 100 }));
     const { service } = site;
     await service.produce(site.producer, 5_000);
     await service.startMember();

@@ -6,6 +6,7 @@ import { existsSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { connectCluster } from "../../mod.ts";
+import { groupBy } from "../../codec/protocol/group_by.ts";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
 import { checkHistory } from "../client/history/check.ts";
 import type { HistoryEvent } from "../client/history/history.ts";
@@ -243,6 +244,17 @@ describe("a producer, groups and transactional copies on three nodes", () => {
     expect(aborted.length).toBeGreaterThan(0);
     const retrying = new Set(select("retried").map(({ group }) => group));
     expect(groups.filter(({ name, copiesTo }) => !copiesTo && !retrying.has(name))).toEqual([]);
+    const batches = groupBy(
+      select("delivered").filter(({ batch }) => batch !== undefined),
+      ({ client, batch }) => `${client} ${batch}`,
+    );
+    const spanning = [...batches.values()]
+      .filter((batch) => batch.some(({ partition }) => partition !== batch[0]!.partition));
+    const batching = groups.filter(({ copiesTo, concurrentBatches }) =>
+      copiesTo ?? concurrentBatches
+    );
+    expect(new Set(spanning.map(([first]) => first!.group)))
+      .toEqual(new Set(batching.map(({ name }) => name)));
   });
 });
 

@@ -249,13 +249,23 @@ describe("share consumers on three nodes", () => {
     expect(await listLagging()).toEqual([]);
     expect(records.filter(({ isCommitted }) => !isCommitted)).not.toEqual([]);
     expect([count("release"), count("reject"), lost.length]).not.toContain(0);
+    expect(select("batchStarted").some(({ size }) => size > 1)).toBe(true);
   });
 });
 
 describe("share consumers that are restarted all the time", () => {
   const COUNT = 6_000;
 
-  for (const [loop, partitions] of [["forEach", 3], ["for await", 3], ["for await", 24]] as const) {
+  const BATCHING = { maxRecords: 20, maxWaitMs: 100 };
+  const CASES = [
+    ["forEach", 3],
+    ["for await", 3],
+    ["for await", 24],
+    ["forEachBatch", 3],
+    ["batches", 24],
+  ] as const;
+
+  for (const [loop, partitions] of CASES) {
     it(`drop no record of ${partitions} partitions unseen with uneven work in ${loop}`, async () => {
       const topic = `uneven-${loop.replace(" ", "-")}-${partitions}`;
       const groupId = topic;
@@ -274,6 +284,8 @@ describe("share consumers that are restarted all the time", () => {
       let isDone = false;
       let restartCount = 0;
       let maxFirstCount = 0;
+      /** The size of the largest batch, and that of the largest with a redelivery. */
+      const maxSizes = { any: 0, redelivered: 0 };
       const runWorker = async () => {
         while (!isDone) {
           const consumer = await connectShareConsumer({
@@ -285,23 +297,32 @@ describe("share consumers that are restarted all the time", () => {
           const close = () => consumer.close();
           let timer = setTimeout(close, 10_000);
           let hasStarted = false;
-          const handle = async (record: ConsumerRecord) => {
+          const handle = async (item: ConsumerRecord | ConsumerRecord[]) => {
             if (!hasStarted) {
               clearTimeout(timer);
               timer = setTimeout(close, 1_500);
             }
             hasStarted = true;
-            const id = Number(record.text());
-            if (!seen.has(record.text())) {
-              maxFirstCount = Math.max(maxFirstCount, record.deliveryCount);
+            const records = [item].flat();
+            maxSizes.any = Math.max(maxSizes.any, records.length);
+            for (const record of records) {
+              const { deliveryCount } = record;
+              if (!seen.has(record.text())) maxFirstCount = Math.max(maxFirstCount, deliveryCount);
+              if (deliveryCount > 1) {
+                maxSizes.redelivered = Math.max(maxSizes.redelivered, records.length);
+              }
+              seen.add(record.text());
             }
-            seen.add(record.text());
-            if (id % 499 === 498) throw poison;
-            if (id % 61 === 60) await sleep(1_000);
+            const ids = records.map((record) => Number(record.text()));
+            if (ids.some((id) => id % 499 === 498)) throw poison;
+            if (ids.some((id) => id % 61 === 60)) await sleep(1_000);
           };
           try {
             if (loop === "forEach") await consumer.forEach(handle, { concurrency: 4 });
-            else for await (const record of consumer) await handle(record);
+            else if (loop === "for await") { for await (const it of consumer) await handle(it); }
+            else if (loop === "batches") {
+              for await (const it of consumer.batches(BATCHING)) await handle(it);
+            } else await consumer.forEachBatch(handle, { ...BATCHING, concurrency: 4 });
           } catch (error) {
             if (error !== poison) throw error;
           }
@@ -321,6 +342,8 @@ describe("share consumers that are restarted all the time", () => {
       );
       expect(seen.size).toBe(COUNT);
       expect(restartCount).toBeGreaterThan(20);
+      expect(maxSizes.any > 1).toBe(loop === "forEachBatch" || loop === "batches");
+      expect(maxSizes.redelivered).toBe(1);
     });
   }
 });

@@ -4,6 +4,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   connectConsumer,
+  connectProducer,
   type Consumer,
   type ConsumerOptions,
   type ConsumerRecord,
@@ -14,6 +15,11 @@ const KEYS = 500;
 const RETRY_DELAY_MS = 200;
 /** A stuck record fails until this many more members have been closed. */
 const STUCK_CLOSES = 3;
+
+const BATCHING = { maxRecords: 200, maxWaitMs: 200, concurrency: 3 };
+
+/** How the members read. `"copy"` copies batches to the topic `output` in transactions. */
+export type Loop = "forEach" | "forEachBatch" | "copy";
 
 /** What the handler does with a record. */
 export interface Work {
@@ -50,21 +56,36 @@ export class Service {
   /** The open members, oldest first. */
   readonly members: Consumer[] = [];
   retries = 0;
+  /** The number of partitions in each batch. */
+  readonly batchSpans: number[] = [];
 
   readonly #options: ConsumerOptions;
+  readonly #loop: Loop;
   readonly #chooseWork: (index: number) => Work;
   readonly #sentByKey = new Map<string, number>();
   readonly #lastSequences = new Map<string, number>();
   readonly #runningKeys = new Set<string>();
   /** For each record that has failed, how many members had been closed at its first failure. */
   readonly #firstFailures = new Map<string, number>();
+  /** The loop of each member. It resolves when its producer has closed too. */
+  readonly #loops = new Map<Consumer, Promise<unknown>>();
   #sent = 0;
   #hasOutage = true;
 
-  constructor(name: string, options: ConsumerOptions, chooseWork = chooseUnevenWork) {
+  constructor(
+    name: string,
+    options: ConsumerOptions,
+    loop: Loop = "forEach",
+    chooseWork = chooseUnevenWork,
+  ) {
     this.name = name;
     this.#options = options;
+    this.#loop = loop;
     this.#chooseWork = chooseWork;
+  }
+
+  get output(): string {
+    return `${this.name}-output`;
   }
 
   /** How many records have finished again. */
@@ -100,13 +121,11 @@ export class Service {
       ...this.#options,
       groupId: this.name,
       topics: [this.name],
+      enableAutoCommit: this.#loop !== "copy",
       onPartitionsLost: (partitions) => void this.errors.push(`Lost ${partitions.length}`),
     });
     this.members.push(consumer);
-    consumer.forEach((record) => this.#handle(record, consumer), {
-      concurrency: 200,
-      ordering: "key",
-    }).catch((error) => this.errors.push(`${error}`));
+    this.#loops.set(consumer, this.#run(consumer).catch((error) => this.errors.push(`${error}`)));
     return consumer;
   }
 
@@ -115,6 +134,7 @@ export class Service {
     const startMs = performance.now();
     await consumer.close().catch((error) => this.errors.push(`${error}`));
     this.closeDurationsMs.push(Math.round(performance.now() - startMs));
+    await this.#loops.get(consumer);
     const { commitErrors } = consumer.metrics();
     if (commitErrors > 0) this.errors.push(`${commitErrors} commits have failed`);
   }
@@ -124,33 +144,99 @@ export class Service {
   }
 
   formatCounts(): string {
-    return `${this.name}: ${this.produced.length} records, ${this.retries} retries, ` +
+    const batches = this.#loop === "forEach" ? "" : ` in ${this.batchSpans.length} batches`;
+    return `${this.name}: ${this.produced.length} records${batches}, ${this.retries} retries, ` +
       `${this.repeated} repeated. close() took ${this.closeDurationsMs.join(", ")} ms.`;
   }
 
-  async #handle(record: ConsumerRecord, consumer: Consumer): Promise<void> {
-    const id = `${record.partition}/${record.offset}`;
-    const key = `${record.key}`;
-    const job: Job = record.json();
-    if (this.#runningKeys.has(key)) this.overlapping.push(id);
-    this.#runningKeys.add(key);
-    await sleep(job.durationMs);
-    this.#runningKeys.delete(key);
-    if (this.#attemptFails(id, job)) {
-      this.retries++;
-      return consumer.retry(record, { delayMs: RETRY_DELAY_MS });
+  async #run(consumer: Consumer): Promise<void> {
+    if (this.#loop === "forEach") {
+      const options = { concurrency: 200, ordering: "key" } as const;
+      return await consumer.forEach((record) => this.#handle([record], consumer), options);
     }
-    if (job.sequence !== (this.#lastSequences.get(key) ?? -1) + 1) this.reordered.push(id);
-    this.#lastSequences.set(key, job.sequence);
-    this.finished.push(id);
+    if (this.#loop === "forEachBatch") {
+      return await consumer.forEachBatch((records) => this.#handle(records, consumer), BATCHING);
+    }
+    await using producer = await connectProducer({
+      bootstrapServers: this.#options.bootstrapServers!,
+      transactionalId: `${this.name}-${this.#loops.size}`,
+    });
+    await consumer.forEachBatch((records) => this.#copy(records, consumer, producer), BATCHING);
   }
 
-  #attemptFails(id: string, { failure }: Job): boolean {
+  /** Retries a record that fails, and with it the later ones that have its key. */
+  async #handle(records: readonly ConsumerRecord[], consumer: Consumer): Promise<void> {
+    await this.#work(records);
+    const failedKeys = new Set<string>();
+    for (const record of records) {
+      const key = `${record.key}`;
+      if (this.#attemptFails(record)) failedKeys.add(key);
+      if (failedKeys.has(key)) this.#retry([record], consumer);
+      else this.#finish(record);
+    }
+  }
+
+  /** Aborts the transaction if any record fails. */
+  async #copy(records: readonly ConsumerRecord[], consumer: Consumer, producer: Producer) {
+    await this.#work(records);
+    const failure = new Error("Failed on purpose.");
+    try {
+      await producer.transaction(async (transaction) => {
+        await Promise.all(
+          records.map((it) => transaction.send({ topic: this.output, value: formatId(it) })),
+        );
+        if (records.filter((it) => this.#attemptFails(it)).length > 0) throw failure;
+      }, { input: records });
+      for (const record of records) this.#finish(record);
+    } catch (error) {
+      if (error !== failure) throw error;
+      this.#retry(records, consumer);
+    }
+  }
+
+  /** A batch takes as long as its slowest record. */
+  async #work(records: readonly ConsumerRecord[]): Promise<void> {
+    const keys = new Set(records.map(({ key }) => `${key}`));
+    this.batchSpans.push(new Set(records.map(({ partition }) => partition)).size);
+    this.overlapping.push(
+      ...records.filter((it) => this.#runningKeys.has(`${it.key}`)).map(formatId),
+    );
+    for (const key of keys) this.#runningKeys.add(key);
+    await sleep(Math.max(...records.map((it) => readJob(it).durationMs)));
+    for (const key of keys) this.#runningKeys.delete(key);
+  }
+
+  #retry(records: readonly ConsumerRecord[], consumer: Consumer): void {
+    this.retries += records.length;
+    consumer.retry(records, { delayMs: RETRY_DELAY_MS });
+  }
+
+  #finish(record: ConsumerRecord): void {
+    const key = `${record.key}`;
+    const { sequence } = readJob(record);
+    if (sequence !== (this.#lastSequences.get(key) ?? -1) + 1) {
+      this.reordered.push(formatId(record));
+    }
+    this.#lastSequences.set(key, sequence);
+    this.finished.push(formatId(record));
+  }
+
+  #attemptFails(record: ConsumerRecord): boolean {
+    const { failure } = readJob(record);
     if (!failure) return false;
+    const id = formatId(record);
     const closes = this.closeDurationsMs.length;
     const first = this.#firstFailures.get(id);
     this.#firstFailures.set(id, first ?? closes);
     return first === undefined ||
       failure === "stuck" && this.#hasOutage && closes < first + STUCK_CLOSES;
   }
+}
+
+function formatId({ partition, offset }: ConsumerRecord): string {
+  return `${partition}/${offset}`;
+}
+
+function readJob(record: ConsumerRecord): Job {
+  return record.json();
 }

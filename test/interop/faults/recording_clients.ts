@@ -15,6 +15,8 @@ import type { Observation, Partition } from "../../client/history/history.ts";
 import type { Note, Workload } from "./workloads.ts";
 
 const RETRY_DELAY_MS = 300;
+/** A batch is full after an outage, and otherwise waits for the records of several partitions. */
+const BATCHING = { maxRecords: 100, maxWaitMs: 100 };
 /** Their number shares no factor with that of the partitions, so each partition gets them all. */
 const KEYS = ["a", "a", "b", "a", null, "c", "b"];
 
@@ -59,15 +61,11 @@ export async function consume(
   workload: Workload,
   signal: AbortSignal,
 ): Promise<void> {
-  const { name, slot, record } = context;
+  const { name, record } = context;
   const { name: group, topics, options, copiesTo } = workload;
   const client = `${group}/${name}`;
   const listen = (type: "assigned" | "revoked" | "lost") => (partitions: readonly Partition[]) =>
     record({ type, client, group, partitions });
-  const observe = (type: "delivered" | "finished", it: ConsumerRecord) => {
-    const { topic, partition, offset } = it;
-    record({ type, client, group, topic, partition, offset: Number(offset), id: it.text() });
-  };
   const consumer = await connectConsumer({
     ...context.options,
     groupId: group,
@@ -81,103 +79,134 @@ export async function consume(
     onEvent: recordErrors(context, client),
     signal,
   });
-  if (copiesTo !== undefined) {
-    return await copy(context, consumer, `${group}-${slot}`, client, copiesTo, observe);
-  }
-  await processRecords(context, consumer, workload, client);
+  await (copiesTo === undefined ? processRecords : copy)(context, consumer, workload, client);
 }
 
 /** Works on records for varying times, so that they finish out of order, and retries some. */
 async function processRecords(
-  { record, work }: Context,
+  context: Context,
   consumer: Consumer,
-  { name: group, options, ordering }: Workload,
+  workload: Workload,
   client: string,
 ): Promise<void> {
+  const { record, work } = context;
+  const { name: group, options, ordering, concurrentBatches } = workload;
   const isExplicit = options.acknowledgementMode === "explicit";
   let count = 0;
-  const handle = async (it: ConsumerRecord) => {
-    const { topic, partition, deliveryCount } = it;
-    const entry = { topic, partition, offset: Number(it.offset), id: it.text() };
-    const common = { client, group, ...entry, delivery: count++ };
-    record({ type: "delivered", ...common, deliveryCount });
-    await work(client, entry.offset % 5 === 0 ? 40 : 1);
-    if (entry.offset % 23 === 0 && deliveryCount === 1) {
-      record({ type: "retried", ...common, delayMs: RETRY_DELAY_MS });
-      consumer.retry(it, { delayMs: RETRY_DELAY_MS });
-    } else {
-      record({ type: "finished", ...common });
-      if (isExplicit) consumer.acknowledge(it);
+  const handle = async (records: readonly ConsumerRecord[], batch?: number) => {
+    const deliveries = records.map((it) => {
+      const common = { client, group, ...describeRecord(it), delivery: count++ };
+      record({ type: "delivered", ...common, deliveryCount: it.deliveryCount, batch });
+      return [it, common] as const;
+    });
+    await work(client, records.some(({ offset }) => offset % 5n === 0n) ? 40 : 1);
+    for (const [it, common] of deliveries) {
+      if (common.offset % 23 === 0 && it.deliveryCount === 1) {
+        record({ type: "retried", ...common, delayMs: RETRY_DELAY_MS });
+        consumer.retry(it, { delayMs: RETRY_DELAY_MS });
+      } else {
+        record({ type: "finished", ...common });
+        if (isExplicit) consumer.acknowledge(it);
+      }
+      record({ type: "handlerEnded", ...common, hasFailed: false });
     }
-    record({ type: "handlerEnded", ...common, hasFailed: false });
   };
-  if (isExplicit && !ordering) {
-    record({ type: "loopStarted", client, group, ordering: "delivery" });
-    for await (const it of consumer) void handle(it);
+  const loop = { type: "loopStarted", client, group } as const;
+  if (concurrentBatches) {
+    record({ ...loop, ordering: "delivery", concurrency: concurrentBatches });
+    await readBatches(context, consumer, workload, client, handle);
+  } else if (isExplicit && !ordering) {
+    record({ ...loop, ordering: "delivery" });
+    for await (const it of consumer) void handle([it]);
   } else {
     const concurrency = 8;
-    record({ type: "loopStarted", client, group, ordering: ordering ?? "partition", concurrency });
-    await consumer.forEach(handle, { concurrency, ordering });
+    record({ ...loop, ordering: ordering ?? "partition", concurrency });
+    await consumer.forEach((it) => handle([it]), { concurrency, ordering });
   }
 }
 
-/** Copies each batch to two partitions in a transaction, and aborts every tenth on purpose. */
+/** Calls `handle` with each batch and its number, until the consumer is closed. */
+async function readBatches(
+  { record }: Context,
+  consumer: Consumer,
+  { name: group, concurrentBatches }: Workload,
+  client: string,
+  handle: (records: readonly ConsumerRecord[], batch: number) => Promise<void>,
+): Promise<void> {
+  const options = { ...BATCHING, concurrency: concurrentBatches ?? 1 };
+  let count = 0;
+  const run = async (records: readonly ConsumerRecord[]) => {
+    const subject = { client, group, batch: ++count };
+    record({ type: "batchStarted", ...subject, size: records.length, ...options });
+    await handle(records, subject.batch);
+    record({ type: "batchEnded", ...subject });
+  };
+  if (concurrentBatches) return await consumer.forEachBatch(run, options);
+  for await (const records of consumer.batches(BATCHING)) await run(records);
+}
+
+/** Copies each batch in a transaction, and aborts every tenth on purpose. */
 async function copy(
   context: Context,
   consumer: Consumer,
-  transactionalId: string,
+  workload: Workload,
   client: string,
-  topic: string,
-  observe: (type: "delivered" | "finished", record: ConsumerRecord) => void,
 ): Promise<void> {
-  const { partitions, record, work } = context;
+  const { slot, partitions, record, work } = context;
+  const { name: group, copiesTo } = workload;
   const connect = () =>
     connectProducer({
       ...context.options,
-      transactionalId,
+      transactionalId: `${group}-${slot}`,
       transactionTimeoutMs: 20_000,
       onEvent: recordErrors(context, `${client}/producer`),
     });
   const onPurpose = new Error("Aborted on purpose.");
   let producer = await connect();
-  let count = 0;
-  for await (const batch of consumer.batches()) {
-    const transaction = `${client}/${++count}`;
-    for (const it of batch.records) observe("delivered", it);
+  let replacing: Promise<void> | undefined;
+  const replaceProducer = async () => {
+    await producer.close();
+    producer = await connect();
+    replacing = undefined;
+  };
+  await readBatches(context, consumer, workload, client, async (records, batch) => {
+    const transaction = `${client}/${batch}`;
+    const entries = records.map((it) => ({ client, group, ...describeRecord(it) }));
+    for (const it of entries) record({ type: "delivered", ...it, batch });
+    await replacing;
+    const used = producer;
     try {
-      await producer.transaction(async (open) => {
-        await Promise.all(batch.records.map((it, i) => {
+      await used.transaction(async (open) => {
+        await Promise.all(records.map((it, i) => {
           const id = `${transaction}/${i}`;
           record({ type: "send", client, id, transaction });
           const partition = (it.partition + i % 2) % partitions.length;
-          return recordResult(
-            context,
-            id,
-            open.send({ topic, partition, value: `${id} ${it.text()}` }),
-          );
+          const value = `${id} ${it.text()}`;
+          return recordResult(context, id, open.send({ topic: copiesTo!, partition, value }));
         }));
         await work(client, 250);
-        if (count % 10 === 0) throw onPurpose;
-        for (const it of batch.records) observe("finished", it);
-      }, { input: batch });
+        if (batch % 10 === 0) throw onPurpose;
+        for (const it of entries) record({ type: "finished", ...it });
+      }, { input: records });
       record({ type: "transactionEnded", transaction, outcome: "committed" });
     } catch (error) {
       const isUnknown = error instanceof ClientError && error.sent === "maybe";
       record({ type: "transactionEnded", transaction, outcome: isUnknown ? "unknown" : "aborted" });
       record({ type: "rewound", client });
-      if (error === onPurpose) {
-        consumer.retry(batch, { delayMs: RETRY_DELAY_MS });
-        continue;
-      }
+      if (error === onPurpose) return consumer.retry(records, { delayMs: RETRY_DELAY_MS });
       if (!(error instanceof ClientError)) throw error;
       record({ type: "note", client, what: "transactionFailed", message: error.message });
       // The coordinator fences a producer whose transaction has timed out.
-      if (error.reason !== "PRODUCER_FENCED") continue;
-      await producer.close();
-      producer = await connect();
+      if (error.reason !== "PRODUCER_FENCED" || used !== producer) return;
+      await (replacing ??= replaceProducer());
     }
-  }
+  });
   await producer.close();
+}
+
+function describeRecord(record: ConsumerRecord) {
+  const { topic, partition, offset } = record;
+  return { topic, partition, offset: Number(offset), id: record.text() };
 }
 
 function recordErrors({ record }: Context, client: string): (event: ClientEvent) => void {

@@ -10,6 +10,8 @@ export interface Workload extends Group {
   readonly options: Partial<ConsumerOptions>;
   /** Without one, a member in explicit mode has a loop that reads ahead. */
   readonly ordering?: ForEachOptions["ordering"];
+  /** With this, it uses `forEachBatch`. Otherwise a copy uses `batches`. */
+  readonly concurrentBatches?: number;
 }
 
 const topics = [INPUT];
@@ -24,12 +26,19 @@ export const CLASSIC_GROUPS: readonly Workload[] = [
   { name: "cooperative", topics, options: cooperative, ordering: "key" },
   { name: "unordered", topics, options: { ...eager, ...explicit }, ordering: "unordered" },
   { name: "read-ahead", topics, options: { ...cooperative, ...explicit } },
+  { name: "batches", topics, options: cooperative, concurrentBatches: 2 },
   { name: "classic-copy", topics, options: cooperative, copiesTo: "classic-output" },
 ];
 
 export const KIP_848_GROUPS: readonly Workload[] = [
   { name: "kip-848", topics, options: { ...kip848, ...explicit }, ordering: "key" },
-  { name: "kip-848-copy", topics, options: { ...kip848, ...explicit }, copiesTo: "kip-848-output" },
+  {
+    name: "kip-848-copy",
+    topics,
+    options: { ...kip848, ...explicit },
+    copiesTo: "kip-848-output",
+    concurrentBatches: 2,
+  },
 ];
 
 export interface WorkerOptions {

@@ -6,4 +6,4 @@ export const LOCK_MS = 6_000;
 export const DELIVERY_LIMIT = 25;
 
 /** Each worker has one member of each kind. Kafka shares partitions once members outnumber them. */
-export const KINDS = ["fast", "slow", "explicit"] as const;
+export const KINDS = ["fast", "slow", "explicit", "batches"] as const;

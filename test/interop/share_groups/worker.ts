@@ -15,6 +15,7 @@ import { GROUP, KINDS, LOCK_MS } from "./group.ts";
 const BROKER_COUNT = 3;
 const CONCURRENCY = 8;
 const MAX_POLL_RECORDS = 50;
+const BATCHING = { maxRecords: 10, maxWaitMs: 300 };
 
 const { bootstrapServers, file, name }: WorkerOptions = JSON.parse(process.argv[2]!);
 const descriptor = openSync(file, "a");
@@ -48,22 +49,32 @@ async function runMember(kind: typeof KINDS[number]): Promise<void> {
   });
 
   let count = 0;
-  async function handle(it: ConsumerRecord): Promise<void> {
-    const { partition, deliveryCount } = it;
-    const [delivery, offset, id] = [count++, Number(it.offset), it.text()];
-    record({ type: "delivered", client, delivery, partition, offset, id, deliveryCount });
+  async function handle(records: readonly ConsumerRecord[]): Promise<void> {
+    if (kind === "batches") record({ type: "batchStarted", client, size: records.length });
+    const deliveries = records.map((it) => {
+      const { partition, deliveryCount } = it;
+      const [delivery, offset, id] = [count++, Number(it.offset), it.text()];
+      record({ type: "delivered", client, delivery, partition, offset, id, deliveryCount });
+      return delivery;
+    });
+    const offset = Number(records[0]!.offset);
     if (isHolding) await new Promise(() => {});
-    if (kind === "explicit") await sleep(offset % 5 * 10);
+    if (kind === "explicit" || kind === "batches") await sleep(offset % 5 * 10);
     if (kind === "slow") await sleep(offset % 50 === 1 ? 1.5 * LOCK_MS : 100);
-    const outcome = chooseOutcome(offset, deliveryCount);
-    record({ type: "settled", client, delivery, outcome });
-    if (kind === "explicit" || outcome !== "accept") consumer.acknowledge(it, outcome);
+    for (const [i, it] of records.entries()) {
+      const outcome = chooseOutcome(Number(it.offset), it.deliveryCount);
+      record({ type: "settled", client, delivery: deliveries[i]!, outcome });
+      if (kind === "explicit" || outcome !== "accept") consumer.acknowledge(it, outcome);
+    }
     record({ type: "handlerEnded", client });
   }
 
-  const maxWaiting = BROKER_COUNT * (MAX_POLL_RECORDS + CONCURRENCY);
-  record({ type: "loopStarted", client, concurrency: CONCURRENCY, maxWaiting });
-  const running = consumer.forEach(handle, { concurrency: CONCURRENCY });
+  const batching = kind === "batches" ? BATCHING : undefined;
+  const maxWaiting = BROKER_COUNT * (MAX_POLL_RECORDS + CONCURRENCY * (batching?.maxRecords ?? 1));
+  record({ type: "loopStarted", client, concurrency: CONCURRENCY, maxWaiting, batching });
+  const running = batching
+    ? consumer.forEachBatch(handle, { ...batching, concurrency: CONCURRENCY })
+    : consumer.forEach((it) => handle([it]), { concurrency: CONCURRENCY });
   await Promise.race([running, inputEnded]);
   record({ type: "closing", client });
   await Promise.all([consumer.close({ timeoutMs: 60_000 }), running]);
