@@ -41,17 +41,18 @@ export function* selectPartitions(
  * Returns when a batch of these partitions starts at the latest: `maxWaitMs` after its oldest record
  * has arrived, or at once if waiting cannot help.
  *
- * @param requestedMs When the loop began to wait.
+ * @param getFreeMs Returns since when a partition has been out of its last batch, with a free handler.
  */
 export function findDueMs(
   partitions: readonly AssignedPartition[],
   { maxRecords, maxWaitMs }: Request,
   budget: MemoryBudget,
-  requestedMs: number,
+  getFreeMs: (partition: AssignedPartition) => number,
 ): number {
   let count = 0;
   let bytes = 0;
   let arrivedMs = Infinity;
+  let startableMs = Infinity;
   let hasBacklog = false;
   for (const partition of partitions) {
     const { buffer, error, unfinished, isBehind } = partition;
@@ -59,6 +60,7 @@ export function findDueMs(
     count += buffer!.decodedCount;
     bytes += buffer!.size;
     arrivedMs = Math.min(arrivedMs, buffer!.arrivedMs);
+    startableMs = Math.min(startableMs, Math.max(buffer!.arrivedMs, getFreeMs(partition)));
     hasBacklog ||= isBehind;
   }
   // If paused or busy partitions have the memory, live records still arrive in the others.
@@ -66,7 +68,7 @@ export function findDueMs(
     (hasBacklog || bytes >= budget.sharedBufferBytes / 2);
   if (count >= maxRecords || isOutOfMemory) return -Infinity;
   // Little is fetched ahead of a busy loop, so the rest of a backlog needs time to arrive.
-  return (hasBacklog ? Math.max(arrivedMs, requestedMs) : arrivedMs) + maxWaitMs;
+  return (hasBacklog ? startableMs : arrivedMs) + maxWaitMs;
 }
 
 /** Returns roughly how many records a partition can start without decoding. */

@@ -51,6 +51,10 @@ export class Delivery extends RecordSource<Turn> {
   readonly #turns = new Map<string, Set<Part>>();
   /** The partitions of each batch that is waiting to fill. A rebalance or `close` starts it first. */
   readonly #filling = new Map<Request, readonly AssignedPartition[]>();
+  /** Since when each loop has had a free handler without a break. */
+  readonly #freeSinceMs = new WeakMap<Request, number>();
+  /** When the last turn of each partition has ended. */
+  readonly #endedMs = new WeakMap<AssignedPartition, number>();
   #leaseEndMs = Infinity;
 
   constructor(context: ConsumerContext, assignment: Assignment, hooks: DeliveryHooks) {
@@ -172,9 +176,9 @@ export class Delivery extends RecordSource<Turn> {
 
   async startTurn<Result>(request: RecordRequest<Turn, Result>): Promise<Result | undefined> {
     const { clock, tasks } = this.#context;
-    const requestedMs = clock.nowMs();
     this.#context.checkRequest("consume");
     this.waiting.add(request);
+    if (!this.#freeSinceMs.has(request)) this.#freeSinceMs.set(request, clock.nowMs());
     tasks.notify();
     try {
       while (!tasks.isClosed && !request.isCancelled()) {
@@ -190,13 +194,16 @@ export class Delivery extends RecordSource<Turn> {
         const partitions = isInterrupted
           ? this.#filling.get(request)!
           : this.#listSelected(request);
-        const dueMs = isInterrupted ? -Infinity : this.#findDueMs(request, partitions, requestedMs);
+        const dueMs = isInterrupted ? -Infinity : this.#findDueMs(request, partitions);
         if (clock.nowMs() < dueMs) {
-          await this.#waitForMore(request, partitions, requestedMs, dueMs);
+          await this.#waitForMore(request, partitions, dueMs);
           continue;
         }
         const turn = this.#tryTurn(partitions, request);
-        if (turn) return request.onTurn(turn);
+        if (turn) {
+          if (request.countFreeSlots() === 1) this.#freeSinceMs.delete(request);
+          return request.onTurn(turn);
+        }
         this.#stopFilling(request);
       }
     } finally {
@@ -242,6 +249,7 @@ export class Delivery extends RecordSource<Turn> {
       const { partition } = part;
       for (const entry of part.entries) partition.unfinished.stop(entry, outcome);
       this.#releaseDecoded(partition);
+      this.#endedMs.set(partition, this.lastActiveMs);
       const parts = this.#turns.get(partition.key)!;
       if (parts.delete(part) && parts.size === 0) this.#turns.delete(partition.key);
       const current = this.#assignment.find(partition);
@@ -263,12 +271,14 @@ export class Delivery extends RecordSource<Turn> {
     return partitions;
   }
 
-  #findDueMs(request: Request, partitions: readonly AssignedPartition[], requestedMs: number) {
+  #findDueMs(request: Request, partitions: readonly AssignedPartition[]) {
     if (partitions.length === 0) return Infinity;
     const { until } = this.#context.settings;
     const isLast = until !== undefined && [...this.#assignment].every((it) => it.isFetched);
     if (request.maxWaitMs === 0 || isLast) return -Infinity;
-    return findDueMs(partitions, request, this.#assignment.budget, requestedMs);
+    const getFreeMs = (it: AssignedPartition) =>
+      Math.max(this.#freeSinceMs.get(request)!, this.#endedMs.get(it) ?? -Infinity);
+    return findDueMs(partitions, request, this.#assignment.budget, getFreeMs);
   }
 
   /** Returns whether a rebalance or `close` has ended the wait for a batch. */
@@ -281,7 +291,6 @@ export class Delivery extends RecordSource<Turn> {
   async #waitForMore(
     request: Request,
     partitions: readonly AssignedPartition[],
-    requestedMs: number,
     dueMs: number,
   ): Promise<void> {
     let hasNews: () => boolean;
@@ -290,7 +299,7 @@ export class Delivery extends RecordSource<Turn> {
       hasNews = () =>
         this.#isInterrupted(request) ||
         [...this.#select(request)].some(([it, count]) => this.#decoder.canDecode(it, count)) ||
-        this.#findDueMs(request, this.#listSelected(request), requestedMs) !== dueMs;
+        this.#findDueMs(request, this.#listSelected(request)) !== dueMs;
     } else {
       this.#stopFilling(request);
       hasNews = () => this.#hasReadable() || !this.isStopped && this.#hooks.closeIfComplete();
