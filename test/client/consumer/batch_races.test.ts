@@ -1,5 +1,6 @@
 import { describe, expect } from "vitest";
-import { ONE_BROKER, ONE_PARTITION, range, scenario } from "./harness.ts";
+import type { ConsumerRecord } from "kafka-wire";
+import { ONE_BROKER, ONE_PARTITION, P0, range, scenario } from "./harness.ts";
 
 const LARGE = { bytes: 1_000 };
 /** A Fetch returns one large record of each partition. */
@@ -32,4 +33,42 @@ describe("A batch of a backlog that arrives slowly", () => {
       expect(sizes).toEqual([10, 10, 10, 10]);
     }, ONE_PARTITION);
   }
+});
+
+describe("A batch that is waiting to fill", () => {
+  scenario("lets a backlog have the memory behind a slow handler", async (t) => {
+    t.append(100, 0, LARGE);
+    const { consumer } = await t.connect({ fetchMaxBytes: 40_000 });
+    const records: ConsumerRecord[] = [];
+    void consumer.forEachBatch((batch) => {
+      records.push(...batch);
+      if (batch[0]!.partition === 0 && batch[0]!.offset === 0n) return t.sleep(20_000);
+    }, { maxRecords: 500, maxWaitMs: 2_000, concurrency: 2 });
+    await t.sleep(1_000);
+    t.append(1, 2);
+    await t.sleep(50);
+    t.append(50, 1, { bytes: 4_000 });
+    // With these, the free handler always has a batch that is filling.
+    for (let i = 0; i < 150; i++) {
+      t.append(1, 2);
+      await t.sleep(7);
+    }
+    expect(records.filter(({ partition }) => partition === 1).length).toBeGreaterThan(40);
+  }, { topics: [{ name: "orders", partitions: 3 }] });
+
+  scenario("does not wait for a buffer that was trimmed, and is not fetched", async (t) => {
+    const value = new Uint8Array(1_000);
+    t.cluster.appendRecords("orders", range(0, 60).map(() => ({ partition: 0, value })));
+    const { consumer } = await t.connect({ fetchMaxBytes: 80_000 });
+    const records: ConsumerRecord[] = [];
+    void consumer.forEachBatch((batch) => {
+      if (records.length === 0) consumer.pause(P0);
+      records.push(...batch);
+    }, { maxRecords: 25, maxWaitMs: 10_000 });
+    await t.sleep(500);
+    t.append(25, 1, { bytes: 15_000 });
+    await t.until(() => records.length === 50, 30_000);
+    consumer.resume(P0);
+    await t.until(() => records.length > 50, 1_000);
+  }, ONE_BROKER);
 });

@@ -56,7 +56,8 @@ export function findDueMs(
   let hasBacklog = false;
   for (const partition of partitions) {
     const { buffer, error, unfinished, isBehind } = partition;
-    if (error || buffer!.error || unfinished.nextReady) return -Infinity;
+    // A trimmed buffer is fetched again only once it is empty.
+    if (error || buffer!.error || buffer!.isTrimmed || unfinished.nextReady) return -Infinity;
     count += buffer!.decodedCount;
     bytes += buffer!.size;
     arrivedMs = Math.min(arrivedMs, buffer!.arrivedMs);

@@ -116,9 +116,9 @@ export class Delivery extends RecordSource<Turn> {
     this.#assignment.markChanged();
   }
 
-  /** Whether a loop is waiting, and no partition can give it a record. */
+  /** Whether a loop is waiting, and the partitions can give it no record, or too few for its batch. */
   get hasIdleHandler(): boolean {
-    return this.isWaiting && !this.#hasReadable();
+    return this.#filling.size > 0 || this.isWaiting && !this.#hasReadable();
   }
 
   /** Returns whether the next record of a partition could start now, if it were in its buffer. */
