@@ -72,3 +72,18 @@ describe("A batch that is waiting to fill", () => {
     await t.until(() => records.length > 50, 1_000);
   }, ONE_BROKER);
 });
+
+describe("A batch that is retried again and again", () => {
+  scenario("leaves the other partitions their memory", async (t) => {
+    t.append(60, 0, LARGE);
+    const { consumer } = await t.connect(SMALL_FETCHES, { maxUnfinishedBytes: 20_000 });
+    const records: ConsumerRecord[] = [];
+    void consumer.forEachBatch((batch) => {
+      consumer.retry(batch.filter(({ partition }) => partition === 0), { delayMs: 100 });
+      records.push(...batch.filter(({ partition }) => partition === 1));
+    });
+    await t.sleep(4_000);
+    t.append(1, 1);
+    await t.until(() => records.length === 1, 1_000);
+  });
+});

@@ -415,10 +415,11 @@ export class Delivery extends RecordSource<Turn> {
   }
 
   #tryPart(partition: AssignedPartition, request: Request, maxRecords: number, nowMs: number) {
-    const { key, unfinished, memory: { batchBytes, budget } } = partition;
-    const isCopied = this.#turns.size * batchBytes > budget.sharedBufferBytes;
+    const { key, unfinished, memory } = partition;
+    const isCopied = this.#turns.size * memory.batchBytes > memory.budget.sharedBufferBytes;
     const entries: Entry[] = [];
-    while (entries.length < maxRecords) {
+    // A batch that is retried could otherwise keep growing, into the memory of the other partitions.
+    while (entries.length < maxRecords && (memory.mayTake || unfinished.nextReady)) {
       const entry = unfinished.start(nowMs, isCopied);
       if (!entry) break;
       entries.push(entry);
