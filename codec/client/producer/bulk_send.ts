@@ -60,7 +60,9 @@ export class BulkSend {
 
   /** @throws {SendAllError} */
   async run(records: ProducerRecords): Promise<SendAllResult> {
-    this.#read(records).catch((error) => this.#fail(toRecordError(error)));
+    // A caller that collects records in an array may empty it before all of them have found space.
+    const source = Array.isArray(records) ? records.slice() : records;
+    this.#read(source).catch((error) => this.#fail(toRecordError(error)));
     await this.#waitUntil(() => !!this.#failure || !this.#iterator && this.#pendingCount === 0);
     const failure = this.#failure;
     if (!failure) {

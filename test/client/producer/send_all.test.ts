@@ -109,6 +109,16 @@ describe("sendAll", () => {
       expect(t.listBatches().map(({ count }) => count)).toEqual([1, 20]);
     }));
 
+  it("sends the records that an array has at the call, although the caller reuses it", () =>
+    withProducer(SMALL, async (t) => {
+      const records = range(30).map((index) => createRecord(index));
+      const sending = t.producer.sendAll(records);
+      records.length = 0;
+      records.push(...range(10, 30).map((index) => createRecord(index)));
+      expect((await sending).count).toBe(30);
+      expect(await readKeys(t)).toEqual(range(30));
+    }));
+
   it("is what QUEUE_FULL advises", () =>
     withProducer({ bufferMemory: 100 }, async (t) => {
       t.send("a");
