@@ -6,24 +6,27 @@ import type { Accumulator } from "./accumulator.ts";
  * 1. They continue one at a time, in the order of their arrival. Each has therefore added its record
  *    before the next is checked.
  * 2. The records of all calls of `sendAll` take at most half of the buffer. Otherwise a long call
- *    would keep it full, and every `send` in the process would fail.
+ *    would keep it full, and every `send` in the process would fail. They wait for that half in a
+ *    queue of their own, where they do not hold up `ready`.
  * 3. They may always have one record in it, so that a stream of sends cannot starve them.
  */
 export class Backpressure {
   readonly #accumulator: Accumulator;
-  /** Resolves when all callers so far have continued. */
-  #queue: Promise<void> = Promise.resolve();
-  #queueLength = 0;
+  readonly #queue: CallerQueue;
+  readonly #bulkQueue: CallerQueue;
   /** How much of the buffer the records of `sendAll` take. */
   #bulkMemory = 0;
 
   constructor(accumulator: Accumulator) {
     this.#accumulator = accumulator;
+    this.#queue = new CallerQueue(accumulator);
+    this.#bulkQueue = new CallerQueue(accumulator);
   }
 
   /** Whether `sendAll` may add a record without waiting. */
   get admitsBulk(): boolean {
-    return this.#queueLength === 0 && this.#hasBulkSpace();
+    return this.#queue.isEmpty && this.#bulkQueue.isEmpty && this.#isWithinHalf &&
+      this.#hasBulkSpace;
   }
 
   /** Counts the memory of a record of `sendAll`. It is negative when the record has settled. */
@@ -33,35 +36,58 @@ export class Backpressure {
 
   /** Resolves when a `send` would find space, or rejects with what `checkOpen` throws then. */
   waitToSend(checkOpen: () => void): Promise<void> {
-    return this.#enqueue(() => !this.#accumulator.isFull, checkOpen);
+    return this.#queue.add(() => !this.#accumulator.isFull, checkOpen);
   }
 
   /** Calls `add` when `sendAll` may add a record or has stopped. */
   async waitToSendBulk(isStopped: () => boolean, add: () => void): Promise<void> {
-    const turn = this.#enqueue(() => isStopped() || this.#hasBulkSpace(), add);
-    // The caller must have left the queue, or its next record would have to wait too.
-    await this.#queue;
+    const waitForSpace = () => this.#queue.add(() => isStopped() || this.#hasBulkSpace, add);
+    const turn = this.#bulkQueue.add(() => isStopped() || this.#isWithinHalf, waitForSpace);
+    // The caller must have left the queues, or its next record would have to wait too.
+    await this.#bulkQueue.drained;
     await turn;
   }
 
-  #hasBulkSpace(): boolean {
-    const { isFull, context } = this.#accumulator;
-    return this.#bulkMemory === 0 ||
-      !isFull && this.#bulkMemory < context.settings.bufferMemory / 2;
+  get #isWithinHalf(): boolean {
+    return this.#bulkMemory < this.#accumulator.context.settings.bufferMemory / 2;
   }
 
-  #enqueue(mayContinue: () => boolean, onTurn: () => void): Promise<void> {
+  get #hasBulkSpace(): boolean {
+    return this.#bulkMemory === 0 || !this.#accumulator.isFull;
+  }
+}
+
+/** Lets callers continue one at a time, each when its condition holds. */
+class CallerQueue {
+  readonly #accumulator: Accumulator;
+  #drained: Promise<void> = Promise.resolve();
+  #length = 0;
+
+  constructor(accumulator: Accumulator) {
+    this.#accumulator = accumulator;
+  }
+
+  get isEmpty(): boolean {
+    return this.#length === 0;
+  }
+
+  /** Resolves when all callers so far have continued. */
+  get drained(): Promise<void> {
+    return this.#drained;
+  }
+
+  add(mayContinue: () => boolean, onTurn: () => Promise<void> | void): Promise<void> {
     const accumulator = this.#accumulator;
-    this.#queueLength++;
-    const turn = this.#queue.then(async () => {
+    this.#length++;
+    const turn = this.#drained.then(async () => {
       while (!mayContinue()) {
         accumulator.endLinger();
         await accumulator.context.tasks.waitUntil(mayContinue);
       }
-      onTurn();
+      return onTurn();
     });
     // This takes one step more than a caller that awaits `turn`, which therefore sends first.
-    this.#queue = turn.catch(() => {}).then(() => void this.#queueLength--);
+    this.#drained = turn.catch(() => {}).then(() => void this.#length--);
     return turn;
   }
 }

@@ -150,6 +150,16 @@ describe("sendAll beside other callers", () => {
       await Promise.all(calls);
     }));
 
+  it("does not hold up ready() while it waits for its own half of the buffer", () =>
+    withProducer(SMALL, async (t) => {
+      t.cluster.freeze(1);
+      const calls = range(2).map(() => t.producer.sendAll(new Source().generate(50)));
+      await t.sleep(100);
+      expect(await t.measure(t.producer.ready())).toBe(0);
+      t.cluster.start(1);
+      await Promise.all(calls);
+    }));
+
   it("takes turns with other calls and with callers of ready(), who never overflow", () =>
     withProducer(SMALL, async (t) => {
       const endless = catchError(
