@@ -6,6 +6,7 @@ import {
   type ShareFetchRequest,
   type ShareFetchResponse,
 } from "../../protocol/messages/share-fetch.ts";
+import { MAX_INT32 } from "../../protocol/options/validate.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import { isStaleMetadataError } from "../cluster/error_codes.ts";
 import { describePartition } from "../cluster/partitions.ts";
@@ -290,7 +291,8 @@ export class ShareSession {
   #planFetch(wanted: number): Plan {
     const { context, queue } = this.#parts;
     const gapCount = wanted === 0 || this.expectsRedeliveries ? 0 : this.#gapCount;
-    const maxRecords = Math.max(wanted, Math.min(gapCount, context.settings.maxPollRecords));
+    const count = Math.max(wanted, Math.min(gapCount, context.settings.maxPollRecords));
+    const maxRecords = Math.min(count, MAX_INT32);
     const assigned = [...this.#partitions.values()].filter((it) => it.isAssigned);
     // Connecting can take longer than the other sessions wait, so that request acquires nothing.
     const shouldOpen = queue.isSerial && this.#epoch === OPEN_EPOCH && !this.#wait?.error;

@@ -26,7 +26,7 @@ export interface Check {
 /** A check for every property of `Options`. The compiler reports a missing one. */
 export type Checks<Options> = { readonly [Name in keyof Required<Options>]: Check };
 
-const MAX_INT32 = 2_147_483_647;
+export const MAX_INT32 = 2_147_483_647;
 
 /** The equivalents of those kafkajs options for which spelling suggests nothing, or the wrong one. */
 const KAFKAJS_OPTIONS: { readonly [name: string]: string } = {

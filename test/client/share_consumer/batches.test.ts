@@ -88,6 +88,15 @@ for (const loop of ["forEachBatch", "batches"]) {
       expect(deliveries().filter((it) => !it.endsWith("#1"))).toEqual([]);
     }, { topics: [{ name: "orders", partitions: 20 }] });
 
+    scenario("works with the highest maxRecords", async (site) => {
+      await configure(site);
+      await start(site, { maxRecords: 2 ** 31 - 1, maxWaitMs: 1_000 });
+      for (const i of range(1, 4)) {
+        site.append(50);
+        await site.until(() => countDeliveries(site, "accepted") === 50 * i);
+      }
+    }, ONE_PARTITION);
+
     scenario("starts a batch when its buffer is full", async (site) => {
       await configure(site);
       site.append(10, 0, { bytes: 10_000 });
