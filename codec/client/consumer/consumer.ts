@@ -337,7 +337,7 @@ class ConsumerImpl {
     const { topic, partition } = toPartition(target);
     validateOptions({ position }, { position: required(aPosition) });
     const assigned = this.#assignment.find(target);
-    if (!assigned) {
+    if (!assigned || !this.#rebalancer.isAnnounced(assigned)) {
       throw new ClientError("it is not assigned to this consumer", {
         reason: "NOT_ASSIGNED",
         action: `seek in ${formatPartition(target)}`,
@@ -360,7 +360,8 @@ class ConsumerImpl {
 
   assignment(): PartitionProgress[] {
     const { clock, settings } = this.#context;
-    return listPartitions(this.#assignment).map((it) => {
+    const announced = [...this.#assignment].filter((it) => this.#rebalancer.isAnnounced(it));
+    return listPartitions(announced).map((it) => {
       const assigned = this.#assignment.find(it)!;
       const { loopPosition: position, commits: { committed } } = assigned;
       const end = assigned.end.findRecent(clock.nowMs(), settings.fetchMaxWaitMs);

@@ -145,7 +145,7 @@ export type Position = "start" | "end" | bigint | Date;
 export interface PartitionProgress extends TopicPartition {
   /** The offset of the next record to deliver. */
   readonly position: bigint | undefined;
-  /** The group's committed offset. From `onPartitionsAssigned` on, `undefined` means that it has none. */
+  /** The group's committed offset. With an `onPartitionsAssigned`, `undefined` always means that it has none. */
   readonly committed: bigint | undefined;
   /**
    * The offsets from the oldest unfinished record to the readable end. It is known only if a leader
@@ -172,7 +172,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   batches(options?: BatchOptions): AsyncIterable<ConsumerRecord[]>;
   /**
    * Like `forEach`, but calls `handler` with batches, as `batches` returns them. A partition is in one
-   * batch at a time, and the partitions that have a backlog are spread over the free handlers.
+   * batch at a time, and the partitions are spread over the free handlers. With `maxWaitMs`, only
+   * those that have a backlog are.
    *
    * If a handler throws, its unfinished records are delivered again. `forEachBatch` then continues if the
    * `signal` of any of them has aborted, and rejects otherwise.
@@ -228,7 +229,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   commit(finished?: ConsumerRecord | readonly ConsumerRecord[]): Promise<void>;
   /**
    * Commits exactly these offsets, whether they are ahead of the loop or behind it. It finishes no
-   * record and moves no position, so only a partition's next owner starts there.
+   * record and moves no position, so only a partition's next owner starts there. Unlike `commit`, it
+   * stores no leader epoch, so that owner cannot detect a truncation before the offset.
    *
    * @throws {OptionsError} Unless `enableAutoCommit` is `false`.
    * @throws {ClientError} As `commit` does. It never overwrites the offset of another member's partition.

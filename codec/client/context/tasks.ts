@@ -71,6 +71,12 @@ export class Tasks {
     });
   }
 
+  /** Resolves after the next `notify`, or at the deadline. */
+  async waitForNotify(deadlineMs: number): Promise<void> {
+    let checkCount = 0;
+    await this.waitUntil(() => ++checkCount > 1, deadlineMs);
+  }
+
   async sleep(delayMs: number): Promise<void> {
     await this.waitUntil(() => false, this.#clock.nowMs() + Math.max(delayMs, 1));
   }

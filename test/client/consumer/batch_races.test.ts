@@ -18,6 +18,8 @@ describe("A batch of a backlog that arrives slowly", () => {
     }, { maxRecords: 60, maxWaitMs: 1_000, concurrency: 4 });
     await t.until(() => firstMs.size === 4);
     expect(Math.max(...firstMs.values())).toBeLessThan(2_000);
+    // A response that is still on its way after `close` would count as a leak.
+    network.jittersMs = [0];
   }, { ...ONE_BROKER, topics: [{ name: "orders", partitions: 4 }] });
 
   for (const concurrency of [1, 4]) {

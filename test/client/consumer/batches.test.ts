@@ -1,5 +1,6 @@
 import { describe, expect } from "vitest";
 import type { Consumer, ConsumerRecord, ForEachBatchOptions } from "kafka-wire";
+import { TurnOrder } from "../../../codec/client/consumer/delivery/turn_order.ts";
 import {
   describeGroups,
   EAGER,
@@ -195,6 +196,28 @@ describe("the wait for a batch", () => {
     expect(sizes().reduce((a, b) => a + b)).toBe(10);
   });
 
+  scenario("is not examined again for each record that is acknowledged meanwhile", async (t) => {
+    appendTens(t, 10);
+    const consumer = await t.connectConsumer({ acknowledgementMode: "explicit" });
+    let held: ConsumerRecord[] = [];
+    read(t, consumer, { ...LONG_WAIT, maxRecords: 99 }, (records) => held = records);
+    await t.sleep(1_000);
+    const { filter } = TurnOrder.prototype;
+    let selectionCount = 0;
+    TurnOrder.prototype.filter = function (test) {
+      selectionCount++;
+      return filter.call(this, test);
+    };
+    try {
+      for (const record of held) consumer.acknowledge(record);
+      await t.sleep(1);
+    } finally {
+      TurnOrder.prototype.filter = filter;
+    }
+    expect(held.length).toBe(99);
+    expect(selectionCount).toBeLessThan(10);
+  });
+
   scenario('ends at the end of until: "end"', async (t) => {
     t.append(2, 0);
     t.append(1, 1);
@@ -275,6 +298,21 @@ describe("forEachBatch", () => {
     await t.sleep(500);
     expect(partitionCounts).toEqual([2, 2, 2, 2]);
   }, EIGHT_PARTITIONS);
+
+  for (const [maxWaitMs, expected] of [[0, [2, 2, 2, 2]], [100, [8]]] as const) {
+    scenario(
+      `spreads partitions without a backlog as ${expected} if maxWaitMs is ${maxWaitMs}`,
+      async (t) => {
+        for (const partition of range(0, 8)) t.append(1, partition);
+        const consumer = await t.connectConsumer();
+        await t.sleep(1_000);
+        const { sizes } = read(t, consumer, { maxWaitMs, concurrency: 4 }, () => t.sleep(1_000));
+        await t.sleep(500);
+        expect(sizes()).toEqual(expected);
+      },
+      EIGHT_PARTITIONS,
+    );
+  }
 
   scenario("has a partition in one batch at a time, while the others continue", async (t) => {
     t.append(1, 0);

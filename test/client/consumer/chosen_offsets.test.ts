@@ -131,6 +131,9 @@ describeGroups("onPartitionsAssigned", (group) => {
     const reader = await t.start({ ...group, ...seekIfNew(calls) });
     await t.sleep(5_000);
     expect([calls, reader.consumer.status().state]).toEqual([[], "joining"]);
+    // A seek would take the place of the request, and leave the offset unknown.
+    expect(reader.owned).toEqual([]);
+    expect(() => reader.consumer.seek(P0, 0n)).toThrow(/not assigned/);
     heal();
     await t.until(() => reader.records.length === 2);
     expect([calls, reader.offsets(0), reader.offsets(1)]).toEqual([["0@5,1@undefined"], [5], [2]]);
@@ -141,7 +144,7 @@ describeGroups("onPartitionsAssigned", (group) => {
     t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT, Infinity);
     const calls: string[] = [];
     const a = await t.start({ ...group, ...seekIfNew(calls) });
-    await t.until(() => a.owned.length === 2);
+    await t.until(() => a.requests("OffsetFetch").length > 0);
     const b = await t.start(group);
     await t.until(() => b.owned.length === 1, 10_000);
     expect(await t.measure(a.consumer.close())).toBeLessThan(500);

@@ -9,7 +9,7 @@ import { encodeOffsets, P0, range } from "./harness.ts";
 const origin = { owner: P0, signal: new AbortController().signal };
 
 function add(buffer: FetchBuffer, ...batches: Uint8Array[]): void {
-  buffer.add({ records: concatBytes(batches) }, 0, () => {});
+  buffer.add({ records: concatBytes(batches) }, 0, () => {}, true);
 }
 
 /** Decodes one batch at a time, and takes all records. */
@@ -57,7 +57,7 @@ describe("FetchBuffer", () => {
       const batch = encodePlainBatch({ baseOffset: BigInt(i), records });
       const response = new Uint8Array(responseBytes);
       response.set(batch);
-      buffer.add({ records: response.subarray(0, batch.length) }, 0, () => {});
+      buffer.add({ records: response.subarray(0, batch.length) }, 0, () => {}, true);
     }
     const values = (await drain(buffer)).map(({ value }) => value!);
     expect(values.map(([byte]) => byte)).toEqual(range(0, 50));

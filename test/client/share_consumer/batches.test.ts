@@ -12,12 +12,12 @@ function countDeliveries(site: Scenario, state: string): number {
 }
 
 for (const loop of ["forEachBatch", "batches"]) {
-  async function start(
+  const start = async (
     site: Scenario,
     options: ForEachBatchOptions,
     handle?: (records: ConsumerRecord[]) => unknown,
     consumerOptions?: ShareConsumerOptions,
-  ) {
+  ) => {
     const worker = await connect(site, consumerOptions);
     const sizes: number[] = [];
     const handleBatch = (records: ConsumerRecord[]) => {
@@ -33,7 +33,7 @@ for (const loop of ["forEachBatch", "batches"]) {
       : worker.consumer.forEachBatch(handleBatch, options);
     done.catch(() => {});
     return { ...worker, sizes, done };
-  }
+  };
 
   describe(`a share consumer's ${loop}`, () => {
     for (const [name, layout] of Object.entries({ one: ONE_PARTITION, three: THREE_LEADERS })) {

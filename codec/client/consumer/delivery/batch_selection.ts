@@ -15,21 +15,21 @@ type Request = Pick<RecordRequest<never, unknown>, "maxRecords" | "maxWaitMs" | 
  * caller can decode more of a partition's records before it continues.
  *
  * A partition is in one batch at a time, so a batch leaves the other free handlers their share of the
- * partitions that have a backlog.
+ * partitions. With `maxWaitMs`, the application prefers full batches, and only backlogs are shared.
  */
 export function* selectPartitions(
   listReadable: () => Iterable<AssignedPartition>,
   request: Request,
 ): Generator<readonly [partition: AssignedPartition, missingCount: number]> {
+  const freeSlots = request.countFreeSlots();
+  const isShared = (it: AssignedPartition) => request.maxWaitMs === 0 || it.isBehind;
   let missingCount = request.maxRecords;
-  let backlogCount = 0;
-  let maxBacklogs: number | undefined;
+  let sharedCount = 0;
+  let share: number | undefined;
   for (const partition of listReadable()) {
-    if (partition.isBehind && ++backlogCount > 1) {
-      maxBacklogs ??= Math.ceil(
-        [...listReadable()].filter(({ isBehind }) => isBehind).length / request.countFreeSlots(),
-      );
-      if (backlogCount > maxBacklogs) continue;
+    if (freeSlots > 1 && isShared(partition) && ++sharedCount > 1) {
+      share ??= Math.ceil([...listReadable()].filter(isShared).length / freeSlots);
+      if (sharedCount > share) continue;
     }
     yield [partition, missingCount];
     missingCount -= countRecords(partition);

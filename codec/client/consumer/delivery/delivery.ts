@@ -183,19 +183,27 @@ export class Delivery extends RecordSource<Turn> {
     try {
       while (!tasks.isClosed && !request.isCancelled()) {
         if (this.mustYield(clock.nowMs())) await this.yieldToEventLoop();
-        for (const [partition, count] of this.#select(request)) {
-          while (this.#decoder.canDecode(partition, count)) {
-            await this.#decoder.decode(partition, count);
+        let selected: (readonly [AssignedPartition, number])[] = [];
+        let hasDecoded = false;
+        for (const choice of this.#select(request)) {
+          while (this.#decoder.canDecode(...choice)) {
+            await this.#decoder.decode(...choice);
             this.#hooks.onBufferChange();
+            hasDecoded = true;
           }
+          selected.push(choice);
         }
         if (request.isCancelled() || this.mustYield(clock.nowMs())) continue;
+        // Anything can have changed during an `await`.
+        if (hasDecoded) selected = [...this.#select(request)];
         const isInterrupted = this.#isInterrupted(request);
         const partitions = isInterrupted
           ? this.#filling.get(request)!
-          : this.#listSelected(request);
+          : selected.map(([it]) => it).filter((it) => countRecords(it) > 0 || hasFailed(it));
         const dueMs = isInterrupted ? -Infinity : this.#findDueMs(request, partitions);
         if (clock.nowMs() < dueMs) {
+          // More records can have arrived while others were being decompressed.
+          if (selected.some((it) => this.#decoder.canDecode(...it))) continue;
           await this.#waitForMore(request, partitions, dueMs);
           continue;
         }
@@ -262,15 +270,6 @@ export class Delivery extends RecordSource<Turn> {
     return selectPartitions(() => this.#listReadable(), request);
   }
 
-  /** Returns the partitions of a loop's next turn. Those that still have to be decoded wait. */
-  #listSelected(request: Request): AssignedPartition[] {
-    const partitions = [];
-    for (const [it] of this.#select(request)) {
-      if (countRecords(it) > 0 || hasFailed(it)) partitions.push(it);
-    }
-    return partitions;
-  }
-
   #findDueMs(request: Request, partitions: readonly AssignedPartition[]) {
     if (partitions.length === 0) return Infinity;
     const { until } = this.#context.settings;
@@ -287,26 +286,25 @@ export class Delivery extends RecordSource<Turn> {
     return !!partitions && (this.isStopped || partitions.some(({ status }) => status !== "active"));
   }
 
-  /** Waits until there is more to decode, or until a turn with `partitions` or others has to start. */
+  /** Waits until the selection may have changed, or until a turn with `partitions` has to start. */
   async #waitForMore(
     request: Request,
     partitions: readonly AssignedPartition[],
     dueMs: number,
   ): Promise<void> {
-    let hasNews: () => boolean;
+    const { tasks } = this.#context;
+    this.#hooks.onIdleLoop();
     if (partitions.length > 0) {
       this.#filling.set(request, partitions);
-      hasNews = () =>
-        this.#isInterrupted(request) ||
-        [...this.#select(request)].some(([it, count]) => this.#decoder.canDecode(it, count)) ||
-        this.#findDueMs(request, this.#listSelected(request)) !== dueMs;
-    } else {
-      this.#stopFilling(request);
-      hasNews = () => this.#hasReadable() || !this.isStopped && this.#hooks.closeIfComplete();
+      // A condition would visit all these partitions at each `notify`, and a commit or an
+      // acknowledgement of another batch can make thousands in a row.
+      return await tasks.waitForNotify(dueMs).catch(() => {});
     }
-    this.#hooks.onIdleLoop();
-    const { tasks } = this.#context;
-    await tasks.waitUntil(() => request.isCancelled() || hasNews(), dueMs).catch(() => {});
+    this.#stopFilling(request);
+    const hasNews = () =>
+      request.isCancelled() || this.#hasReadable() ||
+      !this.isStopped && this.#hooks.closeIfComplete();
+    await tasks.waitUntil(hasNews).catch(() => {});
   }
 
   #stopFilling(request: Request): void {

@@ -140,7 +140,7 @@ export class FetchBuffer {
     fetched: FetchedPartition,
     nowMs: number,
     onBatch: (batch: Batch) => void,
-    checkCrcs = true,
+    checkCrcs: boolean,
   ): void {
     // The Fetch was sent before `decode` failed, so these batches follow a gap.
     if (this.#error) return;

@@ -61,6 +61,11 @@ export class Rebalancer {
     return this.#unannounced.size > 0;
   }
 
+  /** Returns whether a partition is the application's, which it is from `onPartitionsAssigned` on. */
+  isAnnounced(partition: AssignedPartition): boolean {
+    return !this.#unannounced.has(partition);
+  }
+
   /** Whether it is releasing partitions, or will as soon as a listener has returned. */
   get hasPartitionsToRelease(): boolean {
     return this.#listUnwanted().length > 0;
