@@ -3,7 +3,6 @@ import { subscribe, tracingChannel, unsubscribe } from "node:diagnostics_channel
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { ConsumerRecord, ProcessTrace, SendTrace } from "kafka-wire";
 import { readBatches, readRecords } from "kafka-wire/records";
-import { traceHandler } from "../../codec/client/consumer/shared/tracing.ts";
 import { withoutBuiltins } from "../support/builtins.ts";
 import { EAGER, scenario } from "./consumer/harness.ts";
 import { MISTAKE, ORDER, withProducer } from "./producer/kit.ts";
@@ -102,15 +101,13 @@ describe("the channel kafka-wire:process", () => {
   scenario("has the records of a batch, even if the handler empties its array", async (t) => {
     t.append(1, 0);
     t.append(1, 1);
-    const reader = await t.connect({ until: "end" });
-    await reader.read();
+    const consumer = await t.connectConsumer({ until: "end", clientId: "c" });
     const traces: ProcessTrace[] = [];
     listen("process:asyncEnd", (trace: ProcessTrace) => traces.push(trace));
-    const handler = traceHandler((all: ConsumerRecord[]) => all.splice(0), { clientId: "c" });
-    const batch = [...reader.records];
-    expect(await handler(batch)).toHaveLength(2);
-    expect(batch).toEqual([]);
-    expect(traces).toMatchObject([{ records: reader.records, isBatch: true, clientId: "c" }]);
+    let records: ConsumerRecord[] = [];
+    await consumer.forEachBatch((batch) => records = batch.splice(0), { maxWaitMs: 1_000 });
+    expect(records).toHaveLength(2);
+    expect(traces).toMatchObject([{ records, isBatch: true, clientId: "c" }]);
   });
 
   scenario("ends the trace of a handler that throws at once, and commits nothing", async (t) => {

@@ -62,7 +62,14 @@ import {
 } from "./options.ts";
 import type { AssignedPartition } from "./partition.ts";
 import { limitDisconnects } from "./shared/disconnects.ts";
-import { aConcurrency, createBatchUnit, Loop, RECORD, runHandlers } from "./shared/loops.ts";
+import {
+  aConcurrency,
+  iterateBatches,
+  Loop,
+  RECORD,
+  runBatchHandlers,
+  runHandlers,
+} from "./shared/loops.ts";
 import { type Limits, MemoryBudget } from "./shared/memory_budget.ts";
 import { FetchedRecord } from "./shared/record.ts";
 import { Shutdown, type WaitInStage } from "./shared/shutdown.ts";
@@ -229,19 +236,15 @@ class ConsumerImpl {
     return new Loop(this.#delivery, RECORD);
   }
 
-  batches(options: BatchOptions = {}): AsyncIterable<ConsumerRecord[]> {
-    const unit = createBatchUnit(options, this.#context.settings.maxPollRecords);
-    return { [Symbol.asyncIterator]: () => new Loop(this.#delivery, unit) };
+  batches(options?: BatchOptions): AsyncIterable<ConsumerRecord[]> {
+    return iterateBatches(this.#delivery, this.#context.settings, options);
   }
 
-  async forEachBatch(
+  forEachBatch(
     handler: (records: ConsumerRecord[]) => unknown,
-    options: ForEachBatchOptions = {},
+    options?: ForEachBatchOptions,
   ): Promise<void> {
-    const { settings } = this.#context;
-    validateOptions({ handler }, { handler: required(aFunction) });
-    const unit = createBatchUnit(options, settings.maxPollRecords, { concurrency: aConcurrency });
-    await runHandlers(this.#delivery, unit, traceHandler(handler, settings), options);
+    return runBatchHandlers(this.#delivery, this.#context.settings, handler, options);
   }
 
   async forEach(

@@ -13,9 +13,10 @@ import { resolveClientOptions } from "../cluster_client/options.ts";
 import { limitDisconnects } from "../consumer/shared/disconnects.ts";
 import {
   aConcurrency,
-  createBatchUnit,
+  iterateBatches,
   Loop,
   RECORD,
+  runBatchHandlers,
   runHandlers,
 } from "../consumer/shared/loops.ts";
 import { FetchedRecord } from "../consumer/shared/record.ts";
@@ -120,19 +121,15 @@ class ShareConsumerImpl {
     return new Loop(this.#queue, RECORD);
   }
 
-  batches(options: BatchOptions = {}): AsyncIterable<ConsumerRecord[]> {
-    const unit = createBatchUnit(options, this.#context.settings.maxPollRecords);
-    return { [Symbol.asyncIterator]: () => new Loop(this.#queue, unit) };
+  batches(options?: BatchOptions): AsyncIterable<ConsumerRecord[]> {
+    return iterateBatches(this.#queue, this.#context.settings, options);
   }
 
-  async forEachBatch(
+  forEachBatch(
     handler: (records: ConsumerRecord[]) => unknown,
-    options: ForEachBatchOptions = {},
+    options?: ForEachBatchOptions,
   ): Promise<void> {
-    const { settings } = this.#context;
-    validateOptions({ handler }, { handler: required(aFunction) });
-    const unit = createBatchUnit(options, settings.maxPollRecords, { concurrency: aConcurrency });
-    await runHandlers(this.#queue, unit, traceHandler(handler, settings), options);
+    return runBatchHandlers(this.#queue, this.#context.settings, handler, options);
   }
 
   async forEach(

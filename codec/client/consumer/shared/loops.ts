@@ -1,10 +1,23 @@
 // The ways to read records: with an iterator or with handlers, and one by one or in batches.
 
-import { anInteger, type Check, validateOptions } from "../../../protocol/options/validate.ts";
+import {
+  aFunction,
+  anInteger,
+  type Check,
+  required,
+  validateOptions,
+} from "../../../protocol/options/validate.ts";
 import { createBatch } from "../../context/delivered_batches.ts";
 import type { FetchedRecord } from "./record.ts";
 import type { RecordRequest, RecordSource } from "./record_source.ts";
-import type { BatchOptions, ForEachOptions } from "../types.ts";
+import { traceHandler } from "./tracing.ts";
+import type { ConsumerSettings } from "../options.ts";
+import type {
+  BatchOptions,
+  ConsumerRecord,
+  ForEachBatchOptions,
+  ForEachOptions,
+} from "../types.ts";
 
 const DONE = { done: true, value: undefined } as const;
 
@@ -27,14 +40,37 @@ export const RECORD: Unit<FetchedRecord> = {
   continueTurn: (source, turn) => source.continueTurn(turn),
 };
 
-/** @throws {OptionsError} If an option is invalid, or is not one of `BatchOptions` or `others`. */
-export function createBatchUnit(
-  options: BatchOptions,
-  maxPollRecords: number,
-  others: Record<string, Check> = {},
-): Unit<FetchedRecord[]> {
-  validateOptions(options, { maxRecords: anInteger(1), maxWaitMs: anInteger(0), ...others });
-  const { maxRecords = maxPollRecords, maxWaitMs = 0 } = options;
+type BatchSettings = Pick<ConsumerSettings, "maxPollRecords" | "clientId" | "groupId">;
+
+const BATCH_OPTIONS =
+  /* @__PURE__ */ (() => ({ maxRecords: anInteger(1), maxWaitMs: anInteger(0) }))();
+
+/** Implements `batches`. */
+export function iterateBatches<Turn>(
+  source: RecordSource<Turn>,
+  settings: BatchSettings,
+  options: BatchOptions = {},
+): AsyncIterable<ConsumerRecord[]> {
+  validateOptions(options, BATCH_OPTIONS);
+  const unit = createBatchUnit(settings, options);
+  return { [Symbol.asyncIterator]: () => new Loop(source, unit) };
+}
+
+/** Implements `forEachBatch`. */
+export async function runBatchHandlers<Turn>(
+  source: RecordSource<Turn>,
+  settings: BatchSettings,
+  handler: (records: ConsumerRecord[]) => unknown,
+  options: ForEachBatchOptions = {},
+): Promise<void> {
+  validateOptions({ handler }, { handler: required(aFunction) });
+  validateOptions(options, { ...BATCH_OPTIONS, concurrency: aConcurrency });
+  const unit = createBatchUnit(settings, options);
+  await runHandlers(source, unit, traceHandler(handler, settings), options);
+}
+
+function createBatchUnit(settings: BatchSettings, options: BatchOptions): Unit<FetchedRecord[]> {
+  const { maxRecords = settings.maxPollRecords, maxWaitMs = 0 } = options;
   return { maxRecords, maxWaitMs, toItem: createBatch, continueTurn: () => undefined };
 }
 
