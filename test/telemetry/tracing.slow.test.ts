@@ -196,6 +196,17 @@ describe("enableTracing", () => {
     expect(active).toEqual(spans.map(getId));
   }, TWO_TOPICS);
 
+  scenario("passes no record's baggage on to the handler of a batch", async (t) => {
+    const headers = { baggage: "tenant=acme" };
+    t.cluster.appendRecords("orders", [{ partition: 0, value: "", headers }]);
+    const tenants: unknown[] = [];
+    const handler = () =>
+      tenants.push(otel.propagation.getActiveBaggage()?.getEntry("tenant")?.value);
+    await (await t.connectConsumer({ until: "end" })).forEach(handler);
+    await (await t.connectConsumer({ until: "end" })).forEachBatch(handler);
+    expect(tenants).toEqual(["acme", undefined]);
+  });
+
   scenario("creates one span after a second call, even from another copy", async (t) => {
     enableTracing(otel);
     loadCopy().enableTracing(otel);

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ClientEvent } from "kafka-wire";
 import { receiveRepeats } from "../../../codec/client/cluster_client/repeated_events.ts";
 import { captureWarnings } from "../../support/warnings.ts";
-import { ONE_BROKER, Scenario } from "../consumer/harness.ts";
+import { LOADING, ONE_BROKER, Scenario } from "../consumer/harness.ts";
 import {
   ClusterWorld,
   connected,
@@ -133,6 +133,18 @@ describe("a failure that repeats", () => {
     expect(events[index - 1]!.repeats).toBeGreaterThan(1);
     expect(events.slice(index).filter(({ repeats }) => repeats)).toEqual([]);
   });
+
+  it("is not reported after a recovery that needs no new connection", () =>
+    new Scenario(ONE_BROKER).run(async (t) => {
+      const heal = t.fail("OffsetFetch", LOADING, Infinity);
+      const events: ClientEvent[] = [];
+      await t.start({ groupId: "g", onEvent: (event) => events.push(event) });
+      await t.until(() => events.some(({ type }) => type === "stalled"));
+      heal();
+      await t.sleep(60_000);
+      expect(summarize(events.slice(-2))).toEqual(["debug retrying", "info recovered"]);
+      expect(events.at(-2)!.repeats).toBeGreaterThan(1);
+    }));
 
   it("has its count reported on close, which leaves no timer", async () => {
     const events: ClientEvent[] = [];

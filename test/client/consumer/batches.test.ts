@@ -431,6 +431,13 @@ describe("a batch that spans partitions", () => {
     expect((await next()).map(({ deliveryCount }) => deliveryCount)).toEqual(Array(6).fill(2));
   });
 
+  scenario("keeps its delivery counts after an abort, in any order", async (t) => {
+    const { producer, records, next } = await readBatch(t);
+    await expect(producer.transaction(() => Promise.reject(FAILURE), { input: records.reverse() }))
+      .rejects.toBe(FAILURE);
+    expect((await next()).map(({ deliveryCount }) => deliveryCount)).toEqual(Array(6).fill(2));
+  });
+
   scenario("is not taken for no records once the application has emptied it", async (t) => {
     const { producer, consumer, records } = await readBatch(t);
     records.splice(0);

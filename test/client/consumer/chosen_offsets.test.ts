@@ -6,9 +6,11 @@ import {
   EAGER,
   LOADING,
   MANUAL,
+  ONE_PARTITION,
   P0,
   P1,
   range,
+  replaceTopic,
   type Scenario,
   scenario,
 } from "./harness.ts";
@@ -59,6 +61,17 @@ describe("commitOffsets", () => {
     expect(committed).toEqual([3, 3]);
   });
 
+  scenario("gives way to a later commit of a record in the same request", async (t) => {
+    t.append(3);
+    const { consumer, records } = await join(t);
+    await t.until(() => records.length === 3);
+    await Promise.all([
+      consumer.commitOffsets([{ ...P0, offset: 50n }]),
+      consumer.commit(records[2]),
+    ]);
+    expect([t.committed(), consumer.metrics().commits]).toEqual([3, 1]);
+  });
+
   scenario("fails if the broker rejects the metadata, and does not drop that", async (t) => {
     const { consumer } = await join(t);
     await expect(consumer.commitOffsets([{ ...P0, offset: 1n, metadata: "x".repeat(5_000) }]))
@@ -75,6 +88,19 @@ describe("commitOffsets", () => {
       .toMatchObject({ reason: "NOT_ASSIGNED", partition: other });
     expect([t.committed(own), t.committed(other)]).toEqual([7, undefined]);
   });
+
+  scenario("fails if the topic is replaced while it is being retried", async (t) => {
+    t.append(5);
+    const { consumer, records } = await join(t, { ...MANUAL, metadataMaxAgeMs: 1_000 });
+    await t.until(() => records.length === 5);
+    const heal = t.fail("OffsetCommit", LOADING, Infinity);
+    const outcome = consumer.commitOffsets([{ ...P0, offset: 5n }]).catch((error) => error);
+    replaceTopic(t, 8);
+    await t.until(() => records[0]!.signal.aborted);
+    heal();
+    expect(await outcome).toMatchObject({ reason: "NOT_ASSIGNED" });
+    expect(t.committed()).toBe(undefined);
+  }, ONE_PARTITION);
 
   scenario("works in onPartitionsRevoked", async (t) => {
     const { consumer } = await join(t, {
@@ -159,6 +185,19 @@ describe("onPartitionsAssigned", () => {
     const reader = await t.start({ ...EAGER, autoOffsetReset: "none", ...seekIfNew([]) });
     await t.until(() => t.committed() === 4);
     expect(reader.offsets()).toEqual([2, 3]);
+  });
+
+  scenario("is not preceded by onPartitionsLost if the member is removed meanwhile", async (t) => {
+    const heal = t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT, Infinity);
+    const calls: string[] = [];
+    const reader = await t.start({ ...EAGER, ...seekIfNew(calls) });
+    await t.until(() => reader.requests("OffsetFetch").length > 0);
+    const joinCount = reader.requests("JoinGroup").length;
+    t.fail("Heartbeat", ErrorCode.UNKNOWN_MEMBER_ID);
+    await t.until(() => reader.requests("JoinGroup").length > joinCount);
+    heal();
+    await t.until(() => reader.owned.length === 2, 60_000);
+    expect([calls, reader.events("lost")]).toEqual([["0@undefined,1@undefined"], []]);
   });
 
   /** Fails the OffsetFetch of partition 0 until the result is called. */

@@ -886,6 +886,28 @@ describe("a transaction", () => {
     expect([...await next(), ...await next()].map(({ offset }) => offset)).toEqual([0n, 1n, 2n]);
   }, WITH_OUTPUT);
 
+  scenario("that has aborted goes back over a finished record within its input", async (t) => {
+    t.append(4);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer(MANUAL);
+    const loop = consumer.batches({ maxWaitMs: 500 })[Symbol.asyncIterator]();
+    const next = async (): Promise<ConsumerRecord[]> => (await loop.next()).value;
+    consumer.retry((await next()).filter(({ offset }) => offset % 2n === 0n), { delayMs: 0 });
+    const input = await next();
+    expect(input.map(({ offset }) => offset)).toEqual([0n, 2n]);
+    await expect(producer.transaction(() => Promise.reject(new Error("no")), { input })).rejects
+      .toThrow("no");
+    await consumer.commit();
+    expect(t.committed()).toBe(0);
+    // The first record is ready at once, and the others have to be fetched.
+    const again = await next();
+    await producer.transaction(() => {}, { input: again });
+    const rest = await next();
+    await producer.transaction(() => {}, { input: rest });
+    expect([...again, ...rest].map(({ offset }) => offset)).toEqual([0n, 1n, 2n, 3n]);
+    expect([again[0]!.deliveryCount, t.committed()]).toEqual([3, 4]);
+  }, WITH_OUTPUT);
+
   scenario("that has aborted can be retried after a delay", async (t) => {
     t.append(2);
     const producer = await t.connectProducer({ transactionalId: "copy" });

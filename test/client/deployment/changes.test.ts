@@ -231,6 +231,23 @@ for (const [age, options] of Object.entries(BROKER_AGES)) {
       expect(site.clock.nowMs() - startMs).toBeLessThan(20_000);
     });
 
+    it("ends a sendAll that waits for its source", async () => {
+      const { site, dialer, takeOver } = createSites();
+      const producer = await site.connectProducer({ dialer });
+      async function* yieldAndHang() {
+        yield RECORD;
+        await new Promise(() => {});
+      }
+      let error: unknown;
+      producer.sendAll(yieldAndHang()).catch((it) => error = it);
+      await site.clock.advance(1_000);
+      takeOver(1, 2);
+      await site.clock.advance(1_000);
+      await getError(site.clock.run(producer.send(RECORD)));
+      await site.clock.advance(1_000);
+      expect(error).toMatchObject({ reason: "CLUSTER_MISMATCH", takenCount: 1, failures: [] });
+    });
+
     it("fails calls and refreshes before their timeout, and is sent none of the calls", async () => {
       const { site, other, dialer, takeOver } = createSites();
       const client = await site.connectCluster({ dialer });

@@ -230,6 +230,14 @@ describe("a sendAll that fails", () => {
       expect(JSON.stringify(error)).not.toContain("xxx");
     }));
 
+  it("lists the failures in the order of the source, and not of their outcomes", () =>
+    withProducer(SMALL, async (t) => {
+      t.fail("Produce", "TOPIC_AUTHORIZATION_FAILED");
+      const error = await catchSendAllError(t.producer.sendAll([ORDER, TOO_LARGE]));
+      expect(listFailures(error))
+        .toEqual(["0 TOPIC_AUTHORIZATION_FAILED no", "1 RECORD_TOO_LARGE no"]);
+    }));
+
   it("tells the records in flight from the one that waits for space", () =>
     withProducer({ ...SMALL, deliveryTimeoutMs: 3_000 }, async (t) => {
       await t.send("a");
