@@ -89,3 +89,20 @@ describe("A batch that is retried again and again", () => {
     await t.until(() => records.length === 1, 1_000);
   });
 });
+
+describe("A retried batch", () => {
+  scenario("does not wait behind the batch of another backlog that is filling", async (t) => {
+    for (const partition of [0, 1]) t.append(200, partition, LARGE);
+    const { consumer, network } = await t.connect(SMALL_FETCHES);
+    network.jittersMs = [100];
+    const timesMs: number[] = [];
+    void consumer.forEachBatch((records) => {
+      const own = records.filter(({ partition }) => partition === 1);
+      if (own[0]?.offset !== 0n) return;
+      if (timesMs.push(t.clock.nowMs()) < 6) consumer.retry(own, { delayMs: 300 });
+    }, { maxWaitMs: 2_000, concurrency: 2 });
+    await t.until(() => timesMs.length === 6);
+    expect(timesMs.at(-1)! - timesMs[0]!).toBeLessThan(2_000);
+    network.jittersMs = [0];
+  }, ONE_BROKER);
+});

@@ -15,14 +15,16 @@ type Request = Pick<RecordRequest<never, unknown>, "maxRecords" | "maxWaitMs" | 
  * caller can decode more of a partition's records before it continues.
  *
  * A partition is in one batch at a time, so a batch leaves the other free handlers their share of the
- * partitions. With `maxWaitMs`, the application prefers full batches, and only backlogs are shared.
+ * partitions. With `maxWaitMs`, the application prefers full batches, and only backlogs are shared. A
+ * retry that is due joins the batch, so that it does not wait for that to fill.
  */
 export function* selectPartitions(
   listReadable: () => Iterable<AssignedPartition>,
   request: Request,
 ): Generator<readonly [partition: AssignedPartition, missingCount: number]> {
   const freeSlots = request.countFreeSlots();
-  const isShared = (it: AssignedPartition) => request.maxWaitMs === 0 || it.isBehind;
+  const isShared = (it: AssignedPartition) =>
+    request.maxWaitMs === 0 || it.isBehind && !it.unfinished.nextReady;
   let missingCount = request.maxRecords;
   let sharedCount = 0;
   let share: number | undefined;
