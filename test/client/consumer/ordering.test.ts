@@ -5,6 +5,7 @@ import { type ConsumerRecord, ErrorCode } from "kafka-wire";
 import { FetchServer } from "kafka-wire/messages/fetch";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import {
+  COOPERATIVE,
   describeGroups,
   EAGER,
   encodeOffsets,
@@ -966,4 +967,21 @@ describe("a seek that does not go forward", () => {
     }
     expect(offsets).toEqual([0n, 0n]);
   }, WITH_OUTPUT);
+});
+
+describe("a rebalance in explicit mode with an ordering", () => {
+  scenario(
+    "keeps waiting for an acknowledgement between the turns of other partitions",
+    async (t) => {
+      t.append(1, 0);
+      t.append(1, 1);
+      const a = await t.start({ ...EXPLICIT, ...COOPERATIVE }, () => t.sleep(10), 1, "key");
+      await t.until(() => a.records.length === 2);
+      const b = await t.start(COOPERATIVE);
+      await t.sleep(15_000);
+      for (const partition of [0, 1]) t.append(1, partition);
+      await t.sleep(15_000);
+      expect([a.records.length, a.events("abandoned"), b.owned]).toEqual([3, [], []]);
+    },
+  );
 });

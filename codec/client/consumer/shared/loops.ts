@@ -204,15 +204,17 @@ export async function runHandlers<Turn, Item>(
   };
 
   source.openLoop(ordering);
-  try {
-    while (await source.startTurn(request)) {
-      await source.waitUntil(() => runningCount < concurrency);
+  await source.runHandlerLoop(async () => {
+    try {
+      while (await source.startTurn(request)) {
+        await source.waitUntil(() => runningCount < concurrency);
+      }
+    } catch (error) {
+      errors.push(error);
     }
-  } catch (error) {
-    errors.push(error);
-  }
-  source.notify();
-  await source.waitUntil(() => runningCount === 0).catch((error) => errors.push(error));
+    source.notify();
+    await source.waitUntil(() => runningCount === 0).catch((error) => errors.push(error));
+  });
   if (errors.length === 0) return;
   source.handleLoopEnd({ cause: errors[0] });
   throw errors[0];

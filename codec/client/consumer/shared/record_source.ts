@@ -52,6 +52,7 @@ export abstract class RecordSource<Turn> {
   /** For how long there have been turns since the event loop has last run for certain. */
   #busyMs = 0;
   #countedMs = 0;
+  #handlerLoopCount = 0;
   /** All loops share one pause. With a timer each, they would take turns at blocking the sockets. */
   #yielding: Promise<void> | undefined;
   /** Set when the consumer stops. The loops end with it. */
@@ -103,7 +104,7 @@ export abstract class RecordSource<Turn> {
   }
 
   get hasLoop(): boolean {
-    return this.isWaiting || !this.isIdle;
+    return this.isWaiting || !this.isIdle || this.#handlerLoopCount > 0;
   }
 
   get isStopped(): boolean {
@@ -140,6 +141,13 @@ export abstract class RecordSource<Turn> {
   openLoop(ordering?: ForEachOptions["ordering"]): void {
     this.prepareLoop(ordering);
     this.#exit = undefined;
+  }
+
+  /** Counts as a loop while `run` does. Between two turns, that neither waits nor has a record. */
+  async runHandlerLoop(run: () => Promise<void>): Promise<void> {
+    this.#handlerLoopCount++;
+    await run().finally(() => this.#handlerLoopCount--);
+    this.notify();
   }
 
   /**
