@@ -325,7 +325,7 @@ class ConsumerImpl {
       metadata: aProtocolString,
     });
     validateOptions({ offsets }, { offsets: required(anArrayOf(anOffsetToCommit)) });
-    await waitForCommits(offsets.map((it) => committer.commitOffset(it)));
+    await waitForCommits(offsets.map((it) => committer.commitOffset(it, this.#findAnnounced(it))));
   }
 
   pause(targets?: PauseTarget | readonly PauseTarget[]): void {
@@ -339,8 +339,8 @@ class ConsumerImpl {
   seek(target: TopicPartition, position: Position): void {
     const { topic, partition } = toPartition(target);
     validateOptions({ position }, { position: required(aPosition) });
-    const assigned = this.#assignment.find(target);
-    if (!assigned || !this.#rebalancer.isAnnounced(assigned)) {
+    const assigned = this.#findAnnounced(target);
+    if (!assigned) {
       throw new ClientError("it is not assigned to this consumer", {
         reason: "NOT_ASSIGNED",
         action: `seek in ${formatPartition(target)}`,
@@ -407,6 +407,12 @@ class ConsumerImpl {
       [...this.#assignment].every(({ isComplete }) => isComplete);
     if (isComplete) void Promise.resolve().then(() => this.#shutdown.begin());
     return isComplete;
+  }
+
+  /** Returns a partition if `assignment()` lists it. */
+  #findAnnounced(target: TopicPartition): AssignedPartition | undefined {
+    const partition = this.#assignment.find(target);
+    return partition && this.#rebalancer.isAnnounced(partition) ? partition : undefined;
   }
 
   #getCommitter(): Committer {

@@ -102,6 +102,14 @@ describe("commitOffsets", () => {
     expect(t.committed()).toBe(undefined);
   }, ONE_PARTITION);
 
+  scenario("rejects a partition that onPartitionsAssigned has yet to receive", async (t) => {
+    t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT, Infinity);
+    const reader = await t.start({ ...MANUAL, onPartitionsAssigned() {} });
+    await t.until(() => reader.requests("OffsetFetch").length > 0);
+    await expect(reader.consumer.commitOffsets([{ ...P0, offset: 7n }])).rejects
+      .toMatchObject({ reason: "NOT_ASSIGNED" });
+  });
+
   scenario("works in onPartitionsRevoked", async (t) => {
     const { consumer } = await join(t, {
       ...MANUAL,

@@ -220,8 +220,9 @@ class QueueChecker {
     if (event.atMs > Math.max(respondedMs + maxWaitMs, client.freeSinceMs) + BATCH_DELAY_MS) {
       this.#report("idleHandler", what);
     }
-    // The handler gets half of the time for which the lock is certain to last.
-    const minWaitMs = Math.min(maxWaitMs, Math.floor((requestedMs + lockMs - respondedMs) / 2));
+    // The handler gets half of the time for which the lock is certain to last. The client counts
+    // that from before its connection is ready, which is a little before `requestedMs`.
+    const minWaitMs = Math.min(maxWaitMs, (requestedMs + lockMs - respondedMs) / 2 - 100);
     if (size < maxRecords && waitedMs < minWaitMs && event.atMs < client.closingMs) {
       this.#report("unfilledBatch", what);
     }

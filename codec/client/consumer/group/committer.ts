@@ -140,16 +140,19 @@ export class Committer {
     }, true);
   }
 
-  /** Commits an offset of the application's choice, unless the partition is lost first. */
-  async commitOffset({ metadata = "", ...chosen }: OffsetToCommit): Promise<void> {
+  /** Commits an offset of the application's choice, unless it lacks the partition or loses it first. */
+  async commitOffset(
+    { metadata = "", ...chosen }: OffsetToCommit,
+    owned: AssignedPartition | undefined,
+  ): Promise<void> {
     this.#positions.expectCommits(this.#assignment);
-    const { signal } = this.#assignment.find(chosen) ?? {};
+    const signal = owned?.signal;
     await this.#commit(() => {
       // The broker would accept it, and overwrite the offset of the partition's owner.
       if (!signal || signal.aborted) {
         throw createStaleError(chosen, "this consumer does not own the partition");
       }
-      const { topicId } = this.#assignment.find(chosen)!;
+      const { topicId } = owned!;
       // The consumer may not have read that far, and a wrong epoch would look like a truncation.
       return [{ ...chosen, topicId, leaderEpoch: -1, finished: [], metadata }];
     }, true);
