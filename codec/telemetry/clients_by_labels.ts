@@ -16,7 +16,7 @@ export interface LabelledClients {
   readonly closed: { readonly [name: string]: number };
 }
 
-/** An application that gives each client a new ID or group must not collect series without end. */
+/** Limits the series of an application that uses a new ID or group for each client. */
 const MAX_CLOSED_LABELS = 100;
 
 /**

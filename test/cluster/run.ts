@@ -135,7 +135,7 @@ async function findTopic(session: Session): Promise<string> {
   return `Found ${site.topic}`;
 }
 
-/** Deletes by name what this run has made up, and never what a listing returns. */
+/** Deletes only the names that this run has generated, and never what a listing returns. */
 async function cleanUp(session: Session): Promise<void> {
   const { topics, groups } = session.site.created;
   if (topics.size + groups.size === 0) return;

@@ -10,7 +10,7 @@
 //     Fetcher             fills the buffers, through a FetchSession with each leader or follower
 //   delivery/
 //     Delivery            gives the partitions turns at the application's loops
-//     selectPartitions    chooses the partitions of a batch, which findDueMs lets wait or start
+//     selectPartitions    chooses the partitions of a batch, and findDueMs when it starts
 //     UnfinishedRecords   a partition's records in progress, and which of them can start
 //   shared/               the records, the loops, the memory budget and closing, as in a share consumer
 //

@@ -242,15 +242,15 @@ class Member {
     await Promise.race([read(), failure]).finally(() => loop.return!());
   }
 
-  /** @param heedsSignals Whether it may throw because a record's signal has aborted. */
-  async #handle(received: Records, heedsSignals = false): Promise<void> {
+  /** @param checksSignals Whether it may throw because a record's signal has aborted. */
+  async #handle(received: Records, checksSignals = false): Promise<void> {
     const world = this.#world;
     const process = this.#process;
     const consumer = this.#consumer;
     const { random } = world;
     const { unevenWork } = world;
     await (unevenWork ? this.#workUnevenly(unevenWork, received) : work(world, process));
-    if (heedsSignals && received.some(({ signal }) => signal.aborted) && random.chance(70)) {
+    if (checksSignals && received.some(({ signal }) => signal.aborted) && random.chance(70)) {
       throw new ApplicationError();
     }
     const records = [...groupBy(received, ({ partition }) => partition).values()]

@@ -155,7 +155,7 @@ export const OFFSETS: Comparison[] = [
   },
   {
     name: "a commit of a batch's last record covers only its partition",
-    covers: ["its last record stands only for its own partition"],
+    covers: ["its last record marks the end of only its own partition"],
     prepare: (side) => side.createTopic(3, 4),
     async kafkajs(side) {
       const consumer = await side.connectKafkajsConsumer();

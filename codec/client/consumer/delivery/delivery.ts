@@ -335,11 +335,11 @@ export class Delivery extends RecordSource<Turn> {
     const isOpen = partition.status === "active" ||
       // It stays in this status until its committed offset can be read.
       partition.status === "starting" && partition.error !== undefined && partition.awaitsOffset;
-    return isOpen && !this.isStopped && this.#mayFinishFilling(partition, nowMs);
+    return isOpen && !this.isStopped && this.#mayTakeFrom(partition, nowMs);
   }
 
-  /** Like `mayDeliver`, for a batch that had the partition before a rebalance or `close` began. */
-  #mayFinishFilling(partition: AssignedPartition, nowMs: number): boolean {
+  /** The conditions of `#mayDeliver` that also apply to a batch which a rebalance or `close` starts. */
+  #mayTakeFrom(partition: AssignedPartition, nowMs: number): boolean {
     return nowMs < this.#leaseEndMs &&
       (partition.buffer !== undefined || partition.error !== undefined) &&
       !this.#assignment.isPaused(partition);
@@ -394,7 +394,7 @@ export class Delivery extends RecordSource<Turn> {
     let count = 0;
     for (const partition of partitions) {
       if (count === request.maxRecords) break;
-      if (!this.#mayFinishFilling(partition, nowMs) || !this.#hasWork(partition)) continue;
+      if (!this.#mayTakeFrom(partition, nowMs) || !this.#hasWork(partition)) continue;
       if (hasFailed(partition)) {
         // The records come first. The error keeps its place in the order of turns.
         if (count > 0 || this.#isInterrupted(request)) continue;
