@@ -29,6 +29,8 @@ export class Deployment {
   readonly networks: Map<AnyClient, Network> = new Map();
   /** The events of each client that has no `onEvent` of its own. */
   readonly events: Map<AnyClient, ClientEvent[]> = new Map();
+  /** The round trip and the bandwidth of the clients that connect from now on. */
+  link: { readonly latencyMs?: number; readonly kbps?: number } = {};
 
   /** By default it has three brokers, and a topic `orders` with one partition. */
   constructor(options: FakeClusterOptions = {}) {
@@ -91,6 +93,7 @@ export class Deployment {
     const { brokers, bootstrapServers } = this.cluster;
     const seed = this.networks.size + 1;
     const network = new Network(brokers, { seed, latencyMs: 1, clock: this.clock });
+    network.setLink(this.link);
     const events: ClientEvent[] = [];
     const client = await connect({
       bootstrapServers,

@@ -3,7 +3,7 @@
 // Pass `network.dial`, or `network.dialer` for separate DNS, TCP and TLS steps, to a client together
 // with `network.clientClock`, and advance `network.clock`. Faults come from three places:
 //
-//   Network    DNS, random faults, a load balancer's idle timeout, and pauses of the client
+//   Network    DNS, random faults, bandwidth, a load balancer's idle timeout, and pauses of the client
 //   Listener   everything at one address: refused connections, latency, partitions, held responses
 //   Socket     one connection, which a test can cut, drop, delay or answer step by step
 //
@@ -15,6 +15,7 @@ import type { Clock } from "../../codec/client/driver/clock.ts";
 import { memoryDuplex } from "../../codec/testing/network/memory.ts";
 import { type FakeBroker, serve, VirtualClock } from "../../codec/testing/mod.ts";
 import { Random } from "./random.ts";
+import { SimulatedLink } from "./simulated_link.ts";
 
 export const FAILURE_MODES = ["down", "blackHole", "silent", "hangUp"] as const;
 
@@ -84,6 +85,10 @@ export class Network {
   faults: RandomFaults = {};
   /** The random delays of packets, in addition to the latency of their listener. */
   jittersMs: readonly number[] = [0];
+  /** The bandwidth of the client's link in each direction, in kbit/s. Its sockets share it evenly. */
+  kbps = Infinity;
+  readonly uplink: SimulatedLink;
+  readonly downlink: SimulatedLink;
   /** The idle time after which a load balancer silently drops a socket. */
   idleTimeoutMs = Infinity;
   /** How far the client's clock is ahead. Changing it makes that clock jump. */
@@ -91,7 +96,7 @@ export class Network {
   /** Called when a broker has handled a request, from inside the write if there is no jitter. */
   onRequest: ((request: SeenRequest) => void) | undefined;
   readonly #findBroker: (host: string, port: number) => FakeBroker | undefined;
-  readonly #latencyMs: number;
+  #latencyMs: number;
   /** The host at index n has the IP address 10.0.0.n+1. */
   readonly #hosts: string[] = [];
   #resumeMs = -Infinity;
@@ -103,6 +108,8 @@ export class Network {
   ) {
     this.clock = clock;
     this.random = new Random(seed);
+    this.uplink = new SimulatedLink(clock, () => this.kbps);
+    this.downlink = new SimulatedLink(clock, () => this.kbps);
     this.#latencyMs = latencyMs;
     this.#findBroker = typeof brokers === "function"
       ? brokers
@@ -200,6 +207,13 @@ export class Network {
     };
     this.listeners.set(address, listener);
     return listener;
+  }
+
+  /** Sets the time of a round trip to all addresses, and the bandwidth. */
+  setLink({ latencyMs = this.#latencyMs, kbps = this.kbps }): void {
+    this.#latencyMs = latencyMs;
+    this.kbps = kbps;
+    for (const listener of this.listeners.values()) listener.latencyMs = latencyMs;
   }
 
   /** Ends the partitions, and resets the mode and the latency of all listeners. */
@@ -321,7 +335,9 @@ export class Socket {
     if (network.occurs("delay")) this.delay(network.random.one([50, 500, 5_000, 120_000]));
     if (this.#blockedWrites) this.#blockedWrites.push(flushed);
     else flushed();
-    if (!this.#isBroken) this.#toBroker.push(network.pickJitterMs(), () => this.#handle(bytes));
+    if (!this.#isBroken) {
+      this.#sendToBroker(network.pickJitterMs(), bytes.length, () => this.#handle(bytes));
+    }
     if (network.occurs("cut")) this.cut("ECONNRESET");
   }
 
@@ -329,9 +345,9 @@ export class Socket {
   end(): void {
     this.ends++;
     this.isActive = false;
-    this.#toClient.clear();
+    this.#clearToClient();
     if (this.listener.isPartitioned || !this.#server) this.#break();
-    else this.#toBroker.push(0, () => this.#break());
+    else this.#sendToBroker(0, 0, () => this.#break());
   }
 
   // Faults
@@ -345,7 +361,7 @@ export class Socket {
   /** Like `close`, but the client notices at once, and the responses in transit are lost too. */
   cut(code?: string): void {
     this.#break();
-    this.#toClient.clear();
+    this.#clearToClient();
     this.#sendToClient(
       0,
       () => this.hasOpened ? this.#reportClosed(code) : this.#refuse("ECONNRESET"),
@@ -356,7 +372,7 @@ export class Socket {
   drop(): void {
     if (this.#isBroken) return;
     this.#break();
-    this.#toClient.clear();
+    this.#clearToClient();
   }
 
   /** Delays all packets in both directions. */
@@ -404,7 +420,7 @@ export class Socket {
         this.#events.received(
           others.reduce((all, next) => Uint8Array.from([...all, ...next]), first),
         );
-      });
+      }, chunk.length);
     }
     if (isCut) this.close("ECONNRESET");
   }
@@ -467,8 +483,19 @@ export class Socket {
     else this.send(bytes);
   }
 
-  #sendToClient(delayMs: number, arrive: () => void): void {
-    if (this.isActive) this.#toClient.push(delayMs, () => this.isActive && arrive());
+  #sendToBroker(delayMs: number, size: number, arrive: () => void): void {
+    this.#network.uplink.transmit(this, size, () => this.#toBroker.push(delayMs, arrive));
+  }
+
+  #sendToClient(delayMs: number, arrive: () => void, size = 0): void {
+    if (!this.isActive) return;
+    const propagate = () => this.#toClient.push(delayMs, () => this.isActive && arrive());
+    this.#network.downlink.transmit(this, size, propagate);
+  }
+
+  #clearToClient(): void {
+    this.#network.downlink.clear(this);
+    this.#toClient.clear();
   }
 
   #refuse(code: string): void {
@@ -483,6 +510,7 @@ export class Socket {
 
   #break(): void {
     this.#isBroken = true;
+    this.#network.uplink.clear(this);
     this.#toBroker.clear();
     this.#server?.peer.closed();
   }
