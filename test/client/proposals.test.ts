@@ -1,7 +1,7 @@
 // Each of the four proposals changes what a running producer and consumer send.
 
 import { describe, expect, it } from "vitest";
-import type { Consumer, Producer } from "kafka-wire";
+import { type Consumer, ErrorCode, type Producer } from "kafka-wire";
 import { canaryAssignor, canaryPartitioner } from "kafka-wire/pods";
 import {
   ClientConfigStore,
@@ -180,6 +180,22 @@ describe("dynamic configuration", () => {
       const acks = listRequests(deployment, producer, "Produce").map(({ body }) => body.acks);
       expect([acks.includes(0), acks.includes(-1)]).toEqual([true, true]);
     }));
+
+  it("loses no merged batch that is too large for its topic when acks changes to 0", () =>
+    run(async (deployment, store) => {
+      const producer = await deployment.connectProducer({ ...shop, acks: 1 });
+      const errorCode = ErrorCode.NOT_ENOUGH_REPLICAS;
+      const fault = { kind: "error", api: "Produce", errorCode, times: Infinity } as const;
+      const recover = deployment.cluster.injectFault(fault);
+      const record = { topic: "orders", value: "x".repeat(10_000) };
+      const sending = producer.sendAll(Array(6).fill(record));
+      store.put("shop", "acks", "0");
+      await deployment.sleep(2 * POLL_MS);
+      recover();
+      await sending;
+      await deployment.sleep(1_000);
+      expect(await deployment.cluster.readRecords("orders")).toHaveLength(6);
+    }, { topics: [{ name: "orders", configs: { "max.message.bytes": "20000" } }] }));
 
   it("leaves the acks of an idempotent producer at all, and reports that", () =>
     run(async (deployment, store) => {

@@ -83,6 +83,7 @@ export class Accumulator implements QueueOwner {
   readonly #topicsBeingLookedUp = new Set<Topic>();
   /** Those among them whose lookup has yet to start. */
   readonly #topicsToLookUp: Topic[] = [];
+  #addedMemory = 0;
   #lastId = 0;
   /** Records up to this ID do not linger. */
   #flushedId = 0;
@@ -97,6 +98,16 @@ export class Accumulator implements QueueOwner {
 
   get isFull(): boolean {
     return this.usedMemory >= this.context.settings.bufferMemory;
+  }
+
+  /** Roughly the memory of all the records that it has ever accepted. */
+  get addedMemory(): number {
+    return this.#addedMemory;
+  }
+
+  /** The topics whose records wait for metadata. */
+  get lookups(): Iterable<Readonly<Pick<Topic, "lookupMs" | "waiting">>> {
+    return this.#topicsBeingLookedUp;
   }
 
   get flushedId(): number {
@@ -236,7 +247,8 @@ export class Accumulator implements QueueOwner {
       checkOpen();
       const { settings, clock } = this.context;
       const record = serializeRecord(input, this.#strings, traceHeaders);
-      const size = this.#checkSize(record, isAdmitted);
+      const memory = this.#checkSize(record, isAdmitted) + RECEIPT_BYTES;
+      this.#addedMemory += memory;
       const nowMs = clock.nowMs();
       const deadlineMs = nowMs + settings.deliveryTimeoutMs;
       const receipt = {
@@ -252,7 +264,6 @@ export class Accumulator implements QueueOwner {
       if (topic.waiting.length === 0 && (record.partition ?? 0) < topic.queues.length) {
         return this.#enqueue(topic, record, receipt, nowMs);
       }
-      const memory = size + RECEIPT_BYTES;
       this.usedMemory += memory;
       topic.waiting.push({
         record: copyRecord(record),

@@ -1,7 +1,9 @@
 import type { Accumulator } from "./accumulator.ts";
+import type { Backlog } from "./backlog.ts";
 
 /**
- * Decides when the callers of `ready` and `sendAll` may add a record to the buffer.
+ * Decides when the callers of `ready` and `sendAll` may add a record to the buffer. They wait while
+ * it is full, and while `Backlog` finds that it would take too long to empty.
  *
  * 1. They continue one at a time, in the order of their arrival. Each has therefore added its record
  *    before the next is checked.
@@ -12,13 +14,15 @@ import type { Accumulator } from "./accumulator.ts";
  */
 export class Backpressure {
   readonly #accumulator: Accumulator;
+  readonly #backlog: Backlog;
   readonly #queue: CallerQueue;
   readonly #bulkQueue: CallerQueue;
   /** How much of the buffer the records of `sendAll` take. */
   #bulkMemory = 0;
 
-  constructor(accumulator: Accumulator) {
+  constructor(accumulator: Accumulator, backlog: Backlog) {
     this.#accumulator = accumulator;
+    this.#backlog = backlog;
     this.#queue = new CallerQueue(accumulator);
     this.#bulkQueue = new CallerQueue(accumulator);
   }
@@ -36,7 +40,7 @@ export class Backpressure {
 
   /** Resolves when a `send` would find space, or rejects with what `checkOpen` throws then. */
   waitToSend(checkOpen: () => void): Promise<void> {
-    return this.#queue.add(() => !this.#accumulator.isFull, checkOpen);
+    return this.#queue.add(() => this.#hasSpace, checkOpen);
   }
 
   /** Calls `add` when `sendAll` may add a record or has stopped. */
@@ -48,12 +52,16 @@ export class Backpressure {
     await turn;
   }
 
+  get #hasSpace(): boolean {
+    return !this.#accumulator.isFull && !this.#backlog.isTooLong();
+  }
+
   get #isWithinHalf(): boolean {
     return this.#bulkMemory < this.#accumulator.context.settings.bufferMemory / 2;
   }
 
   get #hasBulkSpace(): boolean {
-    return this.#bulkMemory === 0 || !this.#accumulator.isFull;
+    return this.#bulkMemory === 0 || this.#hasSpace;
   }
 }
 

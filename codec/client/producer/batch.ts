@@ -39,7 +39,7 @@ export class ProducerBatch {
   mayBeWritten = false;
   /** Whether that attempt had a larger batch, so that a broker would not recognize this one. */
   isFragment = false;
-  /** Whether it accepts no more records. */
+  /** Whether its records are final, so that it is neither appended to nor merged. */
   isSealed = false;
   attempts = 0;
   /** How many of its first records have failed at their deadline. */
@@ -82,6 +82,16 @@ export class ProducerBatch {
     if (this.isSealed || !this.#builder.tryAppend(record, maxSize)) return false;
     this.receipts.push(receipt);
     return true;
+  }
+
+  /** Takes over the records of as many of the following batches as fit, and returns how many. */
+  merge(following: readonly ProducerBatch[], maxSize: number): number {
+    const count = this.#builder.merge(following.map((it) => it.#builder), maxSize);
+    for (const batch of following.slice(0, count)) {
+      for (const receipt of batch.receipts) this.receipts.push(receipt);
+      batch.release();
+    }
+    return count;
   }
 
   /** Lets another batch use its buffer. No request may be pending that has yet to copy it. */

@@ -29,8 +29,9 @@ export interface ProducerOptions extends CommonOptions {
    */
   readonly lingerMs?: number;
   /**
-   * The size at which a batch is full, in bytes before compression. By default it is 16 KiB, and an
-   * idempotent producer raises it to 256 KiB while a partition takes about 1 MB/s or more.
+   * The size at which a batch is full, in bytes before compression. By default a batch takes all the
+   * records that are waiting, up to 1 MB and to what the link to the broker has been seen to carry.
+   * With `acks: 0` the default is 16 KiB.
    */
   readonly batchSize?: number;
   /** How batches are compressed. Default `"none"`. */
@@ -81,6 +82,9 @@ export type ProducerContext = Context<ProducerSettings>;
 
 /** A broker remembers this many batches of each producer and partition, to detect duplicates. */
 export const MAX_IN_FLIGHT_BATCHES = 5;
+
+/** The speed in kbit/s that a producer expects of its link until it has been acknowledged more. */
+export const ASSUMED_KBPS = 128;
 
 export const PRODUCER_OPTIONS: OptionTable<ProducerSettings> = /* @__PURE__ */ (() => ({
   ...COMMON_OPTIONS,

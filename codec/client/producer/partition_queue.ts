@@ -16,6 +16,7 @@
 // 5. A batch that is rejected for its size or content is split, until the records at fault are
 //    alone. That rejection says nothing about earlier attempts: the broker checks for duplicates
 //    only afterwards, and the topic's configuration may have changed.
+// 6. Batches are merged only before their first attempt.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { SerializedRecord } from "../../protocol/records/batch_builder.ts";
@@ -49,11 +50,10 @@ export class PartitionQueue {
   readonly partition: number;
   /** The error that was last retried, unless a batch has succeeded since. */
   lastError: ClientError | undefined;
-  /** When a batch was last acknowledged, or the queue last stopped being empty. */
-  progressMs = 0;
   readonly #owner: QueueOwner;
   readonly #sizeLimit: BatchSizeLimit;
   readonly #batches: ProducerBatch[] = [];
+  #progressMs = 0;
   #leaderId = -1;
   #producerId: ProducerId | undefined;
   #nextSequence = 0;
@@ -79,6 +79,11 @@ export class PartitionQueue {
     return this.#batches;
   }
 
+  /** When it was last seen not to be stuck, or last stopped being empty. */
+  get progressMs(): number {
+    return this.#progressMs;
+  }
+
   /** When the backoff after a failure ends. */
   get retryAtMs(): number {
     return this.#retryAtMs;
@@ -95,20 +100,23 @@ export class PartitionQueue {
     this.#pipelineUntilMs = this.#retryAtMs = -Infinity;
   }
 
+  /** While its leader acknowledges other partitions, it is only waiting for its turn. */
+  handleLeaderProgress(atMs: number): void {
+    if (!this.lastError) this.#progressMs = Math.max(this.#progressMs, atMs);
+  }
+
   /** Adds a record to the newest batch or to a new one. Returns whether it started a new one. */
   append(record: SerializedRecord, receipt: Receipt, nowMs: number): boolean {
-    const maxSize = this.#sizeLimit.get(nowMs);
+    const maxSize = this.#sizeLimit.forAppending;
     const last = this.#batches.at(-1);
     const memoryBefore = last?.memory ?? 0;
     if (last?.tryAppend(record, receipt, maxSize)) {
       this.#owner.usedMemory += last.memory - memoryBefore;
       return false;
     }
-    if (last) last.isSealed = true;
-    else this.progressMs = nowMs;
+    if (!last) this.#progressMs = nowMs;
     const batch = new ProducerBatch(nowMs, this.#owner.buffers);
     batch.tryAppend(record, receipt, maxSize);
-    if (batch.size >= maxSize) batch.isSealed = true;
     this.#batches.push(batch);
     this.#owner.usedMemory += batch.memory;
     this.#owner.activeQueues.add(this);
@@ -134,8 +142,22 @@ export class PartitionQueue {
     return undefined;
   }
 
+  /**
+   * Returns roughly the size with which the batch from `peek` would start, and whether it would be
+   * pointless to wait for more records.
+   *
+   * @param maxMergedSize What the request allows. It is 0 if batches must not be merged.
+   */
+  preview(batch: ProducerBatch, maxMergedSize: number): { size: number; isFull: boolean } {
+    const maxSize = this.#getMaxSize(maxMergedSize);
+    const size = this.#listMergeable(batch, maxSize).reduce((sum, it) => sum + it.size, batch.size);
+    const isFull = batch.isSealed || size >= maxSize;
+    return { size: Math.max(Math.min(size, maxSize), batch.size), isFull };
+  }
+
   /** Marks the batch from `peek` as in flight, and assigns its sequence number if it has none. */
-  start(batch: ProducerBatch): void {
+  start(batch: ProducerBatch, maxMergedSize: number): void {
+    this.#merge(batch, this.#getMaxSize(maxMergedSize));
     const { current, mode } = this.#owner.epochs;
     if (this.#producerId !== current && !this.#batches.some(({ mayBeWritten }) => mayBeWritten)) {
       this.#producerId = current;
@@ -158,6 +180,33 @@ export class PartitionQueue {
     this.#isAlone = this.#inFlightCount++ === 0;
   }
 
+  #getMaxSize(maxMergedSize: number): number {
+    const { forAppending, forMerging } = this.#sizeLimit;
+    return Math.max(forAppending, Math.min(forMerging, maxMergedSize));
+  }
+
+  /** Returns the batches behind this one that it may take over, up to the one that exceeds `maxSize`. */
+  #listMergeable(batch: ProducerBatch, maxSize: number): ProducerBatch[] {
+    if (batch.isSealed) return [];
+    const batches = this.#batches;
+    const start = batches.indexOf(batch) + 1;
+    let end = start;
+    for (let size = batch.size; size < maxSize && batches[end]?.isSealed === false; end++) {
+      size += batches[end]!.size;
+    }
+    return batches.slice(start, end);
+  }
+
+  #merge(batch: ProducerBatch, maxSize: number): void {
+    const following = this.#listMergeable(batch, maxSize);
+    if (following.length === 0) return;
+    const memoryBefore = batch.memory;
+    const count = batch.merge(following, maxSize);
+    const merged = this.#batches.splice(this.#batches.indexOf(batch) + 1, count);
+    this.#owner.usedMemory += merged.reduce((sum, it) => sum - it.memory, batch.memory) -
+      memoryBefore;
+  }
+
   handleSuccess(batch: ProducerBatch, acknowledgement: Acknowledgement, nowMs: number): void {
     this.#inFlightCount--;
     if (batch.state === "done") return;
@@ -173,14 +222,13 @@ export class PartitionQueue {
     batch.state = "acknowledged";
     batch.mayBeWritten = true;
     batch.release();
-    this.#sizeLimit.handleAcknowledged(batch.size, nowMs);
     // Without sequence numbers, only one batch at a time keeps the order.
     const canPipeline = this.#inFlightCount === 0 || nowMs < this.#pipelineUntilMs;
     if (canPipeline && this.#owner.epochs.mode !== "plain") {
       this.#pipelineUntilMs = nowMs + MAX_IDLE_MS;
     }
     this.#failures = 0;
-    this.progressMs = nowMs;
+    this.#progressMs = nowMs;
     this.lastError = undefined;
     this.#completeAcknowledged();
   }

@@ -2,10 +2,11 @@
 //
 //   BulkSend             reads the source of one `sendAll`, and collects the outcomes
 //   Backpressure         makes it and `ready` wait for space in the buffer
+//   Backlog              decides how much of that space can be delivered in time
 //   Accumulator          takes a record from `send` to a batch of its partition
 //   TopicPartitioner     chooses that partition
 //   PartitionQueue       orders a partition's batches, and decides what happens after a failure
-//   BatchSizeLimit       decides when its batches are full
+//   BatchSizeLimit       decides how large its batches get
 //   Sender               builds the requests for each broker, and enforces the delivery timeout
 //   TransactionManager   runs a transaction's callback, and commits or aborts
 //
@@ -32,6 +33,7 @@ import { inputFactories, type TransactionInput } from "../context/transaction_in
 import { settingError } from "../machine/options.ts";
 import { throwOnError } from "../errors/response_errors.ts";
 import { Accumulator } from "./accumulator.ts";
+import { Backlog } from "./backlog.ts";
 import { Backpressure } from "./backpressure.ts";
 import type { Compression } from "./batch.ts";
 import { BulkSend } from "./bulk_send.ts";
@@ -129,8 +131,9 @@ class ProducerImpl {
       transactionalId !== undefined ? "transactional" : enableIdempotence ? "idempotent" : "plain",
     );
     this.#accumulator = new Accumulator(context, this.#epochs);
-    this.#backpressure = new Backpressure(this.#accumulator);
-    this.#sender = new Sender(context, this.#accumulator, compression, () => config.values.acks);
+    const backlog = new Backlog(this.#accumulator);
+    this.#backpressure = new Backpressure(this.#accumulator, backlog);
+    this.#sender = new Sender(this.#accumulator, backlog, compression, () => config.values.acks);
     this.#accumulator.onBatch = () => this.#sender.wake();
     context.cluster.observe((topics) => this.#accumulator.updateTopics(topics));
     context.tasks.observeFailures((error) => this.#fail(error));

@@ -5,13 +5,16 @@ import { ADVICE } from "../errors/advice.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { addLastFailure, describeCause, toClientError } from "../errors/causes.ts";
 import { coalesce } from "../context/coalesce.ts";
+import { LinkCapacity } from "../context/link_capacity.ts";
 import type { VersionTable } from "../connection/effects.ts";
 import { DeadlineTimer } from "../driver/clock.ts";
 import { createResponseError } from "../errors/response_errors.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import type { Accumulator } from "./accumulator.ts";
+import type { Backlog } from "./backlog.ts";
 import type { Acknowledgement, Compression, ProducerBatch } from "./batch.ts";
-import type { ProducerContext } from "./options.ts";
+import { SMALL_BATCH_SIZE } from "./batch_size.ts";
+import { ASSUMED_KBPS, type ProducerContext } from "./options.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
 
 /** What a transaction adds to sending. */
@@ -36,6 +39,11 @@ interface Broker {
   /** Whether a task is waiting for its connection, or is building a request. */
   isBusy: boolean;
   requestsInFlight: number;
+  /** The size of their batches before compression. */
+  bytesInFlight: number;
+  readonly link: LinkCapacity;
+  /** When it has last acknowledged a batch. */
+  progressMs: number;
 }
 
 type PartitionData = { readonly index: number; readonly records: Uint8Array };
@@ -86,24 +94,28 @@ const MAX_DEFAULT_LINGER_MS = 5;
  *
  * Each broker with ready batches has a task that waits until its connection can take a request, and
  * only then builds one. Until that moment batches keep growing, and can still follow a new leader.
+ * The requests in flight to a broker hold at most one batch more than `LinkCapacity` allows.
  */
 export class Sender {
   policy: SendPolicy = { produceApi: Produce, maySend: () => true };
   readonly #context: ProducerContext;
   readonly #accumulator: Accumulator;
+  readonly #backlog: Backlog;
   readonly #compression: Compression | undefined;
   readonly #getAcks: () => number;
   readonly #timer: DeadlineTimer;
   readonly #brokers = new Map<number, Broker>();
 
   constructor(
-    context: ProducerContext,
     accumulator: Accumulator,
+    backlog: Backlog,
     compression: Compression | undefined,
     getAcks: () => number,
   ) {
+    const { context } = accumulator;
     this.#context = context;
     this.#accumulator = accumulator;
+    this.#backlog = backlog;
     this.#compression = compression;
     this.#getAcks = getAcks;
     this.#timer = new DeadlineTimer(context.clock, () => this.#run());
@@ -135,6 +147,7 @@ export class Sender {
       if (!batches[0]) continue;
       wakeMs = Math.min(wakeMs, Math.max(batches[0].first.deadlineMs, graceEndMs));
       const broker = this.#getBroker(queue.leaderId);
+      queue.handleLeaderProgress(broker.progressMs);
       const readyMs = broker.nodeId < 0 ? nowMs : this.#getReadyMs(queue, broker, nowMs);
       if (readyMs > nowMs) wakeMs = Math.min(wakeMs, readyMs);
       else if (!broker.isBusy) {
@@ -149,20 +162,42 @@ export class Sender {
 
   #getBroker(nodeId: number): Broker {
     let broker = this.#brokers.get(nodeId);
-    if (!broker) this.#brokers.set(nodeId, broker = { nodeId, isBusy: false, requestsInFlight: 0 });
+    if (!broker) {
+      broker = {
+        nodeId,
+        isBusy: false,
+        requestsInFlight: 0,
+        bytesInFlight: 0,
+        link: new LinkCapacity(this.#context.settings.requestTimeoutMs, ASSUMED_KBPS),
+        progressMs: -Infinity,
+      };
+      this.#brokers.set(nodeId, broker);
+    }
     return broker;
+  }
+
+  /** Returns how many more bytes the link to a broker can take. */
+  #getFreeBytes({ link, bytesInFlight }: Broker): number {
+    return link.getMaxBytes(this.#brokers.size) - bytesInFlight;
+  }
+
+  /** With `acks: 0`, a batch that is too large for its topic would be lost without an error. */
+  #getMaxMergedSize(broker: Broker): number {
+    return this.#getAcks() === 0 ? 0 : this.#getFreeBytes(broker);
   }
 
   /** Returns when a queue's next batch is due, or `Infinity` if it waits for something else. */
   #getReadyMs(queue: PartitionQueue, broker: Broker, nowMs: number): number {
     const batch = this.#findSendable(queue, nowMs);
-    if (!batch) return Infinity;
+    if (!batch || this.#getFreeBytes(broker) <= 0) return Infinity;
     const { isFull, flushedId } = this.#accumulator;
-    const lingers = !batch.isSealed && !isFull && batch.first.id > flushedId;
     // With `acks: 0` a send waits for no I/O, so a loop that awaits each would block the event loop.
     const shouldWait = broker.requestsInFlight > 0 || this.#getAcks() === 0;
     const lingerMs = this.#context.settings.lingerMs ?? (shouldWait ? MAX_DEFAULT_LINGER_MS : 0);
-    return Math.max(batch.createdMs + (lingers ? lingerMs : 0), queue.retryAtMs);
+    const lingerEndMs = batch.createdMs + lingerMs;
+    const lingers = lingerEndMs > nowMs && !isFull && batch.first.id > flushedId &&
+      !queue.preview(batch, this.#getMaxMergedSize(broker)).isFull;
+    return Math.max(lingers ? lingerEndMs : nowMs, queue.retryAtMs);
   }
 
   /** An overdue batch stays in its queue for a moment after a pause, but is not sent any more. */
@@ -188,11 +223,11 @@ export class Sender {
 
   /** Sends one request to a broker, as soon as its connection can take it, and applies the result. */
   async #send(broker: Broker): Promise<void> {
-    const { client, clock } = this.#context;
+    const { client, clock, settings } = this.#context;
     const { nodeId } = broker;
     const versions = client.machine.findVersionsIfReady(nodeId, clock.nowMs()) ??
       await this.#waitForNode(nodeId);
-    let entries = versions && this.#checkCompression(nodeId, versions) ? this.#drain(nodeId) : [];
+    let entries = versions && this.#checkCompression(nodeId, versions) ? this.#drain(broker) : [];
     broker.requestsInFlight++;
     if (this.#compression && entries.length > 0) {
       entries = await this.#compress(entries, this.#compression);
@@ -201,15 +236,25 @@ export class Sender {
     if (entries.length > 0) {
       const queues = [...this.#accumulator.activeQueues];
       if (queues.some(({ batches }) => batches.some((it) => it.state === "queued"))) this.wake();
+      const { link } = broker;
+      const size = entries.reduce((sum, { batch }) => sum + batch.size, 0);
+      const isOversized = size > link.getMaxBytes(this.#brokers.size);
+      const timeoutMs = isOversized ? link.extendedTimeoutMs : settings.requestTimeoutMs;
+      // The response comes after those of the earlier requests, so it measures their bytes too.
+      const measuredBytes = broker.bytesInFlight += size;
+      const sentMs = clock.nowMs();
       let response, error;
       try {
         const request = this.#createRequest(entries);
         const api = request.acks === 0 ? Produce : this.policy.produceApi;
-        response = await client.callOnce(api, request, { node: nodeId }, request.timeoutMs);
+        response = await client.callOnce(api, request, { node: nodeId }, timeoutMs);
+        link.handleResponse(measuredBytes, clock.nowMs() - sentMs);
       } catch (thrown) {
         error = toClientError(thrown);
+        link.handleFailure(error, clock.nowMs() - sentMs);
       }
-      this.#applyResults(entries, response, error);
+      broker.bytesInFlight -= size;
+      this.#applyResults(broker, entries, response, error);
     }
     broker.requestsInFlight--;
     this.wake();
@@ -255,19 +300,20 @@ export class Sender {
   }
 
   /** Starts the next batch of each partition that the broker leads, including those that linger. */
-  #drain(nodeId: number): Entry[] {
+  #drain(broker: Broker): Entry[] {
     const { clock, settings, cluster: { view } } = this.#context;
     const { activeQueues } = this.#accumulator;
     const nowMs = clock.nowMs();
     const entries: Entry[] = [];
+    const maxSize = Math.min(settings.maxRequestSize, this.#getFreeBytes(broker));
+    const maxMergedSize = this.#getMaxMergedSize(broker);
     let size = 0;
     for (const queue of activeQueues) {
-      if (queue.leaderId !== nodeId || queue.retryAtMs > nowMs) continue;
+      if (queue.leaderId !== broker.nodeId || queue.retryAtMs > nowMs) continue;
       queue.separateExpired();
       const batch = this.#findSendable(queue, nowMs);
       if (!batch) continue;
-      size += batch.size;
-      if (size > settings.maxRequestSize && entries.length > 0) {
+      if (size + queue.preview(batch, maxMergedSize).size > maxSize && entries.length > 0) {
         // The partitions that do not fit come first next time.
         for (const { queue } of entries) {
           activeQueues.delete(queue);
@@ -275,7 +321,8 @@ export class Sender {
         }
         break;
       }
-      queue.start(batch);
+      queue.start(batch, maxMergedSize);
+      size += batch.size;
       entries.push({ topicId: view.topicIdOf(queue.topic) ?? ZERO_UUID, queue, batch });
     }
     return entries;
@@ -314,7 +361,12 @@ export class Sender {
   }
 
   /** A request with `acks: 0` can end with neither a response nor an error. */
-  #applyResults(entries: readonly Entry[], response?: ProduceResponse, error?: ClientError): void {
+  #applyResults(
+    broker: Broker,
+    entries: readonly Entry[],
+    response?: ProduceResponse,
+    error?: ClientError,
+  ): void {
     const context = this.#context;
     const nowMs = context.clock.nowMs();
     const results = new Map<PartitionQueue | undefined, PartitionResponse>();
@@ -330,7 +382,11 @@ export class Sender {
         if (batch.state !== "queued") continue;
         retriedError ??= result;
         context.counters.recordRetries += batch.receipts.length - batch.expiredCount;
-      } else queue.handleSuccess(batch, result, nowMs);
+      } else {
+        queue.handleSuccess(batch, result, nowMs);
+        this.#backlog.handleAcknowledged(queue, batch.memory, nowMs);
+        broker.progressMs = nowMs;
+      }
     }
     if (retriedError) context.emit({ type: "retrying", level: "debug", error: retriedError });
   }
@@ -338,7 +394,10 @@ export class Sender {
   #createRequest(entries: readonly Entry[]) {
     const { settings, counters } = this.#context;
     const { compressionType, transactionalId = null, requestTimeoutMs: timeoutMs } = settings;
-    const acks = this.#getAcks();
+    // The cluster can switch to `acks: 0` (KIP-649) after a batch has been merged.
+    const isMerged = ({ batch }: Entry) =>
+      batch.receipts.length > 1 && batch.size > (settings.batchSize ?? SMALL_BATCH_SIZE);
+    const acks = this.#getAcks() || (entries.some(isMerged) ? 1 : 0);
     const topicData: { name: string; topicId: string; partitionData: PartitionData[] }[] = [];
     const byTopic = new Map<string, PartitionData[]>();
     for (const { topicId, queue: { topic: name, partition: index }, batch } of entries) {

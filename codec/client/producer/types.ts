@@ -135,7 +135,7 @@ export interface Producer extends AsyncDisposal {
   /**
    * Sends every record of a source of any length, and resolves when all are acknowledged. Records
    * for one partition are written in the order of the source. Those of other calls can come between
-   * them. It waits for space in the buffer, and leaves half of that to `send`. An array can be
+   * them. It waits like `ready`, and leaves half of the buffer to `send`. An array can be
    * reused as soon as the call returns, but do not change its records until the promise has settled.
    *
    * If a record fails, the source throws or the producer closes, it takes no more records, closes
@@ -145,7 +145,8 @@ export interface Producer extends AsyncDisposal {
    */
   sendAll(records: ProducerRecords): Promise<SendAllResult>;
   /**
-   * Resolves when the buffer has space for another record. Await it before each `send` that you do
+   * Resolves when the buffer has space for another record, and holds no more than the brokers can be
+   * expected to acknowledge well within `deliveryTimeoutMs`. Await it before each `send` that you do
    * not await. Unless you need the outcome of each record, `sendAll` is simpler.
    *
    * @throws {ClientError} If the producer is closed or has failed.

@@ -65,20 +65,11 @@ export class BatchBuilder {
   tryAppend(record: SerializedRecord, maxSize: number): boolean {
     if (this.#count === 0) this.#baseTimestamp = record.timestamp;
     const timestampDelta = record.timestamp - this.#baseTimestamp;
-    const length = 1 + sizeOfVarint(timestampDelta) + sizeOfVarint(this.#count) +
-      sizeOfContent(record);
+    const length = this.#sizeOfRecord(timestampDelta, sizeOfContent(record));
     const size = this.#size + sizeOfVarint(length) + length;
     if (size > maxSize && this.#count > 0) return false;
-    if (size > this.#bytes.length) {
-      const grown = this.#pool.take(size, maxSize);
-      grown.set(this.#bytes);
-      this.release();
-      this.#bytes = grown;
-    }
-    this.#writeVarint(length);
-    this.#bytes[this.#size++] = 0; // The attributes are unused.
-    this.#writeVarint(timestampDelta);
-    this.#writeVarint(this.#count++);
+    if (size > this.#bytes.length) this.#grow(size, maxSize);
+    this.#writeRecordStart(length, timestampDelta);
     this.#writeBytes(record.key);
     this.#writeBytes(record.value);
     this.#writeVarint(record.headers.length);
@@ -88,6 +79,20 @@ export class BatchBuilder {
     }
     this.#maxTimestamp = Math.max(this.#maxTimestamp, record.timestamp);
     return true;
+  }
+
+  /** Copies the records of as many other batches as are certain to fit, and returns how many. */
+  merge(others: readonly BatchBuilder[], maxSize: number): number {
+    const sumOfSizes = others.reduce((sum, other) => sum + other.#maxMergedSize, this.#size);
+    let count = 0;
+    for (const other of others) {
+      const size = this.#size + other.#maxMergedSize;
+      if (size > maxSize) break;
+      if (size > this.#bytes.length) this.#grow(Math.min(sumOfSizes, maxSize), Infinity);
+      this.#copyRecords(other);
+      count++;
+    }
+    return count;
   }
 
   /** Returns the uncompressed batch, as a view. `setProducerFields` must complete it. */
@@ -107,6 +112,56 @@ export class BatchBuilder {
   /** Returns the buffer to the pool. The results of `build` are no longer valid then. */
   release(): void {
     this.#pool.release(this.#bytes);
+  }
+
+  /** The most that its records can take in another batch, where their deltas differ. */
+  get #maxMergedSize(): number {
+    return this.#size + this.#count * MAX_RECORD_OVERHEAD;
+  }
+
+  #grow(minSize: number, maxSize: number): void {
+    const grown = this.#pool.take(minSize, maxSize);
+    grown.set(this.#bytes);
+    this.release();
+    this.#bytes = grown;
+  }
+
+  #copyRecords(other: BatchBuilder): void {
+    const source = other.#bytes;
+    let position = V2_HEADER_SIZE;
+    const readVarint = () => {
+      const first = source[position++]!;
+      let n = first >> 1 & 63;
+      for (let byte = first, scale = 64; byte > 127; scale *= 128) {
+        byte = source[position++]!;
+        n += (byte & 127) * scale;
+      }
+      return first & 1 ? -n - 1 : n;
+    };
+    while (position < other.#size) {
+      const end = readVarint() + position;
+      position++; // The attributes
+      const timestampDelta = other.#baseTimestamp + readVarint() - this.#baseTimestamp;
+      readVarint(); // The offset delta
+      const content = source.subarray(position, end);
+      this.#writeRecordStart(this.#sizeOfRecord(timestampDelta, content.length), timestampDelta);
+      this.#bytes.set(content, this.#size);
+      this.#size += content.length;
+      position = end;
+    }
+    this.#maxTimestamp = Math.max(this.#maxTimestamp, other.#maxTimestamp);
+  }
+
+  /** Returns the size of the next record without its length. */
+  #sizeOfRecord(timestampDelta: number, contentSize: number): number {
+    return 1 + sizeOfVarint(timestampDelta) + sizeOfVarint(this.#count) + contentSize;
+  }
+
+  #writeRecordStart(length: number, timestampDelta: number): void {
+    this.#writeVarint(length);
+    this.#bytes[this.#size++] = 0; // The attributes are unused.
+    this.#writeVarint(timestampDelta);
+    this.#writeVarint(this.#count++);
   }
 
   #writeBytes(bytes: Uint8Array | null): void {

@@ -51,21 +51,17 @@ describe("a producer's batches", () => {
       await timer;
     }));
 
-  it("grow by default only while their partition has a high throughput", () =>
-    withProducer({ cluster: placeOn(1) }, async (t) => {
-      const findLargestKiB = async () => {
-        const count = t.listBatches().length;
-        await t.send(range(400).map(() => "x".repeat(1_000)));
-        const sizes = t.listBatches().slice(count).map(({ bytes }) => bytes.length);
-        return Math.ceil(Math.max(...sizes) / 1_024);
-      };
-      expect([await findLargestKiB(), await findLargestKiB()]).toEqual([16, 256]);
-      await t.sleep(2_000);
-      for (const _ of range(50)) {
-        await t.send(["x".repeat(10_000)]);
-        await t.sleep(100);
-      }
-      expect(await findLargestKiB()).toBe(16);
+  it("fill beyond 16 KiB while they linger, until they have what the link carries", () =>
+    withProducer({ lingerMs: 1_000 }, async (t) => {
+      const createValues = (count: number) => range(count).map(() => "x".repeat(1_000));
+      await t.send("a");
+      const first = t.send(createValues(20));
+      await t.sleep(500);
+      await Promise.all([first, t.send(createValues(20))]);
+      expect(t.listBatches().map(({ count }) => count)).toEqual([1, 40]);
+      void t.send(createValues(1_200));
+      await t.sleep(100);
+      expect(t.listBatches()).toHaveLength(3);
     }));
 
   it("collect records for a while by default if their own broker has a request in flight", () =>

@@ -58,6 +58,27 @@ describe("BatchBuilder", () => {
     }
   });
 
+  it("merges batches into the bytes that appending their records gives, within a limit", () => {
+    const random = new Random(2);
+    const build = (records: SerializedRecord[]) => {
+      const builder = new BatchBuilder(pool);
+      for (const record of records) builder.tryAppend(record, Infinity);
+      return builder;
+    };
+    for (let i = 0; i < 100; i++) {
+      const parts = Array.from(
+        { length: 4 },
+        () => Array.from({ length: random.one([1, 9, 70]) }, () => createRecord(random)),
+      );
+      const [merged, ...others] = parts.map(build);
+      const maxSize = merged!.size + random.one([0, 1_000, 10_000, Infinity]);
+      const count = merged!.merge(others, maxSize);
+      if (maxSize === Infinity) expect(count).toBe(3);
+      expect(merged!.size).toBeLessThanOrEqual(maxSize);
+      expect(toHex(merged!.build())).toBe(toHex(build(parts.slice(0, 1 + count).flat()).build()));
+    }
+  });
+
   it("accepts the first record whatever its size, and others only up to the limit", () => {
     const random = new Random(1);
     for (let i = 0; i < 200; i++) {
@@ -88,6 +109,6 @@ describe("BufferPool", () => {
       for (const buffer of released) pool.release(buffer);
       return take().filter((buffer) => released.has(buffer)).length;
     };
-    expect([1_000, 65_536, 300_000].map(countReused)).toEqual([200, 128, 0]);
+    expect([1_000, 65_536, 2_000_000].map(countReused)).toEqual([200, 128, 0]);
   });
 });

@@ -1,0 +1,79 @@
+// How much the link to a broker carries
+//
+// A distant broker needs large requests to fill the link, and a narrow link needs small ones, or they
+// outlast `requestTimeoutMs`. Each response shows a rate that the link has at least: the bytes divided
+// by the time, which includes the round trip. So the limit is what that rate carries in a few seconds.
+// It can grow tenfold in one round trip of 400 ms, and yet never exceeds what has been measured.
+
+import type { ClientError } from "../errors/client_error.ts";
+
+/** It is below the 10 seconds after which a client counts as stalled. */
+const MAX_TRANSFER_MS = 5_000;
+/** The Java producer's default `batch.size`. */
+const MIN_BYTES = 16_384;
+const MAX_TIMEOUT_FACTOR = 4;
+/** A slow request counts for several later ones, because large and small batches can alternate. */
+const DURATION_DECAY = 0.9;
+
+/** Decides how many bytes of records may be in transit between a client and one broker. */
+export class LinkCapacity {
+  readonly #requestTimeoutMs: number;
+  readonly #assumedBytesPerMs: number;
+  /** How long the bytes in transit should take at most. */
+  readonly #transferMs: number;
+  #bytesPerMs: number | undefined;
+  /** The longest that a recent request has taken. */
+  #longestMs = 0;
+
+  /** @param assumedKbps The rate of the client's own link until it is measured, in kbit/s. */
+  constructor(requestTimeoutMs: number, assumedKbps: number) {
+    this.#requestTimeoutMs = requestTimeoutMs;
+    this.#assumedBytesPerMs = assumedKbps / 8;
+    this.#transferMs = Math.min(requestTimeoutMs / 3, MAX_TRANSFER_MS);
+  }
+
+  /**
+   * The timeout for a batch that exceeds the limit and cannot be divided. It is longer after a request
+   * that took long, or each attempt would end shortly before the batch has arrived.
+   */
+  get extendedTimeoutMs(): number {
+    const timeoutMs = this.#requestTimeoutMs;
+    const wantedMs = Math.ceil(2 * this.#longestMs);
+    return Math.min(Math.max(wantedMs, timeoutMs), MAX_TIMEOUT_FACTOR * timeoutMs);
+  }
+
+  /** Returns the limit while the client uses this many brokers. */
+  getMaxBytes(brokerCount: number): number {
+    return Math.max(Math.floor(this.#getRate(brokerCount) * this.#transferMs), MIN_BYTES);
+  }
+
+  /** Returns how long some bytes within the limit are expected to take. */
+  estimateMs(bytes: number, brokerCount: number): number {
+    return Math.floor(this.#transferMs * bytes / this.getMaxBytes(brokerCount));
+  }
+
+  /**
+   * Takes the measurement of a request that has succeeded.
+   *
+   * @param bytes All that was transferred while it was in flight.
+   * @param waitMs How much of the duration the broker was allowed to wait for records.
+   */
+  handleResponse(bytes: number, durationMs: number, waitMs: number = 0): void {
+    const bytesPerMs = bytes / Math.max(durationMs, 1);
+    this.#longestMs = Math.max(durationMs - waitMs, this.#longestMs * DURATION_DECAY);
+    // A small request that was fast does not show that a larger one would be slow.
+    const isSlow = durationMs - waitMs > this.#transferMs;
+    if (isSlow || bytesPerMs > this.#getRate(1)) this.#bytesPerMs = bytesPerMs;
+  }
+
+  /** Starts again with the least if a request has failed after a long time in flight. */
+  handleFailure({ sent }: ClientError, durationMs: number, waitMs: number = 0): void {
+    if (sent !== "maybe" || durationMs - waitMs <= this.#transferMs) return;
+    this.#longestMs = Math.max(durationMs - waitMs, this.#longestMs);
+    this.#bytesPerMs = 0;
+  }
+
+  #getRate(brokerCount: number): number {
+    return this.#bytesPerMs ?? this.#assumedBytesPerMs / brokerCount;
+  }
+}

@@ -1,0 +1,212 @@
+import { describe, expect, it } from "vitest";
+import { ErrorCode } from "kafka-wire";
+import { type Options, placeOn, range, type Setup, toOutcome, withProducer } from "./kit.ts";
+
+const FAR = { latencyMs: 400, kbps: 50_000 };
+const NARROW = { latencyMs: 80, kbps: 256 };
+const VALUE = "x".repeat(10_000);
+
+/** Returns values of 10 kB that take this many megabytes. */
+function createValues(megabytes: number): string[] {
+  return range(megabytes * 100).map(() => VALUE);
+}
+
+function listSizesInKb(t: Setup, partition = 0): number[] {
+  return t.listBatches(partition).map(({ bytes }) => Math.round(bytes.length / 1_000));
+}
+
+/** Sends each value after `ready`, and returns the failures. */
+async function sendWhenReady(t: Setup, values: string[], getPartition = (_: number) => 0) {
+  const sends = [];
+  for (const [i, value] of values.entries()) {
+    await t.producer.ready();
+    sends.push(toOutcome(t.producer.send({ topic: "orders", partition: getPartition(i), value })));
+  }
+  return (await Promise.all(sends)).filter((outcome) => typeof outcome === "string");
+}
+
+function listWarnings(t: Setup): string[] {
+  return t.producerEvents.filter(({ level }) => level === "warn").map(({ message }) => message);
+}
+
+describe("a producer's backlog", () => {
+  const modes: Options[] = [{}, { acks: 1 }, { enableIdempotence: false }];
+  for (const options of modes) {
+    it(`leaves in large batches and in order, with ${JSON.stringify(options)}`, () =>
+      withProducer(options, async (t) => {
+        t.network.setLink(FAR);
+        expect(await t.send(createValues(4))).toEqual(range(400));
+        const sizes = listSizesInKb(t);
+        expect(sizes.length).toBeLessThan(10);
+        expect(Math.max(...sizes)).toBeGreaterThan(980);
+        expect(Math.max(...sizes)).toBeLessThanOrEqual(1_000);
+        expect(t.producer.metrics().bufferedBytes).toBe(0);
+      }));
+  }
+
+  for (const [options, maxKb] of [[{ acks: 0 }, 16], [{ batchSize: 50_000 }, 50]] as const) {
+    it(`stays in batches of ${maxKb} kB with ${JSON.stringify(options)}`, () =>
+      withProducer(options, async (t) => {
+        await t.send(createValues(1));
+        await t.sleep(100);
+        expect(await t.readLog()).toHaveLength(1_000_000);
+        expect(Math.max(...listSizesInKb(t))).toBeLessThanOrEqual(maxKb);
+      }));
+  }
+
+  it("keeps the timestamps, keys and headers of its records when batches are merged", () =>
+    withProducer({}, async (t) => {
+      const records = range(60).map((i) => ({
+        key: `${i}`,
+        value: "x".repeat(1_000),
+        timestamp: i % 2 === 0 ? i : 1_000 - i,
+        headers: { index: `${i}` },
+      }));
+      await Promise.all(records.map((it) => t.producer.send({ topic: "orders", ...it })));
+      expect(t.listBatches()).toHaveLength(1);
+      const consumer = await t.connectConsumer({ until: "end" });
+      const found = [];
+      for await (const { key, value, timestamp, headers } of consumer) {
+        const index = `${headers[0]!.value}`;
+        found.push({ key: `${key}`, value: `${value}`, timestamp, headers: { index } });
+      }
+      expect(found).toEqual(records);
+    }));
+
+  it("does not add records to a batch that may have been written", () =>
+    withProducer({}, async (t) => {
+      await t.send("a");
+      t.fail("Produce", "REQUEST_TIMED_OUT", { applied: true });
+      const first = t.send("b");
+      await t.sleep(5);
+      expect((await Promise.all([first, t.send(createValues(0.1))])).flat()).toEqual(range(11, 1));
+      expect(t.listBatches().map(({ count }) => count)).toEqual([1, 1, 1, 10]);
+    }));
+
+  it("is not merged beyond the limit of its topic once that is known", () => {
+    const topics = [{ name: "orders", configs: { "max.message.bytes": "100000" } }];
+    return withProducer({ acks: 1, cluster: { topics } }, async (t) => {
+      expect(await t.send(createValues(3))).toEqual(range(300));
+      const count = t.listBatches().length;
+      await t.send(createValues(1));
+      expect(Math.max(...listSizesInKb(t).slice(count))).toBeLessThanOrEqual(100);
+      expect(Math.max(...listSizesInKb(t).slice(count))).toBeGreaterThan(40);
+    });
+  });
+
+  it("gives each partition a large batch, and not the rest of another's request", () =>
+    withProducer({ acks: 1, cluster: placeOn(1, 1, 1) }, async (t) => {
+      t.network.setLink(FAR);
+      await t.send(createValues(2), { partition: 0 });
+      const sending = range(3).map((partition) => t.send(createValues(0.7), { partition }));
+      expect(await t.measure(Promise.all(sending))).toBeLessThan(2 * FAR.latencyMs);
+    }));
+
+  it("does not hold up a record for another partition", () =>
+    withProducer({ cluster: placeOn(1, 1) }, async (t) => {
+      t.network.setLink(NARROW);
+      const backlog = t.send(createValues(2), { partition: 0 });
+      await t.sleep(10_000);
+      expect(await t.measure(t.send("a", { partition: 1 }))).toBeLessThan(12_000);
+      await backlog;
+    }));
+
+  it("crosses a narrow link without a timeout or a stall, also to many partitions", () =>
+    withProducer({ cluster: placeOn(...range(30).map((i) => i % 3 + 1)) }, async (t) => {
+      t.network.setLink(NARROW);
+      await Promise.all(range(30).map((partition) => t.send(createValues(0.1), { partition })));
+      expect(t.producer.metrics()).toMatchObject({ recordsSent: 300, recordRetries: 0 });
+      expect(listWarnings(t)).toEqual([]);
+    }));
+
+  it("gets a large batch through after the link has become narrow", () =>
+    withProducer({}, async (t) => {
+      await t.send(createValues(1));
+      t.network.setLink(NARROW);
+      expect(await t.send(createValues(1.3))).toEqual(range(130, 100));
+      expect(t.producer.metrics().recordRetries).toBeGreaterThan(0);
+      const count = t.listBatches().length;
+      await t.send(createValues(1));
+      expect(Math.max(...listSizesInKb(t).slice(count))).toBeLessThan(200);
+    }));
+
+  it("keeps the usual timeout for small batches after a broker has not responded", () =>
+    withProducer({ requestTimeoutMs: 3_000 }, async (t) => {
+      await t.send("a");
+      t.cluster.injectFault({ kind: "silence", api: "Produce", times: 3 });
+      expect(await t.measure(t.send("b"))).toBeLessThan(4 * 3_000);
+    }));
+});
+
+describe("a caller that awaits ready", () => {
+  it("sees no record expire on a narrow link, also if one partition has most of them", () =>
+    withProducer({ cluster: placeOn(...range(24).map((i) => i % 3 + 1)) }, async (t) => {
+      t.network.setLink(NARROW);
+      expect(await sendWhenReady(t, createValues(10), (i) => i % 3 === 0 ? 0 : i % 23)).toEqual([]);
+    }));
+
+  it("sees no record expire if a small batchSize limits the throughput", () =>
+    withProducer({ acks: 1, batchSize: 16_384 }, async (t) => {
+      t.network.setLink(FAR);
+      expect(await sendWhenReady(t, createValues(5))).toEqual([]);
+    }));
+
+  it("sees no record expire if only the first requests are fast, as under a quota", () =>
+    withProducer({}, async (t) => {
+      await t.send(createValues(0.5));
+      t.network.kbps = 400;
+      expect(await sendWhenReady(t, createValues(8))).toEqual([]);
+    }));
+
+  it("sees no record expire if the link is fast to one broker and slow to another", () =>
+    withProducer({ acks: 1, batchSize: 16_384, cluster: placeOn(1, 2) }, async (t) => {
+      t.network.listener("broker-2:9092").latencyMs = 400;
+      await t.send(createValues(6), { partition: 0 });
+      expect(await sendWhenReady(t, createValues(5), () => 1)).toEqual([]);
+    }));
+
+  it("soon has enough in the buffer to fill a distant link", () =>
+    withProducer({}, async (t) => {
+      t.network.setLink(FAR);
+      await sendWhenReady(t, createValues(8));
+      const transferMs = 10_000_000 * 8 / FAR.kbps;
+      expect(await t.measure(sendWhenReady(t, createValues(10))))
+        .toBeLessThan(transferMs + 2 * FAR.latencyMs);
+    }));
+
+  const outages: Record<string, (t: Setup) => unknown> = {
+    "has no leader": (t) => t.cluster.stop(2),
+    "has an unreachable leader": (t) => t.network.listener("broker-2:9092").isPartitioned = true,
+    "has too few replicas": (t) => {
+      const errorCode = ErrorCode.NOT_ENOUGH_REPLICAS;
+      const fault = { api: "Produce", topic: "orders", partition: 1, errorCode, times: Infinity };
+      t.cluster.injectFault({ kind: "error", ...fault });
+    },
+  };
+  for (const [name, start] of Object.entries(outages)) {
+    it(`keeps sending to the other partitions while one ${name}`, () =>
+      withProducer({ cluster: placeOn(1, 2) }, async (t) => {
+        let waitedMs = 0;
+        for (const i of range(500)) {
+          if (i === 200) start(t);
+          waitedMs += await t.measure(t.producer.ready());
+          for (const partition of [0, 1]) void t.send([VALUE], { partition });
+          await t.sleep(300);
+        }
+        // Until a request has timed out, an unreachable leader may only be slow.
+        expect(waitedMs).toBeLessThan(name.includes("unreachable") ? 10_000 : 1);
+      }));
+  }
+
+  it("does not wait during a short outage of the whole cluster", () =>
+    withProducer({}, async (t) => {
+      let waitedMs = 0;
+      for (const i of range(500)) {
+        if (i === 350) t.network.held.add("Produce");
+        waitedMs += await t.measure(t.producer.ready());
+        void t.send([VALUE]);
+        await t.sleep(150);
+      }
+      expect(waitedMs).toBe(0);
+    }));
+});
