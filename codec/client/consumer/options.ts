@@ -106,7 +106,10 @@ export interface ConsumerOptions extends CommonOptions {
    * decompression, and for the records in progress.
    */
   readonly fetchMaxBytes?: number;
-  /** How much it fetches of one partition at a time. A larger batch is still returned. Default 1 MiB. */
+  /**
+   * The most that it fetches of one partition at a time. A larger batch is still returned. By default
+   * it is 1 MiB, and the partitions that are behind divide half of `fetchMaxBytes` if that is more.
+   */
   readonly maxPartitionFetchBytes?: number;
   /**
    * Whether to verify the checksum of each batch. Default `true`. With `false`, records that were
@@ -136,11 +139,15 @@ export type ConsumerSettings =
     | "groupId"
     | "groupInstanceId"
     | "groupRemoteAssignor"
+    | "maxPartitionFetchBytes"
     | "decompressors"
     | `onPartitions${"Assigned" | "Revoked" | "Lost"}`
   >;
 
 export type ConsumerContext = Context<ConsumerSettings>;
+
+/** The Java consumer's default `max.partition.fetch.bytes`. */
+export const DEFAULT_PARTITION_BYTES = 1_048_576;
 
 export const anOffset: Check = {
   expected: "an offset as a bigint",
@@ -206,7 +213,7 @@ export const CONSUMER_OPTIONS: OptionTable<ConsumerSettings> = /* @__PURE__ */ (
     fetchMinBytes: property("fetch.min.bytes", anInteger(1), 1),
     fetchMaxWaitMs: property("fetch.max.wait.ms", anInteger(1), 500),
     fetchMaxBytes: property("fetch.max.bytes", anInteger(1), 50 << 20),
-    maxPartitionFetchBytes: property("max.partition.fetch.bytes", anInteger(1), 1 << 20),
+    maxPartitionFetchBytes: property("max.partition.fetch.bytes", anInteger(1)),
     checkCrcs: property("check.crcs", aBoolean, true),
     decompressors: codecFunctions,
     onPartitionsAssigned: aFunction,

@@ -1,5 +1,5 @@
 import type { OpenBatchOptions } from "../../../protocol/records/options.ts";
-import type { ConsumerSettings } from "../options.ts";
+import { type ConsumerSettings, DEFAULT_PARTITION_BYTES } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 import { getBatchOptions } from "../shared/batch_limits.ts";
 
@@ -25,7 +25,7 @@ export class Decoder {
     while (this.#decoding) await this.#decoding;
     if (!this.canDecode(partition, count)) return;
     const { buffer, origin, stopOffset: endOffset, memory } = partition;
-    const { maxPollRecords, maxPartitionFetchBytes } = this.#settings;
+    const { maxPollRecords, maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } = this.#settings;
     const maxBytes = Math.min(maxPartitionFetchBytes, memory.decodableBytes);
     const limits = { count: Math.max(count, maxPollRecords), maxBytes, endOffset };
     await (this.#decoding = buffer!.decode(origin, limits, this.#options));

@@ -1,8 +1,9 @@
 // How the partitions share `fetchMaxBytes`
 //
-// While `MemoryBudget` has space, every partition fetches ahead. After that, only one without records
-// is fetched, and only if it has been keeping up or its batches fit into its reserve. The others take
-// turns as memory becomes free.
+// While `MemoryBudget` has space, every partition fetches ahead. By default they divide that space,
+// because a round trip for each MiB would leave the link to a distant broker idle. After that, only a
+// partition without records is fetched, and only if it has been keeping up or its batches fit into its
+// reserve. The others take turns as memory becomes free.
 //
 // Records that wait for a retry or `resume` may not free it for a long time. So if another partition
 // needs the memory, their buffers are trimmed, and fetched again later. So are the buffers behind
@@ -11,7 +12,7 @@
 import { DeadlineTimer } from "../../driver/clock.ts";
 import type { Assignment } from "../assignment.ts";
 import type { Delivery } from "../delivery/delivery.ts";
-import type { ConsumerContext } from "../options.ts";
+import { type ConsumerContext, DEFAULT_PARTITION_BYTES } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 import { RESPONSE_OVERHEAD } from "./fetch_buffer.ts";
 
@@ -24,6 +25,8 @@ export class BufferSpace {
   readonly #assignment: Assignment;
   readonly #delivery: Delivery;
   readonly #timer: DeadlineTimer;
+  /** The partitions that are behind and not paused. */
+  readonly #behind = new Set<AssignedPartition>();
   #isTimerSet = false;
 
   constructor(context: ConsumerContext, assignment: Assignment, delivery: Delivery) {
@@ -33,14 +36,22 @@ export class BufferSpace {
     this.#timer = new DeadlineTimer(context.clock, () => this.#trimBlocked());
   }
 
+  handleChange(partition: AssignedPartition): void {
+    const isActive = partition.status !== "removed" && !this.#assignment.isPaused(partition);
+    if (isActive && partition.isBehind) this.#behind.add(partition);
+    else this.#behind.delete(partition);
+  }
+
   /** Returns how many bytes a partition may fetch now, or 0. */
   getPartitionBytes(partition: AssignedPartition): number {
     const { budget } = this.#assignment;
-    const { maxPartitionFetchBytes } = this.#context.settings;
+    const { maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } = this.#context.settings;
     const { bytes, isEmpty, isTrimmed } = partition.buffer!;
     if (isTrimmed && !(isEmpty && this.#delivery.mayStart(partition))) return 0;
-    const hasSpace = budget.fetchableBytes > 0 && bytes < maxPartitionFetchBytes;
-    if (hasSpace || isEmpty && !partition.isBehind) return maxPartitionFetchBytes;
+    const shareBytes = this.#getShare(partition);
+    // The next Fetch is sent as soon as a response has arrived, so a full one must not rule it out.
+    if (budget.fetchableBytes > 0 && bytes <= shareBytes + RESPONSE_OVERHEAD) return shareBytes;
+    if (isEmpty && !partition.isBehind) return maxPartitionFetchBytes;
     // A response that exceeds the reserve could be trimmed at once, and be fetched again.
     const reservedBytes = budget.reservedBytes - RESPONSE_OVERHEAD;
     const { batchBytes } = partition.memory;
@@ -79,6 +90,13 @@ export class BufferSpace {
 
   stop(): void {
     this.#timer.set(Infinity);
+  }
+
+  #getShare(partition: AssignedPartition): number {
+    const { budget, size } = this.#assignment;
+    const count = this.#behind.has(partition) ? this.#behind.size : size;
+    return this.#context.settings.maxPartitionFetchBytes ??
+      Math.max(Math.floor(budget.sharedBufferBytes / count), DEFAULT_PARTITION_BYTES);
   }
 
   #trimBlocked(): void {

@@ -1,6 +1,9 @@
+import type { FetchResponse } from "../../../protocol/messages/fetch.ts";
 import { coalesce } from "../../context/coalesce.ts";
+import { LinkCapacity } from "../../context/link_capacity.ts";
 import { DeadlineTimer } from "../../driver/clock.ts";
 import { toClientError } from "../../errors/causes.ts";
+import { ClientError } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { ConsumerContext } from "../options.ts";
@@ -16,11 +19,17 @@ import { Waits } from "./waits.ts";
 
 /** How often to look at all partitions. Nothing else visits one that is idle. */
 const SWEEP_INTERVAL_MS = 1_000;
+/**
+ * The speed in kbit/s that the first Fetch expects of the link. It is higher than the producer's,
+ * because a Fetch that has timed out can be repeated with less.
+ */
+const ASSUMED_KBPS = 512;
 
 /** The work for one broker, or with the ID -1, for the partitions that have no leader. */
 interface Broker {
   readonly nodeId: number;
   readonly session: FetchSession;
+  readonly link: LinkCapacity;
   /** The partitions to check before the next request. The others are idle, or in the session. */
   readonly pending: Set<AssignedPartition>;
   /** When the response to the request in flight is due, or `Infinity` if there is none. */
@@ -36,7 +45,7 @@ interface Broker {
 /**
  * Decides which request each broker receives next, with one in flight to each. A
  * partition first gets a position, then has it confirmed by any new leader, and is then fetched
- * as far as `BufferSpace` allows.
+ * as far as `BufferSpace` and `LinkCapacity` allow.
  *
  * It checks only the partitions that were passed to `Assignment.markChanged`, so that a Fetch costs
  * the same however many others are idle.
@@ -153,6 +162,7 @@ export class Fetcher {
       positions.startWithoutOffset(partition);
     }
     if (partition.error || partition.buffer?.error) assignment.turnOrder.add(partition);
+    this.#space.handleChange(partition);
     const { leaderId, sourceId } = partition.replicas;
     const session = this.#sessions.get(partition);
     if (session?.nodeId !== sourceId) session?.delete(partition);
@@ -163,10 +173,12 @@ export class Fetcher {
   #getBroker(nodeId: number): Broker {
     let broker = this.#brokers.get(nodeId);
     if (!broker) {
+      const { until, requestTimeoutMs } = this.#parts.context.settings;
       broker = {
         nodeId,
         // A reader that stops at the end would only take the place of another client's session.
-        session: new FetchSession(nodeId, !this.#parts.context.settings.until),
+        session: new FetchSession(nodeId, !until),
+        link: new LinkCapacity(requestTimeoutMs, ASSUMED_KBPS),
         pending: new Set(),
         dueMs: Infinity,
         silentMs: 0,
@@ -219,8 +231,8 @@ export class Fetcher {
 
   /** Updates the session and sends a Fetch, or returns when to consider one again. */
   #maybeFetch(broker: Broker, partitions: AssignedPartition[], nowMs: number): number {
-    const { context: { settings: { fetchMaxWaitMs } }, assignment } = this.#parts;
-    const { nodeId, session, pending } = broker;
+    const { context: { settings: { fetchMaxWaitMs, fetchMinBytes } }, assignment } = this.#parts;
+    const { nodeId, session, link, pending } = broker;
     const open: AssignedPartition[] = [];
     let hasFull = false;
     for (const partition of partitions) {
@@ -244,10 +256,18 @@ export class Fetcher {
     // A long poll for the idle partitions would delay the next Fetch for the busy one. They are
     // polled just as often, but the waiting happens here.
     const pollMs = broker.lastFetchMs + fetchMaxWaitMs;
-    if (hasFull && pollMs > nowMs && !open.some(({ isBehind }) => isBehind)) return pollMs;
+    const hasBacklog = open.some(({ isBehind }) => isBehind);
+    if (hasFull && pollMs > nowMs && !hasBacklog) return pollMs;
     const maxWaitMs = hasFull ? 0 : fetchMaxWaitMs;
+    const brokerCount = [...this.#brokers.values()]
+      .filter((it) => it.nodeId >= 0 && (it.pending.size > 0 || !it.session.isEmpty)).length;
+    const maxBytes = Math.min(
+      this.#space.getResponseBytes(brokerCount),
+      Math.max(link.getMaxBytes(brokerCount), fetchMinBytes),
+    );
+    const dueMs = nowMs + maxWaitMs + (hasBacklog ? link.estimateMs(maxBytes, brokerCount) : 0);
     broker.lastFetchMs = nowMs;
-    this.#occupy(broker, nowMs + maxWaitMs, this.#fetch(broker, open, maxWaitMs, nowMs));
+    this.#occupy(broker, dueMs, this.#fetch(broker, open, { maxWaitMs, maxBytes }, nowMs));
     return Infinity;
   }
 
@@ -255,24 +275,25 @@ export class Fetcher {
   async #fetch(
     broker: Broker,
     partitions: AssignedPartition[],
-    maxWaitMs: number,
+    { maxWaitMs, maxBytes }: { maxWaitMs: number; maxBytes: number },
     sentMs: number,
   ): Promise<number> {
     const { context, followers } = this.#parts;
-    const { nodeId, session, pending } = broker;
+    const { nodeId, session, link, pending } = broker;
     for (const partition of partitions) {
       partition.replicas.confirmPosition();
       pending.delete(partition);
     }
-    const rackId = followers.getRackId(nodeId, sentMs);
-    const active = [...this.#brokers.values()]
-      .filter((it) => it.nodeId >= 0 && (it.pending.size > 0 || !it.session.isEmpty));
-    const options = { maxWaitMs, maxBytes: this.#space.getResponseBytes(active.length), rackId };
+    const options = { maxWaitMs, maxBytes, rackId: followers.getRackId(nodeId, sentMs) };
     const request = session.createRequest();
-    const response = await fetchRecords(context, { node: nodeId }, request, options)
+    // A broker returns a whole batch, even if that exceeds `maxBytes`.
+    const timeoutMs = link.extendedTimeoutMs;
+    const response = await fetchRecords(context, { node: nodeId }, request, options, timeoutMs)
       .catch(toClientError);
-    const awaited = [...partitions, ...pending];
-    const outcomes = session.handleResponse(response, awaited, context.clock.nowMs());
+    const nowMs = context.clock.nowMs();
+    if (response instanceof ClientError) link.handleFailure(response, nowMs - sentMs, maxWaitMs);
+    else link.handleResponse(countRecordBytes(response), nowMs - sentMs, maxWaitMs);
+    const outcomes = session.handleResponse(response, [...partitions, ...pending], nowMs);
     this.#responses.applyFetch(outcomes, sentMs + maxWaitMs, maxWaitMs);
     this.#space.enforceLimit();
     return "throttleTimeMs" in response ? response.throttleTimeMs : 0;
@@ -288,4 +309,12 @@ export class Fetcher {
       this.#run();
     });
   }
+}
+
+function countRecordBytes({ responses }: FetchResponse): number {
+  let bytes = 0;
+  for (const { partitions } of responses) {
+    for (const { records } of partitions) bytes += records?.length ?? 0;
+  }
+  return bytes;
 }

@@ -49,8 +49,9 @@ export function fetchRecords(
   route: Route,
   { sessionId, sessionEpoch, topics, forgottenTopicsData }: SessionRequest,
   { maxWaitMs, maxBytes, rackId }: { maxWaitMs: number; maxBytes: number; rackId: string },
+  timeoutMs: number = context.settings.requestTimeoutMs,
 ): Promise<FetchResponse> {
-  const { fetchMinBytes, receiveMaxFrameBytes, requestTimeoutMs } = context.settings;
+  const { fetchMinBytes, receiveMaxFrameBytes } = context.settings;
   const request = {
     maxWaitMs,
     minBytes: fetchMinBytes,
@@ -63,7 +64,7 @@ export function fetchRecords(
     forgottenTopicsData,
     rackId,
   };
-  return context.call(Fetch, request, route, requestTimeoutMs + maxWaitMs);
+  return context.call(Fetch, request, route, timeoutMs + maxWaitMs);
 }
 
 export async function listOffsets(

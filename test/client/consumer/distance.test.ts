@@ -1,0 +1,135 @@
+import { describe, expect } from "vitest";
+import type { ConsumerOptions } from "kafka-wire";
+import { ONE_BROKER, range, type Reader, type Scenario, scenario } from "./harness.ts";
+
+const FAR = { latencyMs: 400, kbps: 50_000 };
+const NARROW = { latencyMs: 80, kbps: 256 };
+/** Each record is a batch of this size. */
+const RECORD_BYTES = 50_000;
+const MIB = 1 << 20;
+
+const withPartitions = (partitions: number) => ({ topics: [{ name: "orders", partitions }] });
+
+/** Reads until every partition has delivered `count` records, and checks their offsets. */
+async function readBacklog(
+  t: Scenario,
+  counts: readonly number[],
+  options: ConsumerOptions = {},
+  onRecord?: (reader: Reader) => void,
+): Promise<Reader> {
+  t.limitMs = 2_000_000;
+  const reader = await t.connect({ groupId: "g", ...options });
+  const total = counts.reduce((sum, count) => sum + count);
+  for await (const record of reader.consumer) {
+    onRecord?.(reader);
+    if (reader.records.push(record) === total) break;
+  }
+  expect(counts.map((_, i) => reader.offsets(i))).toEqual(counts.map((count) => range(0, count)));
+  return reader;
+}
+
+function appendBacklog(t: Scenario, counts: number[], bytes = RECORD_BYTES): number[] {
+  counts.forEach((count, partition) => t.append(count, partition, { bytes }));
+  return counts;
+}
+
+function listPartitionBytes(reader: Reader): number[] {
+  return reader.requests("Fetch").flatMap(({ topics }) => topics)
+    .flatMap(({ partitions }) => partitions).map(({ partitionMaxBytes }) => partitionMaxBytes);
+}
+
+describe("a consumer that is far from its broker", () => {
+  const backlogs = {
+    "one partition": [400],
+    "six partitions": [70, 70, 70, 70, 60, 60],
+    "one of sixty partitions": [400, ...range(1, 60).map(() => 0)],
+  };
+  for (const [name, counts] of Object.entries(backlogs)) {
+    scenario(`reads 20 MB from ${name} in a few round trips`, async (t) => {
+      t.link = FAR;
+      const reader = await readBacklog(t, appendBacklog(t, counts));
+      // The last Fetch was sent after the last response.
+      expect(reader.requests("Fetch").length).toBeLessThanOrEqual(4);
+    }, { ...ONE_BROKER, ...withPartitions(counts.length) });
+  }
+
+  scenario("keeps to maxPartitionFetchBytes, and fetches all partitions together", async (t) => {
+    t.link = FAR;
+    const counts = appendBacklog(t, range(0, 6).map(() => 60), MIB / 20 - 100);
+    const reader = await readBacklog(t, counts, { maxPartitionFetchBytes: MIB / 4 });
+    expect(new Set(listPartitionBytes(reader))).toEqual(new Set([MIB / 4]));
+    expect(reader.requests("Fetch").flatMap((it) => it.forgottenTopicsData)).toEqual([]);
+    expect(reader.requests("Fetch").length).toBeLessThanOrEqual(60 / 5 + 2);
+  }, { ...ONE_BROKER, ...withPartitions(6) });
+
+  scenario("buffers no more than fetchMaxBytes for a handler that is slow", async (t) => {
+    appendBacklog(t, [400]);
+    const reader = await t.start({ fetchMaxBytes: 8 * MIB }, () => t.sleep(1_000));
+    await t.sleep(20_000);
+    const bufferedBytes = reader.consumer.metrics().bytesReceived -
+      reader.records.length * RECORD_BYTES;
+    expect(bufferedBytes).toBeGreaterThan(3 * MIB);
+    expect(bufferedBytes).toBeLessThan(8 * MIB);
+  }, ONE_BROKER);
+
+  scenario("asks for at least fetchMinBytes, which a broker would wait for in vain", async (t) => {
+    const reader = await readBacklog(t, appendBacklog(t, [40]), { fetchMinBytes: MIB });
+    expect(reader.requests("Fetch")[0].maxBytes).toBe(MIB);
+  }, ONE_BROKER);
+
+  scenario("keeps the size of a Fetch while its partitions are idle", async (t) => {
+    t.link = FAR;
+    const reader = await t.start({ fetchMaxWaitMs: 8_000 });
+    appendBacklog(t, [100]);
+    await t.sleep(30_000);
+    expect(reader.requests("Fetch").at(-1).maxBytes).toBeGreaterThan(10 * MIB);
+  }, ONE_BROKER);
+
+  scenario("stays with a follower whose large responses take long", async (t) => {
+    t.link = { latencyMs: 80, kbps: 2_000 };
+    const reader = await readBacklog(t, appendBacklog(t, [100]), { clientRack: "b" });
+    expect(reader.events("retrying")).toEqual([]);
+    const toFollower = reader.network.sockets.filter((it) => it.listener.address.includes("-2:"));
+    expect(toFollower.flatMap(({ bodies }) => bodies).length).toBeGreaterThan(3);
+  }, {
+    brokers: [{ rack: "a" }, { rack: "b" }],
+    topics: [{ name: "orders", assignments: [[1, 2]] }],
+    defaultConfigs: {
+      "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",
+    },
+  });
+});
+
+describe("a consumer on a narrow link", () => {
+  for (const brokers of [1, 6]) {
+    scenario(`reads a backlog from ${brokers} brokers without a timeout or a stall`, async (t) => {
+      t.link = NARROW;
+      const reader = await readBacklog(t, appendBacklog(t, range(0, 6).map(() => 50), 10_000));
+      expect([...reader.events("disconnected"), ...reader.events("stalled")]).toEqual([]);
+    }, { brokers, ...withPartitions(6) });
+  }
+
+  scenario("has one timeout if the link was fast at first, and then fills it", async (t) => {
+    t.link = FAR;
+    const narrow = ({ network }: Reader) => network.kbps = NARROW.kbps;
+    const reader = await readBacklog(t, appendBacklog(t, [500], 10_000), {}, narrow);
+    expect(reader.events("disconnected")).toHaveLength(1);
+    const transferMs = 5_000_000 * 8 / NARROW.kbps;
+    expect(t.clock.nowMs()).toBeLessThan(30_000 + 1.2 * transferMs);
+  }, ONE_BROKER);
+
+  scenario("asks for less after a slow response, before any has timed out", async (t) => {
+    t.link = FAR;
+    const slowDown = ({ network, records }: Reader) =>
+      network.kbps = records.length < 10 ? 2_000 : 600;
+    const reader = await readBacklog(t, appendBacklog(t, [200]), {}, slowDown);
+    expect(reader.events("disconnected")).toEqual([]);
+  }, ONE_BROKER);
+
+  scenario("reads batches that take longer than requestTimeoutMs", async (t) => {
+    t.link = NARROW;
+    for (const bytes of [1_000_000, 100_000, 1_000_000, 1_000_000]) t.append(1, 0, { bytes });
+    const reader = await readBacklog(t, [4]);
+    expect(reader.events("disconnected")).toHaveLength(1);
+  }, ONE_BROKER);
+});
