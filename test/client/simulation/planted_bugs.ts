@@ -20,7 +20,8 @@ type Problem =
   | "Cannot retry"
   | "wrong offset"
   | "too much memory"
-  | "out of order";
+  | "out of order"
+  | "at a healthy cluster";
 
 export interface Bug {
   readonly name: string;
@@ -70,6 +71,30 @@ export const BUGS: readonly Bug[] = [
     wrong: "[...REJECTIONS, ErrorCode.NOT_LEADER_OR_FOLLOWER].includes(errorCode)",
     kinds: ["failedButWritten", "duplicated"],
     isRelevant: (plan) => has(plan, "uncertainWrites"),
+  },
+  {
+    name: "merges a batch that may be written with those behind it",
+    file: "producer/partition_queue.ts",
+    correct: "this.#merge(batch, this.#getMaxSize(maxMergedSize))",
+    wrong: "(batch.isSealed = false, this.#merge(batch, this.#getMaxSize(maxMergedSize)))",
+    kinds: ["duplicated", "lost"],
+    isRelevant: (plan) => isIdempotent(plan) && has(plan, "uncertainWrites"),
+  },
+  {
+    name: "fills its buffer however slow the link is",
+    file: "producer/backpressure.ts",
+    correct: "this.#backlog.isTooLong()",
+    wrong: "false",
+    kinds: ["at a healthy cluster"],
+    isRelevant: ({ isHealthy }) => isHealthy,
+  },
+  {
+    name: "sends large batches on a narrow link",
+    file: "producer/sender.ts",
+    correct: "link.getMaxBytes(this.#brokers.size) - bytesInFlight",
+    wrong: "Infinity",
+    kinds: ["at a healthy cluster"],
+    isRelevant: ({ isHealthy }) => isHealthy,
   },
   {
     name: "swaps the halves of a batch that is too large",
@@ -446,7 +471,7 @@ export const BUGS: readonly Bug[] = [
     file: "consumer/delivery/batch_selection.ts",
     correct: "missingCount <= 0",
     wrong: "true",
-    kinds: ["unfilledBatch"],
+    kinds: ["unfilledBatch", "startedLate"],
     isRelevant: isCalm,
   },
   {

@@ -37,7 +37,7 @@ const EXPECTED = [
     batchLength:1 batchLength:60 fetchMaxBytes:6000 maxRecordsAhead:5 maxUnfinishedBytes:30000
     outcome:retry outcome:repeat outcome:skip event:abandoned event:stalled
     deployment:overlapping deployment:closedTwice deployment:hurried
-    commit:finishedOffsets reset:plain reset:withMetadata
+    backlogAcks:all backlogAcks:1 commit:finishedOffsets reset:plain reset:withMetadata
     share:implicit share:explicit shareLoop:records shareLoop:forEach renewal:on renewal:off
     handlers:fast handlers:medium handlers:slow shareHandlerThrew shareCloseFailed event:lockLost
     handlers:uneven shareRestarted shareLink:slow shareLimits:low

@@ -10,6 +10,7 @@ import { type Group, type HistoryEvent, select, type Violation } from "../histor
 import type { QueueViolation } from "../history/queue_history.ts";
 import { CHANGES } from "./changes.ts";
 import { copy } from "./copier.ts";
+import { LINK_INCIDENTS, NARROW_KBPS, sendBacklog } from "./distance.ts";
 import { FETCH_INCIDENTS } from "./fetch_incidents.ts";
 import { consume } from "./group_member.ts";
 import { INCIDENTS, SHARE_INCIDENTS } from "./incidents.ts";
@@ -33,6 +34,8 @@ export const LAST_CI_SEED = 360;
 
 /** Every seed that is a multiple of this one has a group with uneven work. */
 const UNEVEN_PERIOD = 6;
+/** One in so many seeds has clients that are far from the cluster. */
+const DISTANT_PERIOD = 12;
 
 const FAULT_PHASE_MS = 30_000;
 /** By then, the requests on broken connections have timed out, and their backoffs have ended. */
@@ -49,6 +52,7 @@ export const ALL_INCIDENTS = {
   ...SHARE_INCIDENTS,
   ...UNEVEN_INCIDENTS,
   ...OFFSET_INCIDENTS,
+  ...LINK_INCIDENTS,
 };
 /** The incidents that state for how long they may delay a record. */
 const TIMED_INCIDENTS = [...Object.keys(FETCH_INCIDENTS), "leaderMove", "stoppedBroker"];
@@ -121,6 +125,9 @@ export function createPlan(seed: number) {
     changes: pick([0, 0, 1, 2, 3, 5], [...Object.keys(CHANGES), ...FREQUENT_CHANGES]),
     isUndisturbed: false,
     isUneven: false,
+    link: undefined as { latencyMs: number; kbps: number } | undefined,
+    // Only with a `link`.
+    isHealthy: false,
     // Only for uneven work.
     maySeek: true,
     // Only for a share group.
@@ -142,6 +149,17 @@ export function createPlan(seed: number) {
     const own = pick([1, 2, 4], ["replacedRecords", ...Object.keys(OFFSET_INCIDENTS)]);
     incidents.push(...own, ...own, ...pick([0, 1], ["crashedClient", "leaderMove"]));
     return { ...uneven, modes: [], incidents, changes: [], maySeek: false };
+  }
+  if (seed % DISTANT_PERIOD === 1) {
+    const link = {
+      latencyMs: random.one([80, 400]),
+      kbps: random.one([NARROW_KBPS, NARROW_KBPS, 2_000, 50_000]),
+    };
+    const distant = { ...plan, link, reader: "group" as Reader };
+    if (random.chance(35)) {
+      return { ...distant, modes: [], incidents: ["busyGroup"], changes: [], isHealthy: true };
+    }
+    return { ...distant, incidents: [...plan.incidents, ...pick([1, 3], ["narrowedLink"])] };
   }
   if (plan.reader === "none" && random.chance(80)) {
     const share = {
@@ -183,6 +201,7 @@ async function runPhases(
   const { random, clock, cluster } = world;
   const { modes, reader, protocol, memberCount, isUndisturbed } = plan;
   const producers = modes.map((mode) => produce(world, mode));
+  if (plan.link) producers.push(sendBacklog(world, plan.isHealthy));
   for (const mode of modes) world.note(`producer:${mode}`);
   world.note(`reader:${reader}`);
   world.note(`protocol:${protocol}`);
@@ -240,7 +259,8 @@ async function runPhases(
     return queue ? queue.findUnconsumed() : findUnconsumed(world, groups[0]!, isLastCheck);
   };
   const waitForProgress = async () => {
-    const deadlineMs = clock.nowMs() + MAX_RECOVERY_MS;
+    // An application that commits every few records waits for a round trip each time.
+    const deadlineMs = clock.nowMs() + (plan.link ? 3 : 1) * MAX_RECOVERY_MS;
     while (findUnfinished() && clock.nowMs() < deadlineMs) await world.sleep(3_000);
   };
   await waitForProgress();

@@ -77,7 +77,7 @@ export class Writer {
       ...random.chance(60) && { lingerMs: random.one([0, 5, 100]) },
       ...random.chance(75) && { batchSize: random.one([0, 150, 1_000]) },
       bufferMemory: random.one([3_000, 1 << 20, 1 << 20]),
-      deliveryTimeoutMs: random.one([1_000, 4_000, 15_000, 120_000]),
+      deliveryTimeoutMs: random.one([world.link ? 4_000 : 1_000, 4_000, 15_000, 120_000]),
       maxBlockMs: random.one([1_000, 5_000, 60_000]),
       ...random.chance(15) && { retries: 2 },
       // One partition then has as many batches in flight as the producer allows.
@@ -94,6 +94,10 @@ export class Writer {
         },
       },
     };
+    return await Writer.create(world, process, options);
+  }
+
+  static async create(world: World, process: Process, options: ProducerOptions) {
     world.trace(() => `${process.name} connects with ${toJson(options)}`);
     const producer = await process.connect((common) => connectProducer({ ...common, ...options }));
     return new Writer(world, process, producer, options);
@@ -112,11 +116,12 @@ export class Writer {
     topic: string,
     source = "",
     transaction?: Pick<Transaction, "send"> & { readonly name: string },
+    padding?: number,
   ): Promise<boolean> {
     const world = this.#world;
     const process = this.#process;
     const id = world.createId("r");
-    const { isInvalid, ...record } = createRecord(world, id, source);
+    const { isInvalid, ...record } = createRecord(world, id, source, padding);
     const { deliveryTimeoutMs, maxBlockMs, retries } = this.#options as Required<ProducerOptions>;
     const bytes = record.value.length + (record.key?.length ?? 0);
     const hasFewRetries = retries !== undefined;
@@ -189,11 +194,11 @@ export class Writer {
 }
 
 /** Returns the fields of a record. Some are invalid for the client, and some for the broker. */
-function createRecord(world: World, id: string, source: string) {
+function createRecord(world: World, id: string, source: string, padding?: number) {
   const { random, clock, isCompacted } = world;
   const key = world.chooseKey();
   // In the end, records must fit the lowest size limit.
-  const padding = random.one(world.phase === "faults" ? [0, 0, 20, 120] : [0, 20]);
+  padding ??= random.one(world.phase === "faults" ? [0, 0, 20, 120] : [0, 20]);
   const value = `${id} ${source} ${".".repeat(padding)}`;
   const valid = { key, value, timestamp: clock.nowMs() };
   if (!world.hasHabit("invalidRecords") || !random.chance(12)) {
@@ -295,8 +300,9 @@ export function connectMember(
     autoCommitIntervalMs: random.one([200, 5_000]),
     ...chooseFetching(world),
     fetchMaxWaitMs: 5_000,
-    maxPartitionFetchBytes: random.one([200, 1 << 20]),
-    fetchMaxBytes: random.one([5_000, 1 << 20]),
+    // Far from the cluster, the lowest limits would let hardly anything through.
+    ...random.one([world.link ? {} : { maxPartitionFetchBytes: 200 }, {}]),
+    fetchMaxBytes: random.one([world.link ? 50 << 20 : 5_000, 1 << 20]),
     ...world.changes.includes("slowReaders") && random.chance(80) &&
       { maxPartitionFetchBytes: 1 << 20, fetchMaxBytes: 1 << 20 },
     decompressors: {

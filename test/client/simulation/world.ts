@@ -99,6 +99,8 @@ export class World {
   hasSought = false;
   /** Whether nothing fails, and members only come and go. */
   readonly isUndisturbed: boolean;
+  /** The link of each process, if the clients are far from the cluster. */
+  readonly link: Plan["link"];
   readonly unevenWork: UnevenWork | undefined;
   /** No member starts while it is set. */
   isGroupStopped = false;
@@ -131,8 +133,9 @@ export class World {
     this.changes = changes;
     this.reader = reader;
     this.isUndisturbed = plan.isUndisturbed;
+    this.link = plan.link;
     this.mayTruncate = plan.incidents.some((it) => /truncatedLog|replacedRecords/.test(it));
-    this.#maxMessageBytes = random.chance(25) ? 300 : 100_000;
+    this.#maxMessageBytes = random.chance(25) && !plan.link ? 300 : 100_000;
     this.isCompacted = changes.includes("invalidRecords") && random.chance(50);
     this.requiresLogin = changes.includes("rejectedLogins") || changes.includes("removedUser");
     for (const role of ["producer", "consumer", "copier"] as const) this.passwords[role] = role;
@@ -440,6 +443,7 @@ export class Process {
       { seed: random.uint32(), latencyMs: latencyMs ?? random.one([1, 1, 10, 50]), clock },
     );
     if (!latencyMs) this.network.jittersMs = random.one([[0], [0, 0, 1, 5], [0, 3, 40]]);
+    if (world.link) this.network.setLink(world.link);
     this.network.onRequest = watchFetches(world, this.name, (partition, offset) => {
       const place = { group: GROUP, topic: INPUT, partition, offset };
       if (world.unevenWork) this.record({ type: "fetching", client: this.name, ...place });
