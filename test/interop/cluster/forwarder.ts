@@ -1,6 +1,11 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 
+/** Passes the bytes of a connection in both directions. */
+type Carry = (client: Socket, broker: Socket) => void;
+
+const pipe: Carry = (client, broker) => client.pipe(broker).pipe(client);
+
 /** A TCP port forwarder, which makes a broker reachable at a second address. */
 export class Forwarder {
   /** The number of connections accepted so far. */
@@ -8,17 +13,21 @@ export class Forwarder {
   readonly #server: Server;
   readonly #sockets: Set<Socket> = new Set();
 
-  static async start(target: number): Promise<Forwarder> {
-    const server = createServer();
-    const forwarder = new Forwarder(server, target);
+  static async start(target: number, carry: Carry = pipe): Promise<Forwarder> {
+    const server = createServer({ noDelay: true });
+    const forwarder = new Forwarder(server, target, carry);
     server.listen(0, "127.0.0.1");
     await once(server, "listening");
     return forwarder;
   }
 
-  private constructor(server: Server, target: number) {
+  private constructor(server: Server, target: number, carry: Carry) {
     this.#server = server;
-    server.on("connection", (client) => this.#pipe(client, connect(target, "127.0.0.1")));
+    server.on("connection", (client) => {
+      const broker = connect({ host: "127.0.0.1", port: target, noDelay: true });
+      this.#track(client, broker);
+      carry(client, broker);
+    });
   }
 
   get port(): number {
@@ -36,7 +45,7 @@ export class Forwarder {
     await once(this.#server, "close");
   }
 
-  #pipe(client: Socket, broker: Socket): void {
+  #track(client: Socket, broker: Socket): void {
     this.accepted++;
     for (const [from, to] of [[client, broker], [broker, client]] as const) {
       this.#sockets.add(from);
@@ -44,7 +53,6 @@ export class Forwarder {
         this.#sockets.delete(from);
         to.destroy();
       });
-      from.pipe(to);
     }
   }
 }
