@@ -6,12 +6,34 @@ import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createKey, createValue, list, readId } from "./data.ts";
 import type { Library, Sample } from "./measure.ts";
-import { CLIENTS, type Handler, type OutgoingRecord, type Subscription } from "./peers/clients.ts";
+import {
+  type Acks,
+  CLIENTS,
+  type Handler,
+  type OutgoingRecord,
+  type Subscription,
+} from "./peers/clients.ts";
 
 /** A topic whose values have the IDs from 0 to `count - 1`. */
 interface Backlog {
   readonly topic: string;
   readonly count: number;
+}
+
+/** Records to send or read over a simulated link, until all are done or `limitMs` has passed. */
+interface Transfer {
+  readonly count: number;
+  readonly limitMs: number;
+  /** The local port that leads to the broker over the link. */
+  readonly forwarderPort: number;
+}
+
+/** How far a transfer got. The times are those of `Date.now()`, and include connecting. */
+interface Progress {
+  /** The records that were acknowledged or received. */
+  readonly done: number;
+  readonly startedAtMs: number;
+  readonly endedAtMs: number;
 }
 
 export type Workload =
@@ -20,7 +42,9 @@ export type Workload =
   | { kind: "firstRecords" }
   | { kind: "consume"; count: number }
   | { kind: "trickle" }
-  | { kind: "latency" };
+  | { kind: "latency" }
+  | { kind: "sendBacklog"; acks: Acks; recordsPerCall: number } & Transfer
+  | { kind: "readBacklog" } & Transfer;
 
 export interface Job {
   readonly library: Library;
@@ -39,14 +63,17 @@ export interface Job {
 }
 
 export interface Outcome {
-  /** One sample, or a cold and a warm one. */
+  /** One sample, or a cold and a warm one. A transfer has `progress` instead. */
   readonly samples: readonly Sample[];
+  readonly progress?: Progress;
   /** The number of records that were sent, including those of the warm-up. */
   readonly sent: number;
 }
 
 /** With a request for each record, the compiler needs this many times as long to finish. */
 const SLOW_WARM_UP = 2;
+/** How many calls of a backlog are outstanding, in a library that has no backpressure. */
+const BACKLOG_CALLS = 6;
 
 const job: Job = JSON.parse(process.argv[2]!);
 const { library, brokers, workload, backlogs, valueBytes, warmUpMs, sampleMs, coldCount } = job;
@@ -90,10 +117,18 @@ class Receiver {
   }
 }
 
-const outcome: Outcome = { samples: [await run()].flat(), sent };
+process.on("uncaughtException", (error) => {
+  console.error(error);
+  console.error(error.message.split("\n")[0]); // The last line is reported as the reason.
+  process.exit(1);
+});
+const result = await run();
+const outcome: Outcome = "done" in result
+  ? { samples: [], progress: result, sent }
+  : { samples: [result].flat(), sent };
 process.stdout.write(`\n${JSON.stringify(outcome)}`, () => process.exit());
 
-function run(): Promise<Sample | Sample[]> {
+function run(): Promise<Sample | Sample[] | Progress> {
   switch (workload.kind) {
     case "produce":
       return measureProducer(workload.recordsPerCall, workload.concurrency);
@@ -107,6 +142,13 @@ function run(): Promise<Sample | Sample[]> {
       return measureTrickle();
     case "latency":
       return measureLatency();
+    case "sendBacklog":
+      return measureTransfer(workload, (onDone) => sendBacklog(workload, onDone));
+    case "readBacklog":
+      return measureTransfer(
+        workload,
+        (onDone) => consume(topic, "earliest", new Receiver(workload.count, () => onDone(1))),
+      );
   }
 }
 
@@ -254,6 +296,58 @@ async function measureLatency(): Promise<Sample[]> {
     return 1;
   });
   return [cold, await measureAtRate(2 * sampleMs)];
+}
+
+/** Times `start`, which connects a client and reports the records that are done. */
+function measureTransfer(
+  { count, limitMs, forwarderPort }: Transfer,
+  start: (onDone: (count: number) => void) => Promise<unknown>,
+): Promise<Progress> {
+  redirectSockets(forwarderPort);
+  const startedAtMs = Date.now();
+  let done = 0;
+  return new Promise((resolve, reject) => {
+    const end = () => resolve({ done, startedAtMs, endedAtMs: Date.now() });
+    setTimeout(end, limitMs);
+    start((records) => {
+      done += records;
+      if (done === count) end();
+    }).catch(reject);
+  });
+}
+
+/** Connects every socket to `port`. A broker could not advertise another port to each client. */
+function redirectSockets(port: number): void {
+  Socket.prototype.connect = new Proxy(Socket.prototype.connect, {
+    apply(connect, socket, args) {
+      const [target, ...rest] = args.flat(); // `net.connect` passes its arguments as one array.
+      const redirected = typeof target === "object" ? { ...target, port } : port;
+      return Reflect.apply(connect, socket, [redirected, ...rest.filter(Boolean)]);
+    },
+  });
+}
+
+/** Sends as fast as the library accepts records. One that fails or expires ends the process. */
+async function sendBacklog(
+  { acks, count, recordsPerCall }: Extract<Workload, { kind: "sendBacklog" }>,
+  onDone: (count: number) => void,
+): Promise<void> {
+  const { ready, send, sendAll } = await client.connectProducer(brokers, acks);
+  const createRecord = prepareRecords();
+  if (ready) {
+    while (sent < count) {
+      await ready();
+      void send(createRecord()).then(() => onDone(1));
+    }
+    return;
+  }
+  await Promise.all(list(BACKLOG_CALLS, async () => {
+    while (sent < count) {
+      const size = Math.min(recordsPerCall, count - sent);
+      await sendAll(list(size, createRecord));
+      onDone(size);
+    }
+  }));
 }
 
 /** Repeats `work` until `ms` have passed, and returns the sum of its results. */

@@ -116,7 +116,7 @@ function sample(rounds: number, run: (library: Library) => Promise<Outcome>) {
 }
 
 async function run(
-  { name, command }: Runtime,
+  runtime: Runtime,
   job: Omit<Job, "topics" | "partitions">,
   shared: Topics | undefined,
 ): Promise<Outcome> {
@@ -125,18 +125,40 @@ async function run(
   const { names: topics, partitions, countRecords } = shared ??
     stack.use(await createTopics(job.brokers.join()));
   const countBefore = shared ? await countRecords() : 0;
-  const { stdout } = await promisify(execFile)(
-    command[0]!,
-    [...command.slice(1), "client_worker.js", JSON.stringify({ ...job, topics, partitions })],
-    { cwd: APPLICATION, env: { ...process.env, NODE_NO_WARNINGS: "1" }, timeout: RUN_TIMEOUT_MS },
-  ).catch(({ killed, stderr }) => {
-    const reason = killed ? `Not all records arrived within ${RUN_TIMEOUT_MS} ms` : stderr;
-    throw new Error(`${job.library} failed on ${name}: ${reason}`);
-  });
-  const outcome: Outcome = JSON.parse(stdout.split("\n").at(-1)!);
+  const outcome = await runWorker(runtime, { ...job, topics, partitions });
   if (outcome.sent > 0) {
     const count = await countRecords() - countBefore;
     assert.equal(count, outcome.sent, `${job.library} lost or repeated records`);
   }
   return outcome;
+}
+
+/** A client has thrown an error, failed a check or not finished. */
+export class WorkerError extends Error {
+  /** The cause in one line. */
+  readonly reason: string;
+
+  constructor(subject: string, output: string) {
+    super(`${subject}: ${output}`);
+    this.reason = output.trim().split("\n").at(-1)!;
+  }
+}
+
+/** Runs a job in a new process. */
+export async function runWorker(
+  { name, command }: Runtime,
+  job: Job,
+  { timeoutMs = RUN_TIMEOUT_MS, signal }: { timeoutMs?: number; signal?: AbortSignal } = {},
+): Promise<Outcome> {
+  const env = { ...process.env, NODE_NO_WARNINGS: "1" };
+  const { stdout } = await promisify(execFile)(
+    command[0]!,
+    [...command.slice(1), "client_worker.js", JSON.stringify(job)],
+    { cwd: APPLICATION, env, timeout: timeoutMs, signal },
+  ).catch((error) => {
+    if (error.signal === "SIGINT" || signal?.aborted) throw new Error("The run was interrupted");
+    const output = error.killed ? `Not all records arrived within ${timeoutMs} ms` : error.stderr;
+    throw new WorkerError(`${job.library} failed on ${name}`, output);
+  });
+  return JSON.parse(stdout.split("\n").at(-1)!);
 }

@@ -26,12 +26,17 @@ const ENVIRONMENT = {
 /** Returns `KAFKA_BOOTSTRAP`, or the address of a broker that runs until `stack` is disposed of. */
 export async function provideKafka(stack: AsyncDisposableStack): Promise<string> {
   if (process.env["KAFKA_BOOTSTRAP"]) return process.env["KAFKA_BOOTSTRAP"];
+  return `127.0.0.1:${await startBroker(stack)}`;
+}
+
+/** Returns the port of a broker that runs until `stack` is disposed of. */
+export async function startBroker(stack: AsyncDisposableStack): Promise<number> {
   const broker = await Broker.start(ENVIRONMENT);
   // Ctrl-C does not reach the broker. It ends the workers, and their failure stops the broker.
   const ignore = () => {};
   process.on("SIGINT", ignore);
   stack.defer(() => broker.stop().then(() => void process.off("SIGINT", ignore)));
-  return `127.0.0.1:${broker.port}`;
+  return broker.port;
 }
 
 /** Creates topics with one replica. The first is called `name`. Disposal deletes them. */
@@ -91,8 +96,13 @@ function toListOffsets(
 }
 
 /** Creates a topic with a backlog of `count` records. */
-export async function createBacklog(bootstrapServers: string, count: number, valueBytes: number) {
-  const topic = await createTopics(bootstrapServers);
+export async function createBacklog(
+  bootstrapServers: string,
+  count: number,
+  valueBytes: number,
+  partitions = 6,
+) {
+  const topic = await createTopics(bootstrapServers, { partitions });
   // The batches have the Java producer's default size.
   await using producer = await connectProducer({ bootstrapServers, batchSize: 16_384 });
   for (let first = 0; first < count; first += 10_000) {

@@ -1,8 +1,13 @@
 // Formats the results for the terminal and for the documentation.
 
-import type { Result, Row, Sample } from "./measure.ts";
+import type { DistanceResult, DistanceRow } from "./distance.ts";
+import type { Library, Result, Row, Sample } from "./measure.ts";
+import { CLIENTS } from "./peers/clients.ts";
 
 type Metric = keyof Sample;
+
+const LIBRARIES = Object.keys(CLIENTS) as Library[];
+const DISTANCE_SECTION = /^## Distant brokers\n.*?(?=^## )/ms;
 
 const METRICS: Record<Metric, [name: string, format: (value: number) => string]> = {
   cpuMicros: ["CPU time", formatTime],
@@ -25,7 +30,7 @@ export function formatRow({ name, runtime, results }: Row): string {
   return [`${name} (${runtime})`, ...lines].join("\n");
 }
 
-/** Fills the placeholders of the page's template with the results of a complete run. */
+/** Fills the page's template with the results on loopback. {@linkcode updateDistance} does the rest. */
 export function formatPage(template: string, rows: readonly Row[], environment: string): string {
   const { clients = [], messages = [], batches = [] } = Object.groupBy(rows, (it) => it.section);
   const contests: [subject: string, rows: Row[], metric: Metric][] = [
@@ -50,7 +55,70 @@ export function formatPage(template: string, rows: readonly Row[], environment: 
     batches: formatCases(batches),
     environment,
   };
-  return template.replace(/{{(\w+)}}/g, (_, name) => values[name]!);
+  return fill(template, values);
+}
+
+/** Replaces the page's section on distant brokers with that of the template, and fills it. */
+export function updateDistance(
+  page: string,
+  template: string,
+  rows: readonly DistanceRow[],
+  environment: string,
+): string {
+  if (!DISTANCE_SECTION.test(page)) throw new Error("The page has no section on distant brokers");
+  const { wide = [], narrow = [], firstRecord = [] } = Object.groupBy(rows, (it) => it.table);
+  const section = fill(DISTANCE_SECTION.exec(template)![0], {
+    wide: formatDistance(wide),
+    narrow: formatDistance(narrow),
+    firstRecord: formatDistance(firstRecord),
+    distanceEnvironment: environment,
+  });
+  return page.replace(DISTANCE_SECTION, () => section);
+}
+
+/** Formats a table with a column for each library, and lists the reasons of the failures. */
+export function formatDistance(rows: readonly DistanceRow[]): string {
+  const table = formatTable(
+    ["Case", ...LIBRARIES, "Ratio"],
+    rows.map((row) => [
+      row.name,
+      ...LIBRARIES.map((library) => formatDistanceResult(row, row.results.get(library))),
+      formatDistanceRatio(row),
+    ]),
+  );
+  const failures = rows.flatMap(({ name, results }) =>
+    LIBRARIES.flatMap((library) => {
+      const result = results.get(library);
+      return result && "failure" in result
+        ? `- ${library} in _${name}_: \`\` ${result.failure} \`\``
+        : [];
+    })
+  );
+  return failures.length > 0 ? `${table}\n\n${failures.join("\n")}` : table;
+}
+
+function formatDistanceResult({ table }: DistanceRow, result: DistanceResult | undefined): string {
+  if (!result) return "–";
+  if ("failure" in result) return "failed";
+  return table === "firstRecord" ? result.value.toFixed(1) : formatNumber(result.value);
+}
+
+function formatDistanceRatio({ table, results }: DistanceRow): string {
+  const costs = new Map<Library, number>();
+  for (const [library, result] of results) {
+    if ("value" in result) {
+      costs.set(library, table === "firstRecord" ? result.value : 1 / result.value);
+    }
+  }
+  const own = costs.get("kafka-wire");
+  costs.delete("kafka-wire");
+  if (own === undefined || costs.size === 0) return "–";
+  const ratio = Math.min(...costs.values()) / own;
+  return ratio < 1 ? `**${formatRatio(ratio)}**` : formatRatio(ratio);
+}
+
+function fill(template: string, values: Readonly<Record<string, string>>): string {
+  return template.replace(/{{(\w+)}}/g, (placeholder, name) => values[name] ?? placeholder);
 }
 
 /** Returns the peer that does best, with its cost as a multiple of kafka-wire's. */

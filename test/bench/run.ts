@@ -8,8 +8,9 @@ import process from "node:process";
 import { parseArgs } from "node:util";
 import { measureClients } from "./clients.ts";
 import { measureCodecs } from "./codecs.ts";
+import { measureDistance } from "./distance.ts";
 import { APPLICATION, type Row, type Runtime, type Settings } from "./measure.ts";
-import { formatPage, formatRow } from "./report.ts";
+import { formatDistance, formatPage, formatRow, updateDistance } from "./report.ts";
 
 const PAGE = "docs/reference/performance.md";
 const MIN_NODE = 22;
@@ -19,8 +20,10 @@ const { values } = parseArgs({
     only: { type: "string", default: "" },
     runtime: { type: "string", default: "" },
     quick: { type: "boolean", default: false },
+    distance: { type: "boolean", default: false },
   },
 });
+const node = findNode();
 const deno = {
   name: "Deno",
   version: Deno.version.deno,
@@ -28,29 +31,40 @@ const deno = {
   command: [Deno.execPath(), "run", "--allow-all", "--config=deno.json"],
 };
 const settings: Settings = {
-  runtimes: [findNode(), deno].filter(({ name }) => name.toLowerCase().includes(values.runtime)),
+  runtimes: [node, deno].filter(({ name }) => name.toLowerCase().includes(values.runtime)),
   only: values.only,
   effort: values.quick ? "quick" : "full",
 };
 
 await createApplication();
 const rows: Row[] = [];
-for (const measure of [measureClients, measureCodecs]) {
+for (const measure of values.distance ? [] : [measureClients, measureCodecs]) {
   for await (const row of measure(settings)) {
     console.log(formatRow(row));
     rows.push(row);
   }
 }
-if (rows.length === 0) throw new Error(`No case matches ${process.argv.slice(2).join(" ")}`);
+const distanceRows = await measureDistance(settings);
+if (distanceRows.length > 0) console.log(formatDistance(distanceRows));
+else if (rows.length === 0) throw new Error(`No case matches ${process.argv.slice(2).join(" ")}`);
+if (distanceRows.some(({ results }) => "failure" in results.get("kafka-wire")!)) {
+  process.exitCode = 1;
+}
+
 if (!values.only && !values.runtime && !values.quick) {
   const template = readFileSync("test/bench/page.md", "utf8");
-  writeFileSync(PAGE, formatPage(template, rows, describeEnvironment()));
+  const page = values.distance ? readFileSync(PAGE, "utf8") : formatPage(
+    template,
+    rows,
+    describeEnvironment(settings.runtimes, process.env["KAFKA_BOOTSTRAP"]),
+  );
+  writeFileSync(PAGE, updateDistance(page, template, distanceRows, describeEnvironment([node])));
   console.log(`\nWrote ${PAGE}`);
 }
 
-function describeEnvironment(): string {
-  const { KAFKA_BOOTSTRAP, KAFKA_LIB = "build/kafka-lib" } = process.env;
-  const broker = KAFKA_BOOTSTRAP
+function describeEnvironment(runtimes: readonly Runtime[], existingCluster?: string): string {
+  const { KAFKA_LIB = "build/kafka-lib" } = process.env;
+  const broker = existingCluster
     ? "an existing cluster"
     : `one local Kafka ${
       /kafka-clients-([\d.]+)\.jar/.exec(readdirSync(KAFKA_LIB).join())![1]
@@ -58,7 +72,7 @@ function describeEnvironment(): string {
   const { devDependencies } = JSON.parse(readFileSync("test/bench/peers/package.json", "utf8"));
   const versions = [
     ...Object.entries(devDependencies).map((entry) => entry.join(" ")),
-    ...settings.runtimes.map(({ name, version }) => `${name} ${version}`),
+    ...runtimes.map(({ name, version }) => `${name} ${version}`),
   ];
   const machine = `${cpus()[0]?.model}, ${availableParallelism()} cores, ${type()} on ${arch()}`;
   return `Measured with ${versions.join(", ")} and ${broker} (${machine}).`;

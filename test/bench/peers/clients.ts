@@ -15,7 +15,10 @@ export interface OutgoingRecord {
   readonly value: string;
 }
 
-/** An idempotent producer. Its promises resolve when all in-sync replicas have the records. */
+/** A producer is idempotent with `"all"`, which is the default. */
+export type Acks = "all" | 1;
+
+/** A producer whose promises resolve when the broker has acknowledged the records. */
 export interface Producer {
   send(record: OutgoingRecord): Promise<unknown>;
   /** Sends records of one topic. */
@@ -24,6 +27,8 @@ export interface Producer {
   readonly sendToTopics?: (records: OutgoingRecord[]) => Promise<unknown>;
   /** Replaces `send` for concurrent calls, if the library has a separate API that batches them. */
   readonly enqueue?: (record: OutgoingRecord) => Promise<unknown>;
+  /** Waits until `send` accepts another record, if the library has backpressure. */
+  readonly ready?: () => Promise<void>;
 }
 
 export interface Subscription {
@@ -37,7 +42,7 @@ export type Handler = (key: Field, value: Field) => void;
 type Field = Uint8Array | string | null;
 
 export interface Client {
-  connectProducer(brokers: string[]): Promise<Producer>;
+  connectProducer(brokers: string[], acks?: Acks): Promise<Producer>;
   /** Joins a group and reads. Returns a function that closes the consumer. */
   consume(subscription: Subscription, handle: Handler): Promise<() => Promise<unknown>>;
 }
@@ -50,15 +55,20 @@ export const CLIENTS: Readonly<Record<Library, () => Client | Promise<Client>>> 
   "@kafkats/client": loadKafkats,
 };
 
+export function supportsAcks(library: Library, acks: Acks): boolean {
+  return acks === "all" || library !== "kafka-ts";
+}
+
 const require = createRequire(import.meta.url);
 
 async function loadKafkaWire(): Promise<Client> {
   const { connectConsumer, connectProducer } = await import("kafka-wire");
   return {
-    async connectProducer(brokers) {
-      const producer = await connectProducer({ bootstrapServers: brokers.join() });
+    async connectProducer(brokers, acks = "all") {
+      const producer = await connectProducer({ bootstrapServers: brokers.join(), acks });
       const send = (record: OutgoingRecord) => producer.send(record);
-      return { send, sendAll: (records) => Promise.all(records.map(send)) };
+      const ready = () => producer.ready();
+      return { send, sendAll: (records) => Promise.all(records.map(send)), ready };
     },
     async consume({ brokers, groupId, topics, from }, handle) {
       const consumer = await connectConsumer({
@@ -81,8 +91,14 @@ async function loadPlatformatic(): Promise<Client> {
     "@platformatic/kafka"
   );
   return {
-    connectProducer(bootstrapBrokers) {
-      const options = { clientId: "bench", bootstrapBrokers, idempotent: true, acks: -1 };
+    connectProducer(bootstrapBrokers, acks = "all") {
+      const idempotent = acks === "all";
+      const options = {
+        clientId: "bench",
+        bootstrapBrokers,
+        idempotent,
+        acks: idempotent ? -1 : 1,
+      };
       const producer = new Producer({ ...options, serializers });
       const batching = { batchSize: BATCH_RECORDS, batchTime: 0, highWaterMark: 5 * BATCH_RECORDS };
       const stream = producer.asStream(batching);
@@ -113,14 +129,15 @@ function loadKafkajs(): Client {
   const { Kafka, logLevel }: typeof import("kafkajs") = require("kafkajs");
   const create = (brokers: string[]) => new Kafka({ brokers, logLevel: logLevel.NOTHING });
   return {
-    async connectProducer(brokers) {
-      const producer = create(brokers).producer({ idempotent: true });
+    async connectProducer(brokers, acksOption = "all") {
+      const acks = acksOption === "all" ? -1 : 1;
+      const producer = create(brokers).producer({ idempotent: acksOption === "all" });
       await producer.connect();
       const sendAll = (messages: OutgoingRecord[]) =>
-        producer.send({ topic: messages[0]!.topic, acks: -1, messages });
+        producer.send({ topic: messages[0]!.topic, acks, messages });
       const sendToTopics = (records: OutgoingRecord[]) => {
         const topicMessages = records.map((it) => ({ topic: it.topic, messages: [it] }));
-        return producer.sendBatch({ acks: -1, topicMessages });
+        return producer.sendBatch({ acks, topicMessages });
       };
       return { send: (record) => sendAll([record]), sendAll, sendToTopics };
     },
@@ -174,8 +191,10 @@ async function loadKafkats(): Promise<Client> {
     return client;
   }
   return {
-    async connectProducer(brokers) {
-      const producer = (await connect(brokers)).producer({ acks: "all", idempotent: true });
+    async connectProducer(brokers, acks = "all") {
+      const idempotent = acks === "all";
+      const client = await connect(brokers);
+      const producer = client.producer({ acks: idempotent ? "all" : "leader", idempotent });
       const send = (record: OutgoingRecord) => producer.send(topic(record.topic, codecs), record);
       return {
         send,
