@@ -84,6 +84,10 @@ export class PartitionQueue {
     return this.#progressMs;
   }
 
+  get isInFlight(): boolean {
+    return this.#inFlightCount > 0;
+  }
+
   /** When the backoff after a failure ends. */
   get retryAtMs(): number {
     return this.#retryAtMs;
@@ -100,7 +104,7 @@ export class PartitionQueue {
     this.#pipelineUntilMs = this.#retryAtMs = -Infinity;
   }
 
-  /** While its leader acknowledges other partitions, it is only waiting for its turn. */
+  /** While its leader responds and it has no error, it is only waiting for its turn. */
   handleLeaderProgress(atMs: number): void {
     if (!this.lastError) this.#progressMs = Math.max(this.#progressMs, atMs);
   }

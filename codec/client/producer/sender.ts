@@ -42,8 +42,7 @@ interface Broker {
   /** The size of their batches before compression. */
   bytesInFlight: number;
   readonly link: LinkCapacity;
-  /** When it has last acknowledged a batch. */
-  progressMs: number;
+  respondedMs: number;
 }
 
 type PartitionData = { readonly index: number; readonly records: Uint8Array };
@@ -147,7 +146,7 @@ export class Sender {
       if (!batches[0]) continue;
       wakeMs = Math.min(wakeMs, Math.max(batches[0].first.deadlineMs, graceEndMs));
       const broker = this.#getBroker(queue.leaderId);
-      queue.handleLeaderProgress(broker.progressMs);
+      queue.handleLeaderProgress(broker.respondedMs);
       const readyMs = broker.nodeId < 0 ? nowMs : this.#getReadyMs(queue, broker, nowMs);
       if (readyMs > nowMs) wakeMs = Math.min(wakeMs, readyMs);
       else if (!broker.isBusy) {
@@ -169,7 +168,7 @@ export class Sender {
         requestsInFlight: 0,
         bytesInFlight: 0,
         link: new LinkCapacity(this.#context.settings.requestTimeoutMs, ASSUMED_KBPS),
-        progressMs: -Infinity,
+        respondedMs: -Infinity,
       };
       this.#brokers.set(nodeId, broker);
     }
@@ -248,13 +247,14 @@ export class Sender {
         const request = this.#createRequest(entries);
         const api = request.acks === 0 ? Produce : this.policy.produceApi;
         response = await client.callOnce(api, request, { node: nodeId }, timeoutMs);
+        broker.respondedMs = clock.nowMs();
         link.handleResponse(measuredBytes, clock.nowMs() - sentMs);
       } catch (thrown) {
         error = toClientError(thrown);
         link.handleFailure(error, clock.nowMs() - sentMs);
       }
       broker.bytesInFlight -= size;
-      this.#applyResults(broker, entries, response, error);
+      this.#applyResults(entries, sentMs, response, error);
     }
     broker.requestsInFlight--;
     this.wake();
@@ -362,8 +362,8 @@ export class Sender {
 
   /** A request with `acks: 0` can end with neither a response nor an error. */
   #applyResults(
-    broker: Broker,
     entries: readonly Entry[],
+    sentMs: number,
     response?: ProduceResponse,
     error?: ClientError,
   ): void {
@@ -384,8 +384,7 @@ export class Sender {
         context.counters.recordRetries += batch.receipts.length - batch.expiredCount;
       } else {
         queue.handleSuccess(batch, result, nowMs);
-        this.#backlog.handleAcknowledged(queue, batch.memory, nowMs);
-        broker.progressMs = nowMs;
+        this.#backlog.handleAcknowledged(queue, batch.memory, sentMs, nowMs);
       }
     }
     if (retriedError) context.emit({ type: "retrying", level: "debug", error: retriedError });

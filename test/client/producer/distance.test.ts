@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
+import { ProduceServer } from "kafka-wire/messages/produce";
 import { type Options, placeOn, range, type Setup, toOutcome, withProducer } from "./kit.ts";
 
 const FAR = { latencyMs: 400, kbps: 50_000 };
@@ -151,11 +152,20 @@ describe("a caller that awaits ready", () => {
       expect(await sendWhenReady(t, createValues(5))).toEqual([]);
     }));
 
-  it("sees no record expire if only the first requests are fast, as under a quota", () =>
+  it("sees no record expire under a quota, which lets the first requests through", () =>
     withProducer({}, async (t) => {
-      await t.send(createValues(0.5));
-      t.network.kbps = 400;
-      expect(await sendWhenReady(t, createValues(8))).toEqual([]);
+      const [bytesPerMs, burstMs] = [60, 10_000];
+      let paidUntilMs = 0;
+      t.leader.on(ProduceServer, (request, context) => {
+        const { records } = request.topicData[0]!.partitionData[0]!;
+        const nowMs = t.clock.nowMs();
+        paidUntilMs = Math.max(paidUntilMs, nowMs) + records!.length / bytesPerMs;
+        const throttleTimeMs = Math.max(Math.ceil(paidUntilMs - nowMs - burstMs), 0);
+        return { ...context.next(request)!, throttleTimeMs };
+      });
+      const sending = sendWhenReady(t, createValues(14));
+      expect(await t.measure(sending)).toBeGreaterThan(120_000);
+      expect(await sending).toEqual([]);
     }));
 
   it("sees no record expire if the link is fast to one broker and slow to another", () =>
@@ -165,10 +175,10 @@ describe("a caller that awaits ready", () => {
       expect(await sendWhenReady(t, createValues(5), () => 1)).toEqual([]);
     }));
 
-  it("soon has enough in the buffer to fill a distant link", () =>
+  it("has enough in the buffer to fill a distant link after a few round trips", () =>
     withProducer({}, async (t) => {
       t.network.setLink(FAR);
-      await sendWhenReady(t, createValues(8));
+      await sendWhenReady(t, createValues(1.5));
       const transferMs = 10_000_000 * 8 / FAR.kbps;
       expect(await t.measure(sendWhenReady(t, createValues(10))))
         .toBeLessThan(transferMs + 2 * FAR.latencyMs);
