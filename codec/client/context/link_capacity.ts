@@ -4,6 +4,9 @@
 // outlast `requestTimeoutMs`. Each response shows a rate that the link has at least: the bytes divided
 // by the time, which includes the round trip. So the limit is what that rate carries in a few seconds.
 // It can grow tenfold in one round trip of 400 ms, and yet never exceeds what has been measured.
+//
+// A broker can also be slow whatever the size of a request. The limit then shrinks until a request is
+// so small that its duration is all latency, and the few seconds count from there.
 
 import type { ClientError } from "../errors/client_error.ts";
 
@@ -11,6 +14,8 @@ import type { ClientError } from "../errors/client_error.ts";
 const MAX_TRANSFER_MS = 5_000;
 /** The Java producer's default `batch.size`. */
 const MIN_BYTES = 16_384;
+/** A transfer that lasts this many round trips uses more than 90 % of the link. */
+const EFFICIENT_ROUND_TRIPS = 12;
 const MAX_TIMEOUT_FACTOR = 4;
 /** A slow request counts for several later ones, because large and small batches can alternate. */
 const DURATION_DECAY = 0.9;
@@ -18,18 +23,18 @@ const DURATION_DECAY = 0.9;
 /** Decides how many bytes of records may be in transit between a client and one broker. */
 export class LinkCapacity {
   readonly #requestTimeoutMs: number;
-  readonly #assumedBytesPerMs: number;
-  /** How long the bytes in transit should take at most. */
-  readonly #transferMs: number;
-  #bytesPerMs: number | undefined;
+  readonly #initialBytes: number;
+  #maxBytes: number | undefined;
+  /** How long the last small request has taken, unless a later one was faster. */
+  #latencyMs = 0;
+  #shortestMs = Infinity;
   /** The longest that a recent request has taken. */
   #longestMs = 0;
 
   /** @param assumedKbps The rate of the client's own link until it is measured, in kbit/s. */
   constructor(requestTimeoutMs: number, assumedKbps: number) {
     this.#requestTimeoutMs = requestTimeoutMs;
-    this.#assumedBytesPerMs = assumedKbps / 8;
-    this.#transferMs = Math.min(requestTimeoutMs / 3, MAX_TRANSFER_MS);
+    this.#initialBytes = assumedKbps / 8 * this.#targetMs;
   }
 
   /**
@@ -42,38 +47,53 @@ export class LinkCapacity {
     return Math.min(Math.max(wantedMs, timeoutMs), MAX_TIMEOUT_FACTOR * timeoutMs);
   }
 
+  /** The size beyond which a single request in flight would hardly be faster, or 0 if it is unknown. */
+  get efficientBytes(): number {
+    if (this.#maxBytes === undefined) return 0;
+    const share = Math.min(EFFICIENT_ROUND_TRIPS * this.#shortestMs / this.#targetMs, 1);
+    return Math.floor(this.#maxBytes * share);
+  }
+
   /** Returns the limit while the client uses this many brokers. */
   getMaxBytes(brokerCount: number): number {
-    return Math.max(Math.floor(this.#getRate(brokerCount) * this.#transferMs), MIN_BYTES);
+    return Math.max(Math.floor(this.#maxBytes ?? this.#initialBytes / brokerCount), MIN_BYTES);
   }
 
   /** Returns how long some bytes within the limit are expected to take. */
   estimateMs(bytes: number, brokerCount: number): number {
-    return Math.floor(this.#transferMs * bytes / this.getMaxBytes(brokerCount));
+    return Math.floor(this.#targetMs * bytes / this.getMaxBytes(brokerCount));
   }
 
   /**
    * Takes the measurement of a request that has succeeded.
    *
    * @param bytes All that was transferred while it was in flight.
-   * @param waitMs How much of the duration the broker was allowed to wait for records.
+   * @param waitMs How much of the duration the broker may have waited for records.
    */
   handleResponse(bytes: number, durationMs: number, waitMs: number = 0): void {
-    const bytesPerMs = bytes / Math.max(durationMs, 1);
+    durationMs = Math.max(durationMs, 1);
+    const isSmall = bytes <= 2 * MIN_BYTES && waitMs === 0;
+    this.#latencyMs = isSmall ? durationMs : Math.min(this.#latencyMs, durationMs);
+    this.#shortestMs = Math.min(this.#shortestMs, durationMs);
     this.#longestMs = Math.max(durationMs - waitMs, this.#longestMs * DURATION_DECAY);
+    const measuredBytes = bytes * this.#targetMs / durationMs;
     // A small request that was fast does not show that a larger one would be slow.
-    const isSlow = durationMs - waitMs > this.#transferMs;
-    if (isSlow || bytesPerMs > this.#getRate(1)) this.#bytesPerMs = bytesPerMs;
+    const isSlow = durationMs - waitMs > this.#targetMs;
+    if (isSlow || measuredBytes > (this.#maxBytes ?? this.#initialBytes)) {
+      this.#maxBytes = measuredBytes;
+    }
   }
 
   /** Starts again with the least if a request has failed after a long time in flight. */
   handleFailure({ sent }: ClientError, durationMs: number, waitMs: number = 0): void {
-    if (sent !== "maybe" || durationMs - waitMs <= this.#transferMs) return;
+    if (sent !== "maybe" || durationMs - waitMs < this.#targetMs) return;
     this.#longestMs = Math.max(durationMs - waitMs, this.#longestMs);
-    this.#bytesPerMs = 0;
+    this.#maxBytes = 0;
   }
 
-  #getRate(brokerCount: number): number {
-    return this.#bytesPerMs ?? this.#assumedBytesPerMs / brokerCount;
+  /** How long the bytes in transit should take at most. */
+  get #targetMs(): number {
+    const latencyMs = Math.min(this.#latencyMs, this.#requestTimeoutMs);
+    return latencyMs + Math.min((this.#requestTimeoutMs - latencyMs) / 3, MAX_TRANSFER_MS);
   }
 }

@@ -1,23 +1,25 @@
 // How many records can be delivered in time
 //
 // `bufferMemory` can hold far more than a slow link, a distant broker or a quota lets through within
-// `deliveryTimeoutMs`. So a partition may buffer only as much as it has had acknowledged in about the
-// last quarter of that time. All partitions share a small excess, which lets them start. A quick
-// acknowledgement adds a short-lived bonus, which lets them fill a distant link within a few round
-// trips. A rate is extrapolated no further, because the first requests under a quota are fast too.
+// `deliveryTimeoutMs`. The rules, in which the period is a quarter of that timeout:
 //
-// Partitions take turns, so the records of a busy one can wait much longer than the average. Nothing
-// is added while one of them is older than that quarter, which leaves the whole link to it.
-//
-// A partition that gets nowhere while others are acknowledged does not count. Waiting would not help
-// its records, and would hold up all others.
+// 1. A partition may buffer as much as it has had acknowledged in about the last period. All
+//    partitions share a small excess, which lets them start.
+// 2. A quick acknowledgement adds a short-lived bonus, which fills a distant link within a few round
+//    trips. A rate is extrapolated no further, because the first requests under a quota are fast too.
+// 3. Nothing is added while a record is older than the period. Partitions take turns, so a busy one
+//    can wait much longer than the average, and it then has the link to itself.
+// 4. A partition that is stuck does not count, because waiting would not help its records and would
+//    hold up all others. But it does if the others are slow too: the buffer would fill up during each
+//    fault, with more than the link could carry afterwards.
 
 import type { Accumulator } from "./accumulator.ts";
-import { ASSUMED_KBPS } from "./options.ts";
+import { type ProducerBatch, sumMemory } from "./batch.ts";
+import { ASSUMED_UPLOAD_KBPS } from "./options.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
 
-/** The most that the bonus can be, as a multiple of what was acknowledged. */
-const MAX_BONUS_FACTOR = 3;
+/** The bonus as a multiple of what was acknowledged. */
+const BONUS_FACTOR = 3;
 
 /** What a partition may buffer, with exponential decay until `atMs`. */
 interface Allowance {
@@ -32,36 +34,44 @@ const NO_ALLOWANCE: Allowance = { acknowledged: 0, bonus: 0, atMs: -Infinity };
 export class Backlog {
   readonly #accumulator: Accumulator;
   readonly #periodMs: number;
-  /** The bonus is what a request's rate carries in this time, and lasts about as long. */
-  readonly #bonusMs: number;
+  /** How long a quick request takes at most. Its bonus lasts about as long. */
+  readonly #quickMs: number;
   readonly #maxExcess: number;
   readonly #allowances = new WeakMap<PartitionQueue, Allowance>();
   #acknowledgedMs = -Infinity;
-  /** The `addedMemory` at which to measure again. It would take too long for each record. */
-  #nextMeasurement = 0;
+  /** Whether the last batch was acknowledged soon after it was due. */
+  #isKeepingUp = false;
+  /** The `addedMemory` at which to check again. It would take too long for each record. */
+  #nextCheck = 0;
 
   constructor(accumulator: Accumulator) {
     this.#accumulator = accumulator;
     this.#periodMs = accumulator.context.settings.deliveryTimeoutMs / 4;
-    this.#bonusMs = this.#periodMs / 20;
-    this.#maxExcess = this.#periodMs * ASSUMED_KBPS / 8;
+    this.#quickMs = this.#periodMs / 20;
+    this.#maxExcess = this.#periodMs * ASSUMED_UPLOAD_KBPS / 8;
   }
 
+  /** Its result can also change because time has passed. */
   isTooLong(): boolean {
     const { addedMemory } = this.#accumulator;
-    if (addedMemory < this.#nextMeasurement) return false;
+    if (addedMemory < this.#nextCheck) return false;
     if (this.#isAtRisk()) return true;
-    this.#nextMeasurement = addedMemory + this.#maxExcess / 4;
+    this.#nextCheck = addedMemory + this.#maxExcess / 4;
     return false;
   }
 
-  handleAcknowledged(queue: PartitionQueue, memory: number, sentMs: number, nowMs: number): void {
-    this.#acknowledgedMs = nowMs;
+  /** @param durationMs How long the request took, including the throttle time that it has caused. */
+  handleAcknowledged(queue: PartitionQueue, batch: ProducerBatch, durationMs: number): void {
+    const { clock, settings: { lingerMs = 0 } } = this.#accumulator.context;
+    const nowMs = this.#acknowledgedMs = clock.nowMs();
     const { acknowledged, bonus } = this.#getAllowance(queue);
-    const factor = Math.min(this.#bonusMs / Math.max(nowMs - sentMs, 1), MAX_BONUS_FACTOR);
+    const isQuick = durationMs < this.#quickMs;
+    // A broker acknowledges a batch of any size before it throttles the producer for it.
+    const weight = Math.min(this.#periodMs / 2 / Math.max(durationMs, 1), 1);
+    this.#isKeepingUp = isQuick && nowMs - batch.createdMs - lingerMs < 2 * this.#quickMs;
     this.#allowances.set(queue, {
-      acknowledged: acknowledged + memory,
-      bonus: bonus + factor * memory,
+      acknowledged: acknowledged + weight * batch.memory,
+      bonus: isQuick ? bonus + BONUS_FACTOR * batch.memory : 0,
       atMs: nowMs,
     });
   }
@@ -73,14 +83,14 @@ export class Backlog {
     const ageMs = this.#acknowledgedMs - allowance.atMs;
     return {
       acknowledged: allowance.acknowledged * Math.exp(-ageMs / this.#periodMs),
-      bonus: allowance.bonus * Math.exp(-ageMs / this.#bonusMs),
+      bonus: allowance.bonus * Math.exp(-ageMs / this.#quickMs),
       atMs: this.#acknowledgedMs,
     };
   }
 
   #isAtRisk(): boolean {
-    const stuckSinceMs = this.#acknowledgedMs - this.#periodMs / 2;
-    const { activeQueues, lookups } = this.#accumulator;
+    const { activeQueues, lookups, context: { clock } } = this.#accumulator;
+    const stuckSinceMs = this.#isKeepingUp ? clock.nowMs() - 2 * this.#quickMs : -Infinity;
     // A request that has not failed may only be slow.
     const busyLeaderIds = new Set<number>();
     for (const { isInFlight, lastError, leaderId } of activeQueues) {
@@ -99,8 +109,4 @@ export class Backlog {
     }
     return excess >= this.#maxExcess;
   }
-}
-
-function sumMemory(items: readonly { readonly memory: number }[]): number {
-  return items.reduce((sum, { memory }) => sum + memory, 0);
 }

@@ -1,6 +1,9 @@
 import type { Accumulator } from "./accumulator.ts";
 import type { Backlog } from "./backlog.ts";
 
+/** Nothing reports that a partition has been stuck for long enough not to count. */
+const RECHECK_MS = 1_000;
+
 /**
  * Decides when the callers of `ready` and `sendAll` may add a record to the buffer. They wait while
  * it is full, and while `Backlog` finds that it would take too long to empty.
@@ -86,11 +89,12 @@ class CallerQueue {
 
   add(mayContinue: () => boolean, onTurn: () => Promise<void> | void): Promise<void> {
     const accumulator = this.#accumulator;
+    const { clock, tasks } = accumulator.context;
     this.#length++;
     const turn = this.#drained.then(async () => {
       while (!mayContinue()) {
         accumulator.endLinger();
-        await accumulator.context.tasks.waitUntil(mayContinue);
+        await tasks.waitUntil(mayContinue, clock.nowMs() + RECHECK_MS);
       }
       return onTurn();
     });

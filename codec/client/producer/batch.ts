@@ -37,15 +37,17 @@ export class ProducerBatch {
   producer: ProducerFields | undefined;
   /** Whether an attempt that has ended may have written it. */
   mayBeWritten = false;
-  /** Whether that attempt had a larger batch, so that a broker would not recognize this one. */
+  /** Whether it comes from a split. */
+  isPart = false;
+  /** Whether the larger batch may have been written, so that a broker would not recognize this one. */
   isFragment = false;
   /** Whether its records are final, so that it is neither appended to nor merged. */
   isSealed = false;
   attempts = 0;
   /** How many of its first records have failed at their deadline. */
   expiredCount = 0;
-  /** How many of its records the last response has named as invalid. */
-  invalidCount = 0;
+  /** The records that the last response has named as invalid (KIP-467). */
+  invalidIndexes: ReadonlySet<number> | undefined;
   acknowledgement: Acknowledgement | undefined;
   readonly createdMs: number;
   readonly #pool: BufferPool;
@@ -117,17 +119,20 @@ export class ProducerBatch {
   }
 
   /**
-   * Returns two parts that take over its records, and its range of sequence numbers. If an earlier
+   * Returns parts that take over its records, and its range of sequence numbers. If an earlier
    * attempt has written the whole batch, the broker therefore rejects them.
+   *
+   * @param startsPart Returns whether the record at an index above 0 is the first of another part.
    */
-  split(firstCount: number = this.receipts.length / 2): ProducerBatch[] {
+  split(startsPart: (index: number) => boolean): ProducerBatch[] {
     const [plain] = readBatches(this.#builder.build(), { crc: "skip" });
-    const halves = [0, 1].map(() => new ProducerBatch(this.createdMs, this.#pool));
+    const parts: ProducerBatch[] = [];
     const encoder = new TextEncoder();
     const records = readRecords(plain!, { limits: { budget: Infinity, elements: Infinity } });
     for (const [i, { key, value, headers }] of records.entries()) {
+      if (i === 0 || startsPart(i)) parts.push(new ProducerBatch(this.createdMs, this.#pool));
       const receipt = this.receipts[i]!;
-      halves[i < firstCount ? 0 : 1]!.tryAppend(
+      parts.at(-1)!.tryAppend(
         {
           timestamp: receipt.timestamp,
           key,
@@ -138,15 +143,19 @@ export class ProducerBatch {
         Infinity,
       );
     }
-    const [first, second] = halves as [ProducerBatch, ProducerBatch];
-    first.producer = this.producer;
-    second.producer = !first.producer || first.producer.baseSequence < 0
-      ? first.producer
-      : { ...first.producer, baseSequence: first.nextSequence };
-    for (const half of halves) {
-      half.isSealed = true;
-      half.mayBeWritten = half.isFragment = this.mayBeWritten;
+    let { producer } = this;
+    for (const part of parts) {
+      part.producer = producer;
+      if (producer && producer.baseSequence >= 0) {
+        producer = { ...producer, baseSequence: part.nextSequence };
+      }
+      part.isSealed = part.isPart = true;
+      part.mayBeWritten = part.isFragment = this.mayBeWritten;
     }
-    return [first, second];
+    return parts;
   }
+}
+
+export function sumMemory(items: readonly { readonly memory: number }[]): number {
+  return items.reduce((sum, { memory }) => sum + memory, 0);
 }

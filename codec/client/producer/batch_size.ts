@@ -34,9 +34,9 @@ export class BatchSizeLimit {
     return this.#get(LARGE_BATCH_SIZE);
   }
 
-  /** Lowers the limit after the topic has rejected a batch, unless one record was the cause. */
+  /** Adjusts the limit after a rejection. A single record shows only that less than its size fits. */
   handleTooLarge(size: number, recordCount: number): void {
-    this.#topicLimit = recordCount === 1 ? Infinity : Math.min(size >> 1, this.#topicLimit);
+    this.#topicLimit = recordCount === 1 ? size - 1 : Math.min(size >> 1, this.#topicLimit);
   }
 
   #get(defaultSize: number): number {

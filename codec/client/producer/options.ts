@@ -84,7 +84,7 @@ export type ProducerContext = Context<ProducerSettings>;
 export const MAX_IN_FLIGHT_BATCHES = 5;
 
 /** The speed in kbit/s that a producer expects of its link until it has been acknowledged more. */
-export const ASSUMED_KBPS = 128;
+export const ASSUMED_UPLOAD_KBPS = 128;
 
 export const PRODUCER_OPTIONS: OptionTable<ProducerSettings> = /* @__PURE__ */ (() => ({
   ...COMMON_OPTIONS,

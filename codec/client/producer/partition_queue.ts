@@ -15,7 +15,8 @@
 //    succeed, fail with `sent: "maybe"`, or prove to be behind a gap that nothing can fill.
 // 5. A batch that is rejected for its size or content is split, until the records at fault are
 //    alone. That rejection says nothing about earlier attempts: the broker checks for duplicates
-//    only afterwards, and the topic's configuration may have changed.
+//    only afterwards, and the topic's configuration may have changed. The parts are sent one at a
+//    time, because the batches behind a rejected one would all have to be sent again.
 // 6. Batches are merged only before their first attempt.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
@@ -24,7 +25,7 @@ import type { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import { describePartition } from "../cluster/partitions.ts";
 import { type ClientError, hasErrorCode, isTransient } from "../errors/client_error.ts";
 import { addContext } from "../errors/causes.ts";
-import { type Acknowledgement, ProducerBatch } from "./batch.ts";
+import { type Acknowledgement, ProducerBatch, sumMemory } from "./batch.ts";
 import { BatchSizeLimit } from "./batch_size.ts";
 import { MAX_IN_FLIGHT_BATCHES, type ProducerContext } from "./options.ts";
 import type { ProducerEpochs, ProducerId } from "./producer_id.ts";
@@ -130,7 +131,9 @@ export class PartitionQueue {
   /** Keeps expired records from being sent, unless the broker needs them to detect a duplicate. */
   separateExpired(): void {
     const { expiredCount, state, mayBeWritten } = this.#batches[0]!;
-    if (expiredCount > 0 && state === "queued" && !mayBeWritten) this.#split(0, expiredCount);
+    if (expiredCount > 0 && state === "queued" && !mayBeWritten) {
+      this.#split(0, (i) => i === expiredCount);
+    }
   }
 
   /** Returns the batch that the rules allow to be sent next, if any. It ignores the backoff. */
@@ -207,8 +210,7 @@ export class PartitionQueue {
     const memoryBefore = batch.memory;
     const count = batch.merge(following, maxSize);
     const merged = this.#batches.splice(this.#batches.indexOf(batch) + 1, count);
-    this.#owner.usedMemory += merged.reduce((sum, it) => sum - it.memory, batch.memory) -
-      memoryBefore;
+    this.#owner.usedMemory += batch.memory - memoryBefore - sumMemory(merged);
   }
 
   handleSuccess(batch: ProducerBatch, acknowledgement: Acknowledgement, nowMs: number): void {
@@ -227,7 +229,7 @@ export class PartitionQueue {
     batch.mayBeWritten = true;
     batch.release();
     // Without sequence numbers, only one batch at a time keeps the order.
-    const canPipeline = this.#inFlightCount === 0 || nowMs < this.#pipelineUntilMs;
+    const canPipeline = this.#inFlightCount === 0 && !batch.isPart || nowMs < this.#pipelineUntilMs;
     if (canPipeline && this.#owner.epochs.mode !== "plain") {
       this.#pipelineUntilMs = nowMs + MAX_IDLE_MS;
     }
@@ -247,10 +249,11 @@ export class PartitionQueue {
     // The error of a later batch may only be a consequence. It gets its turn as the oldest.
     if (batch !== this.#batches[0]) return void batch.attempts--;
     if (isTooLarge(error)) this.#sizeLimit.handleTooLarge(batch.size, batch.receipts.length);
+    const invalidCount = batch.invalidIndexes?.size ?? 0;
     if (isSequenceError(error)) {
       if (!this.#isAlone) return void batch.attempts--;
       if (!this.#tryNewEpoch(error)) return this.failOldest(error);
-    } else if (isContentError(error) && batch.receipts.length > Math.max(batch.invalidCount, 1)) {
+    } else if (isContentError(error) && batch.receipts.length > Math.max(invalidCount, 1)) {
       return this.#splitRejected();
     } else if (!isTransient(error) || batch.attempts > this.#owner.context.settings.retries) {
       return this.failOldest(error);
@@ -280,16 +283,24 @@ export class PartitionQueue {
     for (let i = this.#batches.length - 1; i > 0; i--) {
       const { state, size, receipts, mayBeWritten } = this.#batches[i]!;
       if (mayBeWritten) continue; // The broker recognizes it only as a whole.
-      if (state === "queued" && size > topicLimit && receipts.length > 1) this.#split(i);
+      if (state === "queued" && size > topicLimit && receipts.length > 1) this.#halve(i);
     }
-    this.#split(0);
+    const { receipts, invalidIndexes = new Set() } = this.#batches[0]!;
+    const isBoundary = (i: number) => i > 0 && invalidIndexes.has(i) !== invalidIndexes.has(i - 1);
+    if (receipts.some((_, i) => isBoundary(i))) this.#split(0, isBoundary);
+    else this.#halve(0);
   }
 
-  #split(index: number, firstCount?: number): void {
-    const batch = this.#batches[index]!;
-    const halves = batch.split(firstCount);
-    this.#batches.splice(index, 1, ...halves);
-    this.#owner.usedMemory += halves[0]!.memory + halves[1]!.memory - batch.memory;
+  #halve(index: number): void {
+    const middle = Math.ceil(this.#batches[index]!.receipts.length / 2);
+    this.#split(index, (i) => i === middle);
+  }
+
+  #split(index: number, startsPart: (index: number) => boolean): void {
+    const [batch, ...following] = this.#batches.splice(index);
+    const parts = batch!.split(startsPart);
+    for (const it of [...parts, ...following]) this.#batches.push(it);
+    this.#owner.usedMemory += sumMemory(parts) - batch!.memory;
   }
 
   /** Rejects the records of the oldest batch whose deadline is not after `expiryMs`. */

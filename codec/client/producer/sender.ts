@@ -14,7 +14,7 @@ import type { Accumulator } from "./accumulator.ts";
 import type { Backlog } from "./backlog.ts";
 import type { Acknowledgement, Compression, ProducerBatch } from "./batch.ts";
 import { SMALL_BATCH_SIZE } from "./batch_size.ts";
-import { ASSUMED_KBPS, type ProducerContext } from "./options.ts";
+import { ASSUMED_UPLOAD_KBPS, type ProducerContext } from "./options.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
 
 /** What a transaction adds to sending. */
@@ -167,7 +167,7 @@ export class Sender {
         isBusy: false,
         requestsInFlight: 0,
         bytesInFlight: 0,
-        link: new LinkCapacity(this.#context.settings.requestTimeoutMs, ASSUMED_KBPS),
+        link: new LinkCapacity(this.#context.settings.requestTimeoutMs, ASSUMED_UPLOAD_KBPS),
         respondedMs: -Infinity,
       };
       this.#brokers.set(nodeId, broker);
@@ -222,7 +222,7 @@ export class Sender {
 
   /** Sends one request to a broker, as soon as its connection can take it, and applies the result. */
   async #send(broker: Broker): Promise<void> {
-    const { client, clock, settings } = this.#context;
+    const { client, clock } = this.#context;
     const { nodeId } = broker;
     const versions = client.machine.findVersionsIfReady(nodeId, clock.nowMs()) ??
       await this.#waitForNode(nodeId);
@@ -235,29 +235,36 @@ export class Sender {
     if (entries.length > 0) {
       const queues = [...this.#accumulator.activeQueues];
       if (queues.some(({ batches }) => batches.some((it) => it.state === "queued"))) this.wake();
-      const { link } = broker;
-      const size = entries.reduce((sum, { batch }) => sum + batch.size, 0);
-      const isOversized = size > link.getMaxBytes(this.#brokers.size);
-      const timeoutMs = isOversized ? link.extendedTimeoutMs : settings.requestTimeoutMs;
-      // The response comes after those of the earlier requests, so it measures their bytes too.
-      const measuredBytes = broker.bytesInFlight += size;
-      const sentMs = clock.nowMs();
-      let response, error;
-      try {
-        const request = this.#createRequest(entries);
-        const api = request.acks === 0 ? Produce : this.policy.produceApi;
-        response = await client.callOnce(api, request, { node: nodeId }, timeoutMs);
-        broker.respondedMs = clock.nowMs();
-        link.handleResponse(measuredBytes, clock.nowMs() - sentMs);
-      } catch (thrown) {
-        error = toClientError(thrown);
-        link.handleFailure(error, clock.nowMs() - sentMs);
-      }
-      broker.bytesInFlight -= size;
-      this.#applyResults(entries, sentMs, response, error);
+      await this.#produce(broker, entries);
     }
     broker.requestsInFlight--;
     this.wake();
+  }
+
+  /** Sends the batches, measures the link with them, and applies the result. */
+  async #produce(broker: Broker, entries: readonly Entry[]): Promise<void> {
+    const { client, clock, settings } = this.#context;
+    const { nodeId, link } = broker;
+    const size = entries.reduce((sum, { batch }) => sum + batch.size, 0);
+    const isOversized = size > link.getMaxBytes(this.#brokers.size);
+    const timeoutMs = isOversized ? link.extendedTimeoutMs : settings.requestTimeoutMs;
+    // The response comes after those of the earlier requests, so it measures their bytes too.
+    const measuredBytes = broker.bytesInFlight += size;
+    const sentMs = clock.nowMs();
+    let response, error;
+    try {
+      const request = this.#createRequest(entries);
+      const api = request.acks === 0 ? Produce : this.policy.produceApi;
+      response = await client.callOnce(api, request, { node: nodeId }, timeoutMs);
+      broker.respondedMs = clock.nowMs();
+    } catch (thrown) {
+      error = toClientError(thrown);
+    }
+    broker.bytesInFlight -= size;
+    const durationMs = clock.nowMs() - sentMs + (response?.throttleTimeMs ?? 0);
+    if (error) link.handleFailure(error, durationMs);
+    else link.handleResponse(measuredBytes, durationMs);
+    this.#applyResults(entries, durationMs, response, error);
   }
 
   /**
@@ -363,7 +370,7 @@ export class Sender {
   /** A request with `acks: 0` can end with neither a response nor an error. */
   #applyResults(
     entries: readonly Entry[],
-    sentMs: number,
+    durationMs: number,
     response?: ProduceResponse,
     error?: ClientError,
   ): void {
@@ -384,7 +391,7 @@ export class Sender {
         context.counters.recordRetries += batch.receipts.length - batch.expiredCount;
       } else {
         queue.handleSuccess(batch, result, nowMs);
-        this.#backlog.handleAcknowledged(queue, batch.memory, sentMs, nowMs);
+        this.#backlog.handleAcknowledged(queue, batch, durationMs);
       }
     }
     if (retriedError) context.emit({ type: "retrying", level: "debug", error: retriedError });
@@ -430,7 +437,7 @@ function readResult(
   const { errorCode, errorMessage, recordErrors } = result;
   if (errorCode === ErrorCode.NONE) return result;
   if (errorCode === ErrorCode.DUPLICATE_SEQUENCE_NUMBER) return NO_OFFSET;
-  batch.invalidCount = recordErrors.length;
+  batch.invalidIndexes = new Set(recordErrors.map(({ batchIndex }) => batchIndex));
   const explanation = recordErrors.length > 1
     ? errorMessage
     : recordErrors[0]?.batchIndexErrorMessage ?? errorMessage;

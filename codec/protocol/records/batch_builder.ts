@@ -83,10 +83,10 @@ export class BatchBuilder {
 
   /** Copies the records of as many other batches as are certain to fit, and returns how many. */
   merge(others: readonly BatchBuilder[], maxSize: number): number {
-    const sumOfSizes = others.reduce((sum, other) => sum + other.#maxMergedSize, this.#size);
+    const sumOfSizes = others.reduce((sum, other) => sum + other.#sizeBound, this.#size);
     let count = 0;
     for (const other of others) {
-      const size = this.#size + other.#maxMergedSize;
+      const size = this.#size + other.#sizeBound;
       if (size > maxSize) break;
       if (size > this.#bytes.length) this.#grow(Math.min(sumOfSizes, maxSize), Infinity);
       this.#copyRecords(other);
@@ -115,7 +115,7 @@ export class BatchBuilder {
   }
 
   /** The most that its records can take in another batch, where their deltas differ. */
-  get #maxMergedSize(): number {
+  get #sizeBound(): number {
     return this.#size + this.#count * MAX_RECORD_OVERHEAD;
   }
 

@@ -1,6 +1,6 @@
 import { describe, expect } from "vitest";
 import type { ConsumerOptions } from "kafka-wire";
-import { ONE_BROKER, range, type Reader, type Scenario, scenario } from "./harness.ts";
+import { ONE_BROKER, P0, P1, range, type Reader, type Scenario, scenario } from "./harness.ts";
 
 const FAR = { latencyMs: 400, kbps: 50_000 };
 const NARROW = { latencyMs: 80, kbps: 256 };
@@ -72,6 +72,27 @@ describe("a consumer that is far from its broker", () => {
     expect(bufferedBytes).toBeLessThan(8 * MIB);
   }, ONE_BROKER);
 
+  scenario("keeps a Fetch short if the broker is near, so that a seek is quick", async (t) => {
+    t.link = { latencyMs: 10, kbps: 50_000 };
+    appendBacklog(t, [500]);
+    const reader = await t.start();
+    await t.sleep(1_500);
+    expect(reader.requests("Fetch").at(-1).maxBytes).toBeLessThan(5 * MIB);
+    reader.consumer.seek(P0, 0n);
+    const count = reader.records.length;
+    await t.until(() => reader.offsets().includes(0, count), 2_000);
+  }, ONE_BROKER);
+
+  scenario("divides the memory among the partitions that are behind and not paused", async (t) => {
+    t.link = FAR;
+    appendBacklog(t, [300, 300, 300, 300]);
+    const reader = await t.start({ fetchMaxBytes: 16 * MIB });
+    await t.until(() => reader.records.length > 0);
+    expect(new Set(listPartitionBytes(reader))).toEqual(new Set([2 * MIB]));
+    reader.consumer.pause([P0, P1]);
+    await t.until(() => listPartitionBytes(reader).includes(4 * MIB));
+  }, { ...ONE_BROKER, ...withPartitions(4) });
+
   scenario("asks for at least fetchMinBytes, which a broker would wait for in vain", async (t) => {
     const reader = await readBacklog(t, appendBacklog(t, [40]), { fetchMinBytes: MIB });
     expect(reader.requests("Fetch")[0].maxBytes).toBe(MIB);
@@ -79,8 +100,8 @@ describe("a consumer that is far from its broker", () => {
 
   scenario("keeps the size of a Fetch while its partitions are idle", async (t) => {
     t.link = FAR;
-    const reader = await t.start({ fetchMaxWaitMs: 8_000 });
     appendBacklog(t, [100]);
+    const reader = await t.start({ fetchMaxWaitMs: 8_000 });
     await t.sleep(30_000);
     expect(reader.requests("Fetch").at(-1).maxBytes).toBeGreaterThan(10 * MIB);
   }, ONE_BROKER);

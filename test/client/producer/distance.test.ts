@@ -1,7 +1,15 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { ProduceServer } from "kafka-wire/messages/produce";
-import { type Options, placeOn, range, type Setup, toOutcome, withProducer } from "./kit.ts";
+import {
+  NO_CREATION,
+  type Options,
+  placeOn,
+  range,
+  type Setup,
+  toOutcome,
+  withProducer,
+} from "./kit.ts";
 
 const FAR = { latencyMs: 400, kbps: 50_000 };
 const NARROW = { latencyMs: 80, kbps: 256 };
@@ -95,6 +103,44 @@ describe("a producer's backlog", () => {
     });
   });
 
+  it("is sent less than three times if a few of its records are invalid", () => {
+    const topics = [{ name: "orders", configs: { "cleanup.policy": "compact" } }];
+    return withProducer({ cluster: { topics } }, async (t) => {
+      t.network.setLink({ latencyMs: 40, kbps: 5_000 });
+      const keys = range(600).map((i) => i % 50 === 25 ? null : "k");
+      const outcomes = (await Promise.all(keys.map((key) => t.send([VALUE], { key })))).flat();
+      expect(outcomes.map((it) => typeof it === "number")).toEqual(keys.map(Boolean));
+      expect(t.producer.metrics().bytesSent).toBeLessThan(3 * 600 * VALUE.length);
+    });
+  });
+
+  it("does not take over a batch that has been sent, when the one before it is resent", () =>
+    withProducer({}, async (t) => {
+      await t.send("a");
+      t.network.held.add("Produce");
+      t.fail("Produce", "REQUEST_TIMED_OUT", { applied: true });
+      const sends = [];
+      for (const value of "bcd") {
+        sends.push(t.send(value));
+        await t.sleep(10);
+      }
+      t.release();
+      expect((await Promise.all(sends)).flat()).toEqual([1, 2, 3]);
+      expect(t.listBatches().filter(({ count }) => count > 1)).toEqual([]);
+    }));
+
+  it("keeps up with a broker that has become slow for requests of any size", () =>
+    withProducer({ cluster: placeOn(1, 1, 1) }, async (t) => {
+      await t.send("a");
+      t.network.setLink({ latencyMs: 6_000 });
+      const latencies = [];
+      for (const i of range(300)) {
+        latencies.push(t.measure(t.send([VALUE], { partition: i % 3 })));
+        await t.sleep(200);
+      }
+      expect(Math.max(...await Promise.all(latencies))).toBeLessThan(30_000);
+    }));
+
   it("gives each partition a large batch, and not the rest of another's request", () =>
     withProducer({ acks: 1, cluster: placeOn(1, 1, 1) }, async (t) => {
       t.network.setLink(FAR);
@@ -154,7 +200,7 @@ describe("a caller that awaits ready", () => {
 
   it("sees no record expire under a quota, which lets the first requests through", () =>
     withProducer({}, async (t) => {
-      const [bytesPerMs, burstMs] = [60, 10_000];
+      const [bytesPerMs, burstMs] = [20, 10_000];
       let paidUntilMs = 0;
       t.leader.on(ProduceServer, (request, context) => {
         const { records } = request.topicData[0]!.partitionData[0]!;
@@ -163,7 +209,7 @@ describe("a caller that awaits ready", () => {
         const throttleTimeMs = Math.max(Math.ceil(paidUntilMs - nowMs - burstMs), 0);
         return { ...context.next(request)!, throttleTimeMs };
       });
-      const sending = sendWhenReady(t, createValues(14));
+      const sending = sendWhenReady(t, createValues(5));
       expect(await t.measure(sending)).toBeGreaterThan(120_000);
       expect(await sending).toEqual([]);
     }));
@@ -207,6 +253,36 @@ describe("a caller that awaits ready", () => {
         expect(waitedMs).toBeLessThan(name.includes("unreachable") ? 10_000 : 1);
       }));
   }
+
+  for (
+    const [topic, name] of [["orders", "partition without a leader"], ["typo", "missing topic"]]
+  ) {
+    it(`waits only briefly behind a large record for a ${name}`, () =>
+      withProducer({ cluster: { ...placeOn(1, 2), ...NO_CREATION } }, async (t) => {
+        await t.send("a", { partition: 0 });
+        t.cluster.stop(2);
+        void t.send([VALUE.repeat(70)], { topic: topic!, partition: 1 });
+        expect(await t.measure(t.producer.ready())).toBeLessThan(5_000);
+      }));
+  }
+
+  it("does not fill the buffer during a fault if the link is narrow", () =>
+    withProducer({ cluster: placeOn(1) }, async (t) => {
+      t.network.setLink(NARROW);
+      const sending = sendWhenReady(t, createValues(8));
+      await t.sleep(20_000);
+      t.cluster.stop(1);
+      await t.sleep(20_000);
+      t.cluster.start(1);
+      expect(await sending).toEqual([]);
+    }));
+
+  it("is not needed with sendAll, which waits in the same way", () =>
+    withProducer({}, async (t) => {
+      t.network.setLink(NARROW);
+      const records = createValues(6).map((value) => ({ topic: "orders", value }));
+      expect(await t.producer.sendAll(records)).toMatchObject({ count: 600 });
+    }));
 
   it("does not wait during a short outage of the whole cluster", () =>
     withProducer({}, async (t) => {

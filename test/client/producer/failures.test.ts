@@ -147,7 +147,10 @@ describe("an idempotent producer", () => {
     const baseSequence = 2 ** 31 - 3;
     batch.producer = { producerId: 1n, producerEpoch: 0, baseSequence, isTransactional: false };
     expect(batch.nextSequence).toBe(2);
-    expect(batch.split().map(({ producer }) => producer!.baseSequence)).toEqual([baseSequence, 0]);
+    expect(batch.split((i) => i === 3).map(({ producer }) => producer!.baseSequence)).toEqual([
+      baseSequence,
+      0,
+    ]);
   });
 
   // https://github.com/confluentinc/librdkafka/issues/3720

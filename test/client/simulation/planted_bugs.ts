@@ -99,8 +99,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "swaps the halves of a batch that is too large",
     file: "producer/partition_queue.ts",
-    correct: "batch.split(firstCount)",
-    wrong: "batch.split(firstCount).reverse()",
+    correct: "batch!.split(startsPart)",
+    wrong: "batch!.split(startsPart).reverse()",
     kinds: ["reordered"],
     isRelevant: isIdempotent,
     focus: { reader: "none", changes: ["changedSizeLimit"] },
@@ -248,8 +248,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "splits a batch only once after the size limit was lowered",
     file: "producer/partition_queue.ts",
-    correct: "Math.max(batch.invalidCount, 1)",
-    wrong: "Math.max(batch.invalidCount, 2)",
+    correct: "Math.max(invalidCount, 1)",
+    wrong: "Math.max(invalidCount, 2)",
     kinds: ["wrongCause"],
     isRelevant: (plan) => has(plan, "changedSizeLimit"),
   },

@@ -79,6 +79,16 @@ describe("BatchBuilder", () => {
     }
   });
 
+  it("allows for the larger deltas that records have after a merge", () => {
+    const [first, second] = [0, Number.MAX_SAFE_INTEGER].map((timestamp) => {
+      const builder = new BatchBuilder(pool);
+      const record = { timestamp, key: null, value: null, headers: [] };
+      for (let i = 0; i < 100; i++) builder.tryAppend(record, Infinity);
+      return builder;
+    });
+    expect(first!.merge([second!], first!.size + second!.size)).toBe(0);
+  });
+
   it("accepts the first record whatever its size, and others only up to the limit", () => {
     const random = new Random(1);
     for (let i = 0; i < 200; i++) {

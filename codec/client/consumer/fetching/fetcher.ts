@@ -6,7 +6,7 @@ import { toClientError } from "../../errors/causes.ts";
 import { ClientError } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
 import type { Delivery } from "../delivery/delivery.ts";
-import type { ConsumerContext } from "../options.ts";
+import { type ConsumerContext, DEFAULT_PARTITION_BYTES } from "../options.ts";
 import type { AssignedPartition } from "../partition.ts";
 import { BufferSpace } from "./buffer_space.ts";
 import { FetchSession } from "./fetch_session.ts";
@@ -23,7 +23,7 @@ const SWEEP_INTERVAL_MS = 1_000;
  * The speed in kbit/s that the first Fetch expects of the link. It is higher than the producer's,
  * because a Fetch that has timed out can be repeated with less.
  */
-const ASSUMED_KBPS = 512;
+const ASSUMED_DOWNLOAD_KBPS = 512;
 
 /** The work for one broker, or with the ID -1, for the partitions that have no leader. */
 interface Broker {
@@ -178,7 +178,7 @@ export class Fetcher {
         nodeId,
         // A reader that stops at the end would only take the place of another client's session.
         session: new FetchSession(nodeId, !until),
-        link: new LinkCapacity(requestTimeoutMs, ASSUMED_KBPS),
+        link: new LinkCapacity(requestTimeoutMs, ASSUMED_DOWNLOAD_KBPS),
         pending: new Set(),
         dueMs: Infinity,
         silentMs: 0,
@@ -231,7 +231,7 @@ export class Fetcher {
 
   /** Updates the session and sends a Fetch, or returns when to consider one again. */
   #maybeFetch(broker: Broker, partitions: AssignedPartition[], nowMs: number): number {
-    const { context: { settings: { fetchMaxWaitMs, fetchMinBytes } }, assignment } = this.#parts;
+    const { context: { settings: { fetchMaxWaitMs } }, assignment } = this.#parts;
     const { nodeId, session, link, pending } = broker;
     const open: AssignedPartition[] = [];
     let hasFull = false;
@@ -261,14 +261,23 @@ export class Fetcher {
     const maxWaitMs = hasFull ? 0 : fetchMaxWaitMs;
     const brokerCount = [...this.#brokers.values()]
       .filter((it) => it.nodeId >= 0 && (it.pending.size > 0 || !it.session.isEmpty)).length;
-    const maxBytes = Math.min(
-      this.#space.getResponseBytes(brokerCount),
-      Math.max(link.getMaxBytes(brokerCount), fetchMinBytes),
-    );
+    const maxBytes = this.#getResponseBytes(link, brokerCount, open.length);
     const dueMs = nowMs + maxWaitMs + (hasBacklog ? link.estimateMs(maxBytes, brokerCount) : 0);
     broker.lastFetchMs = nowMs;
     this.#occupy(broker, dueMs, this.#fetch(broker, open, { maxWaitMs, maxBytes }, nowMs));
     return Infinity;
+  }
+
+  #getResponseBytes(link: LinkCapacity, brokerCount: number, partitionCount: number): number {
+    const { fetchMinBytes, maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } =
+      this.#parts.context.settings;
+    // A seek and the new records of other partitions wait for the response, so it is kept short.
+    const usefulBytes = Math.max(
+      link.efficientBytes,
+      (partitionCount || 1) * maxPartitionFetchBytes,
+    );
+    const linkBytes = Math.min(usefulBytes, link.getMaxBytes(brokerCount));
+    return Math.min(Math.max(linkBytes, fetchMinBytes), this.#space.getResponseBytes(brokerCount));
   }
 
   /** Sends a Fetch and applies its response. Returns for how long the broker throttles the next. */
@@ -286,13 +295,15 @@ export class Fetcher {
     }
     const options = { maxWaitMs, maxBytes, rackId: followers.getRackId(nodeId, sentMs) };
     const request = session.createRequest();
+    const mayWait = context.settings.fetchMinBytes > 1 || !partitions.some((it) => it.isBehind);
+    const waitMs = mayWait ? maxWaitMs : 0;
     // A broker returns a whole batch, even if that exceeds `maxBytes`.
     const timeoutMs = link.extendedTimeoutMs;
     const response = await fetchRecords(context, { node: nodeId }, request, options, timeoutMs)
       .catch(toClientError);
     const nowMs = context.clock.nowMs();
     if (response instanceof ClientError) link.handleFailure(response, nowMs - sentMs, maxWaitMs);
-    else link.handleResponse(countRecordBytes(response), nowMs - sentMs, maxWaitMs);
+    else link.handleResponse(countRecordBytes(response), nowMs - sentMs, waitMs);
     const outcomes = session.handleResponse(response, [...partitions, ...pending], nowMs);
     this.#responses.applyFetch(outcomes, sentMs + maxWaitMs, maxWaitMs);
     this.#space.enforceLimit();
