@@ -8,8 +8,12 @@ import { posix, relative } from "node:path";
 import type { ChunkingContext } from "rolldown";
 
 /** Sources that keep a file of their own, because some entry points need nothing else nearby. */
-const SEPARATE =
-  /^(protocol\/(catalog\/.*|records\/prefixed)|client\/.*(assignors?|\/partitioner))$/;
+const SEPARATE = [
+  /^protocol\/(catalog\/.*|records\/prefixed)$/,
+  /^client\/.*(assignors?|\/partitioner)$/,
+  // The rest of these folders loads all messages, which would slow the start of the CLI.
+  /^(analysis\/(json_numbers|text\/strings|text\/table)|capture\/format|proxy\/options)$/,
+];
 
 /**
  * Returns a function that names the file of a source, or returns null if the bundler may choose.
@@ -46,7 +50,7 @@ function getFileName(id: string): string | null {
   const source = relative("codec", id).replaceAll("\\", "/").replace(/\.ts$/, "");
   if (source.startsWith("protocol/messages/")) return `messages/${posix.basename(source)}`;
   if (/^(\.\.|tools)\//.test(source)) return null;
-  if (SEPARATE.test(source)) return `internal/${source}`;
+  if (SEPARATE.some((it) => it.test(source))) return `internal/${source}`;
   const depth = /^(client|protocol)\//.test(source) ? 2 : 1;
   return `internal/${posix.dirname(source).split("/", depth).join("/")}`;
 }

@@ -4,13 +4,18 @@ import type { Arguments, Option } from "./arguments.ts";
 import type { CliIo } from "./io.ts";
 import type { Output } from "./output.ts";
 
-/** A subcommand of the CLI, with its help text. */
-export interface Command {
+/** A subcommand in the list of commands. */
+export interface CommandEntry {
   readonly name: string;
   /** The positional arguments, as the list of commands shows them. Empty if it accepts none. */
   readonly operands: string;
   /** One line for the list of commands. */
   readonly summary: string;
+  load(): Promise<Command>;
+}
+
+/** A subcommand of the CLI, with its help text. */
+export interface Command {
   /** The usage, what the command does, and examples. The help starts with this. */
   readonly description: string;
   /** The help text that follows the lists of options. */
@@ -22,7 +27,7 @@ export interface Command {
   formatOperandHelp?(operand: string): Promise<string>;
   /**
    * Runs the command and returns its exit status. One that needs the client, a server or the schemas
-   * imports its code here, so that the other commands start without it.
+   * imports its code here, so that its help and its usage errors do not wait for that.
    */
   run(args: Arguments, io: CliIo, output: Output): Promise<number>;
 }

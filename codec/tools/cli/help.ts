@@ -1,6 +1,6 @@
 import { groupBy } from "../../protocol/group_by.ts";
 import { HELP_OPTION, type Option, SHORT_NAMES } from "./arguments.ts";
-import type { Command } from "./command.ts";
+import type { Command, CommandEntry } from "./command.ts";
 
 /** The output of `--version`. A test compares the version with package.json. */
 export const VERSION_TEXT = "kafka-wire 0.1.0 (message schemas from Apache Kafka 4.4.0)";
@@ -8,8 +8,10 @@ export const VERSION_TEXT = "kafka-wire 0.1.0 (message schemas from Apache Kafka
 const HELP_WIDTH = 100;
 
 /** Returns the output of `kafka-wire --help`, given the commands for each task. */
-export function formatOverview(tasks: { readonly [task: string]: readonly Command[] }): string {
-  const formatUsage = ({ name, operands }: Command) => `${name} ${operands}`;
+export function formatOverview(
+  tasks: { readonly [task: string]: readonly CommandEntry[] },
+): string {
+  const formatUsage = ({ name, operands }: CommandEntry) => `${name} ${operands}`;
   const width = Math.max(...Object.values(tasks).flat().map((it) => formatUsage(it).length));
   const sections = Object.entries(tasks).map(([task, commands]) => {
     const entries = commands.map((it) => [formatUsage(it).padEnd(width), it.summary] as const);

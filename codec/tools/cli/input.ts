@@ -1,42 +1,21 @@
-import { Decompress } from "fzstd";
 import { explainEmptyCapture } from "../../analysis/summary/skipped.ts";
 import { Summary } from "../../analysis/summary/summary.ts";
-import { escapeControls } from "../../analysis/text/strings.ts";
 import type { CaptureReading } from "../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../capture/event.ts";
 import { UNRECOGNIZED } from "../../capture/files/capture_format.ts";
 import { formatCount, formatNumber } from "../../capture/format.ts";
 import { isLogFile, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
-import { type ByteSource, readChunks } from "../../protocol/records/byte_source.ts";
-import { findNativeDecompressor } from "../../protocol/records/compression/native.ts";
-import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import { identifyLogFile } from "../../protocol/records/log_file.ts";
-import { createZstdDecompressor } from "../../protocol/records/mod.ts";
 import { DecodeError } from "../../protocol/wire/errors.ts";
-import { BrokenPipeError, CliError } from "./errors.ts";
+import { BrokenPipeError } from "./errors.ts";
+import { describeFile, openFile, readError, readSource } from "./files.ts";
 import type { CliIo, InputFile } from "./io.ts";
 import type { Output } from "./output.ts";
-
-/** The CLI bundles fzstd for the runtimes that have no zstd. */
-export const decompressors = {
-  zstd: findNativeDecompressor("zstd") ??
-    createZstdDecompressor((ondata) => new Decompress(ondata)),
-};
 
 const MAX_WARNINGS_PER_CODE = 10;
 const EVENTS_PER_PROGRESS_CHECK = 1_024;
 /** Ctrl-C also reaches the program that writes to the pipe, which then writes its last packets. */
 const PIPE_DRAIN_MS = 250;
-
-/** Descriptions of system errors, by Node's `code` or Deno's `name`. */
-const SYSTEM_ERRORS: Readonly<Record<string, string>> = {
-  ENOENT: "no such file",
-  ENOTDIR: "no such file",
-  EISDIR: "it is a directory",
-  EACCES: "permission denied",
-  EPERM: "permission denied",
-  NotCapable: "permission denied. Run Deno with --allow-read.",
-};
 
 const UNRECOGNIZED_FORMAT = "unrecognized format. Expected a pcap or pcapng file, a raw Kafka " +
   "byte stream, a hex dump or a log segment.";
@@ -225,58 +204,4 @@ export class Input {
     }
     return readError(this.name, error.problem ?? error.message);
   }
-}
-
-/** Returns the error for a file that cannot be read. */
-export function readError(fileName: string, problem: string): CliError {
-  return new CliError(`Cannot read ${fileName}: ${problem}`);
-}
-
-/** Returns the name of a file for messages. */
-export function describeFile(name: string): string {
-  return name === "-" ? "standard input" : escapeControls(name);
-}
-
-/** Opens a file. This and the functions below throw a `CliError` that names the file. */
-export function openFile(io: CliIo, name: string): Promise<InputFile> {
-  return io.open(name).catch((error) => Promise.reject(systemError(describeFile(name), error)));
-}
-
-/** Yields the contents of a file that is open. */
-export async function* readSource(
-  source: ByteSource,
-  fileName: string,
-): AsyncGenerator<Uint8Array> {
-  try {
-    yield* readChunks(source);
-  } catch (error) {
-    throw systemError(fileName, error);
-  }
-}
-
-/** Opens a file and yields its contents. The name `-` means standard input. */
-export async function* readFile(io: CliIo, name: string): AsyncGenerator<Uint8Array> {
-  yield* readSource((await openFile(io, name)).source, describeFile(name));
-}
-
-/** Reads a whole file, which must be UTF-8 of at most `maxMiB`. */
-export async function readText(io: CliIo, name: string, maxMiB: number): Promise<string> {
-  const chunks: Uint8Array[] = [];
-  let size = 0;
-  for await (const chunk of readFile(io, name)) {
-    if ((size += chunk.length) > maxMiB * 2 ** 20) {
-      throw readError(describeFile(name), `it is larger than ${maxMiB} MiB`);
-    }
-    chunks.push(chunk);
-  }
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(concatBytes(chunks));
-  } catch {
-    throw readError(describeFile(name), "it is not UTF-8");
-  }
-}
-
-function systemError(fileName: string, error: unknown): CliError {
-  const { code = "", name, message } = error as Error & { code?: string };
-  return readError(fileName, SYSTEM_ERRORS[name] ?? SYSTEM_ERRORS[code] ?? message);
 }

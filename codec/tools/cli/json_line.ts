@@ -1,4 +1,4 @@
-import { convertInt64, formatUnixTime } from "../../analysis/ndjson.ts";
+import { convertInt64, formatUnixTime } from "../../analysis/json_numbers.ts";
 import { escapeControls } from "../../analysis/text/strings.ts";
 import { formatMask } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";

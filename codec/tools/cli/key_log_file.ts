@@ -4,7 +4,7 @@ import { containsSecret, KeyLog } from "../../capture/tls/key_log.ts";
 import type { ByteSource } from "../../protocol/records/byte_source.ts";
 import type { Arguments } from "./arguments.ts";
 import { CliError } from "./errors.ts";
-import { describeFile, openFile, readSource } from "./input.ts";
+import { describeFile, openFile, readSource } from "./files.ts";
 import type { CliIo } from "./io.ts";
 
 interface KeyLogFile {

@@ -7,7 +7,9 @@ import { registry } from "../../protocol/catalog/registry.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { identifyLogFile } from "../../protocol/records/log_file.ts";
 import { readSegment, type SegmentEvent } from "../../protocol/records/mod.ts";
-import { decompressors, describeFile, type Input, readError } from "./input.ts";
+import { decompressors } from "./decompressors.ts";
+import { describeFile, readError } from "./files.ts";
+import type { Input } from "./input.ts";
 import type { CliIo } from "./io.ts";
 import type { Output } from "./output.ts";
 

@@ -11,7 +11,7 @@ import { registry } from "../../protocol/catalog/mod.ts";
 import type { Arguments } from "./arguments.ts";
 import { LOG_OPTIONS, parseDetails, parseTimeFormat } from "./command.ts";
 import { chooseRecordDepth, formatMatches } from "./commands/decode.ts";
-import { decompressors } from "./input.ts";
+import { decompressors } from "./decompressors.ts";
 import type { Output } from "./output.ts";
 
 /** A decoder for live connections, and the output that `LOG_OPTIONS` select for its events. */

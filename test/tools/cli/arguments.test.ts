@@ -4,7 +4,7 @@ import { Arguments } from "../../../codec/tools/cli/arguments.ts";
 import { parseBrokerHints } from "../../../codec/tools/cli/command.ts";
 import { consumeCommand } from "../../../codec/tools/cli/commands/consume.ts";
 import { decodeCommand } from "../../../codec/tools/cli/commands/decode.ts";
-import { COMMANDS } from "../../../codec/tools/cli/run.ts";
+import { COMMANDS } from "../../../codec/tools/cli/command_list.ts";
 import manifest from "../../../package.json" with { type: "json" };
 import { runCli, splitLines } from "./run_cli.ts";
 
@@ -109,8 +109,9 @@ describe("CLI help", () => {
     expect(splitLines(out).filter((line) => line.length > 100)).toEqual([]);
   });
 
-  for (const { name, options } of COMMANDS) {
+  for (const { name, load } of COMMANDS) {
     it(`lists every option of ${name} within 100 columns`, async () => {
+      const { options } = await load();
       const { status, out } = await runCli([name, "--help"]);
       expect(status).toBe(0);
       expect((await runCli(["help", name])).out).toBe(out);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { COMMANDS } from "../../../codec/tools/cli/run.ts";
+import { COMMANDS } from "../../../codec/tools/cli/command_list.ts";
 import { type Files, readExample, runCli, splitLines, systemError, utf8 } from "./run_cli.ts";
 
 /** Runs a command that must exit with status 1 and print nothing, and returns its error line. */
@@ -19,7 +19,8 @@ describe("CLI with an unreadable file", () => {
   ];
   for (const [file, problem] of cases) {
     it(`reports "${problem}" from every command`, async () => {
-      for (const { name } of COMMANDS.filter(({ readsFiles }) => readsFiles)) {
+      for (const { name, load } of COMMANDS) {
+        if (!(await load()).readsFiles) continue;
         const isGenerate = name === "generate";
         if (isGenerate && problem === "it is empty") continue; // It reports invalid JSON.
         const args = isGenerate ? [name, "a", "--out", "b"] : [name, "a"];

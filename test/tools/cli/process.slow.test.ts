@@ -3,7 +3,7 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { buildCommand } from "../../../codec/tools/build/modules.ts";
@@ -39,6 +39,17 @@ describe("CLI bundle on Node", () => {
     const { status, stdout, stderr } = node(["decode", EXAMPLE]);
     expect([status, stderr, stdout.split("\n").length]).toEqual([0, "", 59]);
     expect(node(["decode", "-"], readFileSync(EXAMPLE)).stdout).toBe(stdout);
+  });
+  it("starts the everyday commands without loading all messages", () => {
+    const files = new Set([bundle]);
+    for (const name of ["admin", "consume", "produce"]) files.add(`${folder}/cli/run_${name}.mjs`);
+    for (const file of files) {
+      for (const [, path] of readFileSync(file, "utf8").matchAll(/\bfrom ?"(\.[^"]+)"/g)) {
+        files.add(join(dirname(file), path!));
+      }
+    }
+    expect(files).toContain(`${folder}/esm/messages/fetch.js`);
+    expect(files).not.toContain(`${folder}/esm/internal/protocol/catalog/registry.js`);
   });
   it("decompresses batches of all five codecs", () => {
     const { stdout } = node([

@@ -1,4 +1,4 @@
-import { convertInt64 } from "../../../analysis/ndjson.ts";
+import { convertInt64 } from "../../../analysis/json_numbers.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
 import { formatMask } from "../../../capture/format.ts";
 import { secrets } from "../../../protocol/catalog/secrets.ts";

@@ -12,7 +12,7 @@ import { type Arguments, MAX_INT32 } from "../arguments.ts";
 import { readClientOptions } from "../client/options.ts";
 import { Session } from "../client/session.ts";
 import { ExitStatus } from "../errors.ts";
-import { readText } from "../input.ts";
+import { readText } from "../files.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
 import { findApi, formatApiList } from "./apis.ts";

@@ -1,7 +1,7 @@
 // The two formats of `produce` and `consume`. Plain lines have a value and optionally a key. NDJSON
 // has the whole record, with bytes as text if they are UTF-8, and otherwise in a `…Base64` field.
 
-import { convertInt64 } from "../../../analysis/ndjson.ts";
+import { convertInt64 } from "../../../analysis/json_numbers.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
 import type { ConsumerRecord } from "../../../client/consumer/types.ts";
 import type { ProducerRecord, RecordData } from "../../../client/producer/types.ts";

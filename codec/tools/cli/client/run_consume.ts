@@ -4,8 +4,8 @@ import type { Consumer, ConsumerRecord } from "../../../client/consumer/types.ts
 import { canaryAssignor } from "../../../proposals/pods/assignor.ts";
 import { quote } from "../../../protocol/wire/escape.ts";
 import { type Arguments, MAX_INT32 } from "../arguments.ts";
+import { decompressors } from "../decompressors.ts";
 import { BrokenPipeError, CliError, ExitStatus } from "../errors.ts";
-import { decompressors } from "../input.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
 import { runInterruptibly, waitForAbort } from "../signals.ts";

@@ -5,7 +5,7 @@ import type { Producer, ProducerRecord } from "../../../client/producer/types.ts
 import { canaryPartitioner } from "../../../proposals/pods/partitioner.ts";
 import { type Arguments, MAX_INT32 } from "../arguments.ts";
 import { CliError, ExitStatus } from "../errors.ts";
-import { readFile } from "../input.ts";
+import { readFile } from "../files.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
 import { runInterruptibly, waitForAbort } from "../signals.ts";

@@ -2,9 +2,6 @@ import { type Command, CONNECTION_OPTIONS } from "../command.ts";
 
 /** `kafka-wire call` sends one request to a cluster and prints the response. */
 export const callCommand: Command = {
-  name: "call",
-  operands: "API [JSON]",
-  summary: "Send a request to a cluster and print the response as JSON.",
   description: `Usage: kafka-wire call -b HOST:PORT [OPTIONS] API [JSON]
        kafka-wire call API --help
        kafka-wire call --list

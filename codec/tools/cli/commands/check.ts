@@ -2,9 +2,6 @@ import { type Command, CONNECTION_OPTIONS } from "../command.ts";
 
 /** `kafka-wire check` finds out why a client cannot use a cluster. */
 export const checkCommand: Command = {
-  name: "check",
-  operands: "",
-  summary: "Find out why a client cannot connect, produce or consume. Start here.",
   description: `Usage: kafka-wire check -b HOST:PORT [--command-config FILE] [-t TOPIC] [--group ID]
 
 Follows the path that a client takes: DNS, TCP, TLS, the login, every advertised broker, the topics

@@ -2,9 +2,6 @@ import { type Command, CONNECTION_OPTIONS, inSection } from "../command.ts";
 
 /** `kafka-wire consume` prints the records of topics. */
 export const consumeCommand: Command = {
-  name: "consume",
-  operands: "",
-  summary: "Print the records of a topic.",
   description: `Usage: kafka-wire consume -b HOST:PORT -t NAME [OPTIONS]
 
 Prints the value of each new record on a line, until it is interrupted. Records of open and aborted

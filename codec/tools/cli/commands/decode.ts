@@ -24,9 +24,6 @@ const NON_TEXT_FORMATS = ["ndjson", "request-log", "summary"];
 
 /** `kafka-wire decode` prints the events in a capture, byte stream or log. */
 export const decodeCommand: Command = {
-  name: "decode",
-  operands: "FILE",
-  summary: "Print the requests, responses or records in a capture or log file.",
   description: `Usage: kafka-wire decode [OPTIONS] FILE...
        kafka-wire decode [OPTIONS] REQUESTS RESPONSES
 

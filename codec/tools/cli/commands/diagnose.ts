@@ -7,9 +7,6 @@ import { formatJsonLine } from "../json_line.ts";
 
 /** `kafka-wire diagnose` prints what is wrong in a capture. */
 export const diagnoseCommand: Command = {
-  name: "diagnose",
-  operands: "FILE...",
-  summary: "Report what is wrong in a capture, and what to do about it.",
   description: `Usage: kafka-wire diagnose [OPTIONS] FILE...
 
 Looks for brokers that are unreachable, down or slow; consumers that are stuck, fall behind or skip

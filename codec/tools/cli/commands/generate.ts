@@ -2,9 +2,6 @@ import type { Command } from "../command.ts";
 
 /** `kafka-wire generate` writes codecs for an application's own schemas. */
 export const generateCommand: Command = {
-  name: "generate",
-  operands: "FILE...",
-  summary: "Generate TypeScript codecs from your own message schemas.",
   description: `Usage: kafka-wire generate FILE... --out DIR
 
 Writes a TypeScript module for each API or other message that the files define or change, and prints

@@ -2,9 +2,6 @@ import { type Command, QUERY_OPTIONS } from "../command.ts";
 
 /** `kafka-wire groups` lists the groups of a cluster, or the members and the lag of one. */
 export const groupsCommand: Command = {
-  name: "groups",
-  operands: "[GROUP]",
-  summary: "List the consumer groups, or the members and the lag of one.",
   description: `Usage: kafka-wire groups -b HOST:PORT [OPTIONS] [GROUP]
 
 Lists the groups that you may see. With GROUP, it shows the committed offset, the lag and the

@@ -30,9 +30,6 @@ const DEFAULT_CANARY_POD = "canary-broker";
 
 /** `kafka-wire pods` groups brokers by pod, audits canary placement and plans reassignments. */
 export const podsCommand: Command = {
-  name: "pods",
-  operands: "FILE",
-  summary: "Group brokers by pod (KIP-1095), audit their replicas and plan moves.",
   description: `Usage: kafka-wire pods [OPTIONS] FILE
 
 Shows the brokers, racks, leaders and replicas in each pod of a cluster (KIP-1095). With

@@ -2,9 +2,6 @@ import { type Command, CONNECTION_OPTIONS, inSection } from "../command.ts";
 
 /** `kafka-wire produce` writes the lines of standard input to a topic. */
 export const produceCommand: Command = {
-  name: "produce",
-  operands: "",
-  summary: "Write the lines of standard input to a topic.",
   description: `Usage: kafka-wire produce -b HOST:PORT -t NAME [OPTIONS]
 
 Sends each line of standard input as a record, and waits until the brokers have acknowledged them.

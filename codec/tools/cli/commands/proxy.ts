@@ -2,9 +2,6 @@ import { type Command, CONNECTION_OPTIONS, HOST_OPTIONS, LOG_OPTIONS } from "../
 
 /** `kafka-wire proxy` forwards the traffic between any client and a cluster. */
 export const proxyCommand: Command = {
-  name: "proxy",
-  operands: "",
-  summary: "Show, record and redirect the traffic between any client and a cluster.",
   description: `Usage: kafka-wire proxy -b HOST:PORT [OPTIONS]
 
 Forwards the traffic of any Kafka client to a cluster, until it is interrupted. Then it prints what

@@ -8,7 +8,8 @@ import {
 } from "../../../protocol/records/broker_history.ts";
 import type { Command } from "../command.ts";
 import { CliError, ExitStatus } from "../errors.ts";
-import { Input, readError } from "../input.ts";
+import { readError } from "../files.ts";
+import { Input } from "../input.ts";
 import type { CliIo } from "../io.ts";
 import { formatJsonLine } from "../json_line.ts";
 import { expandLogFiles, groupMetadataLogs, readMetadataLog } from "../log_files.ts";
@@ -29,9 +30,6 @@ const FencingChange = { UNFENCE: -1, FENCE: 1 } as const;
 
 /** `kafka-wire registrations` prints the history of each broker in a KRaft metadata log. */
 export const registrationsCommand: Command = {
-  name: "registrations",
-  operands: "LOG...",
-  summary: "Show the history of broker registrations in a KRaft metadata log.",
   description: `Usage: kafka-wire registrations [OPTIONS] LOG...
 
 Shows each broker registration in a KRaft metadata log: its pod, rack, listeners and features, the

@@ -2,9 +2,6 @@ import { type Command, HOST_OPTIONS, inSection, LOG_OPTIONS } from "../command.t
 
 /** `kafka-wire serve` runs a fake cluster. */
 export const serveCommand: Command = {
-  name: "serve",
-  operands: "",
-  summary: "Run an in-memory Kafka cluster for tests and experiments.",
   description: `Usage: kafka-wire serve [OPTIONS]
 
 Runs a fake Kafka cluster until it is interrupted. Any Kafka client can produce to it and consume

@@ -2,9 +2,6 @@ import { type Command, QUERY_OPTIONS } from "../command.ts";
 
 /** `kafka-wire topics` lists the topics of a cluster, or the partitions of one. */
 export const topicsCommand: Command = {
-  name: "topics",
-  operands: "[NAME]",
-  summary: "List the topics, or the leaders and offsets of one.",
   description: `Usage: kafka-wire topics -b HOST:PORT [OPTIONS] [NAME]
 
 Lists the topics that you may see, without Kafka's internal ones. With NAME, it shows the leader,

@@ -2,9 +2,6 @@ import { type Command, CONNECTION_OPTIONS } from "../command.ts";
 
 /** `kafka-wire tunnel` relays WebSockets to brokers, for clients in a browser. */
 export const tunnelCommand: Command = {
-  name: "tunnel",
-  operands: "",
-  summary: "Relay WebSockets to brokers, for clients in a browser.",
   description: `Usage: kafka-wire tunnel --allow-origin URL --allow-broker HOST:PORT [OPTIONS]
 
 Relays ws://127.0.0.1:8080/HOST:PORT to the broker at HOST:PORT, for webSocketDialer. It runs until

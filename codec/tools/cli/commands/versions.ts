@@ -20,9 +20,6 @@ const MAX_ADDRESSES = 3;
 
 /** `kafka-wire versions` reports the API versions that each client in a capture uses. */
 export const versionsCommand: Command = {
-  name: "versions",
-  operands: "FILE",
-  summary: "List the API versions in a capture, and those removed in Kafka 4.",
   description: `Usage: kafka-wire versions [OPTIONS] FILE...
 
 Lists each client in a capture with its software and the API versions it uses. Flags versions that

@@ -8,7 +8,7 @@ import { escapeControls } from "../../../analysis/text/strings.ts";
 import { readSchemas } from "../../schemas.ts";
 import type { Arguments } from "../arguments.ts";
 import { CliError, ExitStatus } from "../errors.ts";
-import { describeFile, readText } from "../input.ts";
+import { describeFile, readText } from "../files.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
 import { createOutputFile } from "../output_file.ts";

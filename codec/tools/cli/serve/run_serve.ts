@@ -7,7 +7,7 @@ import { startObservedCluster } from "../../../testing/network/start_cluster.ts"
 import type { Arguments } from "../arguments.ts";
 import { isLoopback } from "../command.ts";
 import { CliError, describeBug, ExitStatus } from "../errors.ts";
-import { readText } from "../input.ts";
+import { readText } from "../files.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
 import { runInterruptibly, waitForAbort } from "../signals.ts";
