@@ -150,7 +150,9 @@ export class ShareBuffer {
       try {
         // Its records would be missing, and be acknowledged as gaps.
         if (!isBytes(batch.bytes)) throw new TypeError(TRANSFERRED);
-        const records = decompressAndRead(batch, this.#options, RecordBytes);
+        // A response has whole batches, which can be many times what it has acquired.
+        const range = { first: entries[0]!.lock.offset, last: entries.at(-1)!.lock.offset };
+        const records = decompressAndRead(batch, this.#options, RecordBytes, range);
         this.#fill(entries, records instanceof Promise ? await records : records);
       } catch (cause) {
         this.#fail(entries, cause);
@@ -163,7 +165,7 @@ export class ShareBuffer {
 
   /** Gives each entry its record. Other members may have acquired the rest of the batch. */
   #fill(entries: readonly Entry[], records: readonly LogRecord[]): void {
-    // A few records must not keep a large batch in memory.
+    // A few records must not keep the many between them in memory.
     const shouldCopy = 2 * entries.length < records.length;
     let index = 0;
     for (const entry of entries) {

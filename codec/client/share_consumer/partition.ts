@@ -47,8 +47,8 @@ export class SharePartition implements LockOwner {
   readonly topic: string;
   readonly topicId: string;
   readonly partition: number;
-  /** The locks that are not lost, and whose outcome the broker has not confirmed, by offset. */
-  readonly locks: Map<bigint, Lock> = new Map();
+  /** The locks that are not lost, and whose outcome the broker has not confirmed. */
+  readonly locks: Set<Lock> = new Set();
   /** Whether the session should fetch it. Its locks outlast that. */
   isAssigned = true;
   readonly #context: ShareContext;
@@ -84,12 +84,24 @@ export class SharePartition implements LockOwner {
         locks.push(new Lock(this, offset++, deliveryCount, nowMs, expiresMs));
       }
     }
-    const repeated = locks.flatMap(({ offset }) => this.locks.get(offset) ?? []);
+    const repeated = this.#findRepeated(locks);
     // The broker can be the first to notice that a lock has expired.
     this.expire(repeated, nowMs);
     if (repeated[0]) this.lose(repeated, createLossError("the broker has delivered them again"));
-    for (const lock of locks) this.locks.set(lock.offset, lock);
+    for (const lock of locks) this.locks.add(lock);
     return locks;
+  }
+
+  /**
+   * Returns the held locks whose offsets have been acquired again. New offsets are usually above all
+   * of them, so this is faster than a map by offset, which has to hash a bigint for each record.
+   */
+  #findRepeated(acquired: readonly Lock[]): Lock[] {
+    const [first] = acquired;
+    const candidates = [...this.locks].filter(({ offset }) => first && offset >= first.offset);
+    if (candidates.length === 0) return [];
+    const offsets = new Set(acquired.map(({ offset }) => offset));
+    return candidates.filter(({ offset }) => offsets.has(offset));
   }
 
   /** Finds the batch of each lock from `acquire`. A batch that is damaged stops the consumer. */
@@ -127,9 +139,9 @@ export class SharePartition implements LockOwner {
       ranges: toRanges(locks, (lock) => lock.outcome!),
       handleResult: (error) => {
         if (error) return this.lose(locks, error);
-        for (const { offset, outcome } of locks) {
-          const counter = COUNTERS[outcome!];
-          if (this.locks.delete(offset) && counter) this.#context.counters[counter]++;
+        for (const lock of locks) {
+          const counter = COUNTERS[lock.outcome!];
+          if (this.locks.delete(lock) && counter) this.#context.counters[counter]++;
         }
       },
     };
@@ -137,7 +149,7 @@ export class SharePartition implements LockOwner {
 
   /** Returns the renewals that are due. They would make their locks last until `expiresMs`. */
   takeRenewals(expiresMs: number): Acknowledgements {
-    const locks = [...this.locks.values()].filter((it) => it.isOpen && it.renewal === "requested");
+    const locks = [...this.locks].filter((it) => it.isOpen && it.renewal === "requested");
     return {
       ranges: toRanges(locks, () => AcknowledgeType.RENEW),
       handleResult: (error) => {
@@ -167,14 +179,14 @@ export class SharePartition implements LockOwner {
 
   /** Forgets everything that the broker would no longer accept. */
   loseAll(cause: ClientError): void {
-    this.lose([...this.locks.values()], cause);
+    this.lose([...this.locks], cause);
     this.#settled = [];
   }
 
   /** Aborts the signals of these records, and reports them in one event. */
   lose(candidates: readonly Lock[], cause: ClientError): void {
     const held = candidates.filter(({ isLost }) => !isLost);
-    for (const { offset } of held) this.locks.delete(offset);
+    for (const lock of held) this.locks.delete(lock);
     for (const lock of held) if (lock.outcome === AcknowledgeType.GAP) lock.lose(cause);
     const locks = held.filter(({ isLost }) => !isLost);
     if (locks.length === 0) return;
@@ -228,16 +240,14 @@ function toRanges(
   locks: readonly Lock[],
   getType: (lock: Lock) => number,
 ): Range[] {
-  const all = locks.map((lock): Range => (
-    { firstOffset: lock.offset, lastOffset: lock.offset, acknowledgeTypes: [getType(lock)] }
-  )).sort((a, b) => a.firstOffset < b.firstOffset ? -1 : 1);
-  const joined: Range[] = [];
-  for (const range of all) {
-    const last = joined.at(-1);
-    const isAdjacent = last?.lastOffset === range.firstOffset - 1n &&
-      last.acknowledgeTypes[0] === range.acknowledgeTypes[0];
-    if (isAdjacent) last.lastOffset = range.lastOffset;
-    else joined.push(range);
+  const ranges: Range[] = [];
+  for (const lock of [...locks].sort((a, b) => a.offset < b.offset ? -1 : 1)) {
+    const { offset } = lock;
+    const type = getType(lock);
+    const last = ranges.at(-1);
+    const isAdjacent = last?.lastOffset === offset - 1n && last.acknowledgeTypes[0] === type;
+    if (isAdjacent) last.lastOffset = offset;
+    else ranges.push({ firstOffset: offset, lastOffset: offset, acknowledgeTypes: [type] });
   }
-  return joined;
+  return ranges;
 }

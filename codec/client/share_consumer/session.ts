@@ -194,8 +194,8 @@ export class ShareSession {
   checkLocks(nowMs: number): void {
     const { maxPollIntervalMs } = this.#parts.context.settings;
     for (const partition of this.#partitions.values()) {
-      partition.expire(partition.locks.values(), nowMs);
-      for (const lock of partition.locks.values()) {
+      partition.expire(partition.locks, nowMs);
+      for (const lock of partition.locks) {
         const isDue = lock.isOpen && lock.renewal === "none" &&
           nowMs >= lock.expiresMs - this.#lockTimeoutMs / 2 &&
           nowMs < lock.sinceMs + maxPollIntervalMs;
@@ -265,7 +265,7 @@ export class ShareSession {
       }
     }
     for (const partition of this.#partitions.values()) {
-      const unfinished = [...partition.locks.values()].filter((it) => it.isOpen && it.isDelivered);
+      const unfinished = [...partition.locks].filter((it) => it.isOpen && it.isDelivered);
       partition.lose(unfinished, createLossError("the consumer has closed"));
     }
     if (this.#epoch === OPEN_EPOCH) return;

@@ -7,7 +7,7 @@ import { findNativeDecompressor, ZSTD_RUNTIMES } from "./compression/native.ts";
 import { clampOutputLimit, describeOutputLimit } from "./compression/output.ts";
 import { decompressSnappy, detectSnappyFraming } from "./compression/snappy.ts";
 import { checkBatchOptions, type OpenBatchOptions } from "./options.ts";
-import { decodeRecords, type ViewClass } from "./read_records.ts";
+import { decodeRecords, type OffsetRange, type ViewClass } from "./read_records.ts";
 
 const BUILT_IN: { readonly [codec in Codec]?: Decompress } = {
   gzip: decompressGzip,
@@ -52,10 +52,11 @@ export function decompressAndRead(
   batch: Batch,
   options: OpenBatchOptions,
   View?: ViewClass,
+  range?: OffsetRange,
 ): readonly LogRecord[] | Promise<readonly LogRecord[]> {
-  if (batch.codec === "none") return decodeRecords(batch, batch.bytes, options, View);
+  if (batch.codec === "none") return decodeRecords(batch, batch.bytes, options, View, range);
   return decompressBatch(batch, options).then((bytes) =>
-    decodeRecords(batch, bytes, options, View)
+    decodeRecords(batch, bytes, options, View, range)
   );
 }
 

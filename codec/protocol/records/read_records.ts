@@ -35,6 +35,12 @@ const MIN_HEADER_SIZE = 2;
 /** `Uint8Array`, or a subclass. */
 export type ViewClass = new (buffer: ArrayBuffer, offset: number, length: number) => Uint8Array;
 
+/** The offsets from `first` to `last`, inclusive. */
+export interface OffsetRange {
+  readonly first: bigint;
+  readonly last: bigint;
+}
+
 /**
  * Returns the records of an uncompressed batch. Unlike `openBatch`, it is synchronous and does not
  * add the compression codecs to a bundle. Keys and values are views of the batch.
@@ -56,12 +62,14 @@ export function readRecords(
  * Decodes records from `bytes`: the whole batch if uncompressed, or else its decompressed block.
  *
  * @param View The class of the keys and values. Converting them afterwards would double their cost.
+ * @param range The records that are needed. It skips the others, except in a legacy message set.
  */
 export function decodeRecords(
   batch: Batch,
   bytes: Uint8Array,
   options: OpenBatchOptions,
   View: ViewClass = Uint8Array,
+  range?: OffsetRange,
 ): readonly LogRecord[] {
   const { limits = {}, replaceInvalidUtf8 = false } = options;
   const isCompressed = batch.codec !== "none";
@@ -71,7 +79,7 @@ export function decodeRecords(
       return [readMessage(r, 0, batch, View)];
     }
     r.position = isCompressed ? 0 : V2_HEADER_SIZE;
-    return new RecordReader(r, batch, replaceInvalidUtf8, View).readRecords();
+    return new RecordReader(r, batch, replaceInvalidUtf8, View).readRecords(range);
   };
   try {
     return runDecode("Batch", 0, 0, read, bytes, 0, { limits });
@@ -91,8 +99,9 @@ class RecordReader {
   readonly #replaceInvalidUtf8: boolean;
   // Views are the main cost of a record, and `subarray` takes twice as long as using these.
   readonly #View: ViewClass;
-  readonly #buffer: ArrayBuffer;
-  readonly #byteOffset: number;
+  #buffer: ArrayBuffer;
+  /** Where position 0 would be in `#buffer`. It is negative if that is a copy of a later part. */
+  #byteOffset: number;
 
   constructor(r: Reader, batch: Batch, replaceInvalidUtf8: boolean, View: ViewClass) {
     this.#r = r;
@@ -103,7 +112,7 @@ class RecordReader {
     this.#byteOffset = r.view.byteOffset;
   }
 
-  readRecords(): readonly LogRecord[] {
+  readRecords(range: OffsetRange | undefined): readonly LogRecord[] {
     const r = this.#r;
     r.at("records");
     const start = r.position;
@@ -111,9 +120,61 @@ class RecordReader {
     if (count * MIN_RECORD_SIZE > r.end - start) {
       throw createLengthError(r, start, count, "array", MIN_RECORD_SIZE);
     }
-    const records = allocateList<LogRecord>(r, count, RECORD_COST);
-    for (let i = 0; i < count; i++) records[i] = this.#readRecord(i);
+    const { baseOffset, lastOffset } = this.#batch;
+    const isPartial = range && (range.first > baseOffset || range.last < lastOffset);
+    return isPartial ? this.#readRange(range) : this.#readList(0, count);
+  }
+
+  #readList(firstIndex: number, count: number): readonly LogRecord[] {
+    const records = allocateList<LogRecord>(this.#r, count, RECORD_COST);
+    for (let i = 0; i < count; i++) records[i] = this.#readRecord(firstIndex + i);
     return records;
+  }
+
+  /**
+   * Reads the records in a range. A small part of a batch is copied, so that it does not keep the rest
+   * in memory. For a share consumer with batches of 256 KiB, that takes a third less CPU time than
+   * decoding all records and copying the acquired ones.
+   */
+  #readRange({ first, last }: OffsetRange): readonly LogRecord[] {
+    const r = this.#r;
+    const { baseOffset, count } = this.#batch;
+    const [minDelta, maxDelta] = [Number(first - baseOffset), Number(last - baseOffset)];
+    let span: { firstIndex: number; count: number; start: number; end: number } | undefined;
+    for (let i = 0; i < count!; i++) {
+      const start = r.position;
+      const offsetDelta = this.#skipRecord(i);
+      if (offsetDelta < minDelta || offsetDelta > maxDelta) continue;
+      span ??= { firstIndex: i, count: 0, start, end: 0 };
+      span.count = i + 1 - span.firstIndex;
+      span.end = r.position;
+    }
+    if (!span) return EMPTY;
+    if (2 * (span.end - span.start) < r.end) {
+      this.#buffer = new Uint8Array(r.bytes.subarray(span.start, span.end)).buffer;
+      this.#byteOffset = -span.start;
+    }
+    const batchEnd = r.position;
+    r.position = span.start;
+    const records = this.#readList(span.firstIndex, span.count);
+    r.position = batchEnd;
+    return records;
+  }
+
+  /** Moves past a record, and returns its offset delta. */
+  #skipRecord(i: number): number {
+    const r = this.#r;
+    r.down(i);
+    const start = r.position;
+    const length = readVarint(r);
+    const end = r.position + length;
+    r.take(1, "attributes");
+    readVarlong(r);
+    const offsetDelta = readVarint(r);
+    if (end < r.position || end > r.end) throw createLengthError(r, start, length, "record");
+    r.position = end;
+    r.up();
+    return offsetDelta;
   }
 
   #readRecord(i: number): LogRecord {

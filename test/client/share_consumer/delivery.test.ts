@@ -256,7 +256,26 @@ describe("a share consumer", () => {
     const { read, records } = await connect(site);
     read(hang);
     await site.until(() => records.length === 1);
-    expect(records[0]!.value!.buffer.byteLength).toBe(1_000);
+    expect(records[0]!.value!.buffer.byteLength).toBeLessThan(1_100);
+  }, ONE_PARTITION);
+
+  scenario("does not keep a large batch in memory for its first and last record", async (site) => {
+    await configure(site);
+    site.cluster.appendRecords("orders", Array(10).fill({ value: new Uint8Array(1_000) }));
+    site.on(ShareFetchServer, (request, next) => {
+      const response = structuredClone(next(request)!);
+      const fetched = response?.responses[0]?.partitions[0];
+      if (!fetched?.acquiredRecords.length) return response;
+      const acquiredRecords = [0n, 9n].map((offset) => (
+        { firstOffset: offset, lastOffset: offset, deliveryCount: 1 }
+      ));
+      Object.assign(fetched, { acquiredRecords });
+      return response;
+    });
+    const { read, records } = await connect(site);
+    read(hang);
+    await site.until(() => records.length === 1);
+    expect(records[0]!.value!.buffer.byteLength).toBeLessThan(1_100);
   }, ONE_PARTITION);
 
   scenario(

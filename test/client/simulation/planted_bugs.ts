@@ -615,7 +615,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "joins a release to the acceptance before it",
     file: "share_consumer/partition.ts",
-    correct: "last.acknowledgeTypes[0] === range.acknowledgeTypes[0]",
+    correct: "last.acknowledgeTypes[0] === type",
     wrong: "true",
     kinds: ["acceptedEarly"],
     isRelevant: isShare,
@@ -641,7 +641,7 @@ export const BUGS: readonly Bug[] = [
     name: "ignores the error of an acknowledgement",
     file: "share_consumer/partition.ts",
     correct: "this.lose(locks, error)",
-    wrong: "locks.forEach(({ offset }) => this.locks.delete(offset))",
+    wrong: "locks.forEach((lock) => this.locks.delete(lock))",
     kinds: ["unreported"],
     isRelevant: isShare,
     focus: { incidents: ["busyGroup", "sharePartitionError"], isUndisturbed: false },

@@ -1,6 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { DecodeError } from "kafka-wire";
-import { type LogRecord, type OpenBatchOptions, readRecords } from "kafka-wire/records";
+import {
+  encodeBatch,
+  type LogRecord,
+  openBatch,
+  type OpenBatchOptions,
+  readRecords,
+} from "kafka-wire/records";
+import { decompressAndRead } from "../../../codec/protocol/records/open_batch.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import { varint } from "../../support/varint.ts";
 import {
@@ -361,6 +368,49 @@ it("readRecords() consumes every byte or throws, for any short block", () => {
   expect(untyped).toEqual([]);
   expect(recordsIn(1, `1e00${LONGEST}00010100`)[0]!.timestamp)
     .toBe(1_700_000_000_000n + 9_223_372_036_854_775_807n);
+});
+
+describe("reading a range of offsets", () => {
+  const offsets = [10n, 11n, 13n, 14n, 15n, 19n, 20n, 21n];
+  const records = offsets.map((offset, index) => ({
+    offset,
+    timestamp: 1_700_000_000_000n + offset * 1_000n,
+    key: index % 2 ? Uint8Array.of(index) : null,
+    value: new Uint8Array(40 * index).fill(index),
+    headers: [{ key: "index", value: Uint8Array.of(index) }],
+  }));
+
+  for (const codec of ["none", "lz4"] as const) {
+    it(`returns the same records as reading all (${codec})`, async () => {
+      const batch = readSingleBatch(await encodeBatch({ codec, baseOffset: 10n, records }));
+      const all = await openBatch(batch);
+      expect(all.map(({ offset }) => offset)).toEqual(offsets);
+      for (let first = 9n; first <= 22n; first++) {
+        for (let last = first; last <= 22n; last++) {
+          expect(await decompressAndRead(batch, {}, Uint8Array, { first, last }))
+            .toEqual(all.filter(({ offset }) => offset >= first && offset <= last));
+        }
+      }
+    });
+  }
+
+  it("copies a small part of a batch once, and does not copy a large part", async () => {
+    const batch = readSingleBatch(await encodeBatch({ baseOffset: 10n, records }));
+    const small = await decompressAndRead(batch, {}, Uint8Array, { first: 11n, last: 13n });
+    expect(small[0]!.value!.buffer).toBe(small[1]!.value!.buffer);
+    expect(small[0]!.value!.buffer.byteLength).toBeLessThan(200);
+    const large = await decompressAndRead(batch, {}, Uint8Array, { first: 11n, last: 21n });
+    expect(large[0]!.value!.buffer).toBe(batch.bytes.buffer);
+  });
+
+  it("rejects an invalid length of a record that it skips", () => {
+    for (const length of [-2, 0, 2, 1_000]) {
+      const block = `${hexVarint(length)}000000010100` + "0c000002010100";
+      const batch = readSingleBatch(withBlock(twoRecords, 2, block));
+      const read = () => decompressAndRead(batch, {}, Uint8Array, { first: 2n, last: 2n });
+      expect(outcome(read)).toMatchObject({ reason: "corrupt", path: ["records", 0] });
+    }
+  });
 });
 
 function framed(block: Uint8Array): Uint8Array {
