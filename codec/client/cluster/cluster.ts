@@ -206,6 +206,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       ?.nodeId;
   }
 
+  /** @internal Whether the bootstrap connection is still in use, because a node advertises its address. */
+  get hasKeptBootstrap(): boolean {
+    return this.#pool.keptBootstrap !== undefined;
+  }
+
   /** @internal Why the last metadata refresh failed, if it did. */
   get refreshFailure(): RefreshFailure | undefined {
     return this.#updater.failure;
@@ -454,6 +459,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
 
   #handleDisconnect(connection: NodeConnection, event: Disconnected): void {
     const { reason, detail } = event;
+    this.#pool.retireKeptBootstrap();
     this.#wasDropped ||= reason === "PEER_IDLE_CLOSE";
     if (reason === "PEER_IDLE_CLOSE" && detail.code === "NO_RESPONSE") {
       // The other idle connections were probably dropped too. Find out now, not one after another.

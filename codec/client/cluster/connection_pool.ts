@@ -4,6 +4,7 @@ import { createSendCommand } from "../connection/calls.ts";
 import { Connection } from "../connection/connection.ts";
 import type { SendCommand } from "../connection/inputs.ts";
 import { FIRST_VERSION_WITH_IDS } from "../connection/version_negotiator.ts";
+import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import type { RedirectInput, Redirector } from "../redirect/decision.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { MetadataCache, NodeChanges } from "./metadata_cache.ts";
@@ -28,6 +29,8 @@ export class ConnectionPool {
   redirector: Redirector | null;
   /** When the next timer of a connection fires, provided that no connection is unread. */
   deadlineMs: number = Infinity;
+  /** The connection that `endBootstrap` has kept. Only this class changes it. */
+  keptBootstrap: NodeConnection | undefined;
   readonly #engine: ClusterEngine;
   readonly #cache: MetadataCache;
   readonly #health: NodeHealth;
@@ -148,6 +151,7 @@ export class ConnectionPool {
 
   handleReady(connection: NodeConnection): void {
     connection.invalidatedBy = null;
+    if (connection === this.find(connection.nodeId)) this.retireKeptBootstrap();
     const version = connection.versions[ApiKey.ApiVersions]?.max ?? 0;
     this.#canVerifyIdentity ||= version >= FIRST_VERSION_WITH_IDS;
   }
@@ -175,16 +179,34 @@ export class ConnectionPool {
     }
   }
 
-  retireBootstrapConnections(): void {
+  /**
+   * Retires the bootstrap connections, now that `source` has returned the nodes.
+   *
+   * If a node advertises its address, `source` is kept for metadata and for idempotent calls to any
+   * node, until a node's main connection is ready or any connection is lost. It never stands for
+   * that node, because a load balancer may have chosen another. With another address, or with a
+   * redirector, its responses would hide that the client cannot reach the nodes.
+   */
+  endBootstrap(source: NodeConnection): void {
+    const { host, port } = source.advertised;
+    const isKept = source.state === "ready" && this.redirector === null &&
+      this.#cache.nodes.some((node) => node.host === host && node.port === port);
+    this.keptBootstrap = isKept ? source : undefined;
     for (const { id } of this.#cache.bootstrapNodes) {
       const connection = this.find(id);
-      if (connection) this.retire(connection);
+      if (connection && connection !== this.keptBootstrap) this.retire(connection);
     }
+  }
+
+  retireKeptBootstrap(): void {
+    // Nothing is wrong with the connection, so each request in flight gets its full time.
+    if (this.keptBootstrap) this.retire(this.keptBootstrap, MAX_TIMEOUT_MS);
   }
 
   /** Sets the redirector, and retires and returns the connections that it would send elsewhere. */
   applyRedirector(redirector: Redirector | null): NodeConnection[] {
     this.redirector = redirector;
+    this.retireKeptBootstrap();
     const obsolete: NodeConnection[] = [];
     for (const connection of this.#connections.values()) {
       const node = this.#cache.findNode(connection.nodeId);
@@ -198,13 +220,18 @@ export class ConnectionPool {
   }
 
   /** Takes a connection out of use. It finishes its requests in flight and closes. */
-  retire(connection: NodeConnection): void {
+  retire(
+    connection: NodeConnection,
+    timeoutMs: number = this.#engine.settings.requestTimeoutMs,
+  ): void {
+    if (connection === this.keptBootstrap) this.keptBootstrap = undefined;
     connection.isRetired = true;
-    connection.handle({ type: "drain" });
+    connection.handle({ type: "drain", timeoutMs });
   }
 
   /** Closes every connection for a rebootstrap, and rejects responses that are already buffered. */
   invalidateAll(): void {
+    this.keptBootstrap = undefined;
     for (const connection of this.#connections.values()) {
       connection.isRetired = true;
       connection.invalidatedBy = "INVALIDATED";

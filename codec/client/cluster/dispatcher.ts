@@ -163,6 +163,20 @@ export class Dispatcher extends ClusterParts {
         this.#send(call, selected);
       }
     });
+    if (this.pool.keptBootstrap) this.#sendToBootstrap();
+  }
+
+  /**
+   * Sends the calls to any node that would otherwise wait for the first connection. They must be
+   * idempotent, because a rebootstrap ends them if that connection fails.
+   */
+  #sendToBootstrap(): void {
+    for (const call of this.queue.listAwaitingGroup("any")) {
+      if (!call.hasRequest() || !call.command.idempotent) continue;
+      const connection = this.selector.selectBootstrap();
+      if (!connection) return;
+      this.#send(call, connection);
+    }
   }
 
   #sendBacklog(connection: NodeConnection, backlog: Backlog): void {

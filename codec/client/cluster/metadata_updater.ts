@@ -105,6 +105,7 @@ export class MetadataUpdater extends ClusterParts {
     // An idle broker without metadata would otherwise be the least loaded node every time.
     const preferred = nodes.filter(({ id }) => !this.health.withBadMetadata.has(id));
     const selected = this.selector.select(preferred);
+    if (selected === "wait") return this.selector.selectBootstrap() ?? selected;
     const hasOthers = preferred.length < nodes.length;
     return selected === "none" && hasOthers ? this.selector.select(nodes) : selected;
   }
@@ -201,7 +202,7 @@ export class MetadataUpdater extends ClusterParts {
       this.#handleUnusableResponse(connection);
     } else if (isOtherCluster && this.settings.metadataClusterCheckEnable) {
       this.#rejectOtherCluster(connection, id, clusterId);
-    } else this.#apply(update, connection.nodeId);
+    } else this.#apply(update, connection);
   }
 
   #handleUnusableResponse(connection: NodeConnection): void {
@@ -250,7 +251,7 @@ export class MetadataUpdater extends ClusterParts {
     this.#dispatcher.handleReplacedCluster(detail);
   }
 
-  #apply(update: MetadataUpdate, sourceId: number): void {
+  #apply(update: MetadataUpdate, source: NodeConnection): void {
     const { cache } = this;
     const { isFull } = this.schedule.inFlight!;
     const { isBootstrapping: wasBootstrapping, generation } = cache;
@@ -265,17 +266,17 @@ export class MetadataUpdater extends ClusterParts {
     const changes = cache.updateNodes(update);
     this.health.forget(changes.removed);
     this.pool.applyNodeChanges(changes);
-    if (wasBootstrapping) this.pool.retireBootstrapConnections();
+    if (wasBootstrapping) this.pool.endBootstrap(source);
     this.#redirects.checkForCollapses();
 
     const { hasChanged, isStale } = cache.updateTopics(update, isFull);
-    if (isStale) this.health.withBadMetadata.add(sourceId);
+    if (isStale) this.health.withBadMetadata.add(source.nodeId);
     else this.health.withBadMetadata.clear();
     this.schedule.recordSuccess(hasChanged || generation === 0, update.topics);
     if (this.schedule.unchangedResponses >= MAX_UNCHANGED_RESPONSES) {
       // A broker that is cut off from the controller repeats old metadata for ever. This connects to
       // another one without waiting for it, and later refreshes choose between them at random.
-      this.selector.select(cache.nodes.filter(({ id }) => id !== sourceId));
+      this.selector.select(cache.nodes.filter(({ id }) => id !== source.nodeId));
     }
     if (update.isIncomplete) this.schedule.requestRefresh();
     this.queue.rerouteAwaitingMetadata();

@@ -42,6 +42,7 @@ export class NodeSelector {
     let idle: Node | undefined;
     let nextAttemptMs = Infinity;
     let hasBusyNode = false;
+    let hasBusyBootstrap = false;
     for (let i = 0; i < nodes.length && minInFlight > 0; i++) {
       const node = nodes[(start + i) % nodes.length]!;
       const connection = this.#pool.find(node.id);
@@ -60,13 +61,16 @@ export class NodeSelector {
         } else if (isOpen && inFlight < minInFlight) {
           ready = connection;
           minInFlight = inFlight;
-        } else if (state !== "ready" && nowMs < this.#waitLimitMs(node.id)) connecting = node.id;
+        } else if (state === "ready") hasBusyBootstrap ||= node.id < 0;
+        else if (nowMs < this.#waitLimitMs(node.id)) connecting = node.id;
       }
     }
     if (ready) {
       this.#offset = undefined;
       return ready;
     }
+    // A second bootstrap connection would be retired before it is ready.
+    if (hasBusyBootstrap) return "wait";
     if (unconfirmed) unconfirmed.prepareToSend();
     else if (connecting !== undefined) {
       this.#engine.wakeBy("slowConnect", this.#waitLimitMs(connecting));
@@ -76,6 +80,14 @@ export class NodeSelector {
     } else if (nextAttemptMs < Infinity) this.#engine.wakeBy("retry", nextAttemptMs);
     else if (!hasBusyNode && !nodes.every(({ id }) => health.hasRejectedClient(id))) return "none";
     return "wait";
+  }
+
+  /** Returns the bootstrap connection that the pool has kept, if it accepts a request now. */
+  selectBootstrap(): NodeConnection | undefined {
+    const kept = this.#pool.keptBootstrap;
+    if (!kept || this.#health.withBadMetadata.has(kept.nodeId)) return undefined;
+    const { isOpen, probe } = kept.load;
+    return isOpen && probe === "none" ? kept : undefined;
   }
 
   /**

@@ -10,6 +10,7 @@ import {
 import type { ClusterView } from "../cluster/view.ts";
 import { aRoute, aTopicName } from "../cluster/validate_input.ts";
 import type { VersionTable } from "../connection/effects.ts";
+import { ClientError } from "../errors/client_error.ts";
 import { type OptionTable, resolveOptions } from "../machine/options.ts";
 import { type AsyncDisposal, BaseClient, type Client, type Command } from "./client.ts";
 import {
@@ -113,13 +114,20 @@ export async function connectCluster(
     CLUSTER_CLIENT_OPTIONS,
     (_, given) => findBootstrapConflicts(given),
   );
-  return await connectClusterClient(settings, settings.topics);
+  return await connectClusterClient(settings, (client) => {
+    if (settings.topics !== undefined) client.useTopics(settings.topics);
+  });
 }
 
-/** Like `connectCluster`, for the producer and the consumer, which use more of the client. */
+/**
+ * Like `connectCluster`, for the producer and the consumer, which use more of the client.
+ *
+ * @param prepare Runs before the bootstrap connection is ready. The first Metadata request names
+ *   the topics that it sets, and its calls to any node follow that request without waiting.
+ */
 export async function connectClusterClient(
   settings: Omit<ClusterClientSettings, "topics">,
-  topics?: ClusterClientOptions["topics"],
+  prepare?: (client: ClusterClientImpl) => void,
 ): Promise<ClusterClientImpl & AsyncDisposal> {
   checkVersionCaps(settings, "fetch metadata without creating topics", { Metadata: 4 });
   const machine = new Cluster(toMachineOptions(settings, CLUSTER_OPTIONS));
@@ -127,9 +135,12 @@ export async function connectClusterClient(
   const command = { type: "refreshMetadata", id: client.createId() } as const;
   // The first input starts the first attempt, which a redirector can fail at once.
   const connecting = client.connect(command, "cluster");
-  if (topics !== undefined) client.useTopics(topics);
+  prepare?.(client);
   return await connecting;
 }
+
+/** How long `connectAhead` keeps trying. Nothing may ever need the connection. */
+const CONNECT_AHEAD_MS = 5_000;
 
 export class ClusterClientImpl extends BaseClient {
   view(): ClusterView {
@@ -147,6 +158,22 @@ export class ClusterClientImpl extends BaseClient {
     const { nodeId, versions } =
       await (this.start(command, signal) as ReturnType<ClusterClient["ready"]>);
     return { nodeId, versions };
+  }
+
+  /** Starts to open the connection for a route. Only a call that needs it reports a failure. */
+  connectAhead(route: Route): void {
+    this.ready(route, { timeoutMs: CONNECT_AHEAD_MS }).catch(() => {});
+  }
+
+  /**
+   * Starts to connect to any broker, and resolves once an advertised address is known to work. The
+   * response of a bootstrap server at another address does not show that.
+   */
+  async reachBroker(timeoutMs: number): Promise<void> {
+    if (this.machine.hasKeptBootstrap) return this.connectAhead("any");
+    await this.ready("any", { timeoutMs }).catch((error: ClientError) => {
+      throw new ClientError(error.problem, { ...error, action: "reach a broker" });
+    });
   }
 
   async refreshMetadata(options: { readonly signal?: AbortSignal } = {}): Promise<ClusterView> {

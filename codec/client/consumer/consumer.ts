@@ -73,7 +73,7 @@ import {
 import { type Limits, MemoryBudget } from "./shared/memory_budget.ts";
 import { FetchedRecord } from "./shared/record.ts";
 import { Shutdown, type WaitInStage } from "./shared/shutdown.ts";
-import { Subscription } from "./shared/subscription.ts";
+import { prepareConsumer, Subscription } from "./shared/subscription.ts";
 import { traceHandler } from "./shared/tracing.ts";
 import type {
   BatchOptions,
@@ -141,7 +141,7 @@ export async function connectWithLimits(
     const positions = await context.retryConnect(() => Positions.load(context, first));
     const budget = new MemoryBudget(settings.fetchMaxBytes, limits);
     return new ConsumerImpl(context, budget, subscription, positions, first);
-  });
+  }, (client) => prepareConsumer(client, settings));
 }
 
 /** The parts that only a member of a group has. */
@@ -192,6 +192,8 @@ class ConsumerImpl {
       onAdded: (partitions) => {
         if (!this.#group) { for (const partition of partitions) positions.start(partition); }
         applyMetadata(partitions);
+        // The connections open while the committed offsets are fetched.
+        context.cluster.connectAhead(context.cluster.listLeaders(partitions));
       },
       onSettled: () => this.#group?.membership.handleSettled(),
       commit: async () => await this.#group?.committer.flush(),

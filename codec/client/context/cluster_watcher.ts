@@ -1,3 +1,4 @@
+import { groupByLeader, type TopicPartition } from "../cluster/partitions.ts";
 import type { ClusterView } from "../cluster/view.ts";
 import type { ClusterClientImpl } from "../cluster_client/cluster_client.ts";
 import type { MachineEvent } from "../cluster_client/events.ts";
@@ -13,6 +14,11 @@ import type { Wait, Work } from "./status.ts";
 import type { Tasks } from "./tasks.ts";
 
 const MAX_REMEMBERED_FAILURES = 100;
+/**
+ * A client connects to at most this many brokers before it knows which of them it needs. That covers
+ * the most common cluster, and a connection that stays unused closes after `connectionsMaxIdleMs`.
+ */
+const MAX_SPECULATIVE_CONNECTIONS = 3;
 /** The usual reason why a group has no coordinator is that its topic cannot be created. */
 const CHECK_OFFSETS_TOPIC =
   "Check the brokers, and that there are at least offsets.topic.replication.factor of them.";
@@ -46,6 +52,21 @@ export class ClusterWatcher {
   async refreshMetadata(): Promise<void> {
     await this.#client.refreshMetadata();
     this.#updateView([]);
+  }
+
+  /** Returns the IDs of the known leaders of these partitions. */
+  listLeaders(partitions: Iterable<TopicPartition>): number[] {
+    return groupByLeader(this.#view, partitions).map((it) => it.leaderId).filter((id) => id >= 0);
+  }
+
+  /** Starts to connect to brokers that the client is about to need. */
+  connectAhead(nodeIds: readonly number[]): void {
+    for (const node of nodeIds) this.#client.connectAhead({ node });
+  }
+
+  /** Starts to connect to brokers of which the client will need some, unless they are many. */
+  connectSpeculatively(nodeIds: readonly number[]): void {
+    if (nodeIds.length <= MAX_SPECULATIVE_CONNECTIONS) this.connectAhead(nodeIds);
   }
 
   /**

@@ -53,6 +53,8 @@ export class Context<Settings extends ContextSettings> {
   /**
    * Connects to the cluster and passes the context to `start`, which creates the client. Closes the
    * context if that fails or the signal is aborted meanwhile.
+   *
+   * @param prepare Starts what need not wait for the first metadata, as in `connectClusterClient`.
    */
   static async open<
     Settings extends ContextSettings & { readonly groupId?: string | undefined },
@@ -61,9 +63,10 @@ export class Context<Settings extends ContextSettings> {
     kind: ClientKind,
     settings: Settings,
     start: (context: Context<Settings>) => Promise<Client>,
+    prepare?: (client: ClusterClientImpl) => void,
   ): Promise<Client & AsyncDisposal> {
     const { signal } = settings;
-    const context = new Context(settings, await connectClusterClient(settings));
+    const context = new Context(settings, await connectClusterClient(settings, prepare));
     let client: Client | undefined;
     const close = () => void (client ?? context).close().catch(() => {});
     signal?.addEventListener("abort", close);

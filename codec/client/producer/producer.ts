@@ -14,7 +14,10 @@
 // the cluster client turned off.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { InitProducerId } from "../../protocol/messages/init-producer-id.ts";
+import {
+  InitProducerId,
+  type InitProducerIdResponse,
+} from "../../protocol/messages/init-producer-id.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { aFunction, anyValue, required, validateOptions } from "../../protocol/options/validate.ts";
 import { ZSTD_RUNTIMES } from "../../protocol/records/compression/native.ts";
@@ -26,6 +29,7 @@ import { groupBy } from "../../protocol/group_by.ts";
 import { rejectEmptiedBatch } from "../context/delivered_batches.ts";
 import { followDynamicConfig } from "../context/dynamic_config.ts";
 import { addContext, addLastFailure, toClientError } from "../errors/causes.ts";
+import type { ClusterClientImpl } from "../cluster_client/cluster_client.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
 import { type CloseOptions, validateCloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
@@ -64,6 +68,7 @@ import { checkProducerCaps } from "./version_caps.ts";
 const TOPIC_CHECK_INTERVAL_MS = 10_000;
 /** The most that `close` reserves of its time limit to abort a transaction. */
 const MAX_ABORT_MS = 1_000;
+const PRODUCER_ID_REQUEST = { transactionalId: null, transactionTimeoutMs: 0 };
 
 /**
  * Connects a producer to a cluster. By default it is idempotent and waits for all in-sync replicas,
@@ -91,11 +96,25 @@ export async function connectProducer(options: ProducerOptions): Promise<Produce
   );
   checkProducerCaps(settings);
   const compression = selectCompression(settings);
+  const { transactionalId, enableIdempotence, requestTimeoutMs, maxBlockMs } = settings;
+  let firstAttempt: Promise<InitProducerIdResponse> | undefined;
+  const prepare = (client: ClusterClientImpl) => {
+    if (transactionalId !== undefined) {
+      client.connectAhead({ coordinator: "transaction", key: transactionalId });
+    } else if (enableIdempotence) {
+      const timeoutMs = Math.min(requestTimeoutMs, maxBlockMs);
+      firstAttempt = client.callOnce(InitProducerId, PRODUCER_ID_REQUEST, "any", timeoutMs)
+        .catch((error) => Promise.reject(toClientError(error)));
+      // Nothing awaits it if the client cannot connect.
+      firstAttempt.catch(() => {});
+    }
+  };
   return await Context.open("producer", settings, async (context: ProducerContext) => {
-    const producer = new ProducerImpl(context, compression);
+    context.cluster.connectSpeculatively(context.cluster.view.nodes.map(({ nodeId }) => nodeId));
+    const producer = new ProducerImpl(context, compression, firstAttempt);
     await context.retryConnect(() => producer.start());
     return producer;
-  });
+  }, prepare);
 }
 
 function selectCompression(settings: ProducerSettings): Compression | undefined {
@@ -119,14 +138,21 @@ class ProducerImpl {
   #transactions: TransactionManager | undefined;
   /** Why the producer accepts no more records. */
   #failure: ClientError | undefined;
+  /** The InitProducerId call that went with the first Metadata request, until its result is used. */
+  #firstAttempt: Promise<InitProducerIdResponse> | undefined;
 
-  constructor(context: ProducerContext, compression: Compression | undefined) {
+  constructor(
+    context: ProducerContext,
+    compression: Compression | undefined,
+    firstAttempt: Promise<InitProducerIdResponse> | undefined,
+  ) {
     const { acks, enableIdempotence, transactionalId } = context.settings;
     const config = followDynamicConfig(context, {
       role: "producer",
       config: { acks: acks === "all" ? -1 : acks, acksLocked: enableIdempotence },
     });
     this.#context = context;
+    this.#firstAttempt = firstAttempt;
     this.#epochs = new ProducerEpochs(
       transactionalId !== undefined ? "transactional" : enableIdempotence ? "idempotent" : "plain",
     );
@@ -299,13 +325,14 @@ class ProducerImpl {
 
   async #requestProducerId(deadlineMs: number): Promise<void> {
     const context = this.#context;
-    const request = { transactionalId: null, transactionTimeoutMs: 0 };
-    this.#epochs.current = await context.retry(
-      { action: "get a producer ID", route: "any" },
-      async (timeoutMs) =>
-        readProducerId(throwOnError(await context.call(InitProducerId, request, "any", timeoutMs))),
-      deadlineMs,
-    );
+    const work = { action: "get a producer ID", route: "any" } as const;
+    this.#epochs.current = await context.retry(work, async (timeoutMs) => {
+      if (this.#firstAttempt) await context.client.reachBroker(timeoutMs);
+      const attempt = this.#firstAttempt ??
+        context.call(InitProducerId, PRODUCER_ID_REQUEST, "any", timeoutMs);
+      this.#firstAttempt = undefined;
+      return readProducerId(throwOnError(await attempt));
+    }, deadlineMs);
     this.#sender.wake();
   }
 

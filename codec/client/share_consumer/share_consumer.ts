@@ -22,7 +22,7 @@ import {
 import { FetchedRecord } from "../consumer/shared/record.ts";
 import { type Limits, MemoryBudget } from "../consumer/shared/memory_budget.ts";
 import { Shutdown, type WaitInStage } from "../consumer/shared/shutdown.ts";
-import { Subscription } from "../consumer/shared/subscription.ts";
+import { prepareConsumer, Subscription } from "../consumer/shared/subscription.ts";
 import { traceHandler } from "../consumer/shared/tracing.ts";
 import type { BatchOptions, ConsumerRecord, ForEachBatchOptions } from "../consumer/types.ts";
 import { Context } from "../context/context.ts";
@@ -82,7 +82,7 @@ export async function connectWithLimits(
     await context.retryConnect(() => subscription.load());
     const budget = new MemoryBudget(settings.fetchMaxBytes, limits);
     return new ShareConsumerImpl(context, budget, subscription);
-  });
+  }, (client) => prepareConsumer(client, settings));
 }
 
 class ShareConsumerImpl {

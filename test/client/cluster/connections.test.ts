@@ -164,3 +164,48 @@ describe("The allNodesDown event", () => {
     );
   });
 });
+
+describe("A bootstrap connection to an address that a node advertises", () => {
+  const KEPT = "b:-1/main";
+  const start = () => new ClusterHarness({ bootstrapServers: "b1.test:9092" }).start();
+  const slowDown = (h: ClusterHarness) => h.setMode("blackHole", 1, 2, 3);
+  const IDEMPOTENT = { idempotent: true };
+
+  it("serves metadata and idempotent calls to any node while a node is connecting", () => {
+    const h = slowDown(start());
+    const others = [h.call("any"), h.call({ node: 1 }, IDEMPOTENT)];
+    const id = h.call("any", IDEMPOTENT);
+    expect(h.refresh().results.get(id)).toMatchObject({ type: "callCompleted", nodeId: null });
+    expect([h.view.generation, others.filter((id) => h.results.has(id))]).toEqual([2, []]);
+  });
+
+  it("closes once a node's main connection is ready", () => {
+    const h = start();
+    h.finish(h.call(COORDINATOR));
+    expect(h.run(10).states.get(KEPT)).toBe("closed");
+    expect(h.servedBy(h.call("any", IDEMPOTENT))).toBeGreaterThan(0);
+  });
+
+  it("gives a call in flight its whole timeout before it closes", () => {
+    const h = start().hold("ListGroups", 1);
+    const id = h.call("any", { ...IDEMPOTENT, retries: 0, timeoutMs: 100_000 });
+    expect(h.run(90_000).states.get(KEPT)).toBe("draining");
+    expect(h.release(1).run(10).results.get(id)).toMatchObject({ type: "callCompleted" });
+  });
+
+  it("closes when a connection fails, or the redirector changes", () => {
+    const failed = slowDown(start()).setMode("down", 2);
+    failed.call({ node: 2 });
+    expect(failed.run(5).states.get(KEPT)).toBe("closed");
+    const redirected = start().handle({ type: "setRedirector", redirector: () => null });
+    expect(redirected.states.get(KEPT)).toBe("closed");
+  });
+
+  it("is not used after unusable metadata, or once it would need a probe", () => {
+    const stale = slowDown(start()).patchMetadata(() => ({ brokers: [] })).refresh();
+    for (const h of [stale, slowDown(start()).run(20_000)]) {
+      const id = h.call("any", IDEMPOTENT);
+      expect(h.run(1_000).results.has(id)).toBe(false);
+    }
+  });
+});

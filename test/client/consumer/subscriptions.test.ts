@@ -115,12 +115,17 @@ describe("connectConsumer", () => {
     expect(await connecting).toMatchObject({ topic: "refunds", errorCode });
   }, TWO_TOPICS);
 
-  scenario("names the topic and the connection failure if metadata does not arrive", async (t) => {
+  scenario("names the connection failure if metadata does not arrive", async (t) => {
     t.cluster.injectFault({ kind: "close", api: "Metadata", topic: "orders", times: Infinity });
     const connecting = t.connect({ defaultApiTimeoutMs: 5_000 }).catch((error) => error);
     expect(Math.round(await t.measure(connecting) / 1_000)).toBe(5);
-    expect(await connecting)
-      .toMatchObject({ reason: "CALL_TIMEOUT", topic: "orders", lastFailure: "PEER_CLOSED" });
+    expect(await connecting).toMatchObject({ reason: "CALL_TIMEOUT", lastFailure: "PEER_CLOSED" });
+  });
+
+  scenario("names a topic that the metadata leaves out", async (t) => {
+    t.edit(MetadataServer, { topics: [] });
+    await expect(t.connect({ defaultApiTimeoutMs: 5_000 }))
+      .rejects.toMatchObject({ reason: "CALL_TIMEOUT", topic: "orders" });
   });
 });
 

@@ -111,6 +111,7 @@ describe("a timeout of a cluster client", () => {
   it("names the connection failure that keeps metadata from arriving", async () => {
     const site = new Deployment();
     const client = await site.connectCluster();
+    site.kafka.broker(1).disconnect();
     site.kafka.injectFault({ kind: "refuse", times: Infinity });
     const errors = await site.clock.run(Promise.all([
       getError(client.refreshMetadata()),

@@ -51,6 +51,7 @@ describe("a producer's status", () => {
 
   it("names the frozen broker that it has asked for metadata", () =>
     withProducer({ cluster: { brokers: 1 } }, async (t) => {
+      await t.sleep(100); // Until then, it would ask the bootstrap server.
       t.cluster.freeze(1);
       t.send("a");
       expect(await expectStall(t)).toContain("node 1 at broker-1:9092 has not responded");

@@ -1,6 +1,7 @@
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { isFatalLookupError } from "../../cluster/error_codes.ts";
 import { describePartition, type TopicPartition } from "../../cluster/partitions.ts";
+import type { ClusterClientImpl } from "../../cluster_client/cluster_client.ts";
 import type { Context } from "../../context/context.ts";
 import type { ContextSettings } from "../../context/options.ts";
 import type { Wait, Work } from "../../context/status.ts";
@@ -10,14 +11,26 @@ import { ClientError } from "../../errors/client_error.ts";
 import { createResponseError } from "../../errors/response_errors.ts";
 import type { ConsumerSettings } from "../options.ts";
 
-type SubscriberContext = Context<
-  ContextSettings & Pick<ConsumerSettings, "topics" | "partitions" | "until">
->;
+type SubscriberSettings = Pick<ConsumerSettings, "groupId" | "topics" | "partitions" | "until">;
+type SubscriberContext = Context<ContextSettings & SubscriberSettings>;
 
 /** As in the Java consumer, patterns do not match these. */
 const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
 /** A topic that has just been created can take a moment to reach the metadata of every broker. */
 const MISSING_TOPIC_WAIT_MS = 2_000;
+
+/** Requests a consumer's topics and its coordinator together with the first metadata. */
+export function prepareConsumer(client: ClusterClientImpl, settings: SubscriberSettings): void {
+  const { groupId } = settings;
+  // A request for all topics leaves out those that are denied, so the names come first.
+  client.useTopics(listNames(settings));
+  if (groupId !== undefined) client.connectAhead({ coordinator: "group", key: groupId });
+}
+
+function listNames({ topics, partitions = [] }: SubscriberSettings): string[] {
+  const names = topics.filter((topic) => typeof topic === "string");
+  return [...new Set([...names, ...partitions.map(({ topic }) => topic)])];
+}
 
 /** The topics that a consumer reads, and those whose metadata it needs. */
 export class Subscription {
@@ -29,11 +42,9 @@ export class Subscription {
   #missing: ReadonlyMap<string, number> = new Map();
 
   constructor(context: SubscriberContext) {
-    const { topics, partitions = [] } = context.settings;
-    const names = topics.filter((topic) => typeof topic === "string");
     this.#context = context;
-    this.#names = [...new Set([...names, ...partitions.map(({ topic }) => topic)])];
-    this.#patterns = topics.filter((topic) => typeof topic !== "string");
+    this.#names = listNames(context.settings);
+    this.#patterns = context.settings.topics.filter((topic) => typeof topic !== "string");
   }
 
   /** The sorted names. It is the same array as long as they do not change. */
@@ -57,14 +68,14 @@ export class Subscription {
   }
 
   /**
-   * Fetches the first metadata.
+   * Completes the first metadata, and connects to a broker.
    *
-   * @throws {ClientError} If a topic or partition that is listed by name is missing or denied.
+   * @throws {ClientError} If a topic or partition that is listed by name is missing or denied, or
+   *   the client can reach no broker at its advertised address.
    */
   async load(): Promise<void> {
     const context = this.#context;
     const { clock, client, settings } = context;
-    // A request for all topics leaves out those that are denied, so the names come first.
     if (this.#names.length > 0) {
       client.useTopics(this.#names);
       const hasResult = (topic: string) =>
@@ -96,10 +107,28 @@ export class Subscription {
     this.watch([]);
     if (this.#patterns.length > 0) await context.cluster.refreshMetadata();
     this.update();
+    await this.#connect();
+    this.update(); // The metadata may have changed meanwhile.
     if (!settings.until) context.watch(() => this.#listWaiting());
     if (this.#patterns.length === 0 && !settings.until) {
       context.tasks.spawn(() => this.#failIfAllDeleted());
     }
+  }
+
+  /** Waits until a broker can be reached, and starts to connect to the leaders meanwhile. */
+  async #connect(): Promise<void> {
+    const { client, clock, cluster, settings } = this.#context;
+    const startMs = clock.nowMs();
+    // If the leaders came first, metadata would always have to share a connection with long polls.
+    const connecting = client.reachBroker(settings.defaultApiTimeoutMs);
+    const leaders = cluster.listLeaders(this.listPartitions());
+    if (settings.groupId === undefined) cluster.connectAhead(leaders);
+    else cluster.connectSpeculatively(leaders);
+    await connecting.catch((error) => {
+      // After a rebootstrap, the cluster client no longer knows why it could not reach the brokers.
+      const hasNoCause = error.reason === "CALL_TIMEOUT" && !error.lastFailure;
+      throw addLastFailure(error, hasNoCause ? cluster.findConnectionFailure(startMs) : undefined);
+    });
   }
 
   /** While one topic is left the consumer has work, and a deleted one may soon be created again. */

@@ -1,0 +1,202 @@
+import { describe, expect, it } from "vitest";
+import {
+  connectAdmin,
+  connectConsumer,
+  connectProducer,
+  connectShareConsumer,
+  type ConsumerOptions,
+  type ProducerOptions,
+} from "kafka-wire";
+import { FakeCluster, VirtualClock } from "kafka-wire/testing";
+import { FAILURE_MODES, Network } from "../../support/network.ts";
+
+const ROUND_TRIP_MS = 400;
+/** An address that leads to broker 1, and that no broker advertises. */
+const BALANCER = "balancer:9092";
+const RECORD = { topic: "orders", partition: 0, value: "new" };
+const GROUP = { groupId: "g" };
+
+/** A distant cluster. Each broker leads a partition of `orders`, and the last one partition 0. */
+class Site {
+  readonly clock = new VirtualClock();
+  readonly cluster: FakeCluster;
+  readonly network: Network;
+  readonly options;
+
+  constructor(brokers: number, bootstrapServers = "broker-1:9092", seed = 1) {
+    const { clock } = this;
+    const assignments = Array.from({ length: brokers }, (_, partition) => [brokers - partition]);
+    const topics = [{ name: "orders", assignments }, { name: "first", assignments: [[1]] }];
+    this.cluster = new FakeCluster({ brokers, topics, clock });
+    this.cluster.appendRecords("orders", ["old"]);
+    this.network = new Network(this.cluster.brokers, { clock, latencyMs: ROUND_TRIP_MS });
+    this.network.listener(BALANCER).broker = this.cluster.broker(1);
+    this.options = { bootstrapServers, dialer: this.network.dial, clock, seed, onEvent() {} };
+  }
+
+  /** Returns the round trips that connecting and `use` take, and then closes the client. */
+  async count<Client extends { close(): Promise<void> }>(
+    connecting: Promise<Client>,
+    use: (client: Client) => Promise<unknown>,
+  ): Promise<number> {
+    const startMs = this.clock.nowMs();
+    const client = await this.clock.run(connecting);
+    await this.clock.run(use(client));
+    const roundTrips = Math.floor((this.clock.nowMs() - startMs) / ROUND_TRIP_MS);
+    await this.clock.run(client.close());
+    return roundTrips;
+  }
+
+  produce(options: ProducerOptions = {}): Promise<number> {
+    return this.count(connectProducer({ ...this.options, ...options }), (it) => it.send(RECORD));
+  }
+
+  consume(options: ConsumerOptions = {}): Promise<number> {
+    return this.count(connectConsumer({ ...this.options, topics: ["orders"], ...options }), read);
+  }
+}
+
+async function read(consumer: AsyncIterable<unknown>): Promise<void> {
+  for await (const _ of consumer) return;
+}
+
+/** The most round trips if a broker advertises the bootstrap address, and if none does. */
+const CLIENTS: Record<string, [number, number, (site: Site) => Promise<number>]> = {
+  "a producer": [6, 7, (site) => site.produce()],
+  "a producer without idempotence": [6, 7, (site) => site.produce({ enableIdempotence: false })],
+  "a transactional producer, with its commit": [10, 10, (site) => {
+    const connecting = connectProducer({ ...site.options, transactionalId: "t" });
+    return site.count(connecting, (producer) => producer.transaction((it) => it.send(RECORD)));
+  }],
+  "a consumer without a group": [7, 7, (site) => site.consume()],
+  "a member of a classic group": [11, 11, (site) => site.consume(GROUP)],
+  "a member with the consumer protocol": [9, 9, (site) => {
+    return site.consume({ ...GROUP, groupProtocol: "consumer" });
+  }],
+  "a share consumer": [9, 9, async (site) => {
+    const config = { "share.auto.offset.reset": "earliest" };
+    await site.count(connectAdmin(site.options), (it) => it.alterConfigs({ group: "g" }, config));
+    const connecting = connectShareConsumer({ ...site.options, ...GROUP, topics: ["orders"] });
+    return site.count(connecting, read);
+  }],
+  "an admin client": [4, 6, (site) => {
+    return site.count(connectAdmin(site.options), (admin) => admin.listTopics());
+  }],
+};
+
+for (const [size, brokers] of [["one broker", 1], ["three brokers", 3]] as const) {
+  describe(`With ${size}, the first result`, () => {
+    for (const [name, [direct, balanced, run]] of Object.entries(CLIENTS)) {
+      it(`of ${name} takes ${direct} round trips, and ${balanced} through a load balancer`, async () => {
+        for (const seed of [1, 2, 3]) {
+          expect(await run(new Site(brokers, undefined, seed))).toBeLessThanOrEqual(direct);
+          expect(await run(new Site(brokers, BALANCER, seed))).toBeLessThanOrEqual(balanced);
+        }
+      });
+    }
+  });
+}
+
+describe("In a large cluster", () => {
+  it("the requests that go with the first metadata open no second bootstrap connection", async () => {
+    const site = new Site(12, "broker-1:9092,broker-2:9092,broker-3:9092");
+    let socketsAtLookup = Infinity;
+    site.network.onRequest = ({ apiName }) => {
+      if (apiName === "FindCoordinator") socketsAtLookup = site.network.sockets.length;
+    };
+    await site.consume(GROUP);
+    expect(socketsAtLookup).toBe(1);
+  });
+
+  it("a producer connects only to the leader and to one other broker", async () => {
+    const site = new Site(12);
+    expect(await site.produce()).toBeLessThanOrEqual(7);
+    expect(site.network.sockets.length).toBeLessThanOrEqual(3);
+  });
+
+  it("a member connects to the leaders only once it has their partitions", async () => {
+    const site = new Site(12);
+    let socketsAtSync = Infinity;
+    site.network.onRequest = ({ apiName }) => {
+      if (apiName === "SyncGroup") socketsAtSync = site.network.sockets.length;
+    };
+    expect(await site.consume(GROUP)).toBeLessThanOrEqual(12);
+    expect(socketsAtSync).toBe(3);
+  });
+});
+
+describe("A connection that a producer has opened ahead", () => {
+  it("closes when it stays idle, and is not opened again", async () => {
+    const { clock, network, options } = new Site(3);
+    const producer = await clock.run(connectProducer({ ...options, connectionsMaxIdleMs: 20_000 }));
+    await clock.advance(60_000);
+    expect([network.sockets.length, network.listOpenSockets()]).toEqual([4, []]);
+    await clock.run(producer.close());
+  });
+
+  it("holds up no record if its broker cannot be reached", async () => {
+    for (const mode of FAILURE_MODES) {
+      const site = new Site(3);
+      site.network.listener("broker-2:9092").mode = mode;
+      expect(await site.produce()).toBeLessThanOrEqual(6);
+    }
+  });
+});
+
+describe("If a load balancer has the address that broker 1 advertises, and first chooses broker 2", () => {
+  function createSite(): Site {
+    const site = new Site(2);
+    site.cluster.appendRecords("first", ["old"]);
+    site.cluster.setCoordinator("g", 1);
+    const listener = site.network.listener("broker-1:9092");
+    listener.broker = site.cluster.broker(2);
+    site.network.onRequest = () => listener.broker = undefined;
+    return site;
+  }
+
+  const listApis = ({ cluster }: Site, nodeId: number) =>
+    cluster.broker(nodeId).requests.map(({ apiName }) => apiName);
+
+  it("a producer's record goes straight to broker 1", async () => {
+    const site = createSite();
+    const connecting = connectProducer(site.options);
+    expect(await site.count(connecting, (it) => it.send({ ...RECORD, topic: "first" }))).toBe(6);
+    expect(listApis(site, 2)).toContain("InitProducerId");
+    expect(listApis(site, 2)).not.toContain("Produce");
+  });
+
+  it("a consumer joins and fetches only at broker 1", async () => {
+    const site = createSite();
+    expect(await site.consume({ ...GROUP, topics: ["first"] })).toBe(11);
+    expect(listApis(site, 2)).toContain("FindCoordinator");
+    expect(listApis(site, 2).filter((api) => /Group|Fetch|Offset/.test(api))).toEqual([]);
+  });
+});
+
+describe("If only the bootstrap server can be reached, connecting fails for", () => {
+  const limits = { maxBlockMs: 10_000, defaultApiTimeoutMs: 10_000 };
+  const { defaultApiTimeoutMs } = limits;
+  const connectors = {
+    "a producer": (options: ProducerOptions) => connectProducer({ ...options, ...limits }),
+    "a consumer": (options: ConsumerOptions) =>
+      connectConsumer({ ...options, ...GROUP, defaultApiTimeoutMs, topics: ["orders"] }),
+  };
+  const failure = { reason: "CALL_TIMEOUT", lastFailure: "CONNECT_REFUSED" };
+
+  for (const [name, connect] of Object.entries(connectors)) {
+    it(`${name} at another address`, async () => {
+      const { clock, network, options } = new Site(1, BALANCER);
+      network.listener("broker-1:9092").mode = "down";
+      await expect(clock.run<unknown>(connect(options))).rejects.toMatchObject(failure);
+    });
+
+    it(`${name} whose redirect rules apply only to brokers`, async () => {
+      const { clock, options } = new Site(1);
+      const connecting = connect({
+        ...options,
+        redirector: "purpose:bootstrap => keep; * => gone",
+      });
+      await expect(clock.run<unknown>(connecting)).rejects.toMatchObject(failure);
+    });
+  }
+});
