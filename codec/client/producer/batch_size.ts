@@ -2,7 +2,8 @@
 //
 // Records are appended to small batches. Only when one is about to be sent is it known how much the
 // link carries, and how many records have arrived since. So by default, it is then merged with the
-// batches behind it.
+// batches behind it. Merging copies the records, which costs a tenth more CPU time, so a partition that
+// keeps sending large batches on a fast link appends to large ones.
 
 import type { ProducerSettings } from "./options.ts";
 
@@ -14,6 +15,7 @@ const LARGE_BATCH_SIZE = 1_000_000;
 export class BatchSizeLimit {
   readonly #settings: ProducerSettings;
   #topicLimit = Infinity;
+  #isBusy = false;
 
   constructor(settings: ProducerSettings) {
     this.#settings = settings;
@@ -26,12 +28,25 @@ export class BatchSizeLimit {
 
   /** The size at which a batch takes no more records, in bytes before compression. */
   get forAppending(): number {
-    return this.#get(SMALL_BATCH_SIZE);
+    return this.#get(this.#isBusy ? LARGE_BATCH_SIZE : SMALL_BATCH_SIZE);
   }
 
-  /** The size up to which batches are merged. */
-  get forMerging(): number {
-    return this.#get(LARGE_BATCH_SIZE);
+  /**
+   * Returns the size up to which batches are merged.
+   *
+   * @param maxMergedSize What the link allows. It is 0 if batches must not be merged.
+   */
+  getForMerging(maxMergedSize: number): number {
+    return this.#get(Math.max(Math.min(maxMergedSize, LARGE_BATCH_SIZE), SMALL_BATCH_SIZE));
+  }
+
+  handleStart(size: number, maxMergedSize: number): void {
+    this.#isBusy = size > 4 * SMALL_BATCH_SIZE && maxMergedSize >= LARGE_BATCH_SIZE;
+  }
+
+  /** The link may have changed since the last batch. */
+  handleIdle(): void {
+    this.#isBusy = false;
   }
 
   /** Adjusts the limit after a rejection. A single record shows only that less than its size fits. */

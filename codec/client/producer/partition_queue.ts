@@ -112,8 +112,9 @@ export class PartitionQueue {
 
   /** Adds a record to the newest batch or to a new one. Returns whether it started a new one. */
   append(record: SerializedRecord, receipt: Receipt, nowMs: number): boolean {
-    const maxSize = this.#sizeLimit.forAppending;
     const last = this.#batches.at(-1);
+    if (!last && nowMs > this.#progressMs + MAX_IDLE_MS) this.#sizeLimit.handleIdle();
+    const maxSize = this.#sizeLimit.forAppending;
     const memoryBefore = last?.memory ?? 0;
     if (last?.tryAppend(record, receipt, maxSize)) {
       this.#owner.usedMemory += last.memory - memoryBefore;
@@ -156,7 +157,7 @@ export class PartitionQueue {
    * @param maxMergedSize What the request allows. It is 0 if batches must not be merged.
    */
   preview(batch: ProducerBatch, maxMergedSize: number): { size: number; isFull: boolean } {
-    const maxSize = this.#getMaxSize(maxMergedSize);
+    const maxSize = this.#sizeLimit.getForMerging(maxMergedSize);
     const size = this.#listMergeable(batch, maxSize).reduce((sum, it) => sum + it.size, batch.size);
     const isFull = batch.isSealed || size >= maxSize;
     return { size: Math.max(Math.min(size, maxSize), batch.size), isFull };
@@ -164,7 +165,8 @@ export class PartitionQueue {
 
   /** Marks the batch from `peek` as in flight, and assigns its sequence number if it has none. */
   start(batch: ProducerBatch, maxMergedSize: number): void {
-    this.#merge(batch, this.#getMaxSize(maxMergedSize));
+    this.#merge(batch, this.#sizeLimit.getForMerging(maxMergedSize));
+    this.#sizeLimit.handleStart(batch.size, maxMergedSize);
     const { current, mode } = this.#owner.epochs;
     if (this.#producerId !== current && !this.#batches.some(({ mayBeWritten }) => mayBeWritten)) {
       this.#producerId = current;
@@ -185,11 +187,6 @@ export class PartitionQueue {
     batch.state = "inFlight";
     batch.attempts++;
     this.#isAlone = this.#inFlightCount++ === 0;
-  }
-
-  #getMaxSize(maxMergedSize: number): number {
-    const { forAppending, forMerging } = this.#sizeLimit;
-    return Math.max(forAppending, Math.min(forMerging, maxMergedSize));
   }
 
   /** Returns the batches behind this one that it may take over, up to the one that exceeds `maxSize`. */

@@ -1,5 +1,5 @@
 /** Smaller steps cost more, because a growing batch is copied at each. */
-const SIZES: readonly number[] = [256, 1_024, 4_096, 16_384, 65_536, 262_144, 1_048_576];
+const SIZES: readonly number[] = [256, 1_024, 4_096, 16_384, 65_536, 262_144, 1_000_000];
 const MAX_FREE_BYTES = 8 << 20;
 
 /**

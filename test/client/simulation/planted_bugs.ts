@@ -75,8 +75,9 @@ export const BUGS: readonly Bug[] = [
   {
     name: "merges a batch that may be written with those behind it",
     file: "producer/partition_queue.ts",
-    correct: "this.#merge(batch, this.#getMaxSize(maxMergedSize))",
-    wrong: "(batch.isSealed = false, this.#merge(batch, this.#getMaxSize(maxMergedSize)))",
+    correct: "this.#merge(batch, this.#sizeLimit.getForMerging(maxMergedSize))",
+    wrong:
+      "(batch.isSealed = false, this.#merge(batch, this.#sizeLimit.getForMerging(maxMergedSize)))",
     kinds: ["duplicated", "lost"],
     isRelevant: (plan) => isIdempotent(plan) && has(plan, "uncertainWrites"),
   },
