@@ -16,6 +16,8 @@ const MAX_TRANSFER_MS = 5_000;
 const MIN_BYTES = 16_384;
 /** A transfer that lasts this many round trips uses more than 90 % of the link. */
 const EFFICIENT_ROUND_TRIPS = 12;
+/** About what one thread can handle. More in each round trip would only take memory. */
+const MAX_HANDLED_BYTES_PER_MS = 250_000;
 const MAX_TIMEOUT_FACTOR = 4;
 /** A slow request counts for several later ones, because large and small batches can alternate. */
 const DURATION_DECAY = 0.9;
@@ -51,7 +53,9 @@ export class LinkCapacity {
   get efficientBytes(): number {
     if (this.#maxBytes === undefined) return 0;
     const share = Math.min(EFFICIENT_ROUND_TRIPS * this.#shortestMs / this.#targetMs, 1);
-    return Math.floor(this.#maxBytes * share);
+    return Math.floor(
+      Math.min(this.#maxBytes * share, this.#shortestMs * MAX_HANDLED_BYTES_PER_MS),
+    );
   }
 
   /** Returns the limit while the client uses this many brokers. */
