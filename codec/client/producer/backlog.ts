@@ -11,7 +11,8 @@
 //    can wait much longer than the average, and it then has the link to itself.
 // 4. A partition that is stuck does not count, because waiting would not help its records and would
 //    hold up all others. But it does if the others are slow too: the buffer would fill up during each
-//    fault, with more than the link could carry afterwards.
+//    fault, with more than the link could carry afterwards. A single record is then admitted now and
+//    again, whose acknowledgement can show that they have recovered.
 
 import type { Accumulator } from "./accumulator.ts";
 import { type ProducerBatch, sumMemory } from "./batch.ts";
@@ -41,6 +42,7 @@ export class Backlog {
   #acknowledgedMs = -Infinity;
   /** Whether the last batch was acknowledged soon after it was due. */
   #isKeepingUp = false;
+  #probedMs = -Infinity;
   /** The `addedMemory` at which to check again. It would take too long for each record. */
   #nextCheck = 0;
 
@@ -53,10 +55,19 @@ export class Backlog {
 
   /** Its result can also change because time has passed. */
   isTooLong(): boolean {
-    const { addedMemory } = this.#accumulator;
+    const { addedMemory, context: { clock } } = this.#accumulator;
     if (addedMemory < this.#nextCheck) return false;
-    if (this.#isAtRisk()) return true;
-    this.#nextCheck = addedMemory + this.#maxExcess / 4;
+    const nowMs = clock.nowMs();
+    const stuckSinceMs = nowMs - 2 * this.#quickMs;
+    if (!this.#isAtRisk(this.#isKeepingUp ? stuckSinceMs : -Infinity)) {
+      this.#nextCheck = addedMemory + this.#maxExcess / 4;
+      return false;
+    }
+    if (this.#isKeepingUp || this.#probedMs > stuckSinceMs || this.#isAtRisk(stuckSinceMs)) {
+      return true;
+    }
+    this.#probedMs = nowMs;
+    this.#nextCheck = addedMemory + 1;
     return false;
   }
 
@@ -88,9 +99,9 @@ export class Backlog {
     };
   }
 
-  #isAtRisk(): boolean {
-    const { activeQueues, lookups, context: { clock } } = this.#accumulator;
-    const stuckSinceMs = this.#isKeepingUp ? clock.nowMs() - 2 * this.#quickMs : -Infinity;
+  /** Leaves out the partitions and topics that have made no progress since `stuckSinceMs`. */
+  #isAtRisk(stuckSinceMs: number): boolean {
+    const { activeQueues, lookups } = this.#accumulator;
     // A request that has not failed may only be slow.
     const busyLeaderIds = new Set<number>();
     for (const { isInFlight, lastError, leaderId } of activeQueues) {

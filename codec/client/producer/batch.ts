@@ -37,10 +37,10 @@ export class ProducerBatch {
   producer: ProducerFields | undefined;
   /** Whether an attempt that has ended may have written it. */
   mayBeWritten = false;
-  /** Whether it comes from a split. */
-  isPart = false;
-  /** Whether the larger batch may have been written, so that a broker would not recognize this one. */
+  /** Whether that attempt had a larger batch, so that a broker would not recognize this one. */
   isFragment = false;
+  /** Whether it comes from a batch with invalid records, so that the next one may be rejected. */
+  isNearInvalid = false;
   /** Whether its records are final, so that it is neither appended to nor merged. */
   isSealed = false;
   attempts = 0;
@@ -149,7 +149,7 @@ export class ProducerBatch {
       if (producer && producer.baseSequence >= 0) {
         producer = { ...producer, baseSequence: part.nextSequence };
       }
-      part.isSealed = part.isPart = true;
+      part.isSealed = true;
       part.mayBeWritten = part.isFragment = this.mayBeWritten;
     }
     return parts;

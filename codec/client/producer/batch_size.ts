@@ -15,7 +15,7 @@ const LARGE_BATCH_SIZE = 1_000_000;
 export class BatchSizeLimit {
   readonly #settings: ProducerSettings;
   #topicLimit = Infinity;
-  #isBusy = false;
+  #appendsLarge = false;
 
   constructor(settings: ProducerSettings) {
     this.#settings = settings;
@@ -28,7 +28,7 @@ export class BatchSizeLimit {
 
   /** The size at which a batch takes no more records, in bytes before compression. */
   get forAppending(): number {
-    return this.#get(this.#isBusy ? LARGE_BATCH_SIZE : SMALL_BATCH_SIZE);
+    return this.#get(this.#appendsLarge ? LARGE_BATCH_SIZE : SMALL_BATCH_SIZE);
   }
 
   /**
@@ -41,12 +41,12 @@ export class BatchSizeLimit {
   }
 
   handleStart(size: number, maxMergedSize: number): void {
-    this.#isBusy = size > 4 * SMALL_BATCH_SIZE && maxMergedSize >= LARGE_BATCH_SIZE;
+    this.#appendsLarge = size > 4 * SMALL_BATCH_SIZE && maxMergedSize >= LARGE_BATCH_SIZE;
   }
 
   /** The link may have changed since the last batch. */
   handleIdle(): void {
-    this.#isBusy = false;
+    this.#appendsLarge = false;
   }
 
   /** Adjusts the limit after a rejection. A single record shows only that less than its size fits. */

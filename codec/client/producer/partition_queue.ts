@@ -15,8 +15,8 @@
 //    succeed, fail with `sent: "maybe"`, or prove to be behind a gap that nothing can fill.
 // 5. A batch that is rejected for its size or content is split, until the records at fault are
 //    alone. That rejection says nothing about earlier attempts: the broker checks for duplicates
-//    only afterwards, and the topic's configuration may have changed. The parts are sent one at a
-//    time, because the batches behind a rejected one would all have to be sent again.
+//    only afterwards, and the topic's configuration may have changed. After invalid records the
+//    parts are sent one at a time, because all batches behind a rejected one have to be sent again.
 // 6. Batches are merged only before their first attempt.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
@@ -226,7 +226,8 @@ export class PartitionQueue {
     batch.mayBeWritten = true;
     batch.release();
     // Without sequence numbers, only one batch at a time keeps the order.
-    const canPipeline = this.#inFlightCount === 0 && !batch.isPart || nowMs < this.#pipelineUntilMs;
+    const canPipeline = this.#inFlightCount === 0 && !batch.isNearInvalid ||
+      nowMs < this.#pipelineUntilMs;
     if (canPipeline && this.#owner.epochs.mode !== "plain") {
       this.#pipelineUntilMs = nowMs + MAX_IDLE_MS;
     }
@@ -251,7 +252,7 @@ export class PartitionQueue {
       if (!this.#isAlone) return void batch.attempts--;
       if (!this.#tryNewEpoch(error)) return this.failOldest(error);
     } else if (isContentError(error) && batch.receipts.length > Math.max(invalidCount, 1)) {
-      return this.#splitRejected();
+      return this.#splitRejected(error);
     } else if (!isTransient(error) || batch.attempts > this.#owner.context.settings.retries) {
       return this.failOldest(error);
     }
@@ -275,7 +276,7 @@ export class PartitionQueue {
   }
 
   /** Splits the oldest batch, and the queued ones that the topic would reject in the same way. */
-  #splitRejected(): void {
+  #splitRejected(error: ClientError): void {
     const { topicLimit } = this.#sizeLimit;
     for (let i = this.#batches.length - 1; i > 0; i--) {
       const { state, size, receipts, mayBeWritten } = this.#batches[i]!;
@@ -284,20 +285,23 @@ export class PartitionQueue {
     }
     const { receipts, invalidIndexes = new Set() } = this.#batches[0]!;
     const isBoundary = (i: number) => i > 0 && invalidIndexes.has(i) !== invalidIndexes.has(i - 1);
-    if (receipts.some((_, i) => isBoundary(i))) this.#split(0, isBoundary);
-    else this.#halve(0);
+    const parts = receipts.some((_, i) => isBoundary(i))
+      ? this.#split(0, isBoundary)
+      : this.#halve(0);
+    for (const part of parts) part.isNearInvalid = !isTooLarge(error);
   }
 
-  #halve(index: number): void {
+  #halve(index: number): ProducerBatch[] {
     const middle = Math.ceil(this.#batches[index]!.receipts.length / 2);
-    this.#split(index, (i) => i === middle);
+    return this.#split(index, (i) => i === middle);
   }
 
-  #split(index: number, startsPart: (index: number) => boolean): void {
+  #split(index: number, startsPart: (index: number) => boolean): ProducerBatch[] {
     const [batch, ...following] = this.#batches.splice(index);
     const parts = batch!.split(startsPart);
     for (const it of [...parts, ...following]) this.#batches.push(it);
     this.#owner.usedMemory += sumMemory(parts) - batch!.memory;
+    return parts;
   }
 
   /** Rejects the records of the oldest batch whose deadline is not after `expiryMs`. */

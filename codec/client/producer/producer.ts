@@ -328,8 +328,11 @@ class ProducerImpl {
     const work = { action: "get a producer ID", route: "any" } as const;
     this.#epochs.current = await context.retry(work, async (timeoutMs) => {
       if (this.#firstAttempt) await context.client.reachBroker(timeoutMs);
-      const attempt = this.#firstAttempt ??
-        context.call(InitProducerId, PRODUCER_ID_REQUEST, "any", timeoutMs);
+      const call = () => context.call(InitProducerId, PRODUCER_ID_REQUEST, "any", timeoutMs);
+      // The first attempt may have used up its time while the client was connecting.
+      const attempt = this.#firstAttempt?.catch((error) =>
+        error.sent === "no" ? call() : Promise.reject(error)
+      ) ?? call();
       this.#firstAttempt = undefined;
       return readProducerId(throwOnError(await attempt));
     }, deadlineMs);

@@ -200,3 +200,14 @@ describe("If only the bootstrap server can be reached, connecting fails for", ()
     });
   }
 });
+
+describe("A producer that takes longer than maxBlockMs to reach the bootstrap server", () => {
+  it("still has that time to get its producer ID", async () => {
+    const { clock, network, options } = new Site(1, BALANCER);
+    network.setLink({ latencyMs: 10 });
+    network.listener(BALANCER).latencyMs = 200;
+    const producer = await clock.run(connectProducer({ ...options, maxBlockMs: 100 }));
+    expect(producer.status().state).toBe("running");
+    await clock.run(producer.close());
+  });
+});

@@ -103,6 +103,16 @@ describe("a producer's backlog", () => {
     });
   });
 
+  it("is still pipelined after it was split for the limit of its topic", () => {
+    const topics = [{ name: "orders", configs: { "max.message.bytes": "100000" } }];
+    return withProducer({ cluster: { topics } }, async (t) => {
+      t.network.setLink({ latencyMs: 50 });
+      await t.send(createValues(0.07));
+      await t.send(createValues(0.09));
+      expect(await t.measure(t.send(createValues(6)))).toBeLessThan(60 * 50);
+    });
+  });
+
   it("is sent less than three times if a few of its records are invalid", () => {
     const topics = [{ name: "orders", configs: { "cleanup.policy": "compact" } }];
     return withProducer({ cluster: { topics } }, async (t) => {
@@ -265,6 +275,17 @@ describe("a caller that awaits ready", () => {
         expect(await t.measure(t.producer.ready())).toBeLessThan(5_000);
       }));
   }
+
+  it("continues after a slowdown, while another partition has no leader", () =>
+    withProducer({ cluster: placeOn(1, 2) }, async (t) => {
+      await t.send("a", { partition: 0 });
+      t.cluster.stop(2);
+      void t.send(createValues(1), { partition: 1 });
+      await t.sleep(5_000);
+      t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 4_000 });
+      await t.send("b", { partition: 0 });
+      expect(await t.measure(sendWhenReady(t, createValues(1)))).toBeLessThan(5_000);
+    }));
 
   it("does not fill the buffer during a fault if the link is narrow", () =>
     withProducer({ cluster: placeOn(1) }, async (t) => {

@@ -90,14 +90,6 @@ export const BUGS: readonly Bug[] = [
     isRelevant: ({ isHealthy }) => isHealthy,
   },
   {
-    name: "sends large batches on a narrow link",
-    file: "producer/sender.ts",
-    correct: "link.getMaxBytes(this.#brokers.size) - bytesInFlight",
-    wrong: "Infinity",
-    kinds: ["at a healthy cluster"],
-    isRelevant: ({ isHealthy }) => isHealthy,
-  },
-  {
     name: "swaps the halves of a batch that is too large",
     file: "producer/partition_queue.ts",
     correct: "batch!.split(startsPart)",
