@@ -1,22 +1,23 @@
 // Runs in which the clients are far from the cluster, and a producer starts with a backlog.
 
-import type { ProducerOptions } from "../../../mod.ts";
 import { INPUT, type World } from "./world.ts";
 import { supervise, Writer } from "./workloads.ts";
 
 export const NARROW_KBPS = 256;
-/** On the narrow link it takes about twice the delivery timeout. */
-const BACKLOG_BYTES = 2_000_000;
-const OPTIONS: ProducerOptions = { deliveryTimeoutMs: 30_000, requestTimeoutMs: 10_000 };
+/** On the narrow link, the backlog takes longer than the delivery timeout. */
+const FAULTY = { bytes: 2_000_000, deliveryTimeoutMs: 30_000, requestTimeoutMs: 10_000 };
+/** A shorter request timeout than the default can expire when several brokers share that link. */
+const HEALTHY = { bytes: 3_000_000, deliveryTimeoutMs: 60_000, requestTimeoutMs: 30_000 };
 
 /** Writes large records as fast as `ready` allows. If nothing is wrong with the cluster, none may fail. */
 export function sendBacklog(world: World, isHealthy: boolean): Promise<void> {
   const { random } = world;
   const acks = world.choose("backlogAcks", ["all", 1] as const);
-  let remainingBytes = BACKLOG_BYTES;
+  const { bytes, ...timeouts } = isHealthy ? HEALTHY : FAULTY;
+  let remainingBytes = bytes;
   return supervise(world, "producer", async (process) => {
     const writer = await Writer.create(world, process, {
-      ...OPTIONS,
+      ...timeouts,
       acks,
       enableIdempotence: acks === "all",
       maxBlockMs: 60_000,

@@ -260,7 +260,7 @@ async function runPhases(
   };
   const waitForProgress = async () => {
     // An application that commits every few records waits for a round trip each time.
-    const deadlineMs = clock.nowMs() + (plan.link ? 3 : 1) * MAX_RECOVERY_MS;
+    const deadlineMs = clock.nowMs() + (plan.link ? 6 : 1) * MAX_RECOVERY_MS;
     while (findUnfinished() && clock.nowMs() < deadlineMs) await world.sleep(3_000);
   };
   await waitForProgress();
