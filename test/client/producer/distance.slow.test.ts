@@ -30,7 +30,8 @@ for (const [name, link] of Object.entries(LINKS)) {
           await producer.close();
           expect(producer.metrics())
             .toMatchObject({ recordsSent: COUNT, recordErrors: 0, recordRetries: 0 });
-          expect(maxBufferedBytes).toBeLessThan(32 << 20);
+          // The record that fills the buffer is still accepted.
+          expect(maxBufferedBytes).toBeLessThan((32 << 20) + 1_500);
 
           const nextOffsets = Array<number>(partitions).fill(0);
           for await (const { partition, offset } of await t.connectConsumer({ until: "end" })) {

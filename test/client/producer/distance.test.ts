@@ -136,7 +136,7 @@ describe("a producer's backlog", () => {
       }
       t.release();
       expect((await Promise.all(sends)).flat()).toEqual([1, 2, 3]);
-      expect(t.listBatches().filter(({ count }) => count > 1)).toEqual([]);
+      expect(t.listBatches().filter(({ count }) => count !== 1)).toEqual([]);
     }));
 
   it("keeps up with a broker that has become slow for requests of any size", () =>

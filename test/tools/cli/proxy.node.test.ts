@@ -103,10 +103,11 @@ describe("kafka-wire proxy", () => {
     expect(await read("decode")).toContain(`→ ${kafka.bootstrapServers}  opened`);
     await stop();
 
-    const dropIds = (text: string) => text.replace(/^ *\d+ /gm, "");
+    // The total duration is real time, which the proxy and the file can round differently.
+    const normalize = (text: string) => text.replace(/^ *\d+ | over [\d.]+ s/gm, "");
     expect(decoded).toMatch(/SaslAuthenticate .*«17 bytes».*Produce .*orders-0/s);
-    expect(dropIds(printed.out)).toBe(
-      `${bootstrapServers}\n${dropIds(decoded)}\n${await read("diagnose")}`,
+    expect(normalize(printed.out)).toBe(
+      `${bootstrapServers}\n${normalize(`${decoded}\n${await read("diagnose")}`)}`,
     );
     expect(printed.out + printed.err + readFileSync(path, "latin1")).not.toContain(PASSWORD);
     expect(statSync(path).mode & 0o777).toBe(0o600);
