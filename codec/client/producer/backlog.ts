@@ -12,7 +12,7 @@
 // 4. A partition that is stuck does not count, because waiting would not help its records and would
 //    hold up all others. But it does if the others are slow too: the buffer would fill up during each
 //    fault, with more than the link could carry afterwards. A single record is then admitted now and
-//    again, whose acknowledgement can show that they have recovered.
+//    again, whose acknowledgement can show that the others have recovered.
 
 import type { Accumulator } from "./accumulator.ts";
 import { type ProducerBatch, sumMemory } from "./batch.ts";
@@ -42,6 +42,7 @@ export class Backlog {
   #acknowledgedMs = -Infinity;
   /** Whether the last batch was acknowledged soon after it was due. */
   #isKeepingUp = false;
+  /** When rule 4 last admitted a single record. */
   #probedMs = -Infinity;
   /** The `addedMemory` at which to check again. It would take too long for each record. */
   #nextCheck = 0;
@@ -87,7 +88,7 @@ export class Backlog {
     });
   }
 
-  /** Time stands still while nothing is acknowledged, so that a short outage holds up no caller. */
+  /** It decays only up to the last acknowledgement, so that a short outage holds up no caller. */
   #getAllowance(queue: PartitionQueue): Allowance {
     const allowance = this.#allowances.get(queue);
     if (!allowance) return NO_ALLOWANCE;

@@ -15,6 +15,7 @@ const LARGE_BATCH_SIZE = 1_000_000;
 export class BatchSizeLimit {
   readonly #settings: ProducerSettings;
   #topicLimit = Infinity;
+  /** Whether its last batch was large, on a link that carries the largest. */
   #appendsLarge = false;
 
   constructor(settings: ProducerSettings) {

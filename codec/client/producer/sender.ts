@@ -42,6 +42,7 @@ interface Broker {
   /** The size of their batches before compression. */
   bytesInFlight: number;
   readonly link: LinkCapacity;
+  /** When it has last responded to a Produce request, even with an error. */
   respondedMs: number;
 }
 

@@ -186,7 +186,7 @@ describe("A bootstrap connection to an address that a node advertises", () => {
     expect(h.servedBy(h.call("any", IDEMPOTENT))).toBeGreaterThan(0);
   });
 
-  it("gives a call in flight its whole timeout before it closes", () => {
+  it("lets a call in flight use its whole timeout before it closes", () => {
     const h = start().hold("ListGroups", 1);
     const id = h.call("any", { ...IDEMPOTENT, retries: 0, timeoutMs: 100_000 });
     expect(h.run(90_000).states.get(KEPT)).toBe("draining");

@@ -93,7 +93,7 @@ describe("a consumer that is far from its broker", () => {
     await t.until(() => listPartitionBytes(reader).includes(4 * MIB));
   }, { ...ONE_BROKER, ...withPartitions(4) });
 
-  scenario("asks for at least fetchMinBytes, which a broker would wait for in vain", async (t) => {
+  scenario("requests at least fetchMinBytes, which a broker would wait for in vain", async (t) => {
     const reader = await readBacklog(t, appendBacklog(t, [40]), { fetchMinBytes: MIB });
     expect(reader.requests("Fetch")[0].maxBytes).toBe(MIB);
   }, ONE_BROKER);
@@ -139,7 +139,7 @@ describe("a consumer on a narrow link", () => {
     expect(t.clock.nowMs()).toBeLessThan(30_000 + 1.2 * transferMs);
   }, ONE_BROKER);
 
-  scenario("asks for less after a slow response, before any has timed out", async (t) => {
+  scenario("requests less after a slow response, before any has timed out", async (t) => {
     t.link = FAR;
     const slowDown = ({ network, records }: Reader) =>
       network.kbps = records.length < 10 ? 2_000 : 600;

@@ -151,7 +151,7 @@ describe("a producer's backlog", () => {
       expect(Math.max(...await Promise.all(latencies))).toBeLessThan(30_000);
     }));
 
-  it("gives each partition a large batch, and not the rest of another's request", () =>
+  it("leaves in a large batch for each partition, not in the rest of another's request", () =>
     withProducer({ acks: 1, cluster: placeOn(1, 1, 1) }, async (t) => {
       t.network.setLink(FAR);
       await t.send(createValues(2), { partition: 0 });

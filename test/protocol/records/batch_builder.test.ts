@@ -58,7 +58,7 @@ describe("BatchBuilder", () => {
     }
   });
 
-  it("merges batches into the bytes that appending their records gives, within a limit", () => {
+  it("merges batches into the bytes that appending their records yields, within a limit", () => {
     const random = new Random(2);
     const build = (records: SerializedRecord[]) => {
       const builder = new BatchBuilder(pool);
