@@ -187,6 +187,16 @@ describe("a producer's backlog", () => {
       expect(Math.max(...listSizesInKb(t).slice(count))).toBeLessThan(200);
     }));
 
+  it("has only one batch of the former size if the link has narrowed during a pause", () =>
+    withProducer({}, async (t) => {
+      await t.send(createValues(1));
+      await t.sleep(60_000);
+      t.network.setLink({ kbps: 1_000 });
+      const count = t.listBatches().length;
+      await t.send(createValues(3));
+      expect(listSizesInKb(t).slice(count).filter((size) => size > 900)).toHaveLength(1);
+    }));
+
   it("keeps the usual timeout for small batches after a broker has not responded", () =>
     withProducer({ requestTimeoutMs: 3_000 }, async (t) => {
       await t.send("a");
