@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connectCluster, connectProducer, throwOnError, type TopicPartition } from "kafka-wire";
-import { groupByLeader } from "kafka-wire/client";
+import { groupByLeader } from "kafka-wire/client-parts";
 import { CreateTopics, DeleteTopics, ListOffsets, OffsetSpec } from "kafka-wire/messages";
 import { Broker } from "../interop/broker.ts";
 import { createKey, createValue, list } from "./data.ts";

@@ -9,7 +9,7 @@ import {
   connectProducer,
   OptionsError,
 } from "kafka-wire";
-import { readClientProperties } from "kafka-wire/client";
+import { readClientProperties } from "kafka-wire/client-parts";
 import { FakeCluster, memoryDial } from "kafka-wire/testing";
 import { parsePropertiesFile } from "../../codec/client/properties/file.ts";
 import { parseJaasConfig } from "../../codec/client/properties/jaas.ts";

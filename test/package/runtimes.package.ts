@@ -90,7 +90,7 @@ describe("the installed package", () => {
   for (const hasNodeCompat of [false, true]) {
     it(`serves many requests on workerd ${hasNodeCompat ? "with" : "without"} nodejs_compat`, async () => {
       const contents = `import { connect } from "cloudflare:sockets";
-        import { workersDialer } from "kafka-wire/client";
+        import { workersDialer } from "kafka-wire/client-parts";
         import { createWorker } from "./worker.js";
         const { worker, Owner } = createWorker(${hasNodeCompat} ? {} : { dialer: workersDialer(connect) });
         export { Owner, worker as default };`;

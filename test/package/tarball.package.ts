@@ -45,7 +45,7 @@ describe("the packed package", () => {
 
   for (const [format, flags] of [["esm", []], ["cjs", ["--no-experimental-require-module"]]]) {
     it(`names the file in a stack trace after the folder of its source (${format})`, async () => {
-      const code = `const { Cluster, Connection } = require("kafka-wire/client");
+      const code = `const { Cluster, Connection } = require("kafka-wire/client-parts");
         for (const Machine of [Cluster, Connection]) {
           try { new Machine({ unknownOption: 1 }); } catch (error) { console.log(error.stack); }
         }`;
@@ -106,7 +106,7 @@ describe("the packed package", () => {
 
   it("satisfies attw", async () => {
     // It does not expand wildcards, and every entry point is built in the same way.
-    const entries = ["--entrypoints", ".", "client", "testing", "messages/metadata"];
+    const entries = ["--entrypoints", ".", "client-parts", "testing", "messages/metadata"];
     const output = await project.run(`${TOOLCHAINS}/.bin/attw`, resolve(TARBALL), ...entries);
     expect(output).toContain("No problems found");
   });

@@ -77,7 +77,7 @@ const TIMEOUTS: readonly Timer[] = ["callDeadline", "drainTimeout"];
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { Cluster } from "kafka-wire/client";
+ * import { Cluster } from "kafka-wire/client-parts";
  * import { ListGroups } from "kafka-wire/messages/list-groups";
  *
  * const cluster = new Cluster({ bootstrapServers: "b1:9092", seed: 1 });

@@ -39,7 +39,7 @@ export interface LeaderGroup<Partition> {
  * ```ts
  * import assert from "node:assert/strict";
  * import { connectCluster } from "kafka-wire";
- * import { groupByLeader } from "kafka-wire/client";
+ * import { groupByLeader } from "kafka-wire/client-parts";
  * import { FakeCluster, memoryDial } from "kafka-wire/testing";
  *
  * const cluster = new FakeCluster({ brokers: 2 });

@@ -27,7 +27,7 @@ type Range = VersionTable[number];
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { createSendCommand } from "kafka-wire/client";
+ * import { createSendCommand } from "kafka-wire/client-parts";
  * import { Metadata } from "kafka-wire/messages/metadata";
  *
  * const versions = { [Metadata.key]: { min: 0, max: 9 } };

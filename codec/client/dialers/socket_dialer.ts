@@ -41,7 +41,7 @@ const NO_SOCKETS = "this runtime has no sockets that the library can find. " +
  * @example
  * ```ts ignore
  * import { connectCluster } from "kafka-wire";
- * import { socketDialer } from "kafka-wire/client";
+ * import { socketDialer } from "kafka-wire/client-parts";
  *
  * const { secure } = socketDialer({ ca });
  * const dialer = { open: ({ host, port }, signal) => openThroughProxy(host, port, signal), secure };

@@ -50,7 +50,7 @@ const DRAIN_POLL_MS = 5;
  * @example
  * ```ts ignore
  * import { connectCluster } from "kafka-wire";
- * import { webSocketDialer } from "kafka-wire/client";
+ * import { webSocketDialer } from "kafka-wire/client-parts";
  *
  * const dialer = webSocketDialer(WebSocket, ({ host, port }) => `wss://tunnel.example/${host}:${port}`);
  * const client = await connectCluster({ dialer, bootstrapServers: "broker-1:9092" });

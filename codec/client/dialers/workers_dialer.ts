@@ -28,7 +28,7 @@ export interface WorkersSocket extends Duplex {
  * ```ts ignore
  * import { connect } from "cloudflare:sockets";
  * import { connectCluster } from "kafka-wire";
- * import { workersDialer } from "kafka-wire/client";
+ * import { workersDialer } from "kafka-wire/client-parts";
  *
  * const client = await connectCluster({ dialer: workersDialer(connect), bootstrapServers: "broker-1:9092" });
  * ```

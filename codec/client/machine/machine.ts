@@ -89,7 +89,7 @@ export const MAX_TIMEOUT_MS = 2_147_483_647;
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { timerDelayMs } from "kafka-wire/client";
+ * import { timerDelayMs } from "kafka-wire/client-parts";
  *
  * assert.equal(timerDelayMs(1_500, 1_000), 500);
  * assert.equal(timerDelayMs(1_000, 1_500), 1);

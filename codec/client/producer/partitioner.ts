@@ -29,7 +29,7 @@ export type Partitioner = (
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { partitionForKey } from "kafka-wire/client";
+ * import { partitionForKey } from "kafka-wire/client-parts";
  *
  * assert.equal(partitionForKey(new TextEncoder().encode("foobar"), 12), 6);
  * ```

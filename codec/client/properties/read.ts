@@ -38,7 +38,7 @@ export interface ClientProperties
  * @example
  * ```ts ignore
  * import { connectProducer } from "kafka-wire";
- * import { readClientProperties } from "kafka-wire/client";
+ * import { readClientProperties } from "kafka-wire/client-parts";
  *
  * const producer = await connectProducer({
  *   bootstrapServers: "broker-1:9093",

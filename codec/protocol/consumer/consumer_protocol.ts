@@ -37,7 +37,7 @@ export interface Assignment extends ConsumerProtocolAssignment {
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { decodeSubscription } from "kafka-wire/client";
+ * import { decodeSubscription } from "kafka-wire/client-parts";
  *
  * const metadata = Uint8Array.of(0, 0, 0, 0, 0, 1, 0, 1, 0x61, 0, 0, 0, 0);
  * assert.deepEqual(decodeSubscription(metadata).topics, ["a"]);

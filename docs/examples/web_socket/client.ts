@@ -5,7 +5,7 @@
 //   deno run --allow-net docs/examples/web_socket/client.ts ws://127.0.0.1:8080 localhost:9092
 
 import { connectBroker } from "kafka-wire";
-import { webSocketDialer } from "kafka-wire/client";
+import { webSocketDialer } from "kafka-wire/client-parts";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 
 const [tunnel, address] = Deno.args;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Route } from "kafka-wire/client";
+import type { Route } from "kafka-wire/client-parts";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { EncodeError } from "kafka-wire/runtime";
 import {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { parseRedirector } from "kafka-wire";
-import type { Route } from "kafka-wire/client";
+import type { Route } from "kafka-wire/client-parts";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import {
   ClusterHarness,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ClusterOptions } from "kafka-wire/client";
+import type { ClusterOptions } from "kafka-wire/client-parts";
 import {
   ClusterHarness,
   COORDINATOR,

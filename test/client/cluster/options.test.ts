@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { OptionsError, parseRedirector } from "kafka-wire";
-import { Cluster, type ClusterOptions } from "kafka-wire/client";
+import { Cluster, type ClusterOptions } from "kafka-wire/client-parts";
 import { parseBootstrapList } from "../../../codec/client/cluster/bootstrap.ts";
 import { resolveClusterOptions } from "../../../codec/client/cluster/options.ts";
 import { toOptions } from "../../support/properties.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { groupByLeader, partitionForKey } from "kafka-wire/client";
+import { groupByLeader, partitionForKey } from "kafka-wire/client-parts";
 import { assignRange } from "../../../codec/client/consumer/group/assignors.ts";
 import { readKafkaVectors } from "../../proposals/pods/kafka_vectors.ts";
 import { fromHex } from "../../support/hex.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { parseRedirector, type RedirectInput, type Redirector } from "kafka-wire";
-import type { ClusterOptions } from "kafka-wire/client";
+import type { ClusterOptions } from "kafka-wire/client-parts";
 import {
   BOOTSTRAP,
   CLUSTER_ID,

@@ -1,7 +1,7 @@
 // Checks that the work of a cluster does not grow quadratically with calls, topics or partitions.
 
 import { describe, expect, it } from "vitest";
-import type { Route } from "kafka-wire/client";
+import type { Route } from "kafka-wire/client-parts";
 import {
   ClusterHarness,
   COORDINATOR,

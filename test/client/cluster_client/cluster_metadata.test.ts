@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { OptionsError } from "kafka-wire";
-import type { ClusterView } from "kafka-wire/client";
+import type { ClusterView } from "kafka-wire/client-parts";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 

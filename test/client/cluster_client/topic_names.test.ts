@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type Client, connectBroker, ErrorCode } from "kafka-wire";
-import { createSendCommand } from "kafka-wire/client";
+import { createSendCommand } from "kafka-wire/client-parts";
 import { DeleteTopics } from "kafka-wire/messages/delete-topics";
 import { Fetch } from "kafka-wire/messages/fetch";
 import { OffsetCommit, OffsetCommitServer } from "kafka-wire/messages/offset-commit";

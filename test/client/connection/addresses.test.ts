@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { parseRedirector, type RedirectDecision, type RedirectInput } from "kafka-wire";
-import type { ConnectionOptions } from "kafka-wire/client";
+import type { ConnectionOptions } from "kafka-wire/client-parts";
 import { dial, effectTypes, Harness, withoutSeq } from "../../support/connection_harness.ts";
 
 function failOpen(conn: Harness): Harness {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createSendCommand, readResponse } from "kafka-wire/client";
+import { createSendCommand, readResponse } from "kafka-wire/client-parts";
 import { DescribeCluster, DescribeClusterServer } from "kafka-wire/messages/describe-cluster";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { OffsetFetch } from "kafka-wire/messages/offset-fetch";

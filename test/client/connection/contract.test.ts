@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import fc from "fast-check";
 import { parseRedirector } from "kafka-wire";
-import type { ConnectionInput } from "kafka-wire/client";
+import type { ConnectionInput } from "kafka-wire/client-parts";
 import {
   concat,
   Harness,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { parseRedirector } from "kafka-wire";
-import { type FailureReason, isRetriable } from "kafka-wire/client";
+import { type FailureReason, isRetriable } from "kafka-wire/client-parts";
 import {
   dial,
   type Effect,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { VersionTable } from "kafka-wire/client";
+import type { VersionTable } from "kafka-wire/client-parts";
 import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import { SaslAuthenticateServer } from "kafka-wire/messages/sasl-authenticate";
 import { SaslHandshakeServer } from "kafka-wire/messages/sasl-handshake";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { timerDelayMs } from "kafka-wire/client";
+import { timerDelayMs } from "kafka-wire/client-parts";
 import {
   dial,
   effectTypes,

@@ -1,6 +1,6 @@
 import { describe, expect } from "vitest";
 import { type ConsumerOptions, ErrorCode } from "kafka-wire";
-import { decodeSubscription } from "kafka-wire/client";
+import { decodeSubscription } from "kafka-wire/client-parts";
 import { type FetchRequest, FetchServer } from "kafka-wire/messages/fetch";
 import { EAGER, KIP_848, P0, range, type Reader, type Scenario, scenario } from "./harness.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect } from "vitest";
 import { type Assignor, type ConsumerOptions, ErrorCode } from "kafka-wire";
-import { decodeAssignment } from "kafka-wire/client";
+import { decodeAssignment } from "kafka-wire/client-parts";
 import { JoinGroupServer } from "kafka-wire/messages/join-group";
 import { SyncGroupServer } from "kafka-wire/messages/sync-group";
 import { assignPartitions, toProtocol } from "../../../codec/client/consumer/group/group_leader.ts";

@@ -2,7 +2,7 @@
 
 import { describe, expect } from "vitest";
 import { type Assignor, type ConsumerOptions, ErrorCode } from "kafka-wire";
-import { decodeSubscription } from "kafka-wire/client";
+import { decodeSubscription } from "kafka-wire/client-parts";
 import { randomUuid } from "kafka-wire/messages";
 import { ConsumerGroupHeartbeatServer } from "kafka-wire/messages/consumer-group-heartbeat";
 import { JoinGroupServer } from "kafka-wire/messages/join-group";

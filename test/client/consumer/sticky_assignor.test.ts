@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { GroupMember, MemberAssignment } from "kafka-wire/client";
+import type { GroupMember, MemberAssignment } from "kafka-wire/client-parts";
 import { assignSticky } from "../../../codec/client/consumer/group/sticky_assignor.ts";
 import { fromHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";

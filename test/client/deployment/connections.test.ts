@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type Dial, Metadata } from "kafka-wire";
-import { webSocketDialer } from "kafka-wire/client";
+import { webSocketDialer } from "kafka-wire/client-parts";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { Produce, ProduceServer } from "kafka-wire/messages/produce";
 import { encodePlainBatch } from "kafka-wire/records";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { decodeAssignment } from "kafka-wire/client";
+import { decodeAssignment } from "kafka-wire/client-parts";
 import { JoinGroup } from "kafka-wire/messages/join-group";
 import { SyncGroup } from "kafka-wire/messages/sync-group";
 import { fromHex } from "../../support/hex.ts";

@@ -4,7 +4,7 @@ import process from "node:process";
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { connectBroker, connectCluster, type Dialer } from "kafka-wire";
-import { socketDialer } from "kafka-wire/client";
+import { socketDialer } from "kafka-wire/client-parts";
 import { followConfig } from "kafka-wire/dynamic-config";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { type RunningCluster, startCluster } from "kafka-wire/testing";

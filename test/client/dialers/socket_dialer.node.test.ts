@@ -4,7 +4,7 @@ import { mock } from "node:test";
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
 import { connectBroker, connectCluster } from "kafka-wire";
-import { socketDialer } from "kafka-wire/client";
+import { socketDialer } from "kafka-wire/client-parts";
 import { readPem, startServers } from "./loopback.ts";
 import { failed, getFailure, LOCALHOST, MB, Probe, untrusted } from "./probe.ts";
 

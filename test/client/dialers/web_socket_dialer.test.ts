@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker, type DialTarget } from "kafka-wire";
-import { webSocketDialer } from "kafka-wire/client";
+import { webSocketDialer } from "kafka-wire/client-parts";
 import { failed, getFailure, getMessage, readText, sleep } from "./probe.ts";
 
 type Listener = ((event: never) => unknown) | null;

@@ -1,7 +1,7 @@
 // Probes webSocketDialer through a tunnel and prints the results as JSON, for
 // web_socket_dialer.slow.test.ts.
 
-import { webSocketDialer } from "kafka-wire/client";
+import { webSocketDialer } from "kafka-wire/client-parts";
 import { getFailure, MB, type Ports, Probe, readText } from "./probe.ts";
 
 const ports = JSON.parse(Deno.args[0]!) as Ports;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker, type DialTarget } from "kafka-wire";
-import { workersDialer } from "kafka-wire/client";
+import { workersDialer } from "kafka-wire/client-parts";
 import { memoryDuplex } from "../../../codec/testing/network/memory.ts";
 import { failed, getFailure, getMessage, roundTrip } from "./probe.ts";
 

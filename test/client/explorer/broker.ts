@@ -2,7 +2,7 @@
 
 import { encodeResponseFrame, ErrorCode, peekRequestFrame } from "kafka-wire";
 import { ApiKey } from "kafka-wire/messages";
-import type { VersionTable } from "kafka-wire/client";
+import type { VersionTable } from "kafka-wire/client-parts";
 import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import { SaslAuthenticateServer } from "kafka-wire/messages/sasl-authenticate";
 import { SaslHandshakeServer } from "kafka-wire/messages/sasl-handshake";

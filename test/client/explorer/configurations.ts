@@ -1,7 +1,7 @@
 // The configurations to explore. Timeouts are a few milliseconds, so that every state is reachable.
 
 import type { RedirectDecision, RedirectInput } from "kafka-wire";
-import type { ConnectionOptions, FailureReason } from "kafka-wire/client";
+import type { ConnectionOptions, FailureReason } from "kafka-wire/client-parts";
 import type { Traits } from "./environment.ts";
 
 export interface Configuration {

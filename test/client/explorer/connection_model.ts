@@ -1,6 +1,6 @@
 // Explores the real `Connection`. Each transition runs on a clone of the machine.
 
-import { Connection, type ConnectionInput } from "kafka-wire/client";
+import { Connection, type ConnectionInput } from "kafka-wire/client-parts";
 import { pollAll } from "../../support/connection_harness.ts";
 import { cloneMachine, stateKey } from "../../support/machine_state.ts";
 import {

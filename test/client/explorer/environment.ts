@@ -3,7 +3,7 @@
 
 import type { RedirectDecision } from "kafka-wire";
 import { ApiKey } from "kafka-wire/messages";
-import type { ConnectionInput, ConnectionOptions, ConnectionReport } from "kafka-wire/client";
+import type { ConnectionInput, ConnectionOptions, ConnectionReport } from "kafka-wire/client-parts";
 import { concat, responseFrame } from "../../support/connection_harness.ts";
 import { type Delivery, liveAttempts, type Observed } from "./observer.ts";
 import {

@@ -9,7 +9,7 @@ import {
   type ConnectionState,
   type FailureReason,
   isRetriable,
-} from "kafka-wire/client";
+} from "kafka-wire/client-parts";
 import { ApiKey } from "kafka-wire/messages";
 import type { ConnectionSettings } from "../../../codec/client/connection/options.ts";
 import { exponentialBackoff } from "../../../codec/client/machine/backoff.ts";

@@ -7,7 +7,7 @@ import type {
   ConnectionReport,
   ConnectionState,
   SendCommand,
-} from "kafka-wire/client";
+} from "kafka-wire/client-parts";
 import { ApiKey } from "kafka-wire/messages";
 import type { InputOf } from "../../../codec/client/connection/inputs.ts";
 import type { ConnectionSettings } from "../../../codec/client/connection/options.ts";

@@ -3,7 +3,7 @@
 // and counts beyond the point where the backoff stops growing. The explorer checks this by
 // sampling.
 
-import type { Connection } from "kafka-wire/client";
+import type { Connection } from "kafka-wire/client-parts";
 import { listTimers } from "../../support/machine_state.ts";
 import { isRoutine, rejectReconnect } from "./configurations.ts";
 import type { Observed } from "./observer.ts";

@@ -1,7 +1,7 @@
 // Compares the building blocks with what Kafka's classes computed. See README.md.
 
 import { describe, expect, it } from "vitest";
-import type { GroupMember } from "kafka-wire/client";
+import type { GroupMember } from "kafka-wire/client-parts";
 import { toKafkaUuid, toStandardUuid } from "kafka-wire/messages";
 import { assignRange, assignRoundRobin } from "../../../codec/client/consumer/group/assignors.ts";
 import { toUuidBytes } from "../../../codec/protocol/uuids.ts";

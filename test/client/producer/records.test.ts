@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import type { ProducerRecord } from "kafka-wire";
-import { partitionForKey } from "kafka-wire/client";
+import { partitionForKey } from "kafka-wire/client-parts";
 import { storedZstd } from "../../interop/stored_zstd.ts";
 import { decompressors } from "../../protocol/records/decompressors.ts";
 import { catchError, ORDER, placeOn, range, withProducer } from "./kit.ts";

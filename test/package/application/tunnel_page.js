@@ -1,6 +1,6 @@
 // A page that reaches the brokers through `kafka-wire tunnel`. Its URL has both addresses.
 
-import { webSocketDialer } from "kafka-wire/client";
+import { webSocketDialer } from "kafka-wire/client-parts";
 import { checkRoundTrip } from "./checks.js";
 
 const { tunnel, bootstrapServers } = Object.fromEntries(new URLSearchParams(location.search));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { GroupMember } from "kafka-wire/client";
+import type { GroupMember } from "kafka-wire/client-parts";
 import { canaryAssignor, isCanary } from "kafka-wire/pods";
 import { Random } from "../../support/random.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { DecodeError, EncodeError } from "kafka-wire";
-import { decodeAssignment, decodeSubscription } from "kafka-wire/client";
+import { decodeAssignment, decodeSubscription } from "kafka-wire/client-parts";
 import {
   encodeAssignment,
   encodeSubscription,

@@ -4,7 +4,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import { connectBroker, Metadata } from "kafka-wire";
-import { webSocketDialer } from "kafka-wire/client";
+import { webSocketDialer } from "kafka-wire/client-parts";
 import { FakeBroker, memoryDial, startCluster } from "kafka-wire/testing";
 import { MAX_MESSAGE_BYTES } from "../../../codec/client/dialers/web_socket_dialer.ts";
 import { startTunnel, type Tunnel } from "../../../codec/tools/cli/tunnel/server.ts";

@@ -1,6 +1,6 @@
 // The incidents that can affect the brokers, the network and the client during a simulation run.
 
-import type { ClusterInput } from "kafka-wire/client";
+import type { ClusterInput } from "kafka-wire/client-parts";
 import type { Fault } from "kafka-wire/testing";
 
 import { FAILURE_MODES, type Socket } from "../../../support/network.ts";

@@ -6,7 +6,7 @@ import type {
   ClusterInput,
   ClusterView,
   CommandResult,
-} from "kafka-wire/client";
+} from "kafka-wire/client-parts";
 import { ApiKey } from "kafka-wire/messages";
 import { ZERO_UUID } from "kafka-wire/runtime";
 import type {

@@ -2,7 +2,7 @@
 // recognise a call on the wire and at the broker.
 
 import { decodeRequestFrame } from "kafka-wire";
-import type { CallCommand, Route } from "kafka-wire/client";
+import type { CallCommand, Route } from "kafka-wire/client-parts";
 import { CreateTopics, CreateTopicsServer } from "kafka-wire/messages/create-topics";
 import { DescribeConfigs, DescribeConfigsServer } from "kafka-wire/messages/describe-configs";
 import { Heartbeat, HeartbeatServer } from "kafka-wire/messages/heartbeat";

@@ -1,7 +1,7 @@
 // Derives the brokers, client options and fault rates of a simulation run from its seed.
 
 import { parseRedirector, type Redirector } from "kafka-wire";
-import type { ClusterOptions } from "kafka-wire/client";
+import type { ClusterOptions } from "kafka-wire/client-parts";
 import type { FakeNodeOptions } from "../../../../codec/testing/node_options.ts";
 import { RANDOM_FAULTS, type RandomFaults } from "../../../support/network.ts";
 import { Random } from "../../../support/random.ts";

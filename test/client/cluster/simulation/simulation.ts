@@ -8,7 +8,7 @@ import {
   type ClusterInput,
   type Route,
   timerDelayMs,
-} from "kafka-wire/client";
+} from "kafka-wire/client-parts";
 import {
   type ClusterSettings,
   resolveClusterOptions,
