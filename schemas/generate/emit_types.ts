@@ -81,9 +81,17 @@ function emitInit(
 }
 
 /**
- * Returns whether callers must set a field: it exists in all versions and has no default or tag.
+ * These report a problem, so a response without one may omit them. Otherwise that would depend on
+ * whether each API has had them since its first version.
  */
-export function isRequired({ lifetime }: StructModel, field: FieldSpec): boolean {
+const PROBLEM_FIELDS = ["ThrottleTimeMs", "ErrorCode", "ErrorMessage"];
+
+/**
+ * Returns whether callers must set a field: it exists in all versions, has no default or tag, and
+ * does not report a problem.
+ */
+export function isRequired({ message, lifetime }: StructModel, field: FieldSpec): boolean {
+  if (message.type === "response" && PROBLEM_FIELDS.includes(field.name)) return false;
   return contains(field.versions, lifetime) && !field.hasDefault && !field.whenOmitted &&
     field.tag === null;
 }

@@ -319,14 +319,14 @@ export interface AddOffsetsToTxnResponseInit {
    *
    * See {@linkcode AddOffsetsToTxnResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 on success. Errors include NOT_COORDINATOR (16), GROUP_AUTHORIZATION_FAILED (30),
    * INVALID_PRODUCER_ID_MAPPING (49), CONCURRENT_TRANSACTIONS (51) and PRODUCER_FENCED (90).
    *
    * See {@linkcode AddOffsetsToTxnResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -347,7 +347,7 @@ function writeAddOffsetsToTxnResponse(
   version: number,
 ): void {
   const flexible = version >= 3;
-  const { throttleTimeMs, errorCode, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

@@ -793,7 +793,7 @@ export interface AddPartitionsToTxnResponseInit {
    *
    * See {@linkcode AddPartitionsToTxnResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31), or 0. Errors for one
    * transaction are reported in each of its partitions.
@@ -980,7 +980,7 @@ function writeAddPartitionsToTxnResponse(
 ): void {
   const flexible = version >= 3;
   const {
-    throttleTimeMs,
+    throttleTimeMs = 0,
     errorCode = 0,
     resultsByTransaction = EMPTY,
     resultsByTopicV3AndBelow = EMPTY,

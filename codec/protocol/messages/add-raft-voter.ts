@@ -462,7 +462,7 @@ export interface AddRaftVoterResponseInit {
    *
    * See {@linkcode AddRaftVoterResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if the voter was added. Errors include NOT_LEADER_OR_FOLLOWER (6), REQUEST_TIMED_OUT (7),
    * DUPLICATE_VOTER (126), and UNSUPPORTED_VERSION (35) if the quorum is static (`kraft.version`
@@ -470,14 +470,14 @@ export interface AddRaftVoterResponseInit {
    *
    * See {@linkcode AddRaftVoterResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode AddRaftVoterResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -493,7 +493,7 @@ function readAddRaftVoterResponse(r: Reader): AddRaftVoterResponse {
 }
 
 function writeAddRaftVoterResponse(w: Writer, m: AddRaftVoterResponseInit): void {
-  const { throttleTimeMs, errorCode, errorMessage, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

@@ -302,14 +302,14 @@ export interface AllocateProducerIdsResponseInit {
    *
    * See {@linkcode AllocateProducerIdsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if a block was reserved. Errors include STALE_BROKER_EPOCH (77), NOT_CONTROLLER (41) and
    * CLUSTER_AUTHORIZATION_FAILED (31).
    *
    * See {@linkcode AllocateProducerIdsResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The lowest ID of the block. The broker may assign the IDs from here up to, but not including,
    * this value plus `producerIdLen`.
@@ -340,7 +340,13 @@ function readAllocateProducerIdsResponse(r: Reader): AllocateProducerIdsResponse
 }
 
 function writeAllocateProducerIdsResponse(w: Writer, m: AllocateProducerIdsResponseInit): void {
-  const { throttleTimeMs, errorCode, producerIdStart, producerIdLen, unknownTaggedFields } = m;
+  const {
+    throttleTimeMs = 0,
+    errorCode = 0,
+    producerIdStart,
+    producerIdLen,
+    unknownTaggedFields,
+  } = m;
   const atThrottleTimeMs = w.reserve(18);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

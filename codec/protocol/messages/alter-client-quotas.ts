@@ -630,14 +630,14 @@ export interface AlterClientQuotasResponseEntryDataInit {
    *
    * See {@linkcode AlterClientQuotasResponseEntryData.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode AlterClientQuotasResponseEntryData.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * The entity from the request that this result is for. Its parts can be in a different order.
    *
@@ -694,7 +694,7 @@ export interface AlterClientQuotasResponseInit {
    *
    * See {@linkcode AlterClientQuotasResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One result for each distinct entity in the request, in no particular order. Match them by
    * `entity`.
@@ -794,7 +794,7 @@ function writeAlterClientQuotasResponseEntryDataList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { errorCode, errorMessage, entity, unknownTaggedFields } = m;
+    const { errorCode = 0, errorMessage = "", entity, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     writeAlterClientQuotasResponseEntityDataList(
@@ -815,7 +815,7 @@ function writeAlterClientQuotasResponse(
   version: number,
 ): void {
   const flexible = version >= 1;
-  const { throttleTimeMs, entries, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, entries, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeAlterClientQuotasResponseEntryDataList(
     w,

@@ -481,14 +481,14 @@ export interface AlterConfigsResponseResourceResponseInit {
    *
    * See {@linkcode AlterConfigsResponseResourceResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode AlterConfigsResponseResourceResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * The `ConfigResourceType` from the request, such as 2 for a topic or 4 for a broker.
    *
@@ -554,7 +554,7 @@ export interface AlterConfigsResponseInit {
    *
    * See {@linkcode AlterConfigsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each requested resource, including those that failed. Match them to the request
    * by `resourceType` and `resourceName`.
@@ -612,7 +612,7 @@ function writeAlterConfigsResponseResourceResponseList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { errorCode, errorMessage, resourceType, resourceName, unknownTaggedFields } = m;
+    const { errorCode = 0, errorMessage = "", resourceType, resourceName, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     writeInt8(w, "resourceType", resourceType);
@@ -625,7 +625,7 @@ function writeAlterConfigsResponseResourceResponseList(
 
 function writeAlterConfigsResponse(w: Writer, m: AlterConfigsResponseInit, version: number): void {
   const flexible = version >= 2;
-  const { throttleTimeMs, responses, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, responses, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeAlterConfigsResponseResourceResponseList(
     w,

@@ -510,14 +510,14 @@ export interface AlterPartitionReassignmentsResponseReassignablePartitionRespons
    *
    * See {@linkcode AlterPartitionReassignmentsResponseReassignablePartitionResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode AlterPartitionReassignmentsResponseReassignablePartitionResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -639,7 +639,7 @@ export interface AlterPartitionReassignmentsResponseInit {
    *
    * See {@linkcode AlterPartitionReassignmentsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * Repeats the value from the request: whether reassignments were permitted to change the number
    * of replicas (KIP-860).
@@ -653,14 +653,14 @@ export interface AlterPartitionReassignmentsResponseInit {
    *
    * See {@linkcode AlterPartitionReassignmentsResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode AlterPartitionReassignmentsResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * The outcome for every requested partition, grouped by topic. Check the top-level `errorCode`
    * first.
@@ -738,7 +738,7 @@ function writeAlterPartitionReassignmentsResponseReassignablePartitionResponseLi
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { partitionIndex, errorCode, errorMessage, unknownTaggedFields } = m;
+    const { partitionIndex, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
@@ -774,10 +774,10 @@ function writeAlterPartitionReassignmentsResponse(
   version: number,
 ): void {
   const {
-    throttleTimeMs,
+    throttleTimeMs = 0,
     allowReplicationFactorChange = true,
-    errorCode,
-    errorMessage,
+    errorCode = 0,
+    errorMessage = "",
     responses,
     unknownTaggedFields,
   } = m;

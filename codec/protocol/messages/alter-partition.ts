@@ -716,7 +716,7 @@ export interface AlterPartitionResponsePartitionDataInit {
    *
    * See {@linkcode AlterPartitionResponsePartitionData.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The node ID of the leader after the change, which on success is the sender of the request.
    *
@@ -867,14 +867,14 @@ export interface AlterPartitionResponseInit {
    *
    * See {@linkcode AlterPartitionResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * An error for the whole request, such as STALE_BROKER_EPOCH (77), NOT_CONTROLLER (41) or
    * CLUSTER_AUTHORIZATION_FAILED (31). If it is 0, individual partitions can still have failed.
    *
    * See {@linkcode AlterPartitionResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The outcome of every proposal, grouped by topic. It is empty if the top-level `errorCode` is
    * not 0.
@@ -959,7 +959,7 @@ function writeAlterPartitionResponsePartitionDataList(
     w.enterElement(i, m);
     const {
       partitionIndex,
-      errorCode,
+      errorCode = 0,
       leaderId,
       leaderEpoch,
       isr,
@@ -1008,7 +1008,7 @@ function writeAlterPartitionResponse(
   m: AlterPartitionResponseInit,
   version: number,
 ): void {
-  const { throttleTimeMs, errorCode, topics, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, topics, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

@@ -457,7 +457,7 @@ export interface AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultIni
    *
    * See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -553,7 +553,7 @@ export interface AlterReplicaLogDirsResponseInit {
    *
    * See {@linkcode AlterReplicaLogDirsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * The outcome for every requested replica, grouped by topic and not by directory.
    *
@@ -632,7 +632,7 @@ function writeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { partitionIndex, errorCode, unknownTaggedFields } = m;
+    const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
@@ -672,7 +672,7 @@ function writeAlterReplicaLogDirsResponse(
   version: number,
 ): void {
   const flexible = version >= 2;
-  const { throttleTimeMs, results, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultList(
     w,

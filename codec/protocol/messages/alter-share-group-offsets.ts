@@ -458,7 +458,7 @@ export interface AlterShareGroupOffsetsResponsePartitionInit {
    *
    * See {@linkcode AlterShareGroupOffsetsResponsePartition.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -597,7 +597,7 @@ export interface AlterShareGroupOffsetsResponseInit {
    *
    * See {@linkcode AlterShareGroupOffsetsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * An error that applies to the whole request, or 0. Errors include NOT_COORDINATOR (16),
    * GROUP_AUTHORIZATION_FAILED (30), NON_EMPTY_GROUP (68), and GROUP_ID_NOT_FOUND (69) if the ID
@@ -605,7 +605,7 @@ export interface AlterShareGroupOffsetsResponseInit {
    *
    * See {@linkcode AlterShareGroupOffsetsResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -687,7 +687,7 @@ function writeAlterShareGroupOffsetsResponsePartitionList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { partitionIndex, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    const { partitionIndex, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
@@ -722,7 +722,13 @@ function writeAlterShareGroupOffsetsResponse(
   w: Writer,
   m: AlterShareGroupOffsetsResponseInit,
 ): void {
-  const { throttleTimeMs, errorCode, errorMessage = null, responses, unknownTaggedFields } = m;
+  const {
+    throttleTimeMs = 0,
+    errorCode = 0,
+    errorMessage = null,
+    responses,
+    unknownTaggedFields,
+  } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

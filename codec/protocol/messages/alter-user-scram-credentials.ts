@@ -531,14 +531,14 @@ export interface AlterUserScramCredentialsResponseResultInit {
    *
    * See {@linkcode AlterUserScramCredentialsResponseResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode AlterUserScramCredentialsResponseResult.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -590,7 +590,7 @@ export interface AlterUserScramCredentialsResponseInit {
    *
    * See {@linkcode AlterUserScramCredentialsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each distinct user in `deletions` and `upsertions`, in no particular order.
    *
@@ -640,7 +640,7 @@ function writeAlterUserScramCredentialsResponseResultList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { user, errorCode, errorMessage, unknownTaggedFields } = m;
+    const { user, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
     writeString(w, "user", user, COMPACT);
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -653,7 +653,7 @@ function writeAlterUserScramCredentialsResponse(
   w: Writer,
   m: AlterUserScramCredentialsResponseInit,
 ): void {
-  const { throttleTimeMs, results, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeAlterUserScramCredentialsResponseResultList(
     w,

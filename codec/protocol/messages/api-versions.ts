@@ -554,7 +554,7 @@ export interface ApiVersionsResponseInit {
    *
    * See {@linkcode ApiVersionsResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * One entry for each API that this listener serves. With UNSUPPORTED_VERSION (35), at most the
    * entry for ApiVersions is present.
@@ -763,7 +763,7 @@ function writeApiVersionsResponseFinalizedFeatureKeyList(
 function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version: number): void {
   const flexible = version >= 3;
   const {
-    errorCode,
+    errorCode = 0,
     apiKeys,
     throttleTimeMs = 0,
     supportedFeatures = EMPTY,

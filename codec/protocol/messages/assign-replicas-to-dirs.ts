@@ -538,7 +538,7 @@ export interface AssignReplicasToDirsResponsePartitionDataInit {
    *
    * See {@linkcode AssignReplicasToDirsResponsePartitionData.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -687,7 +687,7 @@ export interface AssignReplicasToDirsResponseInit {
    *
    * See {@linkcode AssignReplicasToDirsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * An error that applies to the whole request, or 0. Errors include NOT_CONTROLLER (41),
    * STALE_BROKER_EPOCH (77), and UNSUPPORTED_VERSION (35) if `metadata.version` is too old for
@@ -695,7 +695,7 @@ export interface AssignReplicasToDirsResponseInit {
    *
    * See {@linkcode AssignReplicasToDirsResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * One entry for each directory in the request, in the same order. It is empty if the whole
    * request failed.
@@ -785,7 +785,7 @@ function writeAssignReplicasToDirsResponsePartitionDataList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { partitionIndex, errorCode, unknownTaggedFields } = m;
+    const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
@@ -835,7 +835,7 @@ function writeAssignReplicasToDirsResponseDirectoryDataList(
 }
 
 function writeAssignReplicasToDirsResponse(w: Writer, m: AssignReplicasToDirsResponseInit): void {
-  const { throttleTimeMs, errorCode, directories, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, directories, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

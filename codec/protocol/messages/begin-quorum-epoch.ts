@@ -681,7 +681,7 @@ export interface BeginQuorumEpochResponsePartitionDataInit {
    *
    * See {@linkcode BeginQuorumEpochResponsePartitionData.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
    * of none.
@@ -856,7 +856,7 @@ export interface BeginQuorumEpochResponseInit {
    *
    * See {@linkcode BeginQuorumEpochResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
    *
@@ -980,7 +980,7 @@ function writeBeginQuorumEpochResponsePartitionDataList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { partitionIndex, errorCode, leaderId, leaderEpoch, unknownTaggedFields } = m;
+    const { partitionIndex, errorCode = 0, leaderId, leaderEpoch, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(14);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
@@ -1039,7 +1039,7 @@ function writeBeginQuorumEpochResponse(
   version: number,
 ): void {
   const flexible = version >= 1;
-  const { errorCode, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
+  const { errorCode = 0, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   writeBeginQuorumEpochResponseTopicDataList(
     w,

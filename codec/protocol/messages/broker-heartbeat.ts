@@ -472,14 +472,14 @@ export interface BrokerHeartbeatResponseInit {
    *
    * See {@linkcode BrokerHeartbeatResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if the heartbeat was accepted. Errors include NOT_CONTROLLER (41), STALE_BROKER_EPOCH (77)
    * and CLUSTER_AUTHORIZATION_FAILED (31).
    *
    * See {@linkcode BrokerHeartbeatResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Whether `currentMetadataOffset` has reached the record of the broker's registration. A starting
    * broker waits for this before it recovers its logs.
@@ -519,8 +519,8 @@ function readBrokerHeartbeatResponse(r: Reader): BrokerHeartbeatResponse {
 
 function writeBrokerHeartbeatResponse(w: Writer, m: BrokerHeartbeatResponseInit): void {
   const {
-    throttleTimeMs,
-    errorCode,
+    throttleTimeMs = 0,
+    errorCode = 0,
     isCaughtUp = false,
     isFenced = true,
     shouldShutDown,

@@ -722,14 +722,14 @@ export interface BrokerRegistrationResponseInit {
    *
    * See {@linkcode BrokerRegistrationResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if the broker was registered. Errors include NOT_CONTROLLER (41),
    * DUPLICATE_BROKER_REGISTRATION (101) and INCONSISTENT_CLUSTER_ID (104).
    *
    * See {@linkcode BrokerRegistrationResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The epoch of the new registration, or -1 on an error. In KRaft, it is the offset of the
    * registration's record in the metadata log.
@@ -752,7 +752,7 @@ function readBrokerRegistrationResponse(r: Reader): BrokerRegistrationResponse {
 }
 
 function writeBrokerRegistrationResponse(w: Writer, m: BrokerRegistrationResponseInit): void {
-  const { throttleTimeMs, errorCode, brokerEpoch = MINUS_ONE, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, brokerEpoch = MINUS_ONE, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(14);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

@@ -633,7 +633,7 @@ export interface ConsumerGroupDescribeResponseDescribedGroupInit {
    *
    * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -743,7 +743,7 @@ export interface ConsumerGroupDescribeResponseInit {
    *
    * See {@linkcode ConsumerGroupDescribeResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each requested group, including those that failed. Match them by `groupId`,
    * because the order can differ from the request.
@@ -955,7 +955,7 @@ function writeConsumerGroupDescribeResponseDescribedGroupList(
     const m = list![i]!;
     w.enterElement(i, m);
     const {
-      errorCode,
+      errorCode = 0,
       errorMessage = null,
       groupId,
       groupState,
@@ -991,7 +991,7 @@ function writeConsumerGroupDescribeResponse(
   m: ConsumerGroupDescribeResponseInit,
   version: number,
 ): void {
-  const { throttleTimeMs, groups, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, groups, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeConsumerGroupDescribeResponseDescribedGroupList(
     w,

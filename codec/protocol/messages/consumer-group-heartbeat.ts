@@ -706,7 +706,7 @@ export interface ConsumerGroupHeartbeatResponseInit {
    *
    * See {@linkcode ConsumerGroupHeartbeatResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if the heartbeat was accepted. Fatal errors include GROUP_AUTHORIZATION_FAILED (30),
    * GROUP_MAX_SIZE_REACHED (81), FENCED_INSTANCE_ID (82), UNRELEASED_INSTANCE_ID (111) and
@@ -715,7 +715,7 @@ export interface ConsumerGroupHeartbeatResponseInit {
    *
    * See {@linkcode ConsumerGroupHeartbeatResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -845,8 +845,8 @@ function writeConsumerGroupHeartbeatResponse(
   m: ConsumerGroupHeartbeatResponseInit,
 ): void {
   const {
-    throttleTimeMs,
-    errorCode,
+    throttleTimeMs = 0,
+    errorCode = 0,
     errorMessage = null,
     memberId = null,
     memberEpoch,

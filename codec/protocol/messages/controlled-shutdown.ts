@@ -343,7 +343,7 @@ export interface ControlledShutdownResponseInit {
    *
    * See {@linkcode ControlledShutdownResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The replicated partitions that the broker still leads, usually because no other replica is in
    * sync. Empty means that it can shut down.
@@ -414,7 +414,7 @@ function writeControlledShutdownResponse(
   version: number,
 ): void {
   const flexible = version >= 3;
-  const { errorCode, remainingPartitions, unknownTaggedFields } = m;
+  const { errorCode = 0, remainingPartitions, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   writeControlledShutdownResponseRemainingPartitionList(
     w,

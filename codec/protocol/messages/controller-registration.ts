@@ -589,21 +589,21 @@ export interface ControllerRegistrationResponseInit {
    *
    * See {@linkcode ControllerRegistrationResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if the controller was registered. Errors include CLUSTER_AUTHORIZATION_FAILED (31),
    * NOT_CONTROLLER (41), and UNSUPPORTED_VERSION (35) if `metadata.version` is older than 3.7.
    *
    * See {@linkcode ControllerRegistrationResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode ControllerRegistrationResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -622,7 +622,7 @@ function writeControllerRegistrationResponse(
   w: Writer,
   m: ControllerRegistrationResponseInit,
 ): void {
-  const { throttleTimeMs, errorCode, errorMessage, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

@@ -421,14 +421,14 @@ export interface CreateAclsResponseAclCreationResultInit {
    *
    * See {@linkcode CreateAclsResponseAclCreationResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode CreateAclsResponseAclCreationResult.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -481,7 +481,7 @@ export interface CreateAclsResponseInit {
    *
    * See {@linkcode CreateAclsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One result for each entry of `creations`, in the same order. Only its position identifies the
    * ACL.
@@ -536,8 +536,8 @@ function writeCreateAclsResponseAclCreationResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.enterElement(i, m);
-    const { errorCode, errorMessage, unknownTaggedFields } = m;
+    w.enterStruct(i, m);
+    const { errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -548,7 +548,7 @@ function writeCreateAclsResponseAclCreationResultList(
 
 function writeCreateAclsResponse(w: Writer, m: CreateAclsResponseInit, version: number): void {
   const flexible = version >= 2;
-  const { throttleTimeMs, results, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeCreateAclsResponseAclCreationResultList(
     w,

@@ -528,7 +528,7 @@ export interface CreateDelegationTokenResponseInit {
    *
    * See {@linkcode CreateDelegationTokenResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The type of the token's owner, which is normally `User`.
    *
@@ -596,7 +596,7 @@ export interface CreateDelegationTokenResponseInit {
    *
    * See {@linkcode CreateDelegationTokenResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -641,7 +641,7 @@ function writeCreateDelegationTokenResponse(
 ): void {
   const flexible = version >= 2;
   const {
-    errorCode,
+    errorCode = 0,
     principalType,
     principalName,
     tokenRequesterPrincipalType = "",
@@ -651,7 +651,7 @@ function writeCreateDelegationTokenResponse(
     maxTimestampMs,
     tokenId,
     hmac,
-    throttleTimeMs,
+    throttleTimeMs = 0,
     unknownTaggedFields,
   } = m;
   writeInt16(w, "errorCode", errorCode);

@@ -509,7 +509,7 @@ export interface CreatePartitionsResponseTopicResultInit {
    *
    * See {@linkcode CreatePartitionsResponseTopicResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -569,7 +569,7 @@ export interface CreatePartitionsResponseInit {
    *
    * See {@linkcode CreatePartitionsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each requested topic, including those that failed, and not necessarily in the
    * order of the request.
@@ -626,7 +626,7 @@ function writeCreatePartitionsResponseTopicResultList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { name, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    const { name, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
@@ -642,7 +642,7 @@ function writeCreatePartitionsResponse(
   version: number,
 ): void {
   const flexible = version >= 2;
-  const { throttleTimeMs, results, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeCreatePartitionsResponseTopicResultList(
     w,

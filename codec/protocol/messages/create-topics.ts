@@ -791,7 +791,7 @@ export interface CreateTopicsResponseCreatableTopicResultInit {
    *
    * See {@linkcode CreateTopicsResponseCreatableTopicResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -1010,7 +1010,7 @@ function writeCreateTopicsResponseCreatableTopicResultList(
     const {
       name,
       topicId = ZERO_UUID,
-      errorCode,
+      errorCode = 0,
       errorMessage = "",
       topicConfigErrorCode = 0,
       numPartitions = -1,

@@ -481,14 +481,14 @@ export interface DeleteAclsResponseMatchingAclInit {
    *
    * See {@linkcode DeleteAclsResponseMatchingAcl.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode DeleteAclsResponseMatchingAcl.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * The kind of resource that is protected, as an `AclResourceType`: 2 topic, 3 group, 4 cluster, 5
    * transactional ID, 6 delegation token or, from version 3, 7 user.
@@ -585,14 +585,14 @@ export interface DeleteAclsResponseFilterResultInit {
    *
    * See {@linkcode DeleteAclsResponseFilterResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode DeleteAclsResponseFilterResult.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * The ACLs that this filter selected for deletion, each with its own result. It is empty if none
    * matched or the filter failed.
@@ -650,7 +650,7 @@ export interface DeleteAclsResponseInit {
    *
    * See {@linkcode DeleteAclsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One result for each entry of `filters`, in the same order. Only its position identifies the
    * filter.
@@ -739,8 +739,8 @@ function writeDeleteAclsResponseMatchingAclList(
     const m = list![i]!;
     w.enterElement(i, m);
     const {
-      errorCode,
-      errorMessage,
+      errorCode = 0,
+      errorMessage = "",
       resourceType,
       resourceName,
       patternType = 3,
@@ -777,7 +777,7 @@ function writeDeleteAclsResponseFilterResultList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { errorCode, errorMessage, matchingAcls, unknownTaggedFields } = m;
+    const { errorCode = 0, errorMessage = "", matchingAcls, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     writeDeleteAclsResponseMatchingAclList(
@@ -794,7 +794,7 @@ function writeDeleteAclsResponseFilterResultList(
 
 function writeDeleteAclsResponse(w: Writer, m: DeleteAclsResponseInit, version: number): void {
   const flexible = version >= 2;
-  const { throttleTimeMs, filterResults, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, filterResults, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDeleteAclsResponseFilterResultList(
     w,

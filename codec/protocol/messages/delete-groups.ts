@@ -255,7 +255,7 @@ export interface DeleteGroupsResponseDeletableGroupResultInit {
    *
    * See {@linkcode DeleteGroupsResponseDeletableGroupResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -313,7 +313,7 @@ export interface DeleteGroupsResponseInit {
    *
    * See {@linkcode DeleteGroupsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each distinct requested group, including those that failed, and not necessarily
    * in the order of the request.
@@ -370,7 +370,7 @@ function writeDeleteGroupsResponseDeletableGroupResultList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { groupId, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    const { groupId, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
     writeString(w, "groupId", groupId, flexible);
     writeInt16(w, "errorCode", errorCode);
     if (version >= 3) writeNullableString(w, "errorMessage", errorMessage, flexible);
@@ -382,7 +382,7 @@ function writeDeleteGroupsResponseDeletableGroupResultList(
 
 function writeDeleteGroupsResponse(w: Writer, m: DeleteGroupsResponseInit, version: number): void {
   const flexible = version >= 2;
-  const { throttleTimeMs, results, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDeleteGroupsResponseDeletableGroupResultList(
     w,

@@ -463,7 +463,7 @@ export interface DeleteRecordsResponsePartitionResultInit {
    *
    * See {@linkcode DeleteRecordsResponsePartitionResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -560,7 +560,7 @@ export interface DeleteRecordsResponseInit {
    *
    * See {@linkcode DeleteRecordsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each topic in the request, including those that failed. The order can differ from
    * that of the request.
@@ -641,7 +641,7 @@ function writeDeleteRecordsResponsePartitionResultList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { partitionIndex, lowWatermark, errorCode, unknownTaggedFields } = m;
+    const { partitionIndex, lowWatermark, errorCode = 0, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(14);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt64(w, atPartitionIndex + 4, "lowWatermark", lowWatermark);
@@ -682,7 +682,7 @@ function writeDeleteRecordsResponse(
   version: number,
 ): void {
   const flexible = version >= 2;
-  const { throttleTimeMs, topics, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDeleteRecordsResponseTopicResultList(
     w,

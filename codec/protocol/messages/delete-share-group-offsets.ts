@@ -376,7 +376,7 @@ export interface DeleteShareGroupOffsetsResponseTopicInit {
    *
    * See {@linkcode DeleteShareGroupOffsetsResponseTopic.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -456,14 +456,14 @@ export interface DeleteShareGroupOffsetsResponseInit {
    *
    * See {@linkcode DeleteShareGroupOffsetsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * An error that applies to the whole request, or 0. Errors include NOT_COORDINATOR (16),
    * GROUP_AUTHORIZATION_FAILED (30), NON_EMPTY_GROUP (68) and GROUP_ID_NOT_FOUND (69).
    *
    * See {@linkcode DeleteShareGroupOffsetsResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -524,7 +524,7 @@ function writeDeleteShareGroupOffsetsResponseTopicList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { topicName, topicId, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    const { topicName, topicId, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     const atTopicId = w.reserve(18);
     putUuid(w, atTopicId, "topicId", topicId);
@@ -539,7 +539,13 @@ function writeDeleteShareGroupOffsetsResponse(
   w: Writer,
   m: DeleteShareGroupOffsetsResponseInit,
 ): void {
-  const { throttleTimeMs, errorCode, errorMessage = null, responses, unknownTaggedFields } = m;
+  const {
+    throttleTimeMs = 0,
+    errorCode = 0,
+    errorMessage = null,
+    responses,
+    unknownTaggedFields,
+  } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

@@ -410,7 +410,7 @@ export interface DeleteTopicsResponseDeletableTopicResultInit {
    *
    * See {@linkcode DeleteTopicsResponseDeletableTopicResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -529,7 +529,13 @@ function writeDeleteTopicsResponseDeletableTopicResultList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { name, topicId = ZERO_UUID, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    const {
+      name,
+      topicId = ZERO_UUID,
+      errorCode = 0,
+      errorMessage = null,
+      unknownTaggedFields,
+    } = m;
     if (version >= 6) writeNullableString(w, "name", name, flexible);
     else writeString(w, "name", name, flexible);
     if (version >= 6) writeUuid(w, "topicId", topicId);

@@ -542,21 +542,21 @@ export interface DescribeAclsResponseInit {
    *
    * See {@linkcode DescribeAclsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 on success, even if nothing matched. Errors include CLUSTER_AUTHORIZATION_FAILED (31), and
    * SECURITY_DISABLED (54) if `authorizer.class.name` is not set.
    *
    * See {@linkcode DescribeAclsResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode DescribeAclsResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * One entry for each combination of resource type, name and pattern type that has a matching ACL,
    * in no particular order.
@@ -683,7 +683,13 @@ function writeDescribeAclsResponseResourceList(
 
 function writeDescribeAclsResponse(w: Writer, m: DescribeAclsResponseInit, version: number): void {
   const flexible = version >= 2;
-  const { throttleTimeMs, errorCode, errorMessage, resources, unknownTaggedFields } = m;
+  const {
+    throttleTimeMs = 0,
+    errorCode = 0,
+    errorMessage = "",
+    resources,
+    unknownTaggedFields,
+  } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

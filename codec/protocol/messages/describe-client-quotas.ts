@@ -571,21 +571,21 @@ export interface DescribeClientQuotasResponseInit {
    *
    * See {@linkcode DescribeClientQuotasResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 on success, even if nothing matched. Errors include CLUSTER_AUTHORIZATION_FAILED (31),
    * INVALID_REQUEST (42), and UNSUPPORTED_VERSION (35) for an unknown entity type.
    *
    * See {@linkcode DescribeClientQuotasResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode DescribeClientQuotasResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * One entry for each matching entity that has a quota, in no particular order. It is null on an
    * error.
@@ -756,7 +756,7 @@ function writeDescribeClientQuotasResponse(
   version: number,
 ): void {
   const flexible = version >= 1;
-  const { throttleTimeMs, errorCode, errorMessage, entries, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", entries, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

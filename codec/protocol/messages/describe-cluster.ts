@@ -472,14 +472,14 @@ export interface DescribeClusterResponseInit {
    *
    * See {@linkcode DescribeClusterResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 on success. Errors include MISMATCHED_ENDPOINT_TYPE (114) if the listener serves the other
    * kind of node, and UNSUPPORTED_ENDPOINT_TYPE (115).
    *
    * See {@linkcode DescribeClusterResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * A human-readable explanation of `errorCode`, or null if there is none.
    *
@@ -622,8 +622,8 @@ function writeDescribeClusterResponse(
   version: number,
 ): void {
   const {
-    throttleTimeMs,
-    errorCode,
+    throttleTimeMs = 0,
+    errorCode = 0,
     errorMessage = null,
     endpointType = 1,
     clusterId,

@@ -659,13 +659,13 @@ export interface DescribeConfigsResponseResultInit {
    *
    * See {@linkcode DescribeConfigsResponseResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * A human-readable explanation of `errorCode`. It is null or empty if there is none.
    *
    * See {@linkcode DescribeConfigsResponseResult.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * The kind of resource, copied from the request: 2 for a topic, 4 for a broker, 8 for a broker's
    * loggers, 16 for a client metrics subscription or 32 for a group.
@@ -736,7 +736,7 @@ export interface DescribeConfigsResponseInit {
    *
    * See {@linkcode DescribeConfigsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each requested resource, including those that failed.
    *
@@ -921,7 +921,14 @@ function writeDescribeConfigsResponseResultList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { errorCode, errorMessage, resourceType, resourceName, configs, unknownTaggedFields } = m;
+    const {
+      errorCode = 0,
+      errorMessage = "",
+      resourceType,
+      resourceName,
+      configs,
+      unknownTaggedFields,
+    } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     writeInt8(w, "resourceType", resourceType);
@@ -944,7 +951,7 @@ function writeDescribeConfigsResponse(
   version: number,
 ): void {
   const flexible = version >= 4;
-  const { throttleTimeMs, results, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDescribeConfigsResponseResultList(
     w,

@@ -597,7 +597,7 @@ export interface DescribeDelegationTokenResponseInit {
    *
    * See {@linkcode DescribeDelegationTokenResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The matching tokens, in no particular order. Those that the client may not see are left out
    * without an error.
@@ -612,7 +612,7 @@ export interface DescribeDelegationTokenResponseInit {
    *
    * See {@linkcode DescribeDelegationTokenResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -774,7 +774,7 @@ function writeDescribeDelegationTokenResponse(
   version: number,
 ): void {
   const flexible = version >= 2;
-  const { errorCode, tokens, throttleTimeMs, unknownTaggedFields } = m;
+  const { errorCode = 0, tokens, throttleTimeMs = 0, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   writeDescribeDelegationTokenResponseDescribedDelegationTokenList(
     w,

@@ -449,7 +449,7 @@ export interface DescribeGroupsResponseDescribedGroupInit {
    *
    * See {@linkcode DescribeGroupsResponseDescribedGroup.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -677,7 +677,7 @@ function writeDescribeGroupsResponseDescribedGroupList(
     const m = list![i]!;
     w.enterElement(i, m);
     const {
-      errorCode,
+      errorCode = 0,
       errorMessage = null,
       groupId,
       groupState,

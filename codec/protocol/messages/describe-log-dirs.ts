@@ -510,7 +510,7 @@ export interface DescribeLogDirsResponseResultInit {
    *
    * See {@linkcode DescribeLogDirsResponseResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The absolute path of the directory on the broker, in the form that AlterReplicaLogDirs accepts.
    *
@@ -606,7 +606,7 @@ export interface DescribeLogDirsResponseInit {
    *
    * See {@linkcode DescribeLogDirsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * An error for the whole request, or 0. It is CLUSTER_AUTHORIZATION_FAILED (31) if the client
    * lacks the `DESCRIBE` permission on the cluster.
@@ -776,7 +776,7 @@ function writeDescribeLogDirsResponseResultList(
     const m = list![i]!;
     w.enterElement(i, m);
     const {
-      errorCode,
+      errorCode = 0,
       logDir,
       topics,
       totalBytes = MINUS_ONE,
@@ -807,7 +807,7 @@ function writeDescribeLogDirsResponse(
   version: number,
 ): void {
   const flexible = version >= 2;
-  const { throttleTimeMs, errorCode = 0, results, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 3) writeInt16(w, "errorCode", errorCode);
   writeDescribeLogDirsResponseResultList(

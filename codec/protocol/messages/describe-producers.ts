@@ -477,7 +477,7 @@ export interface DescribeProducersResponsePartitionResponseInit {
    *
    * See {@linkcode DescribeProducersResponsePartitionResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -584,7 +584,7 @@ export interface DescribeProducersResponseInit {
    *
    * See {@linkcode DescribeProducersResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each requested topic. Errors that concern a whole topic are repeated in each of
    * its partitions.
@@ -710,7 +710,7 @@ function writeDescribeProducersResponsePartitionResponseList(
     w.enterElement(i, m);
     const {
       partitionIndex,
-      errorCode,
+      errorCode = 0,
       errorMessage = null,
       activeProducers,
       unknownTaggedFields,
@@ -750,7 +750,7 @@ function writeDescribeProducersResponseTopicResponseList(
 }
 
 function writeDescribeProducersResponse(w: Writer, m: DescribeProducersResponseInit): void {
-  const { throttleTimeMs, topics, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDescribeProducersResponseTopicResponseList(
     w,

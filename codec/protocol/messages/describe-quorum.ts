@@ -550,7 +550,7 @@ export interface DescribeQuorumResponsePartitionDataInit {
    *
    * See {@linkcode DescribeQuorumResponsePartitionData.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -799,7 +799,7 @@ export interface DescribeQuorumResponseInit {
    *
    * See {@linkcode DescribeQuorumResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -989,7 +989,7 @@ function writeDescribeQuorumResponsePartitionDataList(
     w.enterElement(i, m);
     const {
       partitionIndex,
-      errorCode,
+      errorCode = 0,
       errorMessage = "",
       leaderId,
       leaderEpoch,
@@ -1087,7 +1087,7 @@ function writeDescribeQuorumResponse(
   m: DescribeQuorumResponseInit,
   version: number,
 ): void {
-  const { errorCode, errorMessage = "", topics, nodes = EMPTY, unknownTaggedFields } = m;
+  const { errorCode = 0, errorMessage = "", topics, nodes = EMPTY, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   if (version >= 2) writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeDescribeQuorumResponseTopicDataList(

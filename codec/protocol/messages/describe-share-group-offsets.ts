@@ -508,7 +508,7 @@ export interface DescribeShareGroupOffsetsResponsePartitionInit {
    *
    * See {@linkcode DescribeShareGroupOffsetsResponsePartition.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -646,7 +646,7 @@ export interface DescribeShareGroupOffsetsResponseGroupInit {
    *
    * See {@linkcode DescribeShareGroupOffsetsResponseGroup.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -706,7 +706,7 @@ export interface DescribeShareGroupOffsetsResponseInit {
    *
    * See {@linkcode DescribeShareGroupOffsetsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each requested group, including those that failed. Match them by `groupId`,
    * because the order can differ from the request.
@@ -820,7 +820,7 @@ function writeDescribeShareGroupOffsetsResponsePartitionList(
       startOffset,
       leaderEpoch,
       lag = MINUS_ONE,
-      errorCode,
+      errorCode = 0,
       errorMessage = null,
       unknownTaggedFields,
     } = m;
@@ -868,7 +868,7 @@ function writeDescribeShareGroupOffsetsResponseGroupList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { groupId, topics, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    const { groupId, topics, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
     writeString(w, "groupId", groupId, COMPACT);
     writeDescribeShareGroupOffsetsResponseTopicList(
       w,
@@ -888,7 +888,7 @@ function writeDescribeShareGroupOffsetsResponse(
   m: DescribeShareGroupOffsetsResponseInit,
   version: number,
 ): void {
-  const { throttleTimeMs, groups, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, groups, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDescribeShareGroupOffsetsResponseGroupList(
     w,

@@ -518,7 +518,7 @@ export interface DescribeTopicPartitionsResponsePartitionInit {
    *
    * See {@linkcode DescribeTopicPartitionsResponsePartition.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The number of the partition within its topic, counted from 0.
    *
@@ -649,7 +649,7 @@ export interface DescribeTopicPartitionsResponseTopicInit {
    *
    * See {@linkcode DescribeTopicPartitionsResponseTopic.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The name of the topic that was described. Although the type allows null, Kafka always sets it,
    * even for a topic that failed.
@@ -788,7 +788,7 @@ export interface DescribeTopicPartitionsResponseInit {
    *
    * See {@linkcode DescribeTopicPartitionsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * The topics of this page in order of name, followed by any requested topics that the client may
    * not describe. A topic can continue on the next page.
@@ -899,7 +899,7 @@ function writeDescribeTopicPartitionsResponsePartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const {
-      errorCode,
+      errorCode = 0,
       partitionIndex,
       leaderId,
       leaderEpoch = -1,
@@ -944,7 +944,7 @@ function writeDescribeTopicPartitionsResponseTopicList(
     const m = list![i]!;
     w.enterElement(i, m);
     const {
-      errorCode,
+      errorCode = 0,
       name,
       topicId,
       isInternal = false,
@@ -985,7 +985,7 @@ function writeDescribeTopicPartitionsResponse(
   w: Writer,
   m: DescribeTopicPartitionsResponseInit,
 ): void {
-  const { throttleTimeMs, topics, nextCursor = null, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, topics, nextCursor = null, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDescribeTopicPartitionsResponseTopicList(
     w,

@@ -373,7 +373,7 @@ export interface DescribeTransactionsResponseTransactionStateInit {
    *
    * See {@linkcode DescribeTransactionsResponseTransactionState.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The producer's `transactional.id` config, which identifies it across restarts and determines
    * its transaction coordinator.
@@ -475,7 +475,7 @@ export interface DescribeTransactionsResponseInit {
    *
    * See {@linkcode DescribeTransactionsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each requested transactional ID, in the order of the request, including those
    * that failed.
@@ -566,7 +566,7 @@ function writeDescribeTransactionsResponseTransactionStateList(
     const m = list![i]!;
     w.enterElement(i, m);
     const {
-      errorCode,
+      errorCode = 0,
       transactionalId,
       transactionState,
       transactionTimeoutMs,
@@ -595,7 +595,7 @@ function writeDescribeTransactionsResponseTransactionStateList(
 }
 
 function writeDescribeTransactionsResponse(w: Writer, m: DescribeTransactionsResponseInit): void {
-  const { throttleTimeMs, transactionStates, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, transactionStates, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeDescribeTransactionsResponseTransactionStateList(
     w,

@@ -399,14 +399,14 @@ export interface DescribeUserScramCredentialsResponseResultInit {
    *
    * See {@linkcode DescribeUserScramCredentialsResponseResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode DescribeUserScramCredentialsResponseResult.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * One entry for each mechanism with which the user can authenticate. It is empty on an error.
    *
@@ -481,21 +481,21 @@ export interface DescribeUserScramCredentialsResponseInit {
    *
    * See {@linkcode DescribeUserScramCredentialsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31). If it is 0,
    * individual users can still have failed.
    *
    * See {@linkcode DescribeUserScramCredentialsResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode DescribeUserScramCredentialsResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * One entry for each distinct requested user, or for every user with a credential if none was
    * named, in no particular order.
@@ -587,7 +587,7 @@ function writeDescribeUserScramCredentialsResponseResultList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { user, errorCode, errorMessage, credentialInfos, unknownTaggedFields } = m;
+    const { user, errorCode = 0, errorMessage = "", credentialInfos, unknownTaggedFields } = m;
     writeString(w, "user", user, COMPACT);
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -605,7 +605,7 @@ function writeDescribeUserScramCredentialsResponse(
   w: Writer,
   m: DescribeUserScramCredentialsResponseInit,
 ): void {
-  const { throttleTimeMs, errorCode, errorMessage, results, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", results, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

@@ -385,14 +385,14 @@ export interface ElectLeadersResponsePartitionResultInit {
    *
    * See {@linkcode ElectLeadersResponsePartitionResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode ElectLeadersResponsePartitionResult.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -498,7 +498,7 @@ export interface ElectLeadersResponseInit {
    *
    * See {@linkcode ElectLeadersResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31) or NOT_CONTROLLER
    * (41). If it is 0, individual partitions can still have failed.
@@ -587,7 +587,7 @@ function writeElectLeadersResponsePartitionResultList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { partitionId, errorCode, errorMessage, unknownTaggedFields } = m;
+    const { partitionId, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
     const atPartitionId = w.reserve(6);
     putInt32(w, atPartitionId, "partitionId", partitionId);
     putInt16(w, atPartitionId + 4, "errorCode", errorCode);
@@ -624,7 +624,7 @@ function writeElectLeadersResponseReplicaElectionResultList(
 
 function writeElectLeadersResponse(w: Writer, m: ElectLeadersResponseInit, version: number): void {
   const flexible = version >= 2;
-  const { throttleTimeMs, errorCode = 0, replicaElectionResults, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, replicaElectionResults, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 1) writeInt16(w, "errorCode", errorCode);
   else requireDefault(w, "errorCode", errorCode === 0, "1+");

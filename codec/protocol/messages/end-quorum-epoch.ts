@@ -763,7 +763,7 @@ export interface EndQuorumEpochResponsePartitionDataInit {
    *
    * See {@linkcode EndQuorumEpochResponsePartitionData.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
    * of none.
@@ -940,7 +940,7 @@ export interface EndQuorumEpochResponseInit {
    *
    * See {@linkcode EndQuorumEpochResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
    *
@@ -1060,7 +1060,7 @@ function writeEndQuorumEpochResponsePartitionDataList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { partitionIndex, errorCode, leaderId, leaderEpoch, unknownTaggedFields } = m;
+    const { partitionIndex, errorCode = 0, leaderId, leaderEpoch, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(14);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
@@ -1119,7 +1119,7 @@ function writeEndQuorumEpochResponse(
   version: number,
 ): void {
   const flexible = version >= 1;
-  const { errorCode, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
+  const { errorCode = 0, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   writeEndQuorumEpochResponseTopicDataList(
     w,

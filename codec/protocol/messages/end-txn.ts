@@ -314,7 +314,7 @@ export interface EndTxnResponseInit {
    *
    * See {@linkcode EndTxnResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if the outcome is final. Errors include NOT_COORDINATOR (16), CONCURRENT_TRANSACTIONS (51),
    * PRODUCER_FENCED (90), and INVALID_TXN_STATE (48), for example for a commit of a transaction
@@ -322,7 +322,7 @@ export interface EndTxnResponseInit {
    *
    * See {@linkcode EndTxnResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The ID to use for the next transaction, or -1 if there is an error. It changes only when the
    * epoch of the previous ID is exhausted (KIP-890).
@@ -356,8 +356,8 @@ function readEndTxnResponse(r: Reader, version: number): EndTxnResponse {
 function writeEndTxnResponse(w: Writer, m: EndTxnResponseInit, version: number): void {
   const flexible = version >= 3;
   const {
-    throttleTimeMs,
-    errorCode,
+    throttleTimeMs = 0,
+    errorCode = 0,
     producerId = MINUS_ONE,
     producerEpoch = -1,
     unknownTaggedFields,

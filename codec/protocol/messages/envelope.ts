@@ -268,7 +268,7 @@ export interface EnvelopeResponseInit {
    *
    * See {@linkcode EnvelopeResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -283,7 +283,7 @@ function readEnvelopeResponse(r: Reader): EnvelopeResponse {
 }
 
 function writeEnvelopeResponse(w: Writer, m: EnvelopeResponseInit): void {
-  const { responseData = null, errorCode, unknownTaggedFields } = m;
+  const { responseData = null, errorCode = 0, unknownTaggedFields } = m;
   writeNullableBytes(w, "responseData", responseData, COMPACT);
   writeInt16(w, "errorCode", errorCode);
   writeUnknownTags(w, unknownTaggedFields);

@@ -804,7 +804,7 @@ export interface FetchSnapshotResponsePartitionSnapshotInit {
    *
    * See {@linkcode FetchSnapshotResponsePartitionSnapshot.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The snapshot that the chunk belongs to, which is the one that was requested. It is meaningful
    * only if `errorCode` is 0.
@@ -1008,14 +1008,14 @@ export interface FetchSnapshotResponseInit {
    *
    * See {@linkcode FetchSnapshotResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * An error for the whole request, such as INCONSISTENT_CLUSTER_ID (104) or
    * CLUSTER_AUTHORIZATION_FAILED (31). If it is 0, check the error code of the partition too.
    *
    * See {@linkcode FetchSnapshotResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
    *
@@ -1209,7 +1209,7 @@ function writeFetchSnapshotResponsePartitionSnapshotList(
     w.enterElement(i, m);
     const {
       index,
-      errorCode,
+      errorCode = 0,
       snapshotId,
       currentLeader = newFetchSnapshotResponseLeaderIdAndEpoch(),
       size,
@@ -1280,7 +1280,13 @@ function writeFetchSnapshotResponse(
   m: FetchSnapshotResponseInit,
   version: number,
 ): void {
-  const { throttleTimeMs, errorCode, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
+  const {
+    throttleTimeMs = 0,
+    errorCode = 0,
+    topics,
+    nodeEndpoints = EMPTY,
+    unknownTaggedFields,
+  } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

@@ -1339,7 +1339,7 @@ export interface FetchResponsePartitionDataInit {
    *
    * See {@linkcode FetchResponsePartitionData.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The offset after the last record that all in-sync replicas have, or -1 if unknown. Consumers
    * can read only below it, and their lag under READ_UNCOMMITTED is the distance to it.
@@ -1935,7 +1935,7 @@ function writeFetchResponsePartitionDataList(
     w.enterElement(i, m);
     const {
       partitionIndex,
-      errorCode,
+      errorCode = 0,
       highWatermark,
       lastStableOffset = MINUS_ONE,
       logStartOffset = MINUS_ONE,

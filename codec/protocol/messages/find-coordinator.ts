@@ -379,14 +379,14 @@ export interface FindCoordinatorResponseCoordinatorInit {
    *
    * See {@linkcode FindCoordinatorResponseCoordinator.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode FindCoordinatorResponseCoordinator.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -581,7 +581,15 @@ function writeFindCoordinatorResponseCoordinatorList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { key: key_, nodeId, host, port, errorCode, errorMessage, unknownTaggedFields } = m;
+    const {
+      key: key_,
+      nodeId,
+      host,
+      port,
+      errorCode = 0,
+      errorMessage = "",
+      unknownTaggedFields,
+    } = m;
     writeString(w, "key", key_, COMPACT);
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

@@ -342,14 +342,14 @@ export interface GetTelemetrySubscriptionsResponseInit {
    *
    * See {@linkcode GetTelemetrySubscriptionsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 on success, even if no subscription matches. It is THROTTLING_QUOTA_EXCEEDED (89) if the
    * client repeated the request before the push interval had passed.
    *
    * See {@linkcode GetTelemetrySubscriptionsResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The ID that labels this client's metrics, newly generated if the request had the zero UUID. The
    * client keeps it until it closes and uses it with all brokers.
@@ -432,8 +432,8 @@ function writeGetTelemetrySubscriptionsResponse(
   m: GetTelemetrySubscriptionsResponseInit,
 ): void {
   const {
-    throttleTimeMs,
-    errorCode,
+    throttleTimeMs = 0,
+    errorCode = 0,
     clientInstanceId,
     subscriptionId,
     acceptedCompressionTypes,

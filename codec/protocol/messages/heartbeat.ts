@@ -293,7 +293,7 @@ export interface HeartbeatResponseInit {
    *
    * See {@linkcode HeartbeatResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -310,7 +310,7 @@ function readHeartbeatResponse(r: Reader, version: number): HeartbeatResponse {
 
 function writeHeartbeatResponse(w: Writer, m: HeartbeatResponseInit, version: number): void {
   const flexible = version >= 4;
-  const { throttleTimeMs = 0, errorCode, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, unknownTaggedFields } = m;
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeInt16(w, "errorCode", errorCode);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);

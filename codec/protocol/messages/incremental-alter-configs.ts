@@ -536,14 +536,14 @@ export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit
    *
    * See {@linkcode IncrementalAlterConfigsResponseAlterConfigsResourceResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode IncrementalAlterConfigsResponseAlterConfigsResourceResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * The `ConfigResourceType` from the request, such as 2 for a topic or 4 for a broker.
    *
@@ -609,7 +609,7 @@ export interface IncrementalAlterConfigsResponseInit {
    *
    * See {@linkcode IncrementalAlterConfigsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each requested resource, including those that failed. Match them to the request
    * by `resourceType` and `resourceName`.
@@ -670,7 +670,7 @@ function writeIncrementalAlterConfigsResponseAlterConfigsResourceResponseList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { errorCode, errorMessage, resourceType, resourceName, unknownTaggedFields } = m;
+    const { errorCode = 0, errorMessage = "", resourceType, resourceName, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     writeInt8(w, "resourceType", resourceType);
@@ -687,7 +687,7 @@ function writeIncrementalAlterConfigsResponse(
   version: number,
 ): void {
   const flexible = version >= 1;
-  const { throttleTimeMs, responses, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, responses, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeIncrementalAlterConfigsResponseAlterConfigsResourceResponseList(
     w,

@@ -417,7 +417,7 @@ export interface InitProducerIdResponseInit {
    *
    * See {@linkcode InitProducerIdResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 on success. Errors include COORDINATOR_LOAD_IN_PROGRESS (14), NOT_COORDINATOR (16),
    * INVALID_TRANSACTION_TIMEOUT (50), CONCURRENT_TRANSACTIONS (51),
@@ -425,7 +425,7 @@ export interface InitProducerIdResponseInit {
    *
    * See {@linkcode InitProducerIdResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The ID to write in every record batch, or -1 if there is an error. A transactional ID keeps the
    * same producer ID until its epoch is exhausted or it expires.
@@ -479,8 +479,8 @@ function writeInitProducerIdResponse(
 ): void {
   const flexible = version >= 2;
   const {
-    throttleTimeMs,
-    errorCode,
+    throttleTimeMs = 0,
+    errorCode = 0,
     producerId = MINUS_ONE,
     producerEpoch,
     ongoingTxnProducerId = MINUS_ONE,

@@ -489,7 +489,7 @@ export interface InitializeShareGroupStateResponsePartitionResultInit {
    *
    * See {@linkcode InitializeShareGroupStateResponsePartitionResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -646,7 +646,7 @@ function writeInitializeShareGroupStateResponsePartitionResultList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    const { partition, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
     const atPartition = w.reserve(6);
     putInt32(w, atPartition, "partition", partition);
     putInt16(w, atPartition + 4, "errorCode", errorCode);

@@ -611,7 +611,7 @@ export interface JoinGroupResponseInit {
    *
    * See {@linkcode JoinGroupResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Increases with each rebalance of the group. The member sends it in SyncGroup, Heartbeat and
    * OffsetCommit to prove that it is up to date. It is -1 if the join failed.
@@ -733,7 +733,7 @@ function writeJoinGroupResponse(w: Writer, m: JoinGroupResponseInit, version: nu
   const flexible = version >= 6;
   const {
     throttleTimeMs = 0,
-    errorCode,
+    errorCode = 0,
     generationId = -1,
     protocolType = null,
     protocolName,

@@ -937,7 +937,7 @@ export interface LeaderAndIsrResponsePartitionErrorInit {
    *
    * See {@linkcode LeaderAndIsrResponsePartitionError.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -1040,7 +1040,7 @@ export interface LeaderAndIsrResponseInit {
    *
    * See {@linkcode LeaderAndIsrResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The outcome for each partition, including those that succeeded. From version 5, `topics`
    * replaces it.
@@ -1133,7 +1133,7 @@ function writeLeaderAndIsrResponsePartitionErrorList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { topicName = "", partitionIndex, errorCode, unknownTaggedFields } = m;
+    const { topicName = "", partitionIndex, errorCode = 0, unknownTaggedFields } = m;
     if (version <= 4) writeString(w, "topicName", topicName, flexible);
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -1168,7 +1168,7 @@ function writeLeaderAndIsrResponseTopicErrorList(
 
 function writeLeaderAndIsrResponse(w: Writer, m: LeaderAndIsrResponseInit, version: number): void {
   const flexible = version >= 4;
-  const { errorCode, partitionErrors = EMPTY, topics = EMPTY, unknownTaggedFields } = m;
+  const { errorCode = 0, partitionErrors = EMPTY, topics = EMPTY, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   if (version >= 5) requireDefault(w, "partitionErrors", isEmptyList(partitionErrors), "0-4");
   else {

@@ -397,7 +397,7 @@ export interface LeaveGroupResponseMemberResponseInit {
    *
    * See {@linkcode LeaveGroupResponseMemberResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -465,7 +465,7 @@ export interface LeaveGroupResponseInit {
    *
    * See {@linkcode LeaveGroupResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The outcome for each member in the request. Check these even if the top-level `errorCode` is 0.
    *
@@ -523,7 +523,7 @@ function writeLeaveGroupResponseMemberResponseList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { memberId, groupInstanceId, errorCode, unknownTaggedFields } = m;
+    const { memberId, groupInstanceId, errorCode = 0, unknownTaggedFields } = m;
     writeString(w, "memberId", memberId, flexible);
     writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
     writeInt16(w, "errorCode", errorCode);
@@ -535,7 +535,7 @@ function writeLeaveGroupResponseMemberResponseList(
 
 function writeLeaveGroupResponse(w: Writer, m: LeaveGroupResponseInit, version: number): void {
   const flexible = version >= 4;
-  const { throttleTimeMs = 0, errorCode, members = EMPTY, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, members = EMPTY, unknownTaggedFields } = m;
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeInt16(w, "errorCode", errorCode);
   if (version >= 3) {

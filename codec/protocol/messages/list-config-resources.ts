@@ -343,14 +343,14 @@ export interface ListConfigResourcesResponseInit {
    *
    * See {@linkcode ListConfigResourcesResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 on success, CLUSTER_AUTHORIZATION_FAILED (31) if the client is not authorized, or
    * UNSUPPORTED_VERSION (35) if the broker cannot list one of the requested types.
    *
    * See {@linkcode ListConfigResourcesResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The resources of the requested types. Topics and brokers are listed even if they have only
    * default configs, but a group is listed only if configs have been set for it.
@@ -417,7 +417,7 @@ function writeListConfigResourcesResponse(
   m: ListConfigResourcesResponseInit,
   version: number,
 ): void {
-  const { throttleTimeMs, errorCode, configResources, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, configResources, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

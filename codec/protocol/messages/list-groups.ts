@@ -376,7 +376,7 @@ export interface ListGroupsResponseInit {
    *
    * See {@linkcode ListGroupsResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The matching groups, in no particular order. Without DESCRIBE permission on the cluster, only
    * those that the client may describe are included.
@@ -448,7 +448,7 @@ function writeListGroupsResponseListedGroupList(
 
 function writeListGroupsResponse(w: Writer, m: ListGroupsResponseInit, version: number): void {
   const flexible = version >= 3;
-  const { throttleTimeMs = 0, errorCode, groups, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, groups, unknownTaggedFields } = m;
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeInt16(w, "errorCode", errorCode);
   writeListGroupsResponseListedGroupList(

@@ -561,7 +561,7 @@ export interface ListOffsetsResponsePartitionResponseInit {
    *
    * See {@linkcode ListOffsetsResponsePartitionResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Up to `maxNumOffsets` offsets in descending order. A search by time returns only segment
    * boundaries, chosen by the modification times of the segment files.
@@ -780,7 +780,7 @@ function writeListOffsetsResponsePartitionResponseList(
     w.enterElement(i, m);
     const {
       partitionIndex,
-      errorCode,
+      errorCode = 0,
       oldStyleOffsets = EMPTY,
       timestamp = MINUS_ONE,
       offset = MINUS_ONE,

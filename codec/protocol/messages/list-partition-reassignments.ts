@@ -517,21 +517,21 @@ export interface ListPartitionReassignmentsResponseInit {
    *
    * See {@linkcode ListPartitionReassignmentsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 on success, even if nothing is being reassigned. Errors include CLUSTER_AUTHORIZATION_FAILED
    * (31) and NOT_CONTROLLER (41).
    *
    * See {@linkcode ListPartitionReassignmentsResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode ListPartitionReassignmentsResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * The reassignments in progress, grouped by topic. Requested topics that have none are left out.
    *
@@ -639,7 +639,7 @@ function writeListPartitionReassignmentsResponse(
   w: Writer,
   m: ListPartitionReassignmentsResponseInit,
 ): void {
-  const { throttleTimeMs, errorCode, errorMessage, topics, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", topics, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

@@ -438,7 +438,7 @@ export interface ListTransactionsResponseInit {
    *
    * See {@linkcode ListTransactionsResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 on success. Errors include COORDINATOR_LOAD_IN_PROGRESS (14) while the broker loads any
    * partition of `__transaction_state`, COORDINATOR_NOT_AVAILABLE (15) and
@@ -446,7 +446,7 @@ export interface ListTransactionsResponseInit {
    *
    * See {@linkcode ListTransactionsResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The entries of `stateFilters` that this broker does not recognize. They match nothing and do
    * not cause an error.
@@ -521,8 +521,8 @@ function writeListTransactionsResponseTransactionStateList(
 
 function writeListTransactionsResponse(w: Writer, m: ListTransactionsResponseInit): void {
   const {
-    throttleTimeMs,
-    errorCode,
+    throttleTimeMs = 0,
+    errorCode = 0,
     unknownStateFilters,
     transactionStates,
     unknownTaggedFields,

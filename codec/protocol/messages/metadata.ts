@@ -547,7 +547,7 @@ export interface MetadataResponsePartitionInit {
    *
    * See {@linkcode MetadataResponsePartition.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The number of the partition within its topic, counted from 0.
    *
@@ -662,7 +662,7 @@ export interface MetadataResponseTopicInit {
    *
    * See {@linkcode MetadataResponseTopic.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The name of the topic. From version 12, it is null if the topic was requested by ID and does
    * not exist or the client may not describe it.
@@ -1013,7 +1013,7 @@ function writeMetadataResponsePartitionList(
     const m = list![i]!;
     w.enterElement(i, m);
     const {
-      errorCode,
+      errorCode = 0,
       partitionIndex,
       leaderId,
       leaderEpoch = -1,
@@ -1047,7 +1047,7 @@ function writeMetadataResponseTopicList(
     const m = list![i]!;
     w.enterElement(i, m);
     const {
-      errorCode,
+      errorCode = 0,
       name,
       topicId = ZERO_UUID,
       isInternal = false,

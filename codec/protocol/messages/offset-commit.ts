@@ -618,7 +618,7 @@ export interface OffsetCommitResponsePartitionInit {
    *
    * See {@linkcode OffsetCommitResponsePartition.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -814,7 +814,7 @@ function writeOffsetCommitResponsePartitionList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { partitionIndex, errorCode, unknownTaggedFields } = m;
+    const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);

@@ -379,7 +379,7 @@ export interface OffsetDeleteResponsePartitionInit {
    *
    * See {@linkcode OffsetDeleteResponsePartition.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
@@ -480,7 +480,7 @@ export interface OffsetDeleteResponseInit {
    *
    * See {@linkcode OffsetDeleteResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * How long the client is throttled because it exceeded a quota, in milliseconds, or 0. The broker
    * responds at once and reads no more requests from the connection for this long, so the client
@@ -488,7 +488,7 @@ export interface OffsetDeleteResponseInit {
    *
    * See {@linkcode OffsetDeleteResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * The outcome for every requested partition, grouped by topic. It is empty if the top-level
    * `errorCode` is not 0.
@@ -551,7 +551,7 @@ function writeOffsetDeleteResponsePartitionList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { partitionIndex, errorCode, unknownTaggedFields } = m;
+    const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
@@ -581,7 +581,7 @@ function writeOffsetDeleteResponseTopicList(
 }
 
 function writeOffsetDeleteResponse(w: Writer, m: OffsetDeleteResponseInit): void {
-  const { errorCode, throttleTimeMs, topics, unknownTaggedFields } = m;
+  const { errorCode = 0, throttleTimeMs = 0, topics, unknownTaggedFields } = m;
   const atErrorCode = w.reserve(6);
   putInt16(w, atErrorCode, "errorCode", errorCode);
   putInt32(w, atErrorCode + 2, "throttleTimeMs", throttleTimeMs);

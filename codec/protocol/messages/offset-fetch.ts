@@ -685,7 +685,7 @@ export interface OffsetFetchResponsePartitionInit {
    *
    * See {@linkcode OffsetFetchResponsePartition.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -825,7 +825,7 @@ export interface OffsetFetchResponsePartitionsInit {
    *
    * See {@linkcode OffsetFetchResponsePartitions.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -1193,7 +1193,7 @@ function writeOffsetFetchResponsePartitionList(
       committedOffset,
       committedLeaderEpoch = -1,
       metadata,
-      errorCode,
+      errorCode = 0,
       unknownTaggedFields,
     } = m;
     const atPartitionIndex = w.reserve(12);
@@ -1245,7 +1245,7 @@ function writeOffsetFetchResponsePartitionsList(
       committedOffset,
       committedLeaderEpoch = -1,
       metadata,
-      errorCode,
+      errorCode = 0,
       unknownTaggedFields,
     } = m;
     const atPartitionIndex = w.reserve(16);

@@ -509,7 +509,7 @@ export interface OffsetForLeaderEpochResponseEpochEndOffsetInit {
    *
    * See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The number of the partition within its topic, counted from 0.
    *
@@ -714,7 +714,7 @@ function writeOffsetForLeaderEpochResponseEpochEndOffsetList(
     const m = list![i]!;
     w.enterElement(i, m);
     const {
-      errorCode,
+      errorCode = 0,
       partition,
       leaderEpoch = -1,
       endOffset = MINUS_ONE,

@@ -661,7 +661,7 @@ export interface ProduceResponsePartitionProduceResponseInit {
    *
    * See {@linkcode ProduceResponsePartitionProduceResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The offset assigned to the first record of the batch, or -1 if it was rejected. The other
    * records follow consecutively. A retry that the broker recognizes as a duplicate returns the
@@ -1129,7 +1129,7 @@ function writeProduceResponsePartitionProduceResponseList(
     w.enterElement(i, m);
     const {
       index,
-      errorCode,
+      errorCode = 0,
       baseOffset,
       logAppendTimeMs = MINUS_ONE,
       logStartOffset = MINUS_ONE,

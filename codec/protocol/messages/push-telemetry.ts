@@ -328,7 +328,7 @@ export interface PushTelemetryResponseInit {
    *
    * See {@linkcode PushTelemetryResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if the metrics were accepted. Errors include UNKNOWN_SUBSCRIPTION_ID (117),
    * TELEMETRY_TOO_LARGE (118), THROTTLING_QUOTA_EXCEEDED (89) for an early push, and INVALID_RECORD
@@ -336,7 +336,7 @@ export interface PushTelemetryResponseInit {
    *
    * See {@linkcode PushTelemetryResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -351,7 +351,7 @@ function readPushTelemetryResponse(r: Reader): PushTelemetryResponse {
 }
 
 function writePushTelemetryResponse(w: Writer, m: PushTelemetryResponseInit): void {
-  const { throttleTimeMs, errorCode, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

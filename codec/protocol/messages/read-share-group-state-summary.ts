@@ -505,7 +505,7 @@ export interface ReadShareGroupStateSummaryResponsePartitionResultInit {
    *
    * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -706,7 +706,7 @@ function writeReadShareGroupStateSummaryResponsePartitionResultList(
     w.enterElement(i, m);
     const {
       partition,
-      errorCode,
+      errorCode = 0,
       errorMessage = null,
       stateEpoch,
       leaderEpoch,

@@ -569,7 +569,7 @@ export interface ReadShareGroupStateResponsePartitionResultInit {
    *
    * See {@linkcode ReadShareGroupStateResponsePartitionResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -794,7 +794,7 @@ function writeReadShareGroupStateResponsePartitionResultList(
     w.enterElement(i, m);
     const {
       partition,
-      errorCode,
+      errorCode = 0,
       errorMessage = null,
       stateEpoch,
       startOffset,

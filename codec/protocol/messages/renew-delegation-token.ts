@@ -302,7 +302,7 @@ export interface RenewDelegationTokenResponseInit {
    *
    * See {@linkcode RenewDelegationTokenResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * When the token now expires, in milliseconds since the Unix epoch. It is never later than the
    * token's maximum timestamp, and is meaningless on an error.
@@ -317,7 +317,7 @@ export interface RenewDelegationTokenResponseInit {
    *
    * See {@linkcode RenewDelegationTokenResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -342,7 +342,7 @@ function writeRenewDelegationTokenResponse(
   version: number,
 ): void {
   const flexible = version >= 2;
-  const { errorCode, expiryTimestampMs, throttleTimeMs, unknownTaggedFields } = m;
+  const { errorCode = 0, expiryTimestampMs, throttleTimeMs = 0, unknownTaggedFields } = m;
   const atErrorCode = w.reserve(14);
   putInt16(w, atErrorCode, "errorCode", errorCode);
   putInt64(w, atErrorCode + 2, "expiryTimestampMs", expiryTimestampMs);

@@ -284,14 +284,14 @@ export interface SaslAuthenticateResponseInit {
    *
    * See {@linkcode SaslAuthenticateResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode SaslAuthenticateResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * The server's challenge or final message, in the format of the mechanism. It is empty if the
    * mechanism has nothing to send, as when PLAIN succeeds.
@@ -329,7 +329,13 @@ function writeSaslAuthenticateResponse(
   version: number,
 ): void {
   const flexible = version >= 2;
-  const { errorCode, errorMessage, authBytes, sessionLifetimeMs = 0n, unknownTaggedFields } = m;
+  const {
+    errorCode = 0,
+    errorMessage = "",
+    authBytes,
+    sessionLifetimeMs = 0n,
+    unknownTaggedFields,
+  } = m;
   writeInt16(w, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, flexible);
   writeBytes(w, "authBytes", authBytes, flexible);

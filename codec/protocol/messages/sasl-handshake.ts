@@ -242,7 +242,7 @@ export interface SaslHandshakeResponseInit {
    *
    * See {@linkcode SaslHandshakeResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The listener's `sasl.enabled.mechanisms`. They are also returned with
    * UNSUPPORTED_SASL_MECHANISM (33), so that the client can report the alternatives.
@@ -267,7 +267,7 @@ function readSaslHandshakeResponse(r: Reader): SaslHandshakeResponse {
 }
 
 function writeSaslHandshakeResponse(w: Writer, m: SaslHandshakeResponseInit): void {
-  const { errorCode, mechanisms, unknownTaggedFields } = m;
+  const { errorCode = 0, mechanisms, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   writeList(
     w,

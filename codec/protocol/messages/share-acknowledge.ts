@@ -703,7 +703,7 @@ export interface ShareAcknowledgeResponsePartitionDataInit {
    *
    * See {@linkcode ShareAcknowledgeResponsePartitionData.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -921,14 +921,14 @@ export interface ShareAcknowledgeResponseInit {
    *
    * See {@linkcode ShareAcknowledgeResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * An error that applies to the whole request, or 0. Errors include GROUP_AUTHORIZATION_FAILED
    * (30), SHARE_SESSION_NOT_FOUND (122) and INVALID_SHARE_SESSION_EPOCH (123).
    *
    * See {@linkcode ShareAcknowledgeResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -1080,7 +1080,7 @@ function writeShareAcknowledgeResponsePartitionDataList(
     w.enterElement(i, m);
     const {
       partitionIndex,
-      errorCode,
+      errorCode = 0,
       errorMessage = null,
       currentLeader,
       unknownTaggedFields,
@@ -1139,8 +1139,8 @@ function writeShareAcknowledgeResponse(
   version: number,
 ): void {
   const {
-    throttleTimeMs,
-    errorCode,
+    throttleTimeMs = 0,
+    errorCode = 0,
     errorMessage = null,
     acquisitionLockTimeoutMs = 0,
     responses,

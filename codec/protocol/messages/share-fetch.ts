@@ -1024,7 +1024,7 @@ export interface ShareFetchResponsePartitionDataInit {
    *
    * See {@linkcode ShareFetchResponsePartitionData.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -1276,7 +1276,7 @@ export interface ShareFetchResponseInit {
    *
    * See {@linkcode ShareFetchResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * An error that applies to the whole request, or 0. Errors include GROUP_AUTHORIZATION_FAILED
    * (30), SHARE_SESSION_NOT_FOUND (122), INVALID_SHARE_SESSION_EPOCH (123) and
@@ -1284,7 +1284,7 @@ export interface ShareFetchResponseInit {
    *
    * See {@linkcode ShareFetchResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -1486,7 +1486,7 @@ function writeShareFetchResponsePartitionDataList(
     w.enterElement(i, m);
     const {
       partitionIndex,
-      errorCode,
+      errorCode = 0,
       errorMessage = null,
       acknowledgeErrorCode,
       acknowledgeErrorMessage = null,
@@ -1556,8 +1556,8 @@ function writeShareFetchResponseNodeEndpointList(
 
 function writeShareFetchResponse(w: Writer, m: ShareFetchResponseInit, version: number): void {
   const {
-    throttleTimeMs,
-    errorCode,
+    throttleTimeMs = 0,
+    errorCode = 0,
     errorMessage = null,
     acquisitionLockTimeoutMs = 0,
     responses,

@@ -566,7 +566,7 @@ export interface ShareGroupDescribeResponseDescribedGroupInit {
    *
    * See {@linkcode ShareGroupDescribeResponseDescribedGroup.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -675,7 +675,7 @@ export interface ShareGroupDescribeResponseInit {
    *
    * See {@linkcode ShareGroupDescribeResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each requested group, including those that failed. Match them by `groupId`,
    * because the order can differ from the request.
@@ -863,7 +863,7 @@ function writeShareGroupDescribeResponseDescribedGroupList(
     const m = list![i]!;
     w.enterElement(i, m);
     const {
-      errorCode,
+      errorCode = 0,
       errorMessage = null,
       groupId,
       groupState,
@@ -894,7 +894,7 @@ function writeShareGroupDescribeResponseDescribedGroupList(
 }
 
 function writeShareGroupDescribeResponse(w: Writer, m: ShareGroupDescribeResponseInit): void {
-  const { throttleTimeMs, groups, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, groups, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeShareGroupDescribeResponseDescribedGroupList(
     w,

@@ -494,7 +494,7 @@ export interface ShareGroupHeartbeatResponseInit {
    *
    * See {@linkcode ShareGroupHeartbeatResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if the heartbeat was accepted. Besides coordinator and fencing errors, there are
    * GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81), and GROUP_ID_NOT_FOUND (69) if
@@ -502,7 +502,7 @@ export interface ShareGroupHeartbeatResponseInit {
    *
    * See {@linkcode ShareGroupHeartbeatResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -627,8 +627,8 @@ function writeShareGroupHeartbeatResponseAssignment(
 
 function writeShareGroupHeartbeatResponse(w: Writer, m: ShareGroupHeartbeatResponseInit): void {
   const {
-    throttleTimeMs,
-    errorCode,
+    throttleTimeMs = 0,
+    errorCode = 0,
     errorMessage = null,
     memberId = null,
     memberEpoch,

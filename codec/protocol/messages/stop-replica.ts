@@ -770,7 +770,7 @@ export interface StopReplicaResponsePartitionErrorInit {
    *
    * See {@linkcode StopReplicaResponsePartitionError.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -819,7 +819,7 @@ export interface StopReplicaResponseInit {
    *
    * See {@linkcode StopReplicaResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The outcome for each partition, including those that succeeded. It is empty if the request had
    * a stale controller or broker epoch.
@@ -876,7 +876,7 @@ function writeStopReplicaResponsePartitionErrorList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { topicName, partitionIndex, errorCode, unknownTaggedFields } = m;
+    const { topicName, partitionIndex, errorCode = 0, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -889,7 +889,7 @@ function writeStopReplicaResponsePartitionErrorList(
 
 function writeStopReplicaResponse(w: Writer, m: StopReplicaResponseInit, version: number): void {
   const flexible = version >= 2;
-  const { errorCode, partitionErrors, unknownTaggedFields } = m;
+  const { errorCode = 0, partitionErrors, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   writeStopReplicaResponsePartitionErrorList(
     w,

@@ -1397,7 +1397,7 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
    *
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -1530,7 +1530,7 @@ export interface StreamsGroupDescribeResponseInit {
    *
    * See {@linkcode StreamsGroupDescribeResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each requested group, including those that failed. Match them by `groupId`,
    * because the order can differ from the request.
@@ -2315,7 +2315,7 @@ function writeStreamsGroupDescribeResponseDescribedGroupList(
     const m = list![i]!;
     w.enterElement(i, m);
     const {
-      errorCode,
+      errorCode = 0,
       errorMessage = null,
       groupId,
       groupState,
@@ -2368,7 +2368,7 @@ function writeStreamsGroupDescribeResponse(
   m: StreamsGroupDescribeResponseInit,
   version: number,
 ): void {
-  const { throttleTimeMs, groups, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, groups, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeStreamsGroupDescribeResponseDescribedGroupList(
     w,

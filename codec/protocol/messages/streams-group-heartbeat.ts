@@ -1917,7 +1917,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    *
    * See {@linkcode StreamsGroupHeartbeatResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if the heartbeat was accepted, even if `status` reports a problem. Fatal errors include
    * GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81) and STREAMS_INVALID_TOPOLOGY
@@ -1926,7 +1926,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    *
    * See {@linkcode StreamsGroupHeartbeatResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -2258,8 +2258,8 @@ function writeStreamsGroupHeartbeatResponse(
   version: number,
 ): void {
   const {
-    throttleTimeMs,
-    errorCode,
+    throttleTimeMs = 0,
+    errorCode = 0,
     errorMessage = null,
     memberId,
     memberEpoch,

@@ -875,7 +875,7 @@ export interface StreamsGroupTopologyDescriptionUpdateResponseInit {
    *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if the description was stored. Errors include UNKNOWN_MEMBER_ID (25), GROUP_ID_NOT_FOUND
    * (69), UNSUPPORTED_VERSION (35) if the broker has no plugin, and
@@ -883,7 +883,7 @@ export interface StreamsGroupTopologyDescriptionUpdateResponseInit {
    *
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
@@ -911,7 +911,7 @@ function writeStreamsGroupTopologyDescriptionUpdateResponse(
   w: Writer,
   m: StreamsGroupTopologyDescriptionUpdateResponseInit,
 ): void {
-  const { throttleTimeMs, errorCode, errorMessage = null, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, errorMessage = null, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

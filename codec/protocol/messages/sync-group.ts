@@ -484,7 +484,7 @@ export interface SyncGroupResponseInit {
    *
    * See {@linkcode SyncGroupResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The group's protocol type, such as `consumer`, which the client should check before it decodes
    * `assignment` (KIP-559). It can be null if there is an error.
@@ -530,7 +530,7 @@ function writeSyncGroupResponse(w: Writer, m: SyncGroupResponseInit, version: nu
   const flexible = version >= 4;
   const {
     throttleTimeMs = 0,
-    errorCode,
+    errorCode = 0,
     protocolType = null,
     protocolName = null,
     assignment,

@@ -660,7 +660,7 @@ export interface TxnOffsetCommitResponsePartitionInit {
    *
    * See {@linkcode TxnOffsetCommitResponsePartition.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -775,7 +775,7 @@ export interface TxnOffsetCommitResponseInit {
    *
    * See {@linkcode TxnOffsetCommitResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * One entry for each topic in the request, including those that failed. The order can differ from
    * that of the request.
@@ -856,7 +856,7 @@ function writeTxnOffsetCommitResponsePartitionList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { partitionIndex, errorCode, unknownTaggedFields } = m;
+    const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
@@ -897,7 +897,7 @@ function writeTxnOffsetCommitResponse(
   version: number,
 ): void {
   const flexible = version >= 3;
-  const { throttleTimeMs, topics, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeTxnOffsetCommitResponseTopicList(
     w,

@@ -269,21 +269,21 @@ export interface UnregisterBrokerResponseInit {
    *
    * See {@linkcode UnregisterBrokerResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if the broker was unregistered. Errors include BROKER_ID_NOT_REGISTERED (102),
    * CLUSTER_AUTHORIZATION_FAILED (31) and NOT_CONTROLLER (41).
    *
    * See {@linkcode UnregisterBrokerResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode UnregisterBrokerResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -299,7 +299,7 @@ function readUnregisterBrokerResponse(r: Reader): UnregisterBrokerResponse {
 }
 
 function writeUnregisterBrokerResponse(w: Writer, m: UnregisterBrokerResponseInit): void {
-  const { throttleTimeMs, errorCode, errorMessage, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

@@ -277,7 +277,7 @@ export interface UnregisterControllerResponseInit {
    *
    * See {@linkcode UnregisterControllerResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if the registration was removed. Errors include NOT_CONTROLLER (41),
    * CONTROLLER_ID_NOT_REGISTERED (136), and UNSUPPORTED_VERSION (35) if `metadata.version` is older
@@ -285,14 +285,14 @@ export interface UnregisterControllerResponseInit {
    *
    * See {@linkcode UnregisterControllerResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode UnregisterControllerResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -308,7 +308,7 @@ function readUnregisterControllerResponse(r: Reader): UnregisterControllerRespon
 }
 
 function writeUnregisterControllerResponse(w: Writer, m: UnregisterControllerResponseInit): void {
-  const { throttleTimeMs, errorCode, errorMessage, unknownTaggedFields } = m;
+  const { throttleTimeMs = 0, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

@@ -443,14 +443,14 @@ export interface UpdateFeaturesResponseUpdatableFeatureResultInit {
    *
    * See {@linkcode UpdateFeaturesResponseUpdatableFeatureResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode UpdateFeaturesResponseUpdatableFeatureResult.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -522,7 +522,7 @@ export interface UpdateFeaturesResponseInit {
    *
    * See {@linkcode UpdateFeaturesResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31) or NOT_CONTROLLER
    * (41). From Kafka 4.0, the failure of any one update, usually INVALID_UPDATE_VERSION (95), is
@@ -530,14 +530,14 @@ export interface UpdateFeaturesResponseInit {
    *
    * See {@linkcode UpdateFeaturesResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
    * See {@linkcode UpdateFeaturesResponse.errorMessage}.
    */
-  errorMessage: string | null;
+  errorMessage?: string | null | undefined;
   /**
    * One entry for each requested feature. It can be empty if the top-level `errorCode` is not 0.
    * From version 2, that code is the only result.
@@ -591,7 +591,7 @@ function writeUpdateFeaturesResponseUpdatableFeatureResultList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { feature, errorCode, errorMessage, unknownTaggedFields } = m;
+    const { feature, errorCode = 0, errorMessage = "", unknownTaggedFields } = m;
     writeString(w, "feature", feature, COMPACT);
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -605,7 +605,13 @@ function writeUpdateFeaturesResponse(
   m: UpdateFeaturesResponseInit,
   version: number,
 ): void {
-  const { throttleTimeMs, errorCode, errorMessage, results = EMPTY, unknownTaggedFields } = m;
+  const {
+    throttleTimeMs = 0,
+    errorCode = 0,
+    errorMessage = "",
+    results = EMPTY,
+    unknownTaggedFields,
+  } = m;
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

@@ -1068,7 +1068,7 @@ export interface UpdateMetadataResponseInit {
    *
    * See {@linkcode UpdateMetadataResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -1088,7 +1088,7 @@ function writeUpdateMetadataResponse(
   version: number,
 ): void {
   const flexible = version >= 6;
-  const { errorCode, unknownTaggedFields } = m;
+  const { errorCode = 0, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else requireNoTags(w, unknownTaggedFields);

@@ -619,7 +619,7 @@ export interface UpdateRaftVoterResponseInit {
    *
    * See {@linkcode UpdateRaftVoterResponse.throttleTimeMs}.
    */
-  throttleTimeMs: number;
+  throttleTimeMs?: number | undefined;
   /**
    * 0 if the update was accepted. Errors include NOT_LEADER_OR_FOLLOWER (6), FENCED_LEADER_EPOCH
    * (74), VOTER_NOT_FOUND (127), and REQUEST_TIMED_OUT (7) while another voter change is in
@@ -627,7 +627,7 @@ export interface UpdateRaftVoterResponseInit {
    *
    * See {@linkcode UpdateRaftVoterResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The quorum leader as the responding node knows it, so that a voter that reached the wrong node
    * can find the right one.
@@ -708,8 +708,8 @@ function writeUpdateRaftVoterResponseCurrentLeader(
 
 function writeUpdateRaftVoterResponse(w: Writer, m: UpdateRaftVoterResponseInit): void {
   const {
-    throttleTimeMs,
-    errorCode,
+    throttleTimeMs = 0,
+    errorCode = 0,
     currentLeader = newUpdateRaftVoterResponseCurrentLeader(),
     unknownTaggedFields,
   } = m;

@@ -593,7 +593,7 @@ export interface VoteResponsePartitionDataInit {
    *
    * See {@linkcode VoteResponsePartitionData.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
    * of none.
@@ -776,7 +776,7 @@ export interface VoteResponseInit {
    *
    * See {@linkcode VoteResponse.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /**
    * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
    *
@@ -882,7 +882,7 @@ function writeVoteResponsePartitionDataList(
     w.enterElement(i, m);
     const {
       partitionIndex,
-      errorCode,
+      errorCode = 0,
       leaderId,
       leaderEpoch,
       voteGranted,
@@ -937,7 +937,7 @@ function writeVoteResponseNodeEndpointList(
 }
 
 function writeVoteResponse(w: Writer, m: VoteResponseInit, version: number): void {
-  const { errorCode, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
+  const { errorCode = 0, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   writeVoteResponseTopicDataList(w, topics, writeCount(w, "topics", topics, COMPACT));
   if (version <= 0) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");

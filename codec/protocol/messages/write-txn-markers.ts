@@ -540,7 +540,7 @@ export interface WriteTxnMarkersResponseWritableTxnMarkerPartitionResultInit {
    *
    * See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerPartitionResult.errorCode}.
    */
-  errorCode: number;
+  errorCode?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -766,7 +766,7 @@ function writeWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { partitionIndex, errorCode, unknownTaggedFields } = m;
+    const { partitionIndex, errorCode = 0, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);

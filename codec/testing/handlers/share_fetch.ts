@@ -23,8 +23,8 @@ import { isValidShareMemberId } from "./group_lookup.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { findLeaderPartition, getLeaderEndpoints } from "./partition_lookup.ts";
 
-type Outcome = Pick<PartitionData, "errorCode" | "errorMessage">;
-type FetchResult = Outcome & Partial<PartitionData>;
+type Outcome = { readonly errorCode: number; readonly errorMessage?: string | null };
+type FetchResult = Outcome & Partial<Omit<PartitionData, keyof Outcome>>;
 
 const ShareSessionEpoch = { INITIAL: 0, FINAL: -1 };
 /** Kafka sends zeros, and not -1, when it has no leader to report. */

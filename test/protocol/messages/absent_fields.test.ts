@@ -1,6 +1,7 @@
 // Encoding a field in a version that lacks it: ignorable fields are dropped, and others are errors.
 
 import { describe, expect, it } from "vitest";
+import { decodeDescribeClusterResponse, encodeDescribeClusterResponse } from "kafka-wire";
 import { toHex } from "../../support/hex.ts";
 import {
   BROKER_RECORD,
@@ -183,3 +184,11 @@ function withField(
 function without(owner: object, ...fields: string[]): object {
   return Object.fromEntries(Object.entries(owner).filter(([key]) => !fields.includes(key)));
 }
+
+describe("a response", () => {
+  it("can omit the fields that report a problem, even if all its versions have them", () => {
+    const bytes = encodeDescribeClusterResponse({ clusterId: "c", brokers: [] }, 0);
+    expect(decodeDescribeClusterResponse(bytes, 0))
+      .toMatchObject({ throttleTimeMs: 0, errorCode: 0, errorMessage: null });
+  });
+});
