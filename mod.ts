@@ -25,10 +25,12 @@ export type {
   ProducerMetrics,
   ProducerRecord,
   ProducerRecords,
+  RecordData,
   RecordMetadata,
   SendAllResult,
   SendTrace,
   Transaction,
+  TransactionOptions,
   WrittenPartition,
 } from "./codec/client/producer/types.ts";
 export type { Partitioner } from "./codec/client/producer/partitioner.ts";
@@ -45,11 +47,17 @@ export type {
   ForEachOptions,
   OffsetToCommit,
   PartitionProgress,
+  PauseTarget,
   Position,
   ProcessTrace,
 } from "./codec/client/consumer/types.ts";
+export type { RecordBytes } from "./codec/client/context/record_data.ts";
 export type { TopicPartition } from "./codec/client/cluster/partitions.ts";
-export type { Assignor } from "./codec/client/consumer/group/assignors.ts";
+export type {
+  Assignor,
+  GroupMember,
+  MemberAssignment,
+} from "./codec/client/consumer/group/assignors.ts";
 
 // Consume records as a work queue
 export { connectShareConsumer } from "./codec/client/share_consumer/share_consumer.ts";
@@ -66,7 +74,9 @@ export type {
   ConfigResource,
   GroupDescription,
   GroupListing,
+  ListedOffset,
   NewTopic,
+  OffsetReset,
   TopicDescription,
 } from "./codec/client/admin/types.ts";
 
@@ -78,34 +88,52 @@ export {
 } from "./codec/client/cluster_client/cluster_client.ts";
 export {
   type BrokerClient,
-  type BrokerOptions,
+  type BrokerClientOptions,
   connectBroker,
 } from "./codec/client/cluster_client/broker_client.ts";
 export type { Client } from "./codec/client/cluster_client/client.ts";
 export type { CallOptions } from "./codec/client/cluster_client/options.ts";
+export type { WithBootstrapControllers } from "./codec/client/cluster/options.ts";
 export type { Route } from "./codec/client/cluster/inputs.ts";
 export type { ClusterNode, ClusterPartition, ClusterView } from "./codec/client/cluster/view.ts";
 export type { VersionTable } from "./codec/client/connection/effects.ts";
 
-// Watch a client
+// Watch and close a client
 export type { ClientEvent } from "./codec/client/cluster_client/events.ts";
 export type { ClientStatus } from "./codec/client/context/status.ts";
+export type {
+  AsyncDisposal,
+  CloseOptions,
+  RequestMetrics,
+} from "./codec/client/cluster_client/client.ts";
 
 // Configure the network, security and time
+export type { CommonOptions } from "./codec/client/context/options.ts";
 export type { ClientOptions } from "./codec/client/cluster_client/options.ts";
 export type { TlsOptions } from "./codec/client/dialers/tls.ts";
-export type { SaslOptions } from "./codec/client/connection/sasl_options.ts";
-export type { SaslAuthenticator } from "./codec/client/connection/sasl_authenticator.ts";
+export type {
+  OAuthBearerOptions,
+  PasswordOptions,
+  SaslOptions,
+} from "./codec/client/connection/sasl_options.ts";
+export type {
+  SaslAuthenticator,
+  SaslExchange,
+} from "./codec/client/connection/sasl_authenticator.ts";
 export type { Dial, Dialer, DialTarget, Duplex } from "./codec/client/dialers/dialer.ts";
+export type { AddressFamily, TlsNames } from "./codec/client/connection/effects.ts";
+export type { TransportCapabilities } from "./codec/client/connection/options.ts";
 export type { Clock } from "./codec/client/driver/clock.ts";
 
 // Handle errors
 export { ClientError, type ClientErrorReason } from "./codec/client/errors/client_error.ts";
+export type { FailureReason } from "./codec/client/machine/failure.ts";
+export type { ConnectionPhase, RequestFailureReason } from "./codec/client/connection/effects.ts";
 export { type FailedRecord, SendAllError } from "./codec/client/producer/send_all_error.ts";
 export { throwOnError } from "./codec/client/errors/response_errors.ts";
 export { findErrors, type ResponseError } from "./codec/protocol/response/find_errors.ts";
 export { ErrorCode } from "./codec/protocol/catalog/constants.ts";
-export { OptionsError } from "./codec/protocol/options/options_error.ts";
+export { type OptionIssue, OptionsError } from "./codec/protocol/options/options_error.ts";
 export {
   DecodeError,
   type DecodeReason,
@@ -124,10 +152,13 @@ export type {
   Bytes,
   DecodeLimits,
   DecodeOptions,
+  InvalidText,
   MessageCodec,
   ServerApi,
   TaggedField,
 } from "./codec/protocol/wire/mod.ts";
+export type { TopicList } from "./codec/protocol/wire/api.ts";
+export type { SecretField } from "./codec/protocol/catalog/secrets.ts";
 
 // Read and write frames
 export {

@@ -8,9 +8,21 @@
 // Diagnose and summarise traffic
 export { Diagnosis } from "./diagnosis/diagnosis.ts";
 export { formatDiagnosis } from "./diagnosis/format_diagnosis.ts";
-export type { DiagnosisVerdict, Finding } from "./diagnosis/types.ts";
+export type {
+  DiagnosisCheck,
+  DiagnosisVerdict,
+  ExaminedTraffic,
+  Finding,
+} from "./diagnosis/types.ts";
 export { Summary } from "./summary/summary.ts";
-export type { CaptureSummary } from "./summary/types.ts";
+export type {
+  CaptureSummary,
+  ClientSummary,
+  RecordTraffic,
+  TrafficSummary,
+} from "./summary/types.ts";
+export type { GroupSummary, MemberIdentity } from "./groups/types.ts";
+export type { ConsumerLag } from "./offsets/types.ts";
 
 // Filter and print events
 export { parseFilter } from "./filter/filter.ts";

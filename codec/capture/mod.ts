@@ -7,7 +7,7 @@
 
 // Decode captures
 export { type CaptureReading, decodeCapture, decodeStreams } from "./decode_capture.ts";
-export type { CaptureOptions } from "./options.ts";
+export type { CaptureLimits, CaptureOptions } from "./options.ts";
 export { KafkaTracker } from "./kafka/kafka_tracker.ts";
 export { openBatches } from "./kafka/record_sets.ts";
 export { KeyLog } from "./tls/key_log.ts";
@@ -15,17 +15,23 @@ export type { TlsCrypto } from "../platform/tls_crypto.ts";
 
 // Work with the events of a capture
 export type {
+  ByteRange,
   CaptureEvent,
   CaptureStatistics,
+  ConnectionEventBase,
   Direction,
+  FrameEventBase,
   FrameHeader,
   GapEvent,
   LogBatchEvent,
   LogRecordEvent,
   MessageEvent,
+  RecordBatch,
   RecordSet,
   SaslEvent,
+  SkippedCounts,
   TcpConnectionEvent,
+  TlsInfo,
   UndecodableEvent,
   WarningEvent,
 } from "./event.ts";

@@ -1,7 +1,7 @@
 // Connects to one address, and explains why that has failed.
 
 import { fetchMetadata } from "../client/admin/metadata.ts";
-import type { BrokerClient, BrokerOptions } from "../client/cluster_client/broker_client.ts";
+import type { BrokerClient, BrokerClientOptions } from "../client/cluster_client/broker_client.ts";
 import { toClientError } from "../client/errors/causes.ts";
 import { ClientError } from "../client/errors/client_error.ts";
 import { formatAddress } from "../client/machine/address.ts";
@@ -32,7 +32,7 @@ export function isObstacle(result: Contact | Obstacle): result is Obstacle {
 /** Connects and fetches the brokers, as every client does first. */
 export async function contact(
   session: Session,
-  options: Omit<BrokerOptions, "sasl">,
+  options: Omit<BrokerClientOptions, "sasl">,
 ): Promise<Contact | Obstacle> {
   const address = formatAddress(options);
   // The runtime's message for a certificate is more specific than its code, and lists its names.
@@ -139,7 +139,7 @@ export function describeMisroute(address: string, detail: string): Obstacle {
 /** A listener closes the connection of a client with the wrong protocol, so this tries each. */
 async function findMismatch(
   session: Session,
-  options: BrokerOptions,
+  options: BrokerClientOptions,
   error: ClientError,
 ): Promise<Obstacle> {
   const address = formatAddress(options);
@@ -186,7 +186,7 @@ async function findMismatch(
 /** Returns a listener's protocol, if it has this kind of transport. It sends no credentials. */
 async function probe(
   session: Session,
-  { host, port }: BrokerOptions,
+  { host, port }: BrokerClientOptions,
   tls: boolean,
   limitMs: number,
 ): Promise<{ protocol: string; mechanisms?: readonly string[] } | undefined> {

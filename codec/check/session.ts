@@ -4,7 +4,7 @@ import { formatErrorCode } from "../client/cluster/error_codes.ts";
 import type { Route } from "../client/cluster/inputs.ts";
 import {
   type BrokerClient,
-  type BrokerOptions,
+  type BrokerClientOptions,
   connectBroker,
 } from "../client/cluster_client/broker_client.ts";
 import { CLIENT_OPTIONS } from "../client/cluster_client/options.ts";
@@ -130,7 +130,7 @@ export class Session implements Caller {
    * @param onTlsError Receives the dialer's own error, of which a client keeps only the code.
    */
   async connect(
-    options: Omit<BrokerOptions, "sasl"> & { readonly sasl?: undefined },
+    options: Omit<BrokerClientOptions, "sasl"> & { readonly sasl?: undefined },
     onTlsError: (error: unknown) => void = () => {},
     limitMs: number = this.remainingMs,
   ): Promise<BrokerClient> {
@@ -142,7 +142,7 @@ export class Session implements Caller {
     void sleep(settings.clock, limitMs, limit.signal).then(() => limit.abort());
     try {
       const client = await connectBroker({
-        ...pickOptions<BrokerOptions>(settings, CLIENT_OPTIONS),
+        ...pickOptions<BrokerClientOptions>(settings, CLIENT_OPTIONS),
         tls: settings.tls !== false,
         dialer: observeTlsErrors(settings.dialer, onTlsError),
         connectTimeoutMs,
@@ -153,7 +153,7 @@ export class Session implements Caller {
         retryConnect: false,
         signal: limit.signal,
         ...options,
-      } as BrokerOptions);
+      } as BrokerClientOptions);
       this.#clients.push(client);
       return client;
     } finally {

@@ -1,21 +1,28 @@
 /**
- * The parts around the ready-made clients of `kafka-wire`: dialers, the readers of Java's properties,
- * the state machines with their helpers, and building blocks for other clients.
+ * Parts for configuring a client or building your own: dialers, the reader of Java's properties files,
+ * the state machines, and helpers for partitions and groups. The ready-made clients are in
+ * `kafka-wire`.
  *
  * @module
  */
 
 // Open sockets
 export { socketDialer } from "./dialers/socket_dialer.ts";
-export { webSocketDialer } from "./dialers/web_socket_dialer.ts";
-export { workersDialer } from "./dialers/workers_dialer.ts";
+export { webSocketDialer, type WebSocketLike } from "./dialers/web_socket_dialer.ts";
+export { workersDialer, type WorkersSocket } from "./dialers/workers_dialer.ts";
 
 // Read Java's properties
-export { readClientProperties } from "./properties/read.ts";
+export { type ClientProperties, readClientProperties } from "./properties/read.ts";
 
 // Drive the `Connection` machine
-export type { FailureReason } from "./machine/failure.ts";
-export { type CommandResult, type Machine, timerDelayMs } from "./machine/machine.ts";
+export type { FailureReason, FatalReason } from "./machine/failure.ts";
+export {
+  type CommandResult,
+  type Machine,
+  type RejectionReason,
+  type Tick,
+  timerDelayMs,
+} from "./machine/machine.ts";
 export { createSendCommand, readResponse } from "./connection/calls.ts";
 export { Connection } from "./connection/connection.ts";
 export type {
@@ -23,7 +30,9 @@ export type {
   ConnectionEffect,
   ConnectionEvent,
   ConnectionState,
+  FailureDetail,
   RequestFailureReason,
+  ResponseEvent,
   VersionTable,
 } from "./connection/effects.ts";
 export { isRetriable } from "./connection/failure.ts";
@@ -33,17 +42,23 @@ export type {
   ConnectionReport,
   SendCommand,
 } from "./connection/inputs.ts";
-export type { ConnectionOptions } from "./connection/options.ts";
+export type { ConnectionOptions, NodeOptions } from "./connection/options.ts";
 
 // Drive the `Cluster` machine
 export { Cluster } from "./cluster/cluster.ts";
-export type { ClusterEffect, ClusterEvent } from "./cluster/effects.ts";
+export type {
+  CallCompletedEvent,
+  CallFailedEvent,
+  ClusterConnectionEvent,
+  ClusterEffect,
+  ClusterEvent,
+} from "./cluster/effects.ts";
 export type { CallCommand, ClusterInput, Route } from "./cluster/inputs.ts";
-export type { ClusterOptions } from "./cluster/options.ts";
+export type { ClusterOptions, WithBootstrapControllers } from "./cluster/options.ts";
 export type { ClusterNode, ClusterPartition, ClusterView } from "./cluster/view.ts";
 
 // Work with partitions and groups
-export { groupByLeader } from "./cluster/partitions.ts";
+export { groupByLeader, type LeaderGroup } from "./cluster/partitions.ts";
 export { partitionForKey } from "./producer/partitioner.ts";
 export type { GroupMember, MemberAssignment } from "./consumer/group/assignors.ts";
 export {

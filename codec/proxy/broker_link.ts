@@ -15,7 +15,7 @@ import { CONNECTION_OPTIONS, NODE_OPTIONS } from "../client/connection/options.t
 import type { Dialer, DialTarget, Duplex } from "../client/dialers/dialer.ts";
 import { pushDuplex, type PushEvents } from "../client/dialers/push_duplex.ts";
 import { formatAddress } from "../client/machine/address.ts";
-import type { BrokerOptions } from "../client/cluster_client/broker_client.ts";
+import type { BrokerClientOptions } from "../client/cluster_client/broker_client.ts";
 import { Driver } from "../client/driver/driver.ts";
 import { createFailureError, type Failure } from "../client/errors/causes.ts";
 import {
@@ -28,7 +28,7 @@ import type { LinkSettings } from "./options.ts";
 
 /** A broker as its cluster advertises it. */
 export type LinkTarget = Pick<
-  BrokerOptions,
+  BrokerClientOptions,
   "host" | "port" | "nodeId" | "rack" | "pod" | "purpose"
 >;
 
@@ -63,7 +63,7 @@ export class BrokerLink {
    * @throws {OptionsError} If an option is unknown or invalid.
    */
   constructor(options: LinkSettings & LinkTarget, checkAddress?: (target: DialTarget) => void) {
-    const config = resolveClientOptions<ClientSettings, BrokerOptions>(
+    const config = resolveClientOptions<ClientSettings, BrokerClientOptions>(
       { ...options, connectionsMaxIdleMs: -1, reconnectBackoffMs: 0 },
       { ...NODE_OPTIONS, ...CLIENT_OPTIONS },
     );

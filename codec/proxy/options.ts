@@ -1,4 +1,4 @@
-import type { BrokerOptions } from "../client/cluster_client/broker_client.ts";
+import type { BrokerClientOptions } from "../client/cluster_client/broker_client.ts";
 import { MAX_PORT } from "../client/redirect/host.ts";
 import { CLUSTER_OPTIONS } from "../client/cluster/options.ts";
 import { CLIENT_OPTIONS, type ClientSettings } from "../client/cluster_client/options.ts";
@@ -13,7 +13,7 @@ import type { ProxyAction, ProxyExchange } from "./exchange.ts";
  */
 export interface StartProxyOptions extends
   Pick<
-    BrokerOptions,
+    BrokerClientOptions,
     | "redirector"
     | "tls"
     | "sasl"
@@ -24,8 +24,8 @@ export interface StartProxyOptions extends
     | "addressFamily"
     | "receiveMaxFrameBytes"
   > {
-  /** The brokers that the proxy's bootstrap address leads to (`bootstrap.servers`). Required. */
-  readonly bootstrapServers?: string | readonly string[];
+  /** The brokers that the proxy's bootstrap address leads to (`bootstrap.servers`). */
+  readonly bootstrapServers: string | readonly string[];
   /**
    * Receives each request and response, and can replace it, drop it or close its connection. To delay
    * a message, return a promise. The later messages in that direction of its connection wait too. If

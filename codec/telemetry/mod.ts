@@ -16,7 +16,18 @@
  */
 
 // Trace records
-export { enableTracing, type OpenTelemetryApi } from "./tracing.ts";
+export {
+  enableTracing,
+  type OpenTelemetryApi,
+  type OpenTelemetrySpan,
+  type SpanAttributes,
+} from "./tracing.ts";
 
 // Report metrics
-export { type MetricsOptions, type PromClient, registerMetrics } from "./metrics.ts";
+export {
+  type MetricClass,
+  type MetricsOptions,
+  type MetricsRegistry,
+  type PromClient,
+  registerMetrics,
+} from "./metrics.ts";

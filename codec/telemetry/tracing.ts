@@ -12,7 +12,7 @@ import { withFunctions } from "./checks.ts";
 export type SpanAttributes = { [name: string]: string | number | boolean | undefined };
 
 /** The parts of an OpenTelemetry span that kafka-wire uses. */
-export interface Span {
+export interface OpenTelemetrySpan {
   /** Adds attributes. */
   setAttributes(attributes: SpanAttributes): unknown;
   /** Sets the status. */
@@ -30,7 +30,7 @@ export interface OpenTelemetryApi {
     /** Returns a tracer. */
     getTracer(name: string): {
       /** Starts a span. */
-      startSpan(name: string, options: object): Span;
+      startSpan(name: string, options: object): OpenTelemetrySpan;
     };
     /** Returns a context that has the span. */
     setSpan(context: object, span: object): object;
@@ -105,7 +105,7 @@ export function enableTracing(api: OpenTelemetryApi): void {
 /** The spans in progress, by the message of their trace. */
 class Spans {
   readonly #api: OpenTelemetryApi;
-  readonly #spans = new WeakMap<object, Span>();
+  readonly #spans = new WeakMap<object, OpenTelemetrySpan>();
   #hasWarned = false;
 
   constructor(api: OpenTelemetryApi) {
@@ -186,7 +186,7 @@ class Spans {
     operation: "send" | "process",
     topic: string | undefined,
     options: { kind: number; root?: boolean; links?: object[]; attributes: SpanAttributes },
-  ): Span {
+  ): OpenTelemetrySpan {
     const attributes = {
       "messaging.system": "kafka",
       "messaging.operation.name": operation,

@@ -34,6 +34,7 @@ export {
 export { FakeCluster, type FakeClusterOptions } from "./fake_cluster.ts";
 export { FakeBroker, type FakeBrokerOptions } from "./fake_broker.ts";
 export { FakeController, type FakeControllerOptions } from "./fake_controller.ts";
+export type { FakeNodeOptions } from "./node_options.ts";
 export { memoryDial } from "./network/memory.ts";
 export { serve } from "./network/serve.ts";
 export type { FakeSession } from "./session/fake_session.ts";
@@ -46,11 +47,13 @@ export type { ClusterState, FakeNode } from "./metadata/cluster_state.ts";
 export type { FakeTopic, FakeTopicInit } from "./metadata/topic.ts";
 export type { PartitionLog } from "./log/partition_log.ts";
 export type { FakeDelivery } from "./groups/share_partition.ts";
-export type { OffsetStore } from "./groups/offset_store.ts";
-export type { ConfigStore, FakeConfigs } from "./configs/config_store.ts";
+export type { CommittedOffset, OffsetStore } from "./groups/offset_store.ts";
+export type { StableGroupOptions } from "./groups/wait_for_stable_group.ts";
+export type { ConfigStore, FakeConfigs, FakeConfigValues } from "./configs/config_store.ts";
 export { enableClientConfigs } from "./configs/client_configs.ts";
 export { ClientConfigStore } from "./configs/client_config_store.ts";
 
 // Change how a fake responds
-export type { Fault } from "./faults/faults.ts";
+export type { FakeAction, Fault } from "./faults/faults.ts";
+export type { FaultTarget } from "./faults/fault_target.ts";
 export type { RequestContext } from "./handlers/handler.ts";

@@ -9,7 +9,7 @@ import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
 import {
   type BrokerClient,
-  type BrokerOptions,
+  type BrokerClientOptions,
   ClientError,
   connectBroker,
   connectCluster,
@@ -49,7 +49,7 @@ const broker = await Broker.start();
 const address = `127.0.0.1:${broker.port}`;
 const SSL = { tls: { ca: broker.ca } } as const;
 
-function connect(options: Partial<BrokerOptions> = {}): Promise<BrokerClient> {
+function connect(options: Partial<BrokerClientOptions> = {}): Promise<BrokerClient> {
   return connectBroker({ host: "localhost", port: broker.port, ...options });
 }
 
@@ -197,7 +197,7 @@ describe("connectBroker", () => {
   };
   const FAILURES: [
     when: string,
-    options: Partial<BrokerOptions>,
+    options: Partial<BrokerClientOptions>,
     reason: string,
     detail: object,
   ][] = [

@@ -99,6 +99,13 @@ describe("the packed package", () => {
     expect(gzipSync(outputFiles[0]!.contents).length).toBeLessThan(4_000);
   });
 
+  it("declares no internal members", () => {
+    const path = "node_modules/kafka-wire/dist/types/codec/client/cluster/cluster.d.ts";
+    const text = readFileSync(`${project.folder}/${path}`, "utf8");
+    expect(text).toContain("handle(");
+    expect(text).not.toContain("@internal");
+  });
+
   it("satisfies publint", async () => {
     const output = await project.run(`${TOOLCHAINS}/.bin/publint`, "--strict", resolve(TARBALL));
     expect(output).toContain("All good!");

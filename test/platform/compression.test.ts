@@ -2,7 +2,7 @@
 
 import zlib from "node:zlib";
 import { describe, expect, it } from "vitest";
-import type { Codec } from "kafka-wire/records";
+import type { CompressionCodec } from "kafka-wire/records";
 import {
   findNativeCompressor,
   findNativeDecompressor,
@@ -11,7 +11,7 @@ import { describeCodec } from "../protocol/records/compression/conformance.ts";
 import { outcome } from "../protocol/records/compression/hostile.ts";
 import { CHECKSUM, frame } from "../protocol/records/compression/zstd_frames.ts";
 
-const codecs: Codec[] = "Deno" in globalThis || "zstdCompress" in zlib
+const codecs: CompressionCodec[] = "Deno" in globalThis || "zstdCompress" in zlib
   ? ["gzip", "zstd"]
   : ["gzip"];
 

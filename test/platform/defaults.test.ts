@@ -1,7 +1,7 @@
 import zlib from "node:zlib";
 import { describe, expect, it } from "vitest";
 import {
-  type Codec,
+  type CompressionCodec,
   encodeBatch,
   openBatch,
   readBatches,
@@ -32,7 +32,7 @@ async function readValues(bytes: Uint8Array, options?: Parameters<typeof openBat
 
 describe("the record functions", () => {
   it("keep the runtime's codecs when the caller adds others or passes undefined", async () => {
-    const codec: Codec = "zstdCompress" in zlib ? "zstd" : "gzip";
+    const codec: CompressionCodec = "zstdCompress" in zlib ? "zstd" : "gzip";
     for (const codecs of [{ lz4: () => new Uint8Array(0) }, undefined]) {
       const bytes = await encodeBatch({ codec, records }, { compressors: codecs });
       expect(await readValues(bytes, { decompressors: codecs })).toEqual([value, value, value]);

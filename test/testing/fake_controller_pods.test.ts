@@ -23,14 +23,14 @@ const METADATA_VERSIONS = Array.from({ length: 14 }, (_, version) => version);
 const FIRST_POD_VERSION = 11;
 const DESCRIBE = { includeClusterAuthorizedOperations: false };
 
-type BrokerOptions = { readonly pod?: string | null; readonly rack?: string };
+type BrokerClientOptions = { readonly pod?: string | null; readonly rack?: string };
 
 /** A controller and brokers 0, 1, ..., which have all registered and been unfenced. */
 class PodCluster {
   readonly controller: FakeController;
   readonly brokers: readonly FakeBroker[];
 
-  constructor(brokers: readonly BrokerOptions[], options?: FakeControllerOptions) {
+  constructor(brokers: readonly BrokerClientOptions[], options?: FakeControllerOptions) {
     this.controller = new FakeController({ seed: 1, clock: { nowMs: () => NOW }, ...options });
     const { cluster } = this.controller;
     this.brokers = brokers.map((broker, nodeId) =>
@@ -291,7 +291,7 @@ describe("FakeController placement without canaries", () => {
   const withoutPods = MAIN_AND_CANARY.map(({ rack }) => ({ rack }));
   const topics = [["a", 20, 2], ["b", 7, 3], ["c", 1, 6]] as const;
 
-  function createTopics(brokers: readonly BrokerOptions[], options?: FakeControllerOptions) {
+  function createTopics(brokers: readonly BrokerClientOptions[], options?: FakeControllerOptions) {
     const cluster = new PodCluster(brokers, { seed: 3, ...options });
     const end = cluster.endOffset;
     const responses = topics.map(([name, count, factor]) =>

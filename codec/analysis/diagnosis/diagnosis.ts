@@ -39,7 +39,7 @@ import { UnderReplicated } from "./rules/under_replicated.ts";
 import { UnreachableAdvertisedListener } from "./rules/unreachable_advertised_listener.ts";
 import { UnresponsiveBroker } from "./rules/unresponsive_broker.ts";
 import { nameSubject, nameTopics } from "./topic_names.ts";
-import type { Check, DiagnosisVerdict, ExaminedTraffic, Finding } from "./types.ts";
+import type { DiagnosisCheck, DiagnosisVerdict, ExaminedTraffic, Finding } from "./types.ts";
 
 /** Within a severity, findings appear in this order, which puts causes before their symptoms. */
 const RULES = [
@@ -240,7 +240,7 @@ function isFromBroker({ connection, apiKey, version }: Request): boolean {
 }
 
 /** Combines the verdicts that differ only in their subject. */
-function listChecks(verdicts: readonly (Verdict & { name: string })[]): Check[] {
+function listChecks(verdicts: readonly (Verdict & { name: string })[]): DiagnosisCheck[] {
   const groups = groupBy(
     verdicts,
     ({ name, reason, isRequired, command }) =>

@@ -2,7 +2,7 @@ import { formatCount, formatNumber } from "../../capture/format.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { Names } from "../traffic/evidence.ts";
 import { findBrevity, MIN_TREND_SECONDS } from "./rule.ts";
-import type { Check, DiagnosisVerdict, ExaminedTraffic, Finding } from "./types.ts";
+import type { DiagnosisCheck, DiagnosisVerdict, ExaminedTraffic, Finding } from "./types.ts";
 import { formatDuration, joinSentences, listExamples } from "./wording.ts";
 
 const INDENT = " ".repeat(10);
@@ -165,7 +165,7 @@ function listObstacles({ checked, unchecked }: ExaminedTraffic): [string, string
 }
 
 /** Returns text such as `clients a and b`. */
-function formatSubjects(checks: readonly Check[]): string {
+function formatSubjects(checks: readonly DiagnosisCheck[]): string {
   const subjects = checks.flatMap(({ subjects }) => subjects);
   return [...groupBy(subjects, (subject) => subject.split(" ", 1)[0]!)].map(([noun, all]) => {
     const names = all.map((subject) => subject.slice(noun.length + 1));

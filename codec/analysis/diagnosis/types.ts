@@ -88,13 +88,13 @@ export interface ExaminedTraffic {
   /** For each consumer that keeps up, a sentence on what it was seen to do. */
   readonly scope: readonly string[];
   /** The checks that passed. A subject that has a finding is not listed for that check. */
-  readonly checked: readonly Check[];
+  readonly checked: readonly DiagnosisCheck[];
   /** The checks for which the capture is too short or too partial. */
-  readonly unchecked: readonly Check[];
+  readonly unchecked: readonly DiagnosisCheck[];
 }
 
 /** Something that a diagnosis checks, and the subjects for which it had the same result. */
-export interface Check {
+export interface DiagnosisCheck {
   /** What is checked, such as `progress` or `logins`. */
   readonly name: string;
   /** Such as `group billing` or `broker 2`, escaped. Empty if the capture shows no subject. */

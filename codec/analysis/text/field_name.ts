@@ -3,7 +3,9 @@
 import type * as catalog from "../../protocol/catalog/mod.ts";
 
 type Export = (typeof catalog)[keyof typeof catalog];
-type Decoded<Codec> = Codec extends { decode(...args: never): infer Message } ? Message : never;
+type Decoded<CompressionCodec> = CompressionCodec extends { decode(...args: never): infer Message }
+  ? Message
+  : never;
 type NamesIn<Value> = Value extends Uint8Array ? never
   : Value extends readonly (infer Element)[] ? NamesIn<Element>
   : Value extends object ? { [Name in keyof Value]-?: Name | NamesIn<Value[Name]> }[keyof Value]

@@ -52,7 +52,13 @@ import { MetadataUpdater, type RefreshFailure } from "./metadata_updater.ts";
 import type { NodeConnection } from "./node_connection.ts";
 import { NodeHealth } from "./node_health.ts";
 import { NodeSelector } from "./node_selector.ts";
-import { type ClusterOptions, type ClusterSettings, resolveClusterOptions } from "./options.ts";
+import {
+  type AnyClusterOptions,
+  type ClusterOptions,
+  type ClusterSettings,
+  resolveClusterOptions,
+  type WithBootstrapControllers,
+} from "./options.ts";
 import { listPartitionResults } from "./partition_results.ts";
 import { RedirectMonitor } from "./redirect_monitor.ts";
 import { RefreshSchedule } from "./refresh_schedule.ts";
@@ -115,10 +121,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
    *
    * @throws {OptionsError} If any option is unknown or invalid. The error lists all of them.
    */
-  constructor(options: ClusterOptions);
-  /** @internal Creates a cluster of one node, for `connectBroker`. It needs no bootstrap list. */
-  constructor(options: ClusterOptions, onlyNode: NodeOptions);
-  constructor(options: ClusterOptions, onlyNode?: NodeOptions) {
+  constructor(options: ClusterOptions | WithBootstrapControllers<ClusterOptions>);
+  /** @internal Takes the settings of a client. With `onlyNode`, it needs no bootstrap list. */
+  constructor(options: AnyClusterOptions, onlyNode: NodeOptions | undefined);
+  constructor(options: AnyClusterOptions, onlyNode?: NodeOptions) {
     const queue = this.#queue;
     const health = this.#health;
     const settings = this.#settings = resolveClusterOptions(options, onlyNode);

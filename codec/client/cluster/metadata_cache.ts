@@ -377,7 +377,7 @@ export class MetadataCache {
           partitionsOf(topic)
             .map(({ leaderId, partition }) => [pods.get(leaderId)?.pod ?? null, partition]),
         ),
-      leaderInPod: (topic, partition) =>
+      podOfLeader: (topic, partition) =>
         pods.get(findPartition(find(topic), partition)?.leaderId ?? -1)?.pod,
     };
   }

@@ -5,6 +5,7 @@ import {
   findConnectionConflicts,
   type NodeOptions,
   SHARED_OPTIONS,
+  type SharedSettings,
 } from "../connection/options.ts";
 import {
   type OptionTable,
@@ -19,14 +20,11 @@ import { aBootstrapList, parseBootstrapList } from "./bootstrap.ts";
 /**
  * The options of a cluster. The inherited options apply to each of its connections.
  *
- * Names are Kafka's property names in camel case, and times are in milliseconds. Exactly one of
- * `bootstrapServers` and `bootstrapControllers` is required.
+ * Names are Kafka's property names in camel case, and times are in milliseconds.
  */
 export interface ClusterOptions extends Omit<ConnectionOptions, keyof NodeOptions> {
   /** The brokers to contact first, as `host:port` in an array or a comma-separated string. */
-  readonly bootstrapServers?: string | readonly string[];
-  /** The controllers to contact first, for a client that talks only to controllers (KIP-919). */
-  readonly bootstrapControllers?: string | readonly string[];
+  readonly bootstrapServers: string | readonly string[];
   /** The age at which metadata is refreshed even if nothing has failed. Default 300000. */
   readonly metadataMaxAgeMs?: number;
   /** How long a topic stays in the metadata after the last call routed to it. Default 300000. */
@@ -53,8 +51,23 @@ export interface ClusterOptions extends Omit<ConnectionOptions, keyof NodeOption
   readonly defaultApiTimeoutMs?: number;
 }
 
+/** The options of a client that talks only to controllers (KIP-919), and has no `bootstrapServers`. */
+export type WithBootstrapControllers<Options> = Omit<Options, "bootstrapServers"> & {
+  /** The controllers to contact first, as `host:port` in an array or a comma-separated string. */
+  readonly bootstrapControllers: string | readonly string[];
+};
+
+/** Both lists, before it is known that exactly one of them is set. */
+export interface BootstrapLists {
+  readonly bootstrapServers?: ClusterOptions["bootstrapServers"];
+  readonly bootstrapControllers?: ClusterOptions["bootstrapServers"];
+}
+
+/** What `resolveClusterOptions` accepts. A cluster of one node has neither list. */
+export type AnyClusterOptions = Omit<ClusterOptions, "bootstrapServers"> & BootstrapLists;
+
 export type ResolvedClusterOptions = Resolved<
-  ClusterOptions,
+  Omit<AnyClusterOptions, "redirector"> & Pick<SharedSettings, "redirector">,
   "bootstrapServers" | "bootstrapControllers" | "sasl" | "transport"
 >;
 
@@ -100,7 +113,7 @@ export const CLUSTER_OPTIONS: OptionTable<ResolvedClusterOptions> = /* @__PURE__
 
 /** @throws {OptionsError} If any option is unknown or invalid. The error lists all of them. */
 export function resolveClusterOptions(
-  options: ClusterOptions,
+  options: AnyClusterOptions,
   onlyNode?: NodeOptions,
 ): ClusterSettings {
   const resolved = resolveOptions(options, CLUSTER_OPTIONS, (settings, given) => [
@@ -119,10 +132,7 @@ export function resolveClusterOptions(
 }
 
 export function findBootstrapConflicts(
-  { bootstrapServers, bootstrapControllers }: Pick<
-    ClusterOptions,
-    "bootstrapServers" | "bootstrapControllers"
-  >,
+  { bootstrapServers, bootstrapControllers }: BootstrapLists,
 ): OptionIssue[] {
   if ((bootstrapServers === undefined) !== (bootstrapControllers === undefined)) return [];
   const message = bootstrapServers === undefined

@@ -58,5 +58,5 @@ export interface ClusterView {
   /** Groups a topic's partitions by their leader's pod, or under `null` if there is none. */
   partitionsByPod(topic: string): ReadonlyMap<string | null, readonly number[]>;
   /** Returns the pod of a partition's leader, or `undefined` if the leader is unknown. */
-  leaderInPod(topic: string, partition: number): string | null | undefined;
+  podOfLeader(topic: string, partition: number): string | null | undefined;
 }

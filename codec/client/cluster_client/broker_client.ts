@@ -18,7 +18,7 @@ import {
  * The options of `connectBroker`. Only `host` and `port` are required. The cluster's settings in the
  * result of `readClientProperties`, such as `bootstrapServers`, are ignored.
  */
-export interface BrokerOptions
+export interface BrokerClientOptions
   extends Omit<ConnectionOptions, keyof ClientOptions | "transport">, ClientOptions {}
 
 /**
@@ -55,7 +55,7 @@ export interface BrokerClient extends Client {
  * ```
  */
 export async function connectBroker(
-  options: BrokerOptions,
+  options: BrokerClientOptions,
 ): Promise<BrokerClient> {
   const table: OptionTable<ClientSettings & Required<NodeOptions>> = {
     ...NODE_OPTIONS,

@@ -61,10 +61,16 @@ export interface Client extends AsyncDisposal {
    * Closes all connections and fails the pending calls. It can be called more than once. A socket
    * that does not close within a second is destroyed.
    *
-   * @param options `drainTimeoutMs` is how long to wait for outstanding responses first. Default 0.
+   * @param options `timeoutMs` is how long to wait for outstanding responses first. Default 0.
    * @throws {OptionsError} If an option is unknown or invalid. The client then stays open.
    */
-  close(options?: { readonly drainTimeoutMs?: number }): Promise<void>;
+  close(options?: CloseOptions): Promise<void>;
+}
+
+/** The options of `close()`. */
+export interface CloseOptions {
+  /** The time limit in milliseconds. Connections that are still busy then are closed. */
+  readonly timeoutMs?: number;
 }
 
 /** The requests of a producer or a consumer, without those that log in and keep its routes current. */
@@ -238,9 +244,9 @@ export class BaseClient {
     return () => this.#observers.delete(observer);
   }
 
-  close(options: { readonly drainTimeoutMs?: number } = {}): Promise<void> {
+  close(options: CloseOptions = {}): Promise<void> {
     try {
-      validateOptions(options, { drainTimeoutMs: aNumber(0) });
+      validateOptions(options, { timeoutMs: aNumber(0) });
       this.driver.checkNotBusy();
     } catch (error) {
       return Promise.reject(error);
@@ -249,7 +255,7 @@ export class BaseClient {
     this.#emitter.close();
     this.#closing ??= new Promise<void>((resolve) => this.#onMachineClosed = resolve)
       .then(() => this.driver.waitForTransports());
-    const timeoutMs = Math.min(options.drainTimeoutMs ?? 0, MAX_TIMEOUT_MS);
+    const timeoutMs = Math.min(options.timeoutMs ?? 0, MAX_TIMEOUT_MS);
     this.driver.handle(timeoutMs > 0 ? { type: "drain", timeoutMs } : { type: "close" });
     return this.#closing;
   }

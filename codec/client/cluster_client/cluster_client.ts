@@ -6,6 +6,7 @@ import {
   type ClusterOptions,
   findBootstrapConflicts,
   type ResolvedClusterOptions,
+  type WithBootstrapControllers,
 } from "../cluster/options.ts";
 import type { ClusterView } from "../cluster/view.ts";
 import { aRoute, aTopicName } from "../cluster/validate_input.ts";
@@ -25,7 +26,7 @@ import {
 } from "./options.ts";
 import { checkVersionCaps } from "./version_caps.ts";
 
-/** The options of `connectCluster`. It requires `bootstrapServers` or `bootstrapControllers`. */
+/** The options of `connectCluster`. */
 export interface ClusterClientOptions
   extends Omit<ClusterOptions, keyof ClientOptions | "transport">, ClientOptions {
   /** The topics to fetch metadata for, in addition to those in routes. `null` means all topics. */
@@ -84,7 +85,7 @@ export interface ClusterClient extends Client {
    *
    * @throws {OptionsError} If `redirector` is invalid, or the dialer cannot apply the rules.
    */
-  setRedirector(redirector: ClientOptions["redirector"]): void;
+  setRedirector(redirector: ClusterClientOptions["redirector"]): void;
 }
 
 /**
@@ -107,7 +108,7 @@ export interface ClusterClient extends Client {
  * ```
  */
 export async function connectCluster(
-  options: ClusterClientOptions,
+  options: ClusterClientOptions | WithBootstrapControllers<ClusterClientOptions>,
 ): Promise<ClusterClient> {
   const settings = resolveClientOptions(
     options,
@@ -130,7 +131,7 @@ export async function connectClusterClient(
   prepare?: (client: ClusterClientImpl) => void,
 ): Promise<ClusterClientImpl & AsyncDisposal> {
   checkVersionCaps(settings, "fetch metadata without creating topics", { Metadata: 4 });
-  const machine = new Cluster(toMachineOptions(settings, CLUSTER_OPTIONS));
+  const machine = new Cluster(toMachineOptions(settings, CLUSTER_OPTIONS), undefined);
   const client = new ClusterClientImpl(machine, settings);
   const command = { type: "refreshMetadata", id: client.createId() } as const;
   // The first input starts the first attempt, which a redirector can fail at once.
@@ -191,7 +192,7 @@ export class ClusterClientImpl extends BaseClient {
     if (topics.length > 0) this.driver.handle({ type: "addTopics", topics });
   }
 
-  setRedirector(option: ClientOptions["redirector"] = null): void {
+  setRedirector(option: ClusterClientOptions["redirector"] = null): void {
     const { redirector } = resolveOptions<Pick<ClientSettings, "redirector">, object>({
       redirector: option,
     }, { redirector: CLIENT_OPTIONS.redirector });

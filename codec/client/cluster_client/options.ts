@@ -17,7 +17,6 @@ import type { Route } from "../cluster/inputs.ts";
 import { CLUSTER_OPTIONS } from "../cluster/options.ts";
 import { aRoute } from "../cluster/validate_input.ts";
 import {
-  aRedirector,
   findConnectionConflicts,
   SHARED_OPTIONS,
   type SharedSettings,
@@ -34,14 +33,11 @@ import {
   type FindConflicts,
   type OptionTable,
   pickOptions,
-  property,
   type Resolved,
   resolveOptions,
   settingError,
   withDefault,
 } from "../machine/options.ts";
-import type { Redirector } from "../redirect/decision.ts";
-import { parseRedirector } from "../redirect/parse.ts";
 import type { ClientEvent } from "./events.ts";
 
 /** The options that `connectBroker` and `connectCluster` add to those of their state machine. */
@@ -61,11 +57,6 @@ export interface ClientOptions {
    * `requestTimeoutMs` if that is larger.
    */
   readonly defaultApiTimeoutMs?: number;
-  /**
-   * Rewrites advertised addresses (`broker.redirector`). It is a function, which may be asynchronous,
-   * the result of `parseRedirector`, or rules for it: `"*.internal => localhost"` or `{ "b1:9092": "localhost" }`.
-   */
-  readonly redirector?: Redirector | string | { readonly [from: string]: string } | null;
   /**
    * How to authenticate, such as `{ mechanism: "SCRAM-SHA-512", username, password }`. It requires
    * the `tls` option, which may be `false`.
@@ -132,7 +123,7 @@ export const CALL_OPTIONS: Checks<CallOptions> = /* @__PURE__ */ (() => ({
 export interface ClientSettings
   extends
     Omit<SharedSettings, "transport" | "tls" | "sasl">,
-    Resolved<Omit<ClientOptions, "redirector" | "dialer">, "sasl" | "signal" | "onEvent"> {
+    Resolved<Omit<ClientOptions, "dialer">, "sasl" | "signal" | "onEvent"> {
   readonly dialer: Dialer;
 }
 
@@ -145,18 +136,10 @@ export const SEED_OPTION: OptionTable<ClientSettings>["seed"] = {
 /** The options of every client. The dialer determines `transport`. */
 export const CLIENT_OPTIONS: OptionTable<ClientSettings> = /* @__PURE__ */ (() => {
   const { transport: _, ...inherited } = SHARED_OPTIONS;
-  // Unlike a machine, a client also takes rules that have not been parsed.
-  const isRules = (value: unknown) =>
-    typeof value === "string" ||
-    typeof value === "object" && value !== null && !aFunction.test(Object(value).evaluate);
   return {
     ...inherited,
     defaultApiTimeoutMs: CLUSTER_OPTIONS.defaultApiTimeoutMs,
     seed: SEED_OPTION,
-    redirector: property("broker.redirector", {
-      ...either({ expected: "redirect rules", test: isRules }, aRedirector),
-      convert: (value: string) => isRules(value) ? parseRedirector(value) : value,
-    }, null),
     tls: withDefault({ ...either(aBoolean, anObject()), secret: true }, false),
     sasl: { ...inherited.sasl, convert: validateSasl },
     dialer: {

@@ -23,6 +23,7 @@ import {
 } from "../machine/options.ts";
 import { MAX_TIMEOUT_MS } from "../machine/machine.ts";
 import { PURPOSES, type RedirectInput, type Redirector } from "../redirect/decision.ts";
+import { parseRedirector } from "../redirect/parse.ts";
 import type { AddressFamily } from "./effects.ts";
 import { type SaslOptions, validateMechanismName, validateSasl } from "./sasl_options.ts";
 
@@ -52,8 +53,12 @@ export interface ConnectionOptions {
   readonly rack?: string | null;
   /** The broker's pod (KIP-1095), for redirect rules. */
   readonly pod?: string | null;
-  /** Rewrites the advertised address before each attempt (`broker.redirector`). */
-  readonly redirector?: Redirector | null;
+  /**
+   * Rewrites the advertised address before each attempt (`broker.redirector`). It is a function,
+   * which may be asynchronous, the result of `parseRedirector`, or rules for that function, such as
+   * `"*.internal => localhost"` or `{ "b1:9092": "localhost" }`.
+   */
+  readonly redirector?: Redirector | string | { readonly [from: string]: string } | null;
   /**
    * Whether to encrypt the connection. Default `false`, but it is required together with `sasl`, so
    * that credentials are never sent unencrypted by accident.
@@ -116,7 +121,10 @@ export type NodeOptions = Pick<
   "host" | "port" | "nodeId" | "clusterId" | "purpose" | "rack" | "pod"
 >;
 
-export type ConnectionSettings = Resolved<ConnectionOptions, "sasl" | "transport">;
+export interface ConnectionSettings extends Resolved<ConnectionOptions, "sasl" | "transport"> {
+  readonly redirector: Redirector | null;
+}
+
 export type SharedSettings = Omit<ConnectionSettings, keyof NodeOptions>;
 
 export const aHost: Check = {
@@ -134,10 +142,18 @@ export const aRedirector: Check = {
       typeof Object(value).checkTransport === "function",
 };
 
+function isUnparsedRules(value: unknown): boolean {
+  return typeof value === "string" ||
+    typeof value === "object" && value !== null && typeof Object(value).evaluate !== "function";
+}
+
 export const SHARED_OPTIONS: OptionTable<SharedSettings> = /* @__PURE__ */ (() => ({
   seed: required({ expected: "an integer", test: Number.isSafeInteger }),
   clientId: property("client.id", nullable(aProtocolString), "kafka-wire"),
-  redirector: withDefault(aRedirector, null),
+  redirector: property("broker.redirector", {
+    ...either({ expected: "redirect rules", test: isUnparsedRules }, aRedirector),
+    convert: (value: string) => isUnparsedRules(value) ? parseRedirector(value) : value,
+  }, null),
   tls: withDefault({ ...aBoolean, secret: true }, false),
   sasl: {
     ...anObject(),

@@ -31,9 +31,9 @@ import {
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
+import type { CloseOptions } from "../cluster_client/client.ts";
 import { Context } from "../context/context.ts";
 import { rejectEmptiedBatch } from "../context/delivered_batches.ts";
-import type { CloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
 import { addContext } from "../errors/causes.ts";
 import { ClientError } from "../errors/client_error.ts";

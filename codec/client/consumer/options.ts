@@ -11,7 +11,7 @@ import {
   oneOf,
   required,
 } from "../../protocol/options/validate.ts";
-import type { Codec, Decompress } from "../../protocol/records/batch.ts";
+import type { CompressionCodec, Decompress } from "../../protocol/records/batch.ts";
 import { codecFunctions } from "../../protocol/records/options.ts";
 import type { TopicPartition } from "../cluster/partitions.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
@@ -117,7 +117,7 @@ export interface ConsumerOptions extends CommonOptions {
    */
   readonly checkCrcs?: boolean;
   /** Adds to or replaces the default decompressors. zstd has one only if the runtime does. */
-  readonly decompressors?: { readonly [codec in Codec]?: Decompress };
+  readonly decompressors?: { readonly [codec in CompressionCodec]?: Decompress };
   /**
    * Is called with new partitions, before any of their records is delivered. `assignment()` then has
    * their committed offsets.

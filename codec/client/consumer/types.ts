@@ -1,8 +1,7 @@
 // The consumer's public interface.
 
 import type { TopicPartition } from "../cluster/partitions.ts";
-import type { AsyncDisposal, RequestMetrics } from "../cluster_client/client.ts";
-import type { CloseOptions } from "../context/options.ts";
+import type { AsyncDisposal, CloseOptions, RequestMetrics } from "../cluster_client/client.ts";
 import type { RecordBytes } from "../context/record_data.ts";
 import type { ClientStatus } from "../context/status.ts";
 

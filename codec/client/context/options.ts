@@ -1,6 +1,7 @@
 // The options that the producer, the consumer and the admin client share.
 
 import { anInteger, required, validateOptions } from "../../protocol/options/validate.ts";
+import type { CloseOptions } from "../cluster_client/client.ts";
 import {
   CLUSTER_CLIENT_OPTIONS,
   type ClusterClientOptions,
@@ -9,9 +10,8 @@ import {
 import { FOLLOW_OPTIONS } from "../dynamic_config/options.ts";
 import type { OptionTable } from "../machine/options.ts";
 
-/** The options of both `connectProducer` and `connectConsumer`. Those of `connectCluster` apply. */
-export interface CommonOptions
-  extends Omit<ClusterClientOptions, "bootstrapControllers" | "topics" | "signal"> {
+/** The options that the producer and the consumers share. Most are those of `connectCluster`. */
+export interface CommonOptions extends Omit<ClusterClientOptions, "topics" | "signal"> {
   /** Aborts connecting, or calls `close()` if the client is connected. */
   readonly signal?: AbortSignal;
   /**
@@ -21,15 +21,9 @@ export interface CommonOptions
   readonly enableDynamicConfig?: "auto" | boolean;
 }
 
-/** The options of `close()`. */
-export interface CloseOptions {
-  /** The time limit in milliseconds. Connections that are still busy then are closed. */
-  readonly timeoutMs?: number;
-}
-
 export type ContextSettings =
   & Omit<ClusterClientSettings, "bootstrapControllers" | "topics">
-  & Required<Pick<CommonOptions, "bootstrapServers">>;
+  & Pick<CommonOptions, "bootstrapServers">;
 
 export type CommonSettings = ContextSettings & Required<Pick<CommonOptions, "enableDynamicConfig">>;
 

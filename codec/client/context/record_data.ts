@@ -6,7 +6,7 @@ import { formatBase64 } from "../../protocol/wire/base64.ts";
 const decoder = /* @__PURE__ */ new TextDecoder("utf-8", { ignoreBOM: true });
 
 /**
- * A key, a value or a header value. It is a `Uint8Array` that converts to its text, like a Node.js
+ * The bytes of a key, a value or a header value. It is a `Uint8Array` that converts to its text, like a Node.js
  * `Buffer`, and not to a list of numbers. It has no other method of `Buffer`.
  */
 export class RecordBytes extends Uint8Array {

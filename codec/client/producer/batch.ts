@@ -1,4 +1,4 @@
-import type { Codec, Compress } from "../../protocol/records/batch.ts";
+import type { Compress, CompressionCodec } from "../../protocol/records/batch.ts";
 import {
   BatchBuilder,
   type ProducerFields,
@@ -13,7 +13,7 @@ import { readRecords } from "../../protocol/records/read_records.ts";
 import type { Receipt } from "./record.ts";
 
 export interface Compression {
-  readonly codec: Codec;
+  readonly codec: CompressionCodec;
   readonly compress: Compress;
 }
 
@@ -112,7 +112,7 @@ export class ProducerBatch {
   }
 
   /** Returns the bytes to send. With a codec, `compress` must have finished. */
-  encode(codec: Codec | "none"): Uint8Array {
+  encode(codec: CompressionCodec | "none"): Uint8Array {
     const bytes = this.#compressed ?? this.#builder.build();
     setProducerFields(bytes, this.producer!, CODECS.indexOf(codec));
     return bytes;

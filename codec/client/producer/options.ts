@@ -6,7 +6,7 @@ import {
   invalidOption,
   oneOf,
 } from "../../protocol/options/validate.ts";
-import type { Codec, Compress } from "../../protocol/records/batch.ts";
+import type { Compress, CompressionCodec } from "../../protocol/records/batch.ts";
 import { codecFunctions } from "../../protocol/records/options.ts";
 import type { Context } from "../context/context.ts";
 import { COMMON_OPTIONS, type CommonOptions, type CommonSettings } from "../context/options.ts";
@@ -35,9 +35,9 @@ export interface ProducerOptions extends CommonOptions {
    */
   readonly batchSize?: number;
   /** How batches are compressed. Default `"none"`. */
-  readonly compressionType?: Codec | "none";
+  readonly compressionType?: CompressionCodec | "none";
   /** Adds to or replaces the default compressors. zstd has one only if the runtime does. */
-  readonly compressors?: { readonly [codec in Codec]?: Compress };
+  readonly compressors?: { readonly [codec in CompressionCodec]?: Compress };
   /**
    * The time from `send` until a record fails, including retries, in milliseconds. Default 120000.
    * With idempotence, a request gets at most half of this, or one second, unless you set a shorter

@@ -24,6 +24,7 @@ import { ZSTD_RUNTIMES } from "../../protocol/records/compression/native.ts";
 import { findCompressor } from "../../protocol/records/encode_batch.ts";
 import { ADVICE } from "../errors/advice.ts";
 import { ClientError } from "../errors/client_error.ts";
+import type { CloseOptions } from "../cluster_client/client.ts";
 import { Context } from "../context/context.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { rejectEmptiedBatch } from "../context/delivered_batches.ts";
@@ -31,7 +32,7 @@ import { followDynamicConfig } from "../context/dynamic_config.ts";
 import { addContext, addLastFailure, toClientError } from "../errors/causes.ts";
 import type { ClusterClientImpl } from "../cluster_client/cluster_client.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
-import { type CloseOptions, validateCloseOptions } from "../context/options.ts";
+import { validateCloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
 import { inputFactories, type TransactionInput } from "../context/transaction_input.ts";
 import { settingError } from "../machine/options.ts";
@@ -212,7 +213,7 @@ class ProducerImpl {
     this.#checkUsable("send");
     if (!this.#transactions) return;
     throw new ClientError("a producer with a transactionalId sends only in a transaction", {
-      reason: "INVALID_RECORD",
+      reason: "TRANSACTION_REQUIRED",
       action: "send",
       advice: "Use producer.transaction((transaction) => transaction.send(record)).",
     });

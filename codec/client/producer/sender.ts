@@ -347,7 +347,7 @@ export class Sender {
         results.set(batch, "compressed");
       } catch (cause) {
         const problem = `${subject} threw the cause of this error`;
-        results.set(batch, new ClientError(problem, { reason: "INVALID_RECORD", cause }));
+        results.set(batch, new ClientError(problem, { reason: "COMPRESSOR_FAILED", cause }));
       }
     }));
     // One call that never finishes must not block the broker's partitions for ever.

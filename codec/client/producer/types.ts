@@ -1,11 +1,10 @@
 // The producer's public interface.
 
-import type { CloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
 import type { ConsumerRecord } from "../consumer/types.ts";
-import type { AsyncDisposal, RequestMetrics } from "../cluster_client/client.ts";
+import type { AsyncDisposal, CloseOptions, RequestMetrics } from "../cluster_client/client.ts";
 
-/** A key, a value or a header value. A string is encoded as UTF-8. */
+/** A key, a value or a header value to send. A string is encoded as UTF-8. */
 export type RecordData = string | Uint8Array | null;
 
 /** A record to send. Its bytes are copied before `send` returns, so they can be reused at once. */

@@ -1,7 +1,6 @@
 import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
 import { anyValue, throwOnErrors, validateOptions } from "../../protocol/options/validate.ts";
 import { CLUSTER_OPTIONS } from "../cluster/options.ts";
-import type { ClusterClientOptions } from "../cluster_client/cluster_client.ts";
 import type { SaslOptions } from "../connection/sasl_options.ts";
 import { CONSUMER_OPTIONS, type ConsumerOptions } from "../consumer/options.ts";
 import { FILE_FILTER, type FileFilter, settingError } from "../machine/options.ts";
@@ -14,11 +13,15 @@ import { parseSecurityProperties, type SecurityContext } from "./security.ts";
 import { VERSION_CAPS_PROPERTY } from "./version_caps.ts";
 
 /** The options that a properties file can set, for any kind of client. */
-export interface ClientProperties
-  extends
-    Pick<ClusterClientOptions, "bootstrapControllers">,
-    ProducerOptions,
-    Omit<ConsumerOptions, "topics"> {}
+export interface ClientProperties extends ProducerOptions, Omit<ConsumerOptions, "topics"> {
+  /**
+   * The file's `bootstrap.servers`. If the file has none, this is absent despite its type, and
+   * connecting throws an `OptionsError` unless you add it after the spread.
+   */
+  readonly bootstrapServers: string | readonly string[];
+  /** The file's `bootstrap.controllers`, which only `connectCluster` uses (KIP-919). */
+  readonly bootstrapControllers?: string | readonly string[];
+}
 
 /**
  * Reads a Kafka `client.properties` file, and returns options to spread into `connectProducer`,
@@ -41,8 +44,8 @@ export interface ClientProperties
  * import { readClientProperties } from "kafka-wire/client-parts";
  *
  * const producer = await connectProducer({
- *   bootstrapServers: "broker-1:9093",
  *   ...readClientProperties("client.properties"),
+ *   bootstrapServers: "broker-1:9093",
  * });
  * ```
  */
@@ -94,5 +97,6 @@ export function toClientOptions(
       )
       .map(({ issue }) => issue);
   };
-  return { ...options, ...security, [Symbol(FILE_FILTER)]: filter };
+  // If `bootstrapServers` were optional, the result could not be passed to a client as it is.
+  return { ...options, ...security, [Symbol(FILE_FILTER)]: filter } as ClientProperties;
 }

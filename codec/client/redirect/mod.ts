@@ -12,6 +12,7 @@ export type {
   RedirectResult,
   RedirectRule,
   RedirectRules,
+  RedirectTarget,
 } from "./decision.ts";
 export { explainRedirect } from "./evaluate.ts";
 export { parseRedirector } from "./parse.ts";

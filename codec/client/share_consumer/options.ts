@@ -5,14 +5,13 @@ import { type CommonOptions, CONTEXT_OPTIONS, type ContextSettings } from "../co
 import type { OptionTable, Resolved } from "../machine/options.ts";
 
 /**
- * The options of `connectShareConsumer`. It requires `bootstrapServers`, `groupId` and `topics`.
- * Where a group starts, its isolation level and its lock duration are configs of the group.
+ * The options of `connectShareConsumer`. Where a group starts, its isolation level and its lock
+ * duration are configs of the group.
  */
 export interface ShareConsumerOptions extends
   Omit<CommonOptions, "enableDynamicConfig">,
   Pick<
     ConsumerOptions,
-    | "topics"
     | "acknowledgementMode"
     | "fetchMaxWaitMs"
     | "fetchMaxBytes"
@@ -20,7 +19,9 @@ export interface ShareConsumerOptions extends
     | "decompressors"
   > {
   /** The share group. A consumer group cannot have the same ID. */
-  readonly groupId?: string;
+  readonly groupId: string;
+  /** The topics to read, by name or by pattern. A pattern also matches topics that appear later. */
+  readonly topics: readonly (string | RegExp)[];
   /** How long a record may take before its lock is no longer renewed. Default 300000 ms. */
   readonly maxPollIntervalMs?: number;
   /**

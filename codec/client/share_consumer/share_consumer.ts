@@ -10,6 +10,7 @@ import { AcknowledgeType } from "../../protocol/enums.ts";
 import { aFunction, oneOf, required, validateOptions } from "../../protocol/options/validate.ts";
 import { formatPartition } from "../cluster/partitions.ts";
 import { resolveClientOptions } from "../cluster_client/options.ts";
+import type { CloseOptions } from "../cluster_client/client.ts";
 import { limitDisconnects } from "../consumer/shared/disconnects.ts";
 import {
   aConcurrency,
@@ -27,7 +28,6 @@ import { traceHandler } from "../consumer/shared/tracing.ts";
 import type { BatchOptions, ConsumerRecord, ForEachBatchOptions } from "../consumer/types.ts";
 import { Context } from "../context/context.ts";
 import { rejectEmptiedBatch } from "../context/delivered_batches.ts";
-import type { CloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
 import { ShareFetcher } from "./fetcher.ts";
 import { Lock } from "./lock.ts";

@@ -1,13 +1,12 @@
 // The share consumer's public interface.
 
-import type { AsyncDisposal, RequestMetrics } from "../cluster_client/client.ts";
+import type { AsyncDisposal, CloseOptions, RequestMetrics } from "../cluster_client/client.ts";
 import type {
   BatchOptions,
   ConsumerRecord,
   ForEachBatchOptions,
   ForEachOptions,
 } from "../consumer/types.ts";
-import type { CloseOptions } from "../context/options.ts";
 import type { ClientStatus } from "../context/status.ts";
 
 /** What a share consumer has done since it connected. Only `bufferedBytes` can decrease. */

@@ -10,4 +10,4 @@
 // Convert messages to and from Kafka's JSON
 export { formatJson } from "./format.ts";
 export { parseJson } from "./parse.ts";
-export type { Shape, StructShape } from "./shape.ts";
+export type { FieldShape, Shape, StructShape } from "./shape.ts";

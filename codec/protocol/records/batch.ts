@@ -2,7 +2,7 @@
 // https://kafka.apache.org/documentation/#messageformat.
 
 /** A compression type of Kafka other than `none`. */
-export type Codec = "gzip" | "snappy" | "lz4" | "zstd";
+export type CompressionCodec = "gzip" | "snappy" | "lz4" | "zstd";
 
 /**
  * Decompresses the payload of a batch. It must not return more than `request.maxBytes` bytes, and
@@ -15,7 +15,7 @@ export type Codec = "gzip" | "snappy" | "lz4" | "zstd";
 export type Decompress = (
   block: Uint8Array,
   request: {
-    readonly codec: Codec;
+    readonly codec: CompressionCodec;
     readonly framing: "raw" | "xerial" | "frame";
     readonly maxBytes: number;
   },
@@ -56,7 +56,7 @@ export interface Batch {
   /** The raw attribute bits: an int16, or an int8 before magic 2. */
   readonly attributes: number;
   /** The compression type of `block`. */
-  readonly codec: Codec | "none";
+  readonly codec: CompressionCodec | "none";
   /** Whether the producer or the broker set the timestamps. Magic 0 has no timestamps. */
   readonly timestampType: "none" | "create" | "logAppend";
   /** Whether the batch is part of a transaction. */
@@ -137,7 +137,7 @@ export interface BatchInit {
   /** The leader epoch. Defaults to -1. */
   readonly partitionLeaderEpoch?: number;
   /** The compression type. Defaults to `"none"`. */
-  readonly codec?: Codec | "none";
+  readonly codec?: CompressionCodec | "none";
   /** Defaults to `"create"`. `"none"`, which only magic 0 has, is rejected. */
   readonly timestampType?: Batch["timestampType"];
   /** Whether the batch is part of a transaction. Defaults to `false`. */

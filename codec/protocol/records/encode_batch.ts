@@ -1,7 +1,7 @@
 import { validateOptions } from "../options/validate.ts";
 import { type Bytes, EncodeError, isBytes, runEncode } from "../wire/mod.ts";
 import { byteCount } from "../wire/writer.ts";
-import type { BatchInit, Codec, Compress } from "./batch.ts";
+import type { BatchInit, Compress, CompressionCodec } from "./batch.ts";
 import { compressGzip } from "./compression/gzip.ts";
 import { compressLz4 } from "./compression/lz4.ts";
 import { findNativeCompressor, ZSTD_RUNTIMES } from "./compression/native.ts";
@@ -10,7 +10,7 @@ import { V2_HEADER_SIZE } from "./layout.ts";
 import { codecFunctions } from "./options.ts";
 import { finishBatch, writeBatch } from "./write_batch.ts";
 
-const BUILT_IN: { readonly [codec in Codec]?: Compress } = {
+const BUILT_IN: { readonly [codec in CompressionCodec]?: Compress } = {
   gzip: compressGzip,
   snappy: compressSnappy,
   lz4: compressLz4,
@@ -34,7 +34,7 @@ const BUILT_IN: { readonly [codec in Codec]?: Compress } = {
  */
 export async function encodeBatch(init: BatchInit, options?: {
   /** Adds to or replaces the default compressors. zstd has one only if the runtime does. */
-  readonly compressors?: { readonly [codec in Codec]?: Compress } | undefined;
+  readonly compressors?: { readonly [codec in CompressionCodec]?: Compress } | undefined;
 }): Promise<Bytes> {
   if (options !== undefined) validateOptions(options, { compressors: codecFunctions });
   const plain = encodeUncompressed(init);
@@ -56,8 +56,8 @@ export async function encodeBatch(init: BatchInit, options?: {
 
 /** Returns the caller's compressor for a codec, or else the runtime's, or else the built-in one. */
 export function findCompressor(
-  codec: Codec,
-  compressors: { readonly [codec in Codec]?: Compress } | undefined,
+  codec: CompressionCodec,
+  compressors: { readonly [codec in CompressionCodec]?: Compress } | undefined,
 ): Compress | undefined {
   return compressors?.[codec] ?? findNativeCompressor(codec) ?? BUILT_IN[codec];
 }
@@ -66,7 +66,7 @@ export function findCompressor(
 export async function appendCompressed(
   header: Uint8Array,
   payload: Uint8Array,
-  codec: Codec,
+  codec: CompressionCodec,
   compress: Compress,
 ): Promise<Bytes> {
   const block = await compress(payload);

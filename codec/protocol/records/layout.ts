@@ -1,7 +1,7 @@
 // Sizes, positions and attribute bits of the batch formats. Every format starts with an int64
 // offset and an int32 length, and has its magic at byte 16.
 
-import type { Codec } from "./batch.ts";
+import type { CompressionCodec } from "./batch.ts";
 import { crc32, fastCrc32c } from "./crc32.ts";
 
 /** The size of the offset and length fields, which the length does not include. */
@@ -19,7 +19,13 @@ export const CONTROL = 0x20;
 export const DELETE_HORIZON = 0x40;
 
 /** The compression types, indexed by their ID in the attributes. */
-export const CODECS: readonly (Codec | "none")[] = ["none", "gzip", "snappy", "lz4", "zstd"];
+export const CODECS: readonly (CompressionCodec | "none")[] = [
+  "none",
+  "gzip",
+  "snappy",
+  "lz4",
+  "zstd",
+];
 
 /** Returns the position of the key's length field in a message of magic 0 or 1. */
 export function getLegacyKeyOffset(magic: number): number {

@@ -5,12 +5,16 @@
  */
 
 // Read record batches
-export { readFetchedRecords } from "./fetched_records.ts";
+export {
+  type FetchedPartition,
+  type FetchedRecords,
+  readFetchedRecords,
+} from "./fetched_records.ts";
 export { readBatches } from "./read_batches.ts";
 export { openBatch } from "./open_batch.ts";
 export { readRecords } from "./read_records.ts";
 export type { OpenBatchOptions } from "./options.ts";
-export type { Batch, Codec, LogRecord, RecordHeader } from "./batch.ts";
+export type { Batch, CompressionCodec, LogRecord, RecordHeader } from "./batch.ts";
 
 // Write record batches
 export { encodeBatch, encodePlainBatch } from "./encode_batch.ts";
@@ -23,7 +27,15 @@ export { createZstdDecompressor, validateZstdBlock } from "./compression/zstd.ts
 // Read log files and the metadata log
 export { readSegment, type ReadSegmentOptions } from "./read_segment.ts";
 export type { ByteSource } from "./byte_source.ts";
-export type { BatchEvent, RecordEvent, SegmentEvent } from "./segment_event.ts";
+export type {
+  BatchEvent,
+  FieldIssue,
+  RecordEvent,
+  SegmentEvent,
+  SegmentWarningEvent,
+} from "./segment_event.ts";
+export type { ControlRecord } from "./control_record.ts";
+export type { CoordinatorRecord } from "./coordinator_record.ts";
 export {
   decodeMetadataRecord,
   encodeMetadataRecord,

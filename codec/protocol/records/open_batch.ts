@@ -1,5 +1,5 @@
 import { DecodeError, isBytes } from "../wire/mod.ts";
-import type { Batch, Codec, Decompress, LogRecord } from "./batch.ts";
+import type { Batch, CompressionCodec, Decompress, LogRecord } from "./batch.ts";
 import { batchError, missingDecompressorError } from "./batch_error.ts";
 import { decompressGzip } from "./compression/gzip.ts";
 import { decompressLz4 } from "./compression/lz4.ts";
@@ -9,7 +9,7 @@ import { decompressSnappy, detectSnappyFraming } from "./compression/snappy.ts";
 import { checkBatchOptions, type OpenBatchOptions } from "./options.ts";
 import { decodeRecords, type OffsetRange, type ViewClass } from "./read_records.ts";
 
-const BUILT_IN: { readonly [codec in Codec]?: Decompress } = {
+const BUILT_IN: { readonly [codec in CompressionCodec]?: Decompress } = {
   gzip: decompressGzip,
   snappy: decompressSnappy,
   lz4: decompressLz4,

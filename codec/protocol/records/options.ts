@@ -8,7 +8,7 @@ import {
   oneOf,
   validateOptions,
 } from "../options/validate.ts";
-import type { Codec, Decompress } from "./batch.ts";
+import type { CompressionCodec, Decompress } from "./batch.ts";
 
 /** Options for `openBatch`. `readBatches` and `readRecords` use those that apply to them. */
 export interface OpenBatchOptions {
@@ -19,7 +19,7 @@ export interface OpenBatchOptions {
    */
   readonly crc?: "throw" | "report" | "skip";
   /** Adds to or replaces the default decompressors. zstd has one only if the runtime does. */
-  readonly decompressors?: { readonly [codec in Codec]?: Decompress } | undefined;
+  readonly decompressors?: { readonly [codec in CompressionCodec]?: Decompress } | undefined;
   /** Limits for one batch. */
   readonly limits?: {
     /** The size of the decompressed records. Defaults to 64 MiB and is capped at 1 GiB. */

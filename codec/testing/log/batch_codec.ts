@@ -1,7 +1,7 @@
 // Reads and writes compressed batches synchronously, because handlers cannot await.
 
 import { findZlib } from "../../platform/zlib.ts";
-import type { Batch, Codec, LogRecord } from "../../protocol/records/batch.ts";
+import type { Batch, CompressionCodec, LogRecord } from "../../protocol/records/batch.ts";
 import { compressLz4, decompressLz4 } from "../../protocol/records/compression/lz4.ts";
 import {
   findNativeDecompressor,
@@ -30,7 +30,7 @@ export const NO_CODEC_MESSAGE: string =
   `The fake cluster needs node:zlib to process gzip, and ${ZSTD_RUNTIMES} to process zstd.`;
 
 /** Returns whether this runtime can compress and decompress with a codec. */
-export function isCodecAvailable(codec: Codec | "none"): boolean {
+export function isCodecAvailable(codec: CompressionCodec | "none"): boolean {
   return codec !== "gzip" && codec !== "zstd" || findNativeDecompressor(codec) !== undefined;
 }
 
@@ -72,7 +72,7 @@ export class BatchDecoder {
 export function compressBatch(
   batchBytes: Uint8Array,
   payload: Uint8Array,
-  codec: Codec | "none",
+  codec: CompressionCodec | "none",
 ): Uint8Array {
   if (!isCodecAvailable(codec)) throw new FakeBrokerError(NO_CODEC_MESSAGE);
   const block = codec === "none"
@@ -85,7 +85,7 @@ export function compressBatch(
   return finishBatch(bytes);
 }
 
-function decompress(block: Uint8Array, codec: Codec): Uint8Array {
+function decompress(block: Uint8Array, codec: CompressionCodec): Uint8Array {
   const maxBytes = LIMITS.decompressedBytes;
   const native = findNativeDecompressor(codec);
   // The runtime's decompressors are synchronous.

@@ -1,7 +1,7 @@
 // Applies a topic's configs to a batch before it is appended, as Kafka's `LogValidator` does.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import type { Batch, Codec, LogRecord } from "../../protocol/records/batch.ts";
+import type { Batch, CompressionCodec, LogRecord } from "../../protocol/records/batch.ts";
 import { LOG_APPEND_TIME } from "../../protocol/records/layout.ts";
 import { parseBatch } from "../../protocol/records/read_batches.ts";
 import { readVarint } from "../../protocol/records/varint.ts";
@@ -47,7 +47,10 @@ export function validateBatch(
   reader: BatchDecoder,
 ): Batch | BatchError {
   const { configs, nowMs } = target;
-  const type = configs.getString("compression.type") as Codec | "producer" | "uncompressed";
+  const type = configs.getString("compression.type") as
+    | CompressionCodec
+    | "producer"
+    | "uncompressed";
   const codec = type === "producer" ? batch.codec : type === "uncompressed" ? "none" : type;
   let { bytes, maxTimestamp } = batch;
   if (isCodecAvailable(batch.codec) && isCodecAvailable(codec)) {

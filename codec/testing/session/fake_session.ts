@@ -84,7 +84,7 @@ export interface FakeSession {
 
 type SupportedApi = RequestContext["supportedApis"][number];
 
-/** The parts of a broker that its sessions use. */
+/** @internal The parts of a broker that its sessions use. */
 export interface SessionHost {
   readonly faults: FaultQueue;
   readonly broker: Origin["broker"] & {
@@ -109,6 +109,7 @@ interface WaitingRequest {
   readonly cancelWake: () => void;
 }
 
+/** @internal The implementation of a session. */
 export class BrokerSession implements FakeSession {
   readonly opening: FakeSession["opening"];
   closeReason: string | undefined;

@@ -13,6 +13,7 @@ export function buildDeclarations(outdir: string): void {
     module: ts.ModuleKind.NodeNext,
     declaration: true,
     emitDeclarationOnly: true,
+    stripInternal: true,
     noCheck: true, // `npm run check` checks the types.
   });
   for (const source of sources) {

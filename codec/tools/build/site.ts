@@ -98,8 +98,8 @@ function nameModules(project: ProjectReflection): void {
   const { exports } = JSON.parse(readFileSync("deno.json", "utf8"));
   const subpaths = new Map(Object.keys(exports).map((key) => [resolve(exports[key]), key]));
   for (const module of project.children ?? []) {
-    const subpath = subpaths.get(resolve(project.files.getReflectionPath(module)!));
-    module.name = subpath ? `kafka-wire${subpath.slice(1)}` : "Supporting types";
+    const subpath = subpaths.get(resolve(project.files.getReflectionPath(module)!))!;
+    module.name = `kafka-wire${subpath.slice(1)}`;
   }
 }
 

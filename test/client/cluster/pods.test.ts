@@ -28,14 +28,14 @@ describe("Pods in a cluster view (KIP-1095)", () => {
     expect(view.nodesByPod()).toEqual(new Map([["blue", [1, 3]], ["green", [2]], [null, [4]]]));
     expect(view.partitionsByPod("t"))
       .toEqual(new Map([["blue", [0, 2]], ["green", [1]], [null, [3]]]));
-    expect([0, 1, 3, 4].map((index) => view.leaderInPod("t", index)))
+    expect([0, 1, 3, 4].map((index) => view.podOfLeader("t", index)))
       .toEqual(["blue", "green", null, undefined]);
-    expect([view.leaderInPod("u", 0), view.partitionsByPod("u")]).toEqual([undefined, new Map()]);
+    expect([view.podOfLeader("u", 0), view.partitionsByPod("u")]).toEqual([undefined, new Map()]);
   });
 
   it("a partition without a leader is in no pod", () => {
     const { view } = start().setLeader(-1).refresh();
-    expect([view.leaderInPod("t", 0), view.partitionsByPod("t").get(null)])
+    expect([view.podOfLeader("t", 0), view.partitionsByPod("t").get(null)])
       .toEqual([undefined, [0, 3]]);
   });
 

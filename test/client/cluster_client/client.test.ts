@@ -372,8 +372,8 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
     });
 
     const cases = [
-      ["waits for a response within drainTimeoutMs", 3_000, 3_000, "resolved"],
-      ["waits no longer than drainTimeoutMs", 9_000, 5_000, "rejected"],
+      ["waits for a response within timeoutMs", 3_000, 3_000, "resolved"],
+      ["waits no longer than timeoutMs", 9_000, 5_000, "rejected"],
     ] as const;
     for (const [description, delayMs, expectedMs, state] of cases) {
       it(description, async () => {
@@ -381,7 +381,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
         delayResponse(delayMs);
         const pending = track(call());
         await clock.advance(0);
-        const closing = track(client.close({ drainTimeoutMs: 5_000 }));
+        const closing = track(client.close({ timeoutMs: 5_000 }));
         expect(await getRejection(call())).toMatchObject({ reason: "CLOSED" });
         await clock.advance(expectedMs - 1);
         expect([pending.state, closing.state]).toEqual(["pending", "pending"]);
@@ -391,13 +391,13 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       });
     }
 
-    it("stops draining when it is called again without drainTimeoutMs", async () => {
+    it("stops draining when it is called again without timeoutMs", async () => {
       const { clock, client, call, delayResponse, close } = await setUp();
       delayResponse(9_000);
       const pending = track(call());
       await clock.advance(100);
       const startMs = clock.nowMs();
-      client.close({ drainTimeoutMs: 60_000 });
+      client.close({ timeoutMs: 60_000 });
       await close();
       expect([pending.state, clock.nowMs()]).toEqual(["rejected", startMs]);
     });
@@ -418,7 +418,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
 
     it("rejects invalid options and leaves the client open", async () => {
       const { clock, client, call, close } = await setUp();
-      for (const options of [null, 5_000, { drainTimeout: 5 }, { drainTimeoutMs: -1 }]) {
+      for (const options of [null, 5_000, { drainTimeout: 5 }, { timeoutMs: -1 }]) {
         expect(await getRejection(client.close(options as never))).toMatchObject({
           name: "OptionsError",
         });

@@ -106,11 +106,11 @@ describe("BrokerClient.close", () => {
   for (const [what, hook] of [["hang", never], ["throw", fail]] as const) {
     it(`takes at most one second if the streams ${what}`, async () => {
       for (const name of ["write", "cancel", "close", "abort", "free"]) {
-        for (const drainTimeoutMs of [0, 10]) {
+        for (const timeoutMs of [0, 10]) {
           const { client, clock, pipe } = await piped();
           pipe.hooks = { [name]: hook };
           if (name === "write") track(client.call(Echo, "x"));
-          await clock.run(client.close({ drainTimeoutMs }), drainTimeoutMs + 1000);
+          await clock.run(client.close({ timeoutMs }), timeoutMs + 1000);
           expect([pipe.ended.free, clock.pending]).toEqual([1, 0]);
         }
       }
@@ -118,11 +118,11 @@ describe("BrokerClient.close", () => {
   }
 });
 
-describe("BrokerClient.close with drainTimeoutMs", () => {
+describe("BrokerClient.close with timeoutMs", () => {
   it("waits for requests in flight and for queued ones", async () => {
     const world = await connected({ maxInFlightRequestsPerConnection: 1 });
     const calls = ["a", "b"].map((text) => world.client.call(Echo, text));
-    void world.client.close({ drainTimeoutMs: 1000 });
+    void world.client.close({ timeoutMs: 1000 });
     world.network.held.clear();
     world.network.socket.release();
     expect(await Promise.all(calls)).toEqual(["a", "b"]);
@@ -133,7 +133,7 @@ describe("BrokerClient.close with drainTimeoutMs", () => {
     const world = await connected();
     const call = track(world.client.call(Echo, "a"));
     await flush();
-    const closing = track(world.client.close({ drainTimeoutMs: 1000 }));
+    const closing = track(world.client.close({ timeoutMs: 1000 }));
     world.network.socket.close();
     await flush();
     expect(closing.state).toBe("resolved");
@@ -142,12 +142,12 @@ describe("BrokerClient.close with drainTimeoutMs", () => {
   });
 
   it("accepts zero, fractions and Infinity", async () => {
-    for (const drainTimeoutMs of [0, 0.5, Infinity]) {
+    for (const timeoutMs of [0, 0.5, Infinity]) {
       const { client, clock } = await connected();
       const call = track(client.call(Echo, "a"));
-      await clock.run(client.close({ drainTimeoutMs }), drainTimeoutMs + 10);
+      await clock.run(client.close({ timeoutMs }), timeoutMs + 10);
       expect(call.state).toBe("rejected");
-      expect(clock.nowMs()).toBeGreaterThanOrEqual(Math.min(drainTimeoutMs, 30_000));
+      expect(clock.nowMs()).toBeGreaterThanOrEqual(Math.min(timeoutMs, 30_000));
     }
   });
 });

@@ -38,7 +38,7 @@ describe("ClusterClient.ready", () => {
     expect(await world.failure(client.ready({ node: 9 })))
       .toMatchObject({ reason: "NODE_GONE", sent: "no" });
     const pending = client.ready(route);
-    client.close({ drainTimeoutMs: 600_000 });
+    client.close({ timeoutMs: 600_000 });
     for (const closed of [pending, client.ready(route)].map((it) => world.failure(it))) {
       expect(await closed).toMatchObject({ reason: "CLOSED", sent: "no", route });
     }

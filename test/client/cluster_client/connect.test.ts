@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type BrokerOptions, connectBroker } from "kafka-wire";
+import { type BrokerClientOptions, connectBroker } from "kafka-wire";
 import { FakeBroker, type Fault } from "kafka-wire/testing";
 import type { Network } from "../../support/network.ts";
 import {
@@ -80,7 +80,9 @@ describe("connectBroker", () => {
     const names = "seed clock tls sasl retryConnect signal redirector";
     const absent = Object.fromEntries(names.split(" ").map((name) => [name, undefined]));
     const network = createNetwork();
-    await (await connectBroker({ dialer: network.dial, ...ADVERTISED, ...absent } as BrokerOptions))
+    await (await connectBroker(
+      { dialer: network.dial, ...ADVERTISED, ...absent } as BrokerClientOptions,
+    ))
       .close();
     expectNothingLeft({ network });
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { BrokerOptions, Dialer, RedirectDecision, RedirectInput } from "kafka-wire";
+import type { BrokerClientOptions, Dialer, RedirectDecision, RedirectInput } from "kafka-wire";
 import { createSocketError } from "../../support/network.ts";
 import {
   ADDRESS,
@@ -22,7 +22,7 @@ const NAMES = { serverName: "b1.internal", verifyName: "b1.internal" };
 
 /** Connects with some of the network's dialer steps. Returns their arguments, in order. */
 async function recordSteps(
-  options: Partial<BrokerOptions>,
+  options: Partial<BrokerClientOptions>,
   other: Partial<Dialer> = {},
 ): Promise<unknown[]> {
   const network = createNetwork();

@@ -4,7 +4,7 @@ import { expect } from "vitest";
 
 import {
   type BrokerClient,
-  type BrokerOptions,
+  type BrokerClientOptions,
   type Client,
   ClientError,
   type ClusterClient,
@@ -77,7 +77,7 @@ export interface Attempt extends Omit<World, "client"> {
 
 /** Calls `connectBroker` without waiting for the result. */
 export async function connecting(
-  options: Partial<BrokerOptions> = {},
+  options: Partial<BrokerClientOptions> = {},
   network: Network = createNetwork(),
 ): Promise<Attempt> {
   const { clock, clientClock, dial } = network;
@@ -96,7 +96,7 @@ export async function connecting(
 
 /** Returns a connected client. */
 export async function connected(
-  options: Partial<BrokerOptions> = {},
+  options: Partial<BrokerClientOptions> = {},
   network: Network = createNetwork(),
 ): Promise<World> {
   const { clock, connecting: { value, error } } = await connecting(options, network);
@@ -156,7 +156,9 @@ export class Pipe {
 }
 
 /** Returns a client that is connected through a `Pipe`. */
-export async function piped(options: Partial<BrokerOptions> = {}): Promise<World & { pipe: Pipe }> {
+export async function piped(
+  options: Partial<BrokerClientOptions> = {},
+): Promise<World & { pipe: Pipe }> {
   const [pipe, network] = [new Pipe(), createNetwork()];
   return { ...await connected({ ...options, dialer: pipe.dial(network) }, network), pipe };
 }

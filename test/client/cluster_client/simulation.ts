@@ -2,7 +2,7 @@
 // process, and checks its invariants.
 
 import {
-  type BrokerOptions,
+  type BrokerClientOptions,
   type CallOptions,
   type Client,
   ClientError,
@@ -38,7 +38,7 @@ class Run {
   /** Whether the broker and the packets are free of faults. */
   readonly #isCalm: boolean;
   readonly #broker: FakeBroker;
-  readonly #options: Omit<BrokerOptions, "host" | "port">;
+  readonly #options: Omit<BrokerClientOptions, "host" | "port">;
   readonly #violations: string[] = [];
   readonly #counts = new Map<string, number>();
   /** The numbers of the calls that the broker received, in order. */
@@ -84,7 +84,7 @@ class Run {
     return { violations: this.#violations, counts: this.#counts };
   }
 
-  #createOptions(usesSasl: boolean): Omit<BrokerOptions, "host" | "port"> {
+  #createOptions(usesSasl: boolean): Omit<BrokerClientOptions, "host" | "port"> {
     const random = this.#random;
     const plain = { username: "alice", password: "secret" };
     return {
@@ -116,8 +116,8 @@ class Run {
       if (this.#random.chance(40)) await this.#clock.advance(this.#random.one([0, 1, 7, 60, 700]));
     }
     if (this.#random.chance(50)) await this.#clock.run(Promise.all(calls));
-    const drainTimeoutMs = this.#random.one([0, 0, 1_000]);
-    await this.#clock.run(client.close({ drainTimeoutMs }));
+    const timeoutMs = this.#random.one([0, 0, 1_000]);
+    await this.#clock.run(client.close({ timeoutMs }));
     await this.#clock.advance(0);
     for (const number of this.#open) this.#violations.push(`call ${number} is open after close`);
     await Promise.all(calls);

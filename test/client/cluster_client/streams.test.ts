@@ -142,7 +142,7 @@ describe("the end of a dialer's streams", () => {
   for (
     const [when, close, isGraceful] of [
       ["on close()", ({ client }: World) => client.close(), false],
-      ["after a drain", ({ client }: World) => client.close({ drainTimeoutMs: 10 }), true],
+      ["after a drain", ({ client }: World) => client.close({ timeoutMs: 10 }), true],
       ["after the idle timeout", ({ clock }: World) => clock.advance(1000), true],
     ] as const
   ) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { BrokerOptions } from "kafka-wire";
+import type { BrokerClientOptions } from "kafka-wire";
 import type { Api } from "kafka-wire/runtime";
 import { collect, connected, Echo, end, flush, track } from "./kit.ts";
 
@@ -19,7 +19,7 @@ function throttled(events: readonly { type: string }[]): unknown[] {
 }
 
 describe("a throttled BrokerClient (KIP-219)", () => {
-  const options: Partial<BrokerOptions> = { maxInFlightRequestsPerConnection: 3 };
+  const options: Partial<BrokerClientOptions> = { maxInFlightRequestsPerConnection: 3 };
 
   it("delays requests and then sends them in order", async () => {
     const world = await connected(options);

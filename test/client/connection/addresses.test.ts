@@ -165,6 +165,13 @@ describe("Connection with a redirector", () => {
     dial(conn);
     expect(calls).toBe(2);
   });
+  it("parses rules as the clients do", () => {
+    for (
+      const redirector of ["*.internal => gw.example.com", { "b1.internal": "gw.example.com" }]
+    ) {
+      expect(resolvedHosts(dial(new Harness({ redirector })))).toEqual(["gw.example.com"]);
+    }
+  });
   it("applies stage:address rules to resolved addresses without changing the TLS names", () => {
     const redirector = parseRedirector("10.0.0.0/8 & stage:address => 127.0.0.1:+1");
     const conn = dial(new Harness({ redirector, tls: true }));

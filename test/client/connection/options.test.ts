@@ -54,11 +54,12 @@ describe("Connection option validation", () => {
         .toEqual(["clusterId", "clientId", "sasl.mechanism"]);
     }
   });
-  it("accepts parsed rules, a function or null as the redirector", () => {
-    for (const redirector of [null, () => null, parseRedirector("* => keep")]) {
+  it("accepts rules in any form, a function or null as the redirector", () => {
+    const rules = ["* => keep", { "b1:9092": "localhost" }, parseRedirector("* => keep")];
+    for (const redirector of [null, () => null, ...rules]) {
       expect(invalidOptions({ redirector })).toEqual([]);
     }
-    for (const redirector of ["* => keep", {}, 7, { evaluate: () => null }]) {
+    for (const redirector of [7, true, { evaluate: () => null }]) {
       expect(invalidOptions({ redirector })).toEqual(["redirector"]);
     }
   });

@@ -1,6 +1,6 @@
 import {
   type AdminOptions,
-  type BrokerOptions,
+  type BrokerClientOptions,
   ClientError,
   type ClusterClientOptions,
   connectAdmin,
@@ -34,7 +34,7 @@ export class Deployment {
     return this.clock.run(connectCluster({ ...this.#common, bootstrapServers, ...options }));
   }
 
-  connectBroker(options: Partial<BrokerOptions> = {}) {
+  connectBroker(options: Partial<BrokerClientOptions> = {}) {
     const { host, port } = this.kafka.broker(1);
     return this.clock.run(connectBroker({ ...this.#common, host, port, ...options }));
   }

@@ -1,7 +1,7 @@
 // Runs a dialer against the servers of loopback.ts and reports what happens. Works on any runtime.
 
 import {
-  type BrokerOptions,
+  type BrokerClientOptions,
   ClientError,
   connectBroker,
   type Dialer,
@@ -211,7 +211,10 @@ export class Probe {
   }
 
   /** Returns the reason and code with which `connectBroker` fails. */
-  async connectFailure(server: Server, options: Partial<BrokerOptions> = {}): Promise<unknown[]> {
+  async connectFailure(
+    server: Server,
+    options: Partial<BrokerClientOptions> = {},
+  ): Promise<unknown[]> {
     const port = this.#ports[server];
     const dialer = { ...this.#dialer, requiresTls: false }; // Some of the servers have no TLS.
     const error = await connectBroker({ dialer, host: "localhost", port, ...options })

@@ -1,7 +1,7 @@
 // Exercises a broker through one listener. This file runs on both Node and Deno.
 
 import { expect } from "vitest";
-import { type BrokerClient, type BrokerOptions, connectBroker } from "../../../mod.ts";
+import { type BrokerClient, type BrokerClientOptions, connectBroker } from "../../../mod.ts";
 import { formatJson, type Shape } from "../../../codec/protocol/json/mod.ts";
 import {
   DescribeCluster,
@@ -31,7 +31,7 @@ type Description = Record<"metadata" | "cluster" | "configs", ResponsesByVersion
 
 /** Describes the broker, and round-trips records. `roundTrips` counts them by codec. */
 export async function probeBroker(
-  options: BrokerOptions,
+  options: BrokerClientOptions,
   describedTopic: string,
 ): Promise<Description & { roundTrips: Record<string, number> }> {
   const client = await connectBroker(options);

@@ -3,7 +3,7 @@
 import { inspect } from "node:util";
 import {
   type BrokerClient,
-  type BrokerOptions,
+  type BrokerClientOptions,
   type ClientError,
   type ClusterClient,
   connectBroker,
@@ -15,7 +15,7 @@ import { CreateDelegationToken } from "../../../codec/protocol/messages/create-d
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { formatBase64 } from "../../../codec/protocol/wire/base64.ts";
 
-type Security = Pick<BrokerOptions, "tls" | "sasl">;
+type Security = Pick<BrokerClientOptions, "tls" | "sasl">;
 
 /** The broker's listeners and the PEM files to use, as JSON that can be passed to a process. */
 export interface Setup {
@@ -120,7 +120,7 @@ function connect(
   kind: "broker" | "cluster",
   host: string,
   port: number,
-  options: Security & Pick<BrokerOptions, "redirector" | "retryConnect" | "onEvent">,
+  options: Security & Pick<BrokerClientOptions, "redirector" | "retryConnect" | "onEvent">,
 ): Promise<BrokerClient | ClusterClient> {
   const signal = AbortSignal.timeout(30_000);
   if (kind === "broker") return connectBroker({ host, port, signal, ...options });

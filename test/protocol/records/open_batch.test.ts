@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { DecodeError } from "kafka-wire";
 import {
   type Batch,
-  type Codec,
+  type CompressionCodec,
   type Decompress,
   encodeBatch,
   type LogRecord,
@@ -229,7 +229,7 @@ describe("openBatch() and encodeBatch()", () => {
 });
 
 /** Marks a batch as compressed without changing its block. */
-function compressed(codec: Codec, bytes: Uint8Array): Batch {
+function compressed(codec: CompressionCodec, bytes: Uint8Array): Batch {
   return readSingleBatch(withChecksum(patch(bytes, 21, `000${CODECS.indexOf(codec)}`)));
 }
 

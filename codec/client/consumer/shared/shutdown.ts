@@ -1,9 +1,6 @@
+import type { CloseOptions } from "../../cluster_client/client.ts";
 import type { Context } from "../../context/context.ts";
-import {
-  type CloseOptions,
-  type ContextSettings,
-  validateCloseOptions,
-} from "../../context/options.ts";
+import { type ContextSettings, validateCloseOptions } from "../../context/options.ts";
 import type { ClientStatus } from "../../context/status.ts";
 import type { RecordSource } from "./record_source.ts";
 

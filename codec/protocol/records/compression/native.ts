@@ -5,7 +5,7 @@
 
 import { type AsyncCodec, findZlib, type SyncCodec } from "../../../platform/zlib.ts";
 import { DecodeError } from "../../wire/errors.ts";
-import type { Codec, Compress, Decompress } from "../batch.ts";
+import type { Compress, CompressionCodec, Decompress } from "../batch.ts";
 import { OutputBuffer, readUintLE } from "./output.ts";
 import { decompressZstd } from "./zstd.ts";
 
@@ -25,7 +25,7 @@ const MAX_TRUSTED_RATIO = 32;
 export const ZSTD_RUNTIMES = "Node.js 22.15 or later, Deno or Bun";
 
 /** Returns the runtime's compressor, if it has one. Its level is the Java producer's default. */
-export function findNativeCompressor(codec: Codec): Compress | undefined {
+export function findNativeCompressor(codec: CompressionCodec): Compress | undefined {
   if (codec !== "gzip" && codec !== "zstd") return undefined;
   const zlib = findZlib();
   const compressSync = zlib?.[codec === "gzip" ? "gzipSync" : "zstdCompressSync"];
@@ -37,7 +37,7 @@ export function findNativeCompressor(codec: Codec): Compress | undefined {
  * Returns the runtime's decompressor, if it has one. It throws a `DecodeError` with the reason
  * `corrupt`, or `limit` as soon as the output exceeds `maxBytes`.
  */
-export function findNativeDecompressor(codec: Codec): Decompress | undefined {
+export function findNativeDecompressor(codec: CompressionCodec): Decompress | undefined {
   if (codec !== "gzip" && codec !== "zstd") return undefined;
   const decompress = findZlib()?.[codec === "gzip" ? "gunzipSync" : "zstdDecompressSync"];
   const read = codec === "gzip" ? readGzip : readZstd;

@@ -69,7 +69,7 @@ export async function runCall(args: Arguments, io: CliIo, output: Output): Promi
     await output.print(formatResponse(shape, response, usedVersion, !args.has("no-redact")));
     return reportErrors(response, output);
   } finally {
-    await client.close({ drainTimeoutMs: hasResponse(api, message) ? 0 : 1_000 });
+    await client.close({ timeoutMs: hasResponse(api, message) ? 0 : 1_000 });
   }
 }
 

@@ -121,7 +121,7 @@ function readOptions(args: Arguments, table: AnyTable, defaults: Properties): Cl
     ...(connectTimeoutMs !== undefined && { connectTimeoutMs }),
     ...(timeoutMs !== undefined && { defaultApiTimeoutMs: timeoutMs }),
     ...(args.has("redirect") && { redirector: args.getAll("redirect").join("\n") }),
-  };
+  } as ClientProperties;
 }
 
 function readConfigVariable(args: Arguments): Properties {

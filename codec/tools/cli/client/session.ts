@@ -1,6 +1,7 @@
 import type { ClientEvent } from "../../../client/cluster_client/events.ts";
 import { receiveRepeats } from "../../../client/cluster_client/repeated_events.ts";
-import type { ClusterClientOptions } from "../../../client/cluster_client/cluster_client.ts";
+import type { BootstrapLists } from "../../../client/cluster/options.ts";
+import type { ClientOptions } from "../../../client/cluster_client/options.ts";
 import { type Clock, systemClock } from "../../../client/driver/clock.ts";
 import { CliError } from "../errors.ts";
 import type { CliIo } from "../io.ts";
@@ -48,7 +49,7 @@ export class Session {
    * @throws {ClientError} If it cannot connect.
    * @throws {CliError} If `signal` is aborted first.
    */
-  async connect<Options extends Omit<ClusterClientOptions, "topics">, Client>(
+  async connect<Options extends ClientOptions & BootstrapLists, Client>(
     connect: (options: Options) => Promise<Client>,
     options: Options,
     signal?: AbortSignal,

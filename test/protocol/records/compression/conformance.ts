@@ -2,7 +2,11 @@
 
 import { describe, expect, it } from "vitest";
 import { detectSnappyFraming } from "../../../../codec/protocol/records/compression/snappy.ts";
-import type { Codec, Compress, Decompress } from "../../../../codec/protocol/records/mod.ts";
+import type {
+  Compress,
+  CompressionCodec,
+  Decompress,
+} from "../../../../codec/protocol/records/mod.ts";
 import { concat } from "../../../support/capture_writer.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
@@ -26,7 +30,7 @@ const MIB = 1_048_576;
 /** A description, a block, and its text, its `<reason>`, or `null` if it is corrupt. */
 type Case = readonly [name: string, block: Uint8Array, expected: string | null];
 
-const CASES: Record<Codec, () => readonly Case[]> = {
+const CASES: Record<CompressionCodec, () => readonly Case[]> = {
   gzip: () => [...createGzipCases("some text"), ...createGzipCases("long text ".repeat(2_000))],
   snappy: () => snappyCases.map(({ name, block, ours }) => [name, block, ours]),
   lz4: () => lz4Cases.map(({ name, block, ours }) => [name, block, ours]),
@@ -34,7 +38,7 @@ const CASES: Record<Codec, () => readonly Case[]> = {
 };
 
 /** These expand to 1 GiB, except for snappy, whose ratio is too low for a small input. */
-const BOMBS: Record<Codec, () => Uint8Array[]> = {
+const BOMBS: Record<CompressionCodec, () => Uint8Array[]> = {
   gzip: () => [gzipZeros(1_024 * MIB).block],
   snappy: () => [snappyZeros(16 * MIB)],
   lz4: () => [lz4Zeros()],
@@ -44,7 +48,7 @@ const BOMBS: Record<Codec, () => Uint8Array[]> = {
 /** Registers the tests for a decompressor, and for the compressor whose output it must read. */
 export function describeCodec(
   name: string,
-  codec: Codec,
+  codec: CompressionCodec,
   compress: Compress,
   decompress: Decompress,
 ): void {

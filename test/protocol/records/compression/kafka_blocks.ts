@@ -1,12 +1,12 @@
 // Blocks compressed by kafka-clients 4.4.0 at its default levels.
 
-import type { Codec } from "../../../../codec/protocol/records/mod.ts";
+import type { CompressionCodec } from "../../../../codec/protocol/records/mod.ts";
 import { fromHex } from "../../../support/hex.ts";
 
 /** A compressed block and its content. */
 export interface KafkaBlock {
   readonly name: string;
-  readonly codec: Codec;
+  readonly codec: CompressionCodec;
   readonly text: string;
   readonly block: Uint8Array;
 }
@@ -73,6 +73,6 @@ export const kafkaBlocks: readonly KafkaBlock[] = [
   ),
 ];
 
-function row(name: string, codec: Codec, text: string, hex: string): KafkaBlock {
+function row(name: string, codec: CompressionCodec, text: string, hex: string): KafkaBlock {
   return { name, codec, text, block: fromHex(hex) };
 }
