@@ -14,6 +14,7 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | --- | --- |
  * | `CALL_TIMEOUT` | The timeout of a call, a metadata refresh or `connectCluster` expired. |
  * | `CONNECTION_LOST` | The request was in flight when something else ended its connection. |
+ * | `DECODE` | The connection has ended because the response to the request was invalid. |
  * | `OUTCOME_UNKNOWN` | The request may have been applied, and it is not marked `idempotent`. |
  * | `RETRIES_EXHAUSTED` | No retries are left. |
  * | `NODE_GONE` | The cluster has no node that matches the route. |
@@ -25,13 +26,22 @@ import type { Endpoint } from "../redirect/decision.ts";
  * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. For a record of `sendAll`, an earlier one has failed. |
  * | `CLOSED` | The client is closed. |
  * | `STALLED` | Work has made no progress for ten seconds. It is reported by `status()` and `onEvent`, and never thrown. |
- * | `INVALID_RECORD` | A record is malformed, or its partition cannot be chosen. |
+ * | `INVALID_RECORD` | A record is malformed, or names a partition that does not exist. |
+ * | `PARTITIONER_FAILED` | The `partitioner` has thrown the error's `cause`, or returned an invalid partition. |
+ * | `COMPRESSOR_FAILED` | A compressor has thrown the error's `cause`. |
  * | `RECORD_TOO_LARGE` | A record exceeds `maxRequestSize` or `bufferMemory`. |
  * | `SOURCE_FAILED` | The iterable of `sendAll` has thrown the error's `cause`. |
  * | `DELIVERY_TIMEOUT` | A record was not acknowledged within `deliveryTimeoutMs`. |
  * | `TRANSACTION_ABORTED` | The transaction has failed, timed out or ended. |
+ * | `TRANSACTION_REQUIRED` | A producer with a `transactionalId` was used outside a transaction. |
+ * | `UNFINISHED_INPUT` | Committing the `input` of a transaction would skip an earlier record that is not finished. |
  * | `PRODUCER_FENCED` | The transactional producer is no longer usable, usually because another has its ID. |
- * | `NOT_ASSIGNED` | The consumer no longer owns the partition, or has moved back to before the record. |
+ * | `NOT_ASSIGNED` | The consumer does not own the partition, or no longer does. |
+ * | `STALE_RECORD` | The consumer owns the record's partition, but has moved back to before the record, or has committed it as the input of a transaction. |
+ * | `MEMBERSHIP_LOST` | The group has removed the consumer, usually because its session has expired. |
+ * | `MAX_POLL_EXCEEDED` | The consumer has left its group, because the application took longer than `maxPollIntervalMs`. |
+ * | `ASSIGNOR_FAILED` | An assignor has thrown the error's `cause` or returned an invalid result, in this consumer or in its group's leader. |
+ * | `LISTENER_FAILED` | A rebalance listener has thrown the error's `cause`. The `lost` event and `record.signal` report it, and the loop throws that cause. |
  * | `NOT_ACKNOWLEDGED` | In explicit mode, a record was not acknowledged within `maxPollIntervalMs`. |
  * | `LOCK_LOST` | A share consumer no longer has the lock of a record. It is reported by `onEvent` and `record.signal`. |
  * | `NO_OFFSET` | A partition has no valid position, and the consumer may not reset it. |
@@ -54,12 +64,21 @@ export type ClientErrorReason =
   | "CLOSED"
   | "STALLED"
   | "INVALID_RECORD"
+  | "PARTITIONER_FAILED"
+  | "COMPRESSOR_FAILED"
   | "RECORD_TOO_LARGE"
   | "SOURCE_FAILED"
   | "DELIVERY_TIMEOUT"
   | "TRANSACTION_ABORTED"
+  | "TRANSACTION_REQUIRED"
+  | "UNFINISHED_INPUT"
   | "PRODUCER_FENCED"
   | "NOT_ASSIGNED"
+  | "STALE_RECORD"
+  | "MEMBERSHIP_LOST"
+  | "MAX_POLL_EXCEEDED"
+  | "ASSIGNOR_FAILED"
+  | "LISTENER_FAILED"
   | "NOT_ACKNOWLEDGED"
   | "LOCK_LOST"
   | "NO_OFFSET"

@@ -1,3 +1,4 @@
+import { isPromise } from "../../protocol/options/validate.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
 import { RecordBytes } from "../context/record_data.ts";
 import { ADVICE } from "../errors/advice.ts";
@@ -41,7 +42,7 @@ export class TopicPartitioner {
       (choice === null || choice.includes(sticky.partition));
     if (!sticky || !canStay) {
       if (choice?.length === 0) {
-        throw createRecordError(record, "the partitioner returned no partition");
+        throw createPartitionerError(record, "returned no partition");
       }
       const candidates = choice?.map((partition) => getQueue(queues, partition, record));
       sticky = this.#sticky = this.#draw(candidates ?? queues, nowMs);
@@ -60,11 +61,11 @@ export class TopicPartitioner {
     try {
       choice = partitioner({ topic, key: toView(key), value: toView(value) }, count) ?? NaN;
     } catch (cause) {
-      throw createRecordError(record, "the partitioner threw the cause of this error", { cause });
+      throw createPartitionerError(record, "threw the cause of this error", cause);
     }
     // Copying them would fail half-way, and damage the batch of other records.
     if ((key && !isBytes(key)) || (value && !isBytes(value))) {
-      throw createRecordError(record, "the partitioner has transferred the key or the value");
+      throw createPartitionerError(record, "has transferred the key or the value");
     }
     return choice;
   }
@@ -105,9 +106,17 @@ function getQueue(
 ): PartitionQueue {
   const queue = Number.isInteger(partition) && queues[partition as number];
   if (queue) return queue;
+  if (isPromise(partition)) {
+    throw createPartitionerError(record, "returned a promise, but it must be synchronous");
+  }
   const found = typeof partition === "number" ? partition : `a value of type ${typeof partition}`;
   const range = `the partitions are 0 to ${queues.length - 1}`;
   throw record.partition === undefined
-    ? createRecordError(record, `the partitioner returned ${found}, but ${range}`)
+    ? createPartitionerError(record, `returned ${found}, but ${range}`)
     : createRecordError(record, range, { advice: ADVICE.checkPartition });
+}
+
+function createPartitionerError(record: OutgoingRecord, what: string, cause?: unknown): Error {
+  const details = { reason: "PARTITIONER_FAILED", cause } as const;
+  return createRecordError(record, `the partitioner ${what}`, details);
 }

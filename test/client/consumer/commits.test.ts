@@ -110,7 +110,7 @@ describe("a commit after a seek", () => {
   scenario("accepts only the records before the earliest of its positions", async (t) => {
     const { consumer, records } = await readTen(t);
     for (const offset of [8n, 4n, 9n]) consumer.seek(P0, offset);
-    const error = { reason: "NOT_ASSIGNED", ...P0, offset: 4n };
+    const error = { reason: "STALE_RECORD", ...P0, offset: 4n };
     await expect(consumer.commit(records[4])).rejects.toMatchObject(error);
     await consumer.commit(records[3]);
     expect([t.committed(), consumer.assignment()[0]!.position]).toEqual([4, 9n]);
@@ -120,7 +120,7 @@ describe("a commit after a seek", () => {
     scenario(`to ${JSON.stringify(position)} accepts no earlier record`, async (t) => {
       const { consumer, records } = await readTen(t);
       consumer.seek(P0, position);
-      await expect(consumer.commit(records[0])).rejects.toMatchObject({ reason: "NOT_ASSIGNED" });
+      await expect(consumer.commit(records[0])).rejects.toMatchObject({ reason: "STALE_RECORD" });
       expect(t.committed()).toBeUndefined();
     });
   }

@@ -146,7 +146,7 @@ describe("forEach with several loops", () => {
     t.fail("Heartbeat", ErrorCode.ILLEGAL_GENERATION);
     await t.until(() => reader.events("assigned").length === 2, 3_000);
     await t.sleep(1_000);
-    expect(reader.records).toMatchObject([{ signal: { reason: { reason: "NOT_ASSIGNED" } } }]);
+    expect(reader.records).toMatchObject([{ signal: { reason: { reason: "MEMBERSHIP_LOST" } } }]);
     await t.until(() => reader.records.length === 2, 5_000);
   });
 

@@ -148,7 +148,7 @@ describeGroups("a member", (group) => {
     await t.until(() => t.committed() === 100, 60_000);
     const inHand = a.records.at(-1)!;
     expect([lost, a.owned, inHand.signal.aborted]).toEqual([[[P0, P1]], [], true]);
-    expect(a.events("lost")).toMatchObject([{ error: { reason: "NOT_ASSIGNED" } }]);
+    expect(a.events("lost")).toMatchObject([{ error: { reason: "MEMBERSHIP_LOST" } }]);
     await b.consumer.close();
     a.network.heal();
     await t.until(() => a.owned.length === 2, 60_000);
@@ -532,13 +532,33 @@ describe("a classic group", () => {
       throw new Error("assignor failed");
     };
     const a = await t.connect({ ...EAGER, partitionAssignmentStrategy: [broken] });
-    await expect(a.read()).rejects.toThrow("assignor failed");
+    await expect(a.read()).rejects
+      .toMatchObject({ reason: "ASSIGNOR_FAILED", cause: { message: "assignor failed" } });
     await t.start({ ...EAGER, partitionAssignmentStrategy: ["roundrobin"] });
     await t.sleep(1_000);
     await expect((await t.connect(EAGER)).read()).rejects.toThrow(
       /group "g".*INCONSISTENT_GROUP_PROTOCOL.*partitionAssignmentStrategy/,
     );
   });
+
+  const INVALID_RESULTS: [string, unknown, string][] = [
+    ["a promise", Promise.resolve([]), "an assignor must be synchronous"],
+    ["nothing", undefined, "must return"],
+    ["a map of members", new Map(), "must return"],
+    [
+      "a flat list of partitions",
+      [{ memberId: "m", assignedPartitions: [{ topic: "orders", partition: 0 }] }],
+      "must return",
+    ],
+  ];
+  for (const [name, result, advice] of INVALID_RESULTS) {
+    scenario(`fails the loop if the assignor returns ${name}`, async (t) => {
+      const mine = () => result as never;
+      const reader = await t.connect({ ...EAGER, partitionAssignmentStrategy: [mine] });
+      await expect(reader.read()).rejects
+        .toThrow(new RegExp(`ASSIGNOR_FAILED.*the assignor "mine" .*${advice}`));
+    });
+  }
 
   scenario("fails the loop if the session timeout is out of the broker's range", async (t) => {
     t.fail("JoinGroup", ErrorCode.INVALID_SESSION_TIMEOUT, Infinity);

@@ -149,6 +149,8 @@ describe("a loop", () => {
     await expect(reading).rejects.toThrow(
       /offset 1 of orders-0 .* 3 times. Increase maxPollIntervalMs/,
     );
+    await expect(reading).rejects.toMatchObject({ reason: "MAX_POLL_EXCEEDED" });
+    expect(reader.events("lost")[0]).toMatchObject({ error: { reason: "MAX_POLL_EXCEEDED" } });
     expect([reader.offsets(), t.committed()]).toEqual([[0, 0, 0, 1, 1, 1], 1]);
   });
 

@@ -167,7 +167,7 @@ describeGroups("a listener that throws", (group) => {
       onPartitionsLost: () => t.sleep(4_000).then(() => Promise.reject(second)),
     });
     await expect(reader.read()).rejects.toBe(first);
-    const error = { reason: "NOT_ASSIGNED", cause: first };
+    const error = { reason: "LISTENER_FAILED", cause: first };
     expect(reader.events("lost")).toMatchObject([{ partitions: [P0, P1], error }]);
     expect([count, reader.records, t.cluster.groups.peek("g")!.members]).toEqual([1, [], []]);
   });

@@ -81,7 +81,7 @@ describeGroups("a session", (group) => {
     const reader = await startMember(t, timed);
     const repair = t.fail(heartbeat, LOADING, Infinity);
     await t.sleep(sessionMs + 2_000);
-    const error = { reason: "NOT_ASSIGNED", errorCode: LOADING, cause: { errorCode: LOADING } };
+    const error = { reason: "MEMBERSHIP_LOST", errorCode: LOADING, cause: { errorCode: LOADING } };
     expect(reader.events("lost")).toMatchObject([{ error }]);
     repair();
     await t.until(() => reader.records.length === 2);

@@ -170,7 +170,7 @@ describe("the input of a transaction that aborts", () => {
     const { next, commit, abort, readRest } = await connect(t);
     const [first, second] = [await next(), await next()];
     await abort([first]);
-    await expect(commit(second)).rejects.toMatchObject({ reason: "NOT_ASSIGNED" });
+    await expect(commit(second)).rejects.toMatchObject({ reason: "STALE_RECORD" });
     expect([t.committed(), await readRest()]).toEqual([undefined, [range(0, 6)]]);
   }, ONE_PARTITION);
 

@@ -151,7 +151,12 @@ describe("a producer's batches", () => {
       compressors: { lz4: () => Promise.reject(new Error("broken")) },
     }, async (t) => {
       const error = await catchError(t.producer.send(ORDER));
-      expect(error).toMatchObject({ sent: "no", partition: 0, cause: { message: "broken" } });
+      expect(error).toMatchObject({
+        reason: "COMPRESSOR_FAILED",
+        sent: "no",
+        partition: 0,
+        cause: { message: "broken" },
+      });
     }));
 
   it("fail at once with zstd if the broker is too old for it", () =>
@@ -375,7 +380,7 @@ describe("a producer's partitioning", () => {
       withProducer({ partitioner }, async (t) => {
         const error = await catchError(t.producer.send(ORDER));
         expect(error.message).toMatch(
-          /^Cannot send to topic "orders" \(INVALID_RECORD\): the partitioner/,
+          /^Cannot send to topic "orders" \(PARTITIONER_FAILED\): the partitioner/,
         );
         expect(await t.send("a", { partition: 0 })).toEqual([0]);
       }));

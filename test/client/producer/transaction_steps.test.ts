@@ -138,7 +138,7 @@ for (const transactionVersion of [1, 2] as const) {
             return write(it, "x");
           }, { input });
           expect([outcome, await t.readLog(), listCommitted(t)])
-            .toEqual(["NOT_ASSIGNED no", "", []]);
+            .toEqual(["STALE_RECORD no", "", []]);
           expect([hasRun, t.listRequests("TxnOffsetCommit").length])
             .toEqual([moment !== "start", moment === "TxnOffsetCommit" ? 1 : 0]);
         }));

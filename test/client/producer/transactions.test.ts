@@ -133,7 +133,7 @@ for (const transactionVersion of [1, 2] as const) {
         const read = await readInput(t);
         const input = await read();
         expect(await catchError(t.producer.transaction(writeAndThrow, { input }))).toBe(MISTAKE);
-        expect(await transact(t.producer, "z", { input })).toBe("NOT_ASSIGNED no");
+        expect(await transact(t.producer, "z", { input })).toBe("STALE_RECORD no");
         expect(await transact(t.producer, "a", { input: await read() })).toBe("committed");
         expect([await t.readLog(), listCommitted(t)]).toEqual(["a", ["0@1"]]);
       }));
@@ -155,7 +155,7 @@ for (const transactionVersion of [1, 2] as const) {
             transact(other, failLater, { input: first }),
           ]);
           expect([outcomes, listCommitted(t)])
-            .toEqual([["NOT_ASSIGNED no", "Error: mistake"], []]);
+            .toEqual([["UNFINISHED_INPUT no", "Error: mistake"], []]);
           const input = [await read(), await read()];
           expect(input.map((it) => it.offset)).toEqual([0n, 1n]);
           expect(await transact(t.producer, "ab", { input })).toBe("committed");
@@ -617,7 +617,7 @@ describe("a transactional producer", () => {
         expect(error.message).toMatch(message);
       }
       const outside = await catchError(producer.send({ topic: "orders", value: "x" }));
-      expect(summarize(outside)).toBe("INVALID_RECORD no");
+      expect(summarize(outside)).toBe("TRANSACTION_REQUIRED no");
       expect(outside.message).toMatch(/Cannot send.*only in a transaction.*producer.transaction/);
       const tooLong = t.connectProducer({ transactionalId: "u", transactionTimeoutMs: 3_600_000 });
       expect((await catchError(tooLong)).message).toMatch(/"u".*INVALID_TRANSACTION_TIMEOUT/);

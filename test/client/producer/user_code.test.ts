@@ -67,7 +67,7 @@ describe("a producer's partitioner", () => {
         partitioner: (record) => (record.key && detach(record[field]!), 0),
       }, async (t) => {
         const sends = [t.send("a"), t.send("x", { key: "k" }), t.send("b", { value: null })];
-        expect((await Promise.all(sends)).flat()).toEqual([0, "INVALID_RECORD no", 1]);
+        expect((await Promise.all(sends)).flat()).toEqual([0, "PARTITIONER_FAILED no", 1]);
         expect(await t.readLog()).toBe("a");
       }));
   }

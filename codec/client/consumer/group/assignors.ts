@@ -39,7 +39,8 @@ export interface MemberAssignment {
 /** An assignment strategy of a classic consumer group, like Kafka's `ConsumerPartitionAssignor`. */
 export interface Assignor {
   /**
-   * Returns one assignment for each member. Only the group's leader calls it.
+   * Returns one assignment for each member. Only the group's leader calls it. It must be
+   * synchronous. If it throws, so does the consumer's loop, with the reason `ASSIGNOR_FAILED`.
    *
    * @param countPartitions Returns the number of partitions of a topic, or 0 if it does not exist.
    */

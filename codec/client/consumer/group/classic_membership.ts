@@ -285,7 +285,7 @@ export class ClassicMembership extends Membership {
     const assigned = listAssigned(throwOnError(synced).assignment);
     if (!assigned) {
       const problem = `the assignment from its leader, ${quote(joined.leader)}, is malformed`;
-      throw new ClientError(problem, { reason: "NOT_ASSIGNED" });
+      throw new ClientError(problem, { reason: "ASSIGNOR_FAILED" });
     }
     const isOutdated = this.#hasOldAssignment;
     // kafkajs assigns the leader's topics to every member.

@@ -23,7 +23,7 @@ import type { OffsetToCommit } from "../types.ts";
 import { CommitMetadata } from "./commit_metadata.ts";
 import { compareCommits, type PartitionCommit } from "./commit_state.ts";
 import { isIdentityError, type Membership } from "./membership.ts";
-import { createStaleError, getOwner } from "./stale_records.ts";
+import { createCommitError, getOwner } from "./stale_records.ts";
 
 /** The first version of OffsetFetch that can wait for open transactions (KIP-447). */
 const FIRST_STABLE_VERSION = 7;
@@ -103,7 +103,9 @@ export class Committer {
     const lost = entries.find((it) =>
       it.owner.status === "removed" && it.owner.commits.compare(it) > 0n && this.exists(it)
     );
-    if (lost) throw createStaleError(lost, "this consumer no longer owns the partition");
+    if (lost) {
+      throw createCommitError(lost, "NOT_ASSIGNED", "this consumer no longer owns the partition");
+    }
   }
 
   /**
@@ -150,7 +152,7 @@ export class Committer {
     await this.#commit(() => {
       // The broker would accept it, and overwrite the offset of the partition's owner.
       if (!signal || signal.aborted) {
-        throw createStaleError(chosen, "this consumer does not own the partition");
+        throw createCommitError(chosen, "NOT_ASSIGNED", "this consumer does not own the partition");
       }
       const { topicId } = owned!;
       // The consumer may not have read that far, and a wrong epoch would look like a truncation.

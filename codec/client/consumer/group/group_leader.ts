@@ -8,9 +8,13 @@ import {
 } from "../../../protocol/consumer/consumer_protocol.ts";
 import { groupBy } from "../../../protocol/group_by.ts";
 import type { JoinGroupResponse } from "../../../protocol/messages/join-group.ts";
+import { anInteger, isPromise } from "../../../protocol/options/validate.ts";
+import { quote } from "../../../protocol/wire/escape.ts";
 import { DecodeError } from "../../../protocol/wire/mod.ts";
 import { formatPartition, type TopicPartition } from "../../cluster/partitions.ts";
+import { aTopicName } from "../../cluster/validate_input.ts";
 import { nestByTopic } from "../../context/topics.ts";
+import { ClientError } from "../../errors/client_error.ts";
 import type { ConsumerSettings } from "../options.ts";
 import {
   type Assignor,
@@ -28,6 +32,7 @@ export interface Protocol {
   readonly isCooperative: boolean;
 }
 
+type TopicPartitions = MemberAssignment["assignedPartitions"][number];
 type Strategy = ConsumerSettings["partitionAssignmentStrategy"][number];
 
 const BUILT_IN: { readonly [Name in Extract<Strategy, string>]: Assignor } = {
@@ -95,16 +100,43 @@ export function listAssigned(assignment: Uint8Array): TopicPartition[] | undefin
   }
 }
 
-/** Returns the `assignments` of the leader's SyncGroup request. */
+/**
+ * Returns the `assignments` of the leader's SyncGroup request.
+ *
+ * @throws {ClientError} If the assignor throws, or its result is invalid.
+ */
 export function assignPartitions(
-  { assign, isCooperative }: Protocol,
+  { name, assign, isCooperative }: Protocol,
   members: readonly GroupMember[],
   countPartitions: (topic: string) => number,
 ): { memberId: string; assignment: Uint8Array }[] {
-  const target = assign(members, countPartitions);
+  const createError = (what: string, cause?: unknown) =>
+    new ClientError(`the assignor ${quote(name)} ${what}`, { reason: "ASSIGNOR_FAILED", cause });
+  let target: unknown;
+  try {
+    target = assign(members, countPartitions);
+  } catch (cause) {
+    throw createError("threw the cause of this error", cause);
+  }
+  if (isPromise(target)) {
+    throw createError("returned a promise, but an assignor must be synchronous");
+  }
+  if (!isAssignments(target)) {
+    throw createError("must return [{ memberId, assignedPartitions: [{ topic, partitions }] }]");
+  }
   return (isCooperative ? withholdOwned(target, members) : target).map((
     { memberId, assignedPartitions },
   ) => ({ memberId, assignment: encodeAssignment({ assignedPartitions }) }));
+}
+
+function isAssignments(value: unknown): value is readonly MemberAssignment[] {
+  const isTopic = (it: Partial<TopicPartitions> | undefined) =>
+    aTopicName.test(it?.topic) && Array.isArray(it?.partitions) &&
+    it.partitions.every(anInteger(0).test);
+  const isMember = (it: Partial<MemberAssignment> | undefined) =>
+    typeof it?.memberId === "string" && Array.isArray(it.assignedPartitions) &&
+    it.assignedPartitions.every(isTopic);
+  return Array.isArray(value) && value.every(isMember);
 }
 
 /**
@@ -135,7 +167,7 @@ function withholdOwned(
 }
 
 export function flattenPartitions(
-  topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
+  topics: readonly TopicPartitions[],
 ): TopicPartition[] {
   return topics.flatMap(({ topic, partitions }) =>
     partitions.map((partition) => ({ topic, partition }))

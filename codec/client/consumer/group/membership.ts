@@ -3,7 +3,12 @@ import type { Route } from "../../cluster/inputs.ts";
 import type { Wait, Work } from "../../context/status.ts";
 import type { CommitAuthority, MemberIdentity } from "../../context/transaction_input.ts";
 import { addContext, describeCause, toClientError } from "../../errors/causes.ts";
-import { ClientError, hasErrorCode, isTransient } from "../../errors/client_error.ts";
+import {
+  ClientError,
+  type ErrorDetails,
+  hasErrorCode,
+  isTransient,
+} from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { ConsumerContext } from "../options.ts";
@@ -120,11 +125,16 @@ export abstract class Membership implements CommitAuthority {
   }
 
   /** Drops the partitions without a commit. */
-  lose(why: string, cause?: ClientError, advice: string | undefined = cause?.advice): void {
+  lose(
+    why: string,
+    cause?: ClientError,
+    overrides?: Pick<ErrorDetails, "reason" | "advice">,
+  ): void {
     const problem =
       `the consumer has lost its partitions in group ${JSON.stringify(this.groupId)}, ` +
       `because ${why}${cause ? `: ${describeCause(cause)}` : ""}`;
-    const details = { reason: "NOT_ASSIGNED", advice, errorCode: cause?.errorCode, cause } as const;
+    const { advice, errorCode } = cause ?? {};
+    const details = { reason: "MEMBERSHIP_LOST", advice, errorCode, cause, ...overrides } as const;
     this.handleLoss();
     this.parts.rebalancer.lose(new ClientError(problem, details));
   }

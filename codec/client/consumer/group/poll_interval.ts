@@ -50,13 +50,13 @@ export async function enforceMaxPollInterval(parts: Parts): Promise<void> {
     if (!isInListener) {
       await context.tasks.waitFor(committer.flush(), clock.nowMs() + LEAVE_TIMEOUT_MS);
     }
-    membership.lose(why, undefined, advice);
+    membership.lose(why, undefined, { reason: "MAX_POLL_EXCEEDED", advice });
     // Joining again would only repeat the same work, and hold up the group each time.
     const work = record ?? `${delivery.lastActiveMs}`;
     timeouts.set(work, (timeouts.get(work) ?? 0) + 1);
     if (timeouts.get(work) === MAX_POLL_TIMEOUTS) {
       const problem = `${why}, ${MAX_POLL_TIMEOUTS} times`;
-      throw new ClientError(problem, { reason: "NOT_ASSIGNED", action: "continue", advice });
+      throw new ClientError(problem, { reason: "MAX_POLL_EXCEEDED", action: "continue", advice });
     }
     await membership.leave(clock.nowMs() + LEAVE_TIMEOUT_MS);
     // Nothing else shows a health check that the application's loop has ended for good.

@@ -224,7 +224,10 @@ export class Rebalancer {
       this.#context.tasks.fail(cause);
       this.#isClosing = true;
       this.lose(
-        new ClientError(`the ${listener} listener has failed`, { reason: "NOT_ASSIGNED", cause }),
+        new ClientError(`the ${listener} listener has failed`, {
+          reason: "LISTENER_FAILED",
+          cause,
+        }),
       );
     }
     this.#listenerSinceMs = Infinity;

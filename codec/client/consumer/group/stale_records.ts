@@ -11,16 +11,18 @@ import { FetchedRecord } from "../shared/record.ts";
 export function getOwner(assignment: Assignment, record: FetchedRecord): AssignedPartition {
   const partition = assignment.find(record);
   if (!partition || partition.signal !== record.signal) {
-    throw createStaleError(record, "this consumer no longer owns the partition");
+    throw createCommitError(record, "NOT_ASSIGNED", "this consumer no longer owns the partition");
   }
   if (FetchedRecord.findOwner(record)) return partition;
-  throw createStaleError(record, "the consumer has moved back, and will deliver it again");
+  const problem = "the consumer has moved back, and will deliver it again";
+  throw createCommitError(record, "STALE_RECORD", problem);
 }
 
-export function createStaleError(
+export function createCommitError(
   { topic, partition, offset }: Omit<PartitionOffset, "leaderEpoch">,
+  reason: "NOT_ASSIGNED" | "STALE_RECORD" | "UNFINISHED_INPUT",
   problem: string,
 ): ClientError {
   const action = `commit offset ${offset} of ${formatPartition({ topic, partition })}`;
-  return new ClientError(problem, { reason: "NOT_ASSIGNED", action, topic, partition, offset });
+  return new ClientError(problem, { reason, action, topic, partition, offset });
 }

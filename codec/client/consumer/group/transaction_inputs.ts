@@ -10,7 +10,7 @@ import { FetchedRecord, isIntact } from "../shared/record.ts";
 import { checkTransactionInputCaps } from "../version_caps.ts";
 import type { Committer } from "./committer.ts";
 import type { Membership } from "./membership.ts";
-import { createStaleError, getOwner } from "./stale_records.ts";
+import { createCommitError, getOwner } from "./stale_records.ts";
 
 /** Lets a producer's transactions commit a consumer's records, and moves the consumer by their outcomes. */
 export class TransactionInputs {
@@ -85,7 +85,7 @@ export class TransactionInputs {
         if (this.#context.settings.enableAutoCommit) throw createAutoCommitError();
         checkTransactionInputCaps(this.#context.settings);
         if (first.offset < getOwner(this.#assignment, last).commits.floor) {
-          throw createStaleError(first, "it has been committed already");
+          throw createCommitError(first, "STALE_RECORD", "it has been committed already");
         }
         const inputs = this.#transactions.get(first);
         // If the other transaction aborted, this commit would skip its records.
@@ -93,13 +93,14 @@ export class TransactionInputs {
           const isEarlier = record.offset < first.offset &&
             FetchedRecord.findOwner(record) === partition;
           if (!isEarlier || transaction === inputs) continue;
-          throw createStaleError(first, "an earlier record is in a transaction that has not ended");
+          const problem = "an earlier record is in a transaction that has not ended";
+          throw createCommitError(first, "UNFINISHED_INPUT", problem);
         }
         for (const { offset, state, record } of partition.unfinished) {
           if (offset >= nextOffset) break;
           if (state === "finished" || all.has(record)) continue;
           const problem = `offset ${offset} is unfinished, and not part of the input`;
-          throw createStaleError(first, problem);
+          throw createCommitError(first, "UNFINISHED_INPUT", problem);
         }
       },
       end: (outcome) => {
