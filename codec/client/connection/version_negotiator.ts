@@ -1,3 +1,4 @@
+import { VERSION } from "../../platform/version.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ApiVersions, type ApiVersionsResponse } from "../../protocol/messages/api-versions.ts";
 import { LENIENT_DECODING } from "./calls.ts";
@@ -7,7 +8,10 @@ import type { InFlightRequests, InternalResponse } from "./in_flight_requests.ts
 import type { ConnectionSettings } from "./options.ts";
 
 /** The client's name and version, which brokers show in their metrics (KIP-511). */
-export const SOFTWARE = { clientSoftwareName: "kafka-wire", clientSoftwareVersion: "0.1.0" };
+export const SOFTWARE = {
+  clientSoftwareName: "kafka-wire",
+  clientSoftwareVersion: VERSION as string,
+};
 /** The first version of ApiVersions that carries the cluster and node IDs (KIP-1242). */
 export const FIRST_VERSION_WITH_IDS = 5;
 /**

@@ -1,9 +1,11 @@
+import { VERSION } from "../../platform/version.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { HELP_OPTION, type Option, SHORT_NAMES } from "./arguments.ts";
 import type { Command, CommandEntry } from "./command.ts";
 
-/** The output of `--version`. A test compares the version with package.json. */
-export const VERSION_TEXT = "kafka-wire 0.1.0 (message schemas from Apache Kafka 4.4.0)";
+/** The output of `--version`. */
+export const VERSION_TEXT: string =
+  `kafka-wire ${VERSION} (message schemas from Apache Kafka 4.4.0)`;
 
 const HELP_WIDTH = 100;
 

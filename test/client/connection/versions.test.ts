@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
+import { VERSION } from "../../../codec/platform/version.ts";
 import {
   BROKER_VERSIONS,
   dial,
@@ -23,7 +24,7 @@ describe("Connection version negotiation", () => {
       .toMatchObject({ requestApiKey: 18, requestApiVersion: 3, correlationId: 0, clientId: "c1" });
     expect(body).toMatchObject({
       clientSoftwareName: "kafka-wire",
-      clientSoftwareVersion: "0.1.0",
+      clientSoftwareVersion: VERSION,
       clusterId: null,
       nodeId: -1,
     });

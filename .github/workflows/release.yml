@@ -1,0 +1,102 @@
+# Publishes a version tag to npm and JSR with provenance, and then deploys the site.
+# "Release" in docs/contributing.md lists what the owner sets up first.
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
+
+  # This job runs the development dependencies, so it has no permission to publish.
+  build:
+    runs-on: ubuntu-24.04
+    container: &node node:24.16.0-bookworm # Trusted publishing needs npm 11.5.1 or later.
+    timeout-minutes: 15
+    steps:
+      - &checkout
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - name: Compare the tag with the version
+        run: |
+          expected="v$(node --print 'require("./package.json").version')"
+          if [ "$GITHUB_REF_NAME" != "$expected" ]; then
+            echo "::error::The tag is $GITHUB_REF_NAME, but package.json has $expected."
+            exit 1
+          fi
+      - run: npm ci --ignore-scripts
+      - name: Name the repository, which npm compares with the provenance
+        run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
+      - run: npm run build
+      - run: npm pack --ignore-scripts
+      - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+        with:
+          name: package
+          path: kafka-wire-*.tgz
+          if-no-files-found: error
+      - run: npm run docs
+      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
+        with:
+          path: docs/api
+
+  npm:
+    needs: [ci, build]
+    runs-on: ubuntu-24.04
+    container: *node
+    timeout-minutes: 10
+    environment: release
+    permissions:
+      id-token: write
+    steps:
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: package
+      - name: Publish to npm
+        env:
+          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+        run: |
+          # Only the first release needs a token. After that, npm trusts this workflow.
+          if [ -n "$NPM_TOKEN" ]; then
+            registry=$(npm config get registry)
+            npm config set "${registry#*:}:_authToken" "$NPM_TOKEN"
+          fi
+          case "$GITHUB_REF_NAME" in
+            *-*) tag=next ;;
+            *) tag=latest ;;
+          esac
+          npm publish ./kafka-wire-*.tgz --provenance --access public --tag "$tag"
+
+  jsr:
+    needs: [ci, build]
+    runs-on: ubuntu-24.04
+    container: *node
+    timeout-minutes: 15
+    environment: release
+    permissions:
+      contents: read
+      id-token: write
+    steps:
+      - *checkout
+      - run: npm ci --ignore-scripts
+      # On GitHub Actions, Deno adds the provenance by default.
+      - run: npx deno publish
+
+  site:
+    needs: [npm, jsr]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    environment:
+      name: github-pages
+      url: ${{ steps.pages.outputs.page_url }}
+    permissions:
+      pages: write
+      id-token: write
+    steps:
+      - id: pages
+        uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
