@@ -33,10 +33,14 @@ export interface Address {
 
 /** The listening sockets of a cluster, and the connections that they have accepted. */
 export class TcpListeners {
-  /** Receives each new connection, with the address that it arrived at. */
-  onConnection: (socket: AcceptedSocket, address: Address) => void = (socket) => socket.destroy();
+  readonly #onConnection: (socket: AcceptedSocket, address: Address) => void;
   readonly #servers = new Map<string, TcpServer>();
   readonly #sockets = new Set<AcceptedSocket>();
+
+  /** @param onConnection Receives each new connection, with the address that it arrived at. */
+  constructor(onConnection: (socket: AcceptedSocket, address: Address) => void) {
+    this.#onConnection = onConnection;
+  }
 
   /**
    * Listens on an address, and returns it with the selected port in place of 0.
@@ -68,7 +72,7 @@ export class TcpListeners {
       this.#sockets.add(socket);
       // A client may reset its connection at any time. "close" follows every error.
       socket.on("error", () => {}).on("close", () => this.#sockets.delete(socket));
-      this.onConnection(socket, address);
+      this.#onConnection(socket, address);
     });
     return address;
   }

@@ -28,7 +28,7 @@ interface Route {
 /** The ports of a proxy: one for bootstrapping, and one for each broker that it has seen. */
 export class Routes {
   readonly bootstrapServers: readonly Endpoint[];
-  readonly #listeners = new TcpListeners();
+  readonly #listeners: TcpListeners;
   readonly #options: ProxySettings;
   /** In the order in which they were last advertised. */
   readonly #routes = new Map<string, Route>();
@@ -46,13 +46,13 @@ export class Routes {
     const { addresses } = parseBootstrapList(options.bootstrapServers, "bootstrapServers");
     this.bootstrapServers = addresses;
     const servers = addresses.map((it) => ({ ...it, purpose: "bootstrap" } as const));
-    this.#listeners.onConnection = (socket, { port }) => {
+    this.#listeners = new TcpListeners((socket, { port }) => {
       this.#ownAddresses.add(toKey(socket.localAddress ?? "", port));
       const route = this.#byPort.get(port);
       accept(socket, route ? [route.broker] : [...servers]);
       // A client that reconnects must not end up at the same frozen server again.
       if (!route) servers.push(servers.shift()!);
-    };
+    });
   }
 
   /** Replaces the addresses in a response with the proxy's, and returns whether it has changed. */

@@ -16,7 +16,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["readBatches, readRecords", "kafka-wire/records", 8_100],
   ["parseRedirector", "kafka-wire", 8_500],
   ["Connection", "kafka-wire", 28_000],
-  ["Cluster", "kafka-wire/client-parts", 52_000],
+  ["Cluster", "kafka-wire/client-parts", 53_000],
   ["connectBroker", "kafka-wire", 72_000],
   ["connectCluster", "kafka-wire", 74_000],
   ["connectProducer", "kafka-wire", 108_000],

@@ -130,7 +130,7 @@ export class Summary {
       for (const request of failed ?? []) this.#topics.completeProduce(request);
       for (const { apiKey, version, count } of "requests" in event && event.requests || []) {
         const api = this.#apis.get(apiKey * 65_536 + version);
-        if (api) api.unanswered -= count; // The capture lacks their responses.
+        api?.settleRequests(count); // The capture lacks their responses.
       }
       if ("linkType" in event) increment(this.#skippedLinkTypes, event.linkType!, event.count);
       return;
@@ -202,8 +202,7 @@ export class Summary {
     const { state, server } = event;
     this.#connections.update(event, connection);
     if ((state === "refused" || state === "unanswered") && this.#matches && server) {
-      const broker = this.#getBroker(formatEndpoint(server));
-      if (broker) broker.failedConnections++;
+      this.#getBroker(formatEndpoint(server))?.addFailedConnection();
     }
   }
 
@@ -246,7 +245,7 @@ export class Summary {
     if (connection) this.#connections.markAsKafka(connection);
     const completesPair = this.#completesPair(frame);
     const api = completesPair || this.#matches ? this.#getApi(frame) : undefined;
-    if (api && completesPair) api.unanswered--;
+    if (completesPair) api?.settleRequests(1);
     if (!this.#matches) return;
     if (this.#filter) findGroups(frame).forEach((id) => this.#budget.add(this.#matchedGroups, id));
     if (api) api.add(frame, errors);

@@ -62,16 +62,23 @@ export class TrafficStatistics {
 
 /** Accumulates the traffic of one broker address. */
 export class BrokerStatistics extends TrafficStatistics {
+  #failedConnections = 0;
+
   /** The connection attempts that were refused or got no response. */
-  failedConnections = 0;
+  get failedConnections(): number {
+    return this.#failedConnections;
+  }
+
+  addFailedConnection(): void {
+    this.#failedConnections++;
+  }
 }
 
 /** Accumulates the traffic of one version of one API. */
 export class ApiStatistics extends TrafficStatistics {
-  /** The requests that expect a response. The caller subtracts those that are accounted for. */
-  unanswered = 0;
   readonly #api: Pick<ApiSummary, "apiKey" | "apiName" | "version">;
   #undecodable = 0;
+  #unanswered = 0;
 
   constructor(apiKey: number, apiName: string | undefined, version: number, budget: MemoryBudget) {
     super(budget);
@@ -81,7 +88,12 @@ export class ApiStatistics extends TrafficStatistics {
   override add(frame: FrameEvent, errors: readonly ResponseError[]): void {
     super.add(frame, errors, true);
     if (frame.kind === "undecodable") this.#undecodable++;
-    if (frame.direction === "request" && expectsResponse(frame)) this.unanswered++;
+    if (frame.direction === "request" && expectsResponse(frame)) this.#unanswered++;
+  }
+
+  /** Stops counting requests as unanswered, because they have a response or the capture lacks it. */
+  settleRequests(count: number): void {
+    this.#unanswered -= count;
   }
 
   override read(): ApiSummary {
@@ -89,7 +101,7 @@ export class ApiStatistics extends TrafficStatistics {
       ...this.#api,
       ...super.read(),
       undecodable: this.#undecodable,
-      unanswered: Math.max(0, this.unanswered),
+      unanswered: Math.max(0, this.#unanswered),
       removed: isRemovedVersion(this.#api.apiKey, this.#api.version),
     };
   }

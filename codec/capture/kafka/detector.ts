@@ -97,28 +97,32 @@ const Score = {
 export class ProtocolDetector {
   /** Everything received so far, in order, for replaying after the decision. */
   readonly received: (readonly [side: Side, chunk: Chunk, seq: number])[] = [];
-  /** The total length of `received`. */
-  bytes: number = 0;
   readonly #prefixes = [new StreamPrefix(), new StreamPrefix()] as const;
   /** How far `#containsRequest` has got, and the starts of the requests that it has found. */
   readonly #walk = { at: 0, frames: 0, requests: [] as Uint8Array[] };
   readonly #registry: Registry;
   readonly #maxFrameBytes: number;
+  #bytes = 0;
 
   constructor(registry: Registry, maxFrameBytes: number) {
     this.#registry = registry;
     this.#maxFrameBytes = maxFrameBytes;
   }
 
+  /** The total length of `received`. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
   push(side: Side, chunk: Chunk, seq: number): void {
     this.received.push([side, chunk, seq]);
     this.#prefixes[side].push(chunk);
-    this.bytes += chunk.length;
+    this.#bytes += chunk.length;
   }
 
   /** Returns the protocol, or `undefined` if more bytes are needed or none have been received. */
   detect(hints: DetectionHints, atEnd: boolean): Detection | undefined {
-    if (this.bytes === 0) return undefined;
+    if (this.#bytes === 0) return undefined;
     const [first, second] = this.#prefixes.map(({ bytes }) => identifyOtherProtocol(bytes));
     const other = first ?? second;
     if (other && (first && second || isConclusive(first ? 0 : 1, hints))) {
@@ -128,7 +132,7 @@ export class ProtocolDetector {
     if (tls) return tls;
     const { opener } = hints;
     const mustDecide = atEnd || hints.isOverBudget || this.received.length > MAX_CHUNKS ||
-      this.bytes > (opener === undefined ? MAX_MIDSTREAM_BYTES : MAX_PREFIX_BYTES);
+      this.#bytes > (opener === undefined ? MAX_MIDSTREAM_BYTES : MAX_PREFIX_BYTES);
     const detection = opener === undefined
       ? this.#detectMidstream(hints, mustDecide)
       : this.#detectFromStart(opener, hints, mustDecide);

@@ -41,10 +41,14 @@ export class EventQueue {
   readonly barriers: Set<Barrier> = new Set();
   /** Functions that receive every event, including suppressed ones. */
   readonly observers: ((event: CaptureEvent) => void)[] = [];
-  /** The approximate memory held by the slots that have not been emitted. */
-  bytes = 0;
   readonly #slots: Slot[] = [];
   #lastId = 0;
+  #bytes = 0;
+
+  /** The approximate memory held by the slots that have not been emitted. */
+  get bytes(): number {
+    return this.#bytes;
+  }
 
   /** The number of slots that have not been emitted. */
   get length(): number {
@@ -53,7 +57,7 @@ export class EventQueue {
 
   /** Inserts a slot after all slots with the same or a lower sequence number, and returns it. */
   add(slot: Slot): Slot {
-    this.bytes += slot.bytes ??= estimateBytes(slot.event);
+    this.#bytes += slot.bytes ??= estimateBytes(slot.event);
     const slots = this.#slots;
     let index = slots.length;
     while (index > 0 && slots[index - 1]!.seq > slot.seq) index--;
@@ -81,7 +85,7 @@ export class EventQueue {
     let count = 0;
     for (const slot of this.#slots) {
       if (slot.event === undefined || barrier && slot.seq >= barrier.seq) break;
-      this.bytes -= slot.bytes!;
+      this.#bytes -= slot.bytes!;
       count++;
     }
     for (const slot of this.#slots.splice(0, count)) {

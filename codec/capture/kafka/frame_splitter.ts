@@ -33,21 +33,29 @@ interface SplitterOptions {
 }
 
 export class FrameSplitter implements Buffering {
-  /** The number of incomplete frames that were abandoned to stay within the budget. */
-  evictedFrames: number = 0;
-  /** The captured bytes of those frames that arrived afterwards. */
-  discardedBytes: number = 0;
   readonly #options: SplitterOptions;
   readonly #queue = new ByteQueue();
   /** Present while the position of the next frame is unknown. */
   #search: Search | undefined;
   /** The bytes of an evicted frame that have yet to arrive. */
   #bytesToSkip = 0;
+  #evictedFrames = 0;
+  #discardedBytes = 0;
 
   constructor(options: SplitterOptions) {
     this.#options = options;
     this.#queue.position = options.startOffset;
     if (options.midstream) this.#startSearch("capture-start");
+  }
+
+  /** The number of incomplete frames that were abandoned to stay within the budget. */
+  get evictedFrames(): number {
+    return this.#evictedFrames;
+  }
+
+  /** The captured bytes of those frames that arrived afterwards. */
+  get discardedBytes(): number {
+    return this.#discardedBytes;
   }
 
   /** Adds the next chunk, and emits the frames and gaps that it completes. */
@@ -62,7 +70,7 @@ export class FrameSplitter implements Buffering {
     }
     const skipped = Math.min(this.#bytesToSkip, chunk.length);
     this.#bytesToSkip -= skipped;
-    if (bytes) this.discardedBytes += skipped;
+    if (bytes) this.#discardedBytes += skipped;
     if (skipped < chunk.length) {
       const rest = skipped === 0 ? chunk : skipBytes(chunk, skipped);
       this.#queue.push(rest);
@@ -91,7 +99,7 @@ export class FrameSplitter implements Buffering {
       part = this.#nextPart(false);
     }
     if (part) this.#options.onPart(part, seq);
-    if (part?.kind === "frame") this.evictedFrames++;
+    if (part?.kind === "frame") this.#evictedFrames++;
     this.#emitParts(false, seq);
     this.#recordUsage(true);
   }

@@ -228,19 +228,23 @@ export async function openBatches(
 
 /** Opens the batches of one message, which share the limits. */
 class BatchOpener {
-  /** Describes the limit that the last batch exceeded, if any. */
-  exceededLimit: string | undefined;
   readonly #registry: Registry;
   readonly #options: OpenOptions;
   readonly #limits: CaptureLimits;
   #elements = 0;
   #bytes = 0;
   #isSizeEstimated = false;
+  #exceededLimit: string | undefined;
 
   constructor(registry: Registry, options: OpenOptions) {
     this.#registry = registry;
     this.#options = options;
     this.#limits = captureLimits(options.limits);
+  }
+
+  /** Describes the limit that the last batch exceeded, if any. */
+  get exceededLimit(): string | undefined {
+    return this.#exceededLimit;
   }
 
   /** Returns a batch with its records or an issue. If it exceeds a limit, it is left as it is. */
@@ -266,7 +270,7 @@ class BatchOpener {
       `the message has more than ${formatNumber(messageRecords)} records and record headers ` +
       "(limits.messageRecords)";
     if ((batch.count ?? 1) > elements) {
-      this.exceededLimit = tooMany();
+      this.#exceededLimit = tooMany();
       return batch;
     }
     let bytes: Uint8Array | undefined;
@@ -277,7 +281,7 @@ class BatchOpener {
       if (codec !== "none" && (content !== "plain" || original.isControl)) {
         this.#elements += Math.floor(bytes.length / INTERNAL_BYTES_PER_RECORD);
         if (this.#elements > messageRecords) {
-          this.exceededLimit = "the message has too much compressed data of Kafka's internal " +
+          this.#exceededLimit = "the message has too much compressed data of Kafka's internal " +
             "topics (limits.messageRecords)";
           return batch;
         }
@@ -285,7 +289,7 @@ class BatchOpener {
       const records = decodeRecords(original, bytes, { limits, replaceInvalidUtf8: true })
         .map((record) => this.#describeRecord(record, original.isControl, content));
       if (this.#elements <= messageRecords) return { ...batch, records };
-      this.exceededLimit = tooMany();
+      this.#exceededLimit = tooMany();
       return batch;
     } catch (error) {
       const issue = toFieldIssue([], error);
@@ -298,14 +302,14 @@ class BatchOpener {
         this.#bytes += original.block.length * MAX_COMPRESSION_RATIOS[codec];
         this.#isSizeEstimated = true;
       }
-      if (issue.what.includes("(limits.elements)")) this.exceededLimit = tooMany();
+      if (issue.what.includes("(limits.elements)")) this.#exceededLimit = tooMany();
       if (isTooLarge) {
         const verb = this.#isSizeEstimated ? "may decompress" : "decompress";
-        this.exceededLimit = `the records of the message ${verb} to more than ${
+        this.#exceededLimit = `the records of the message ${verb} to more than ${
           formatNumber(decompressedBytes)
         } bytes (limits.decompressedBytes)`;
       }
-      return this.exceededLimit ? batch : { ...batch, issues: [...batch.issues, issue] };
+      return this.#exceededLimit ? batch : { ...batch, issues: [...batch.issues, issue] };
     }
   }
 

@@ -11,16 +11,20 @@ const CLIENT_TOKEN_COUNTS = new Map([["PLAIN", 1], ["SCRAM-SHA-256", 2], ["SCRAM
 
 /** The state of the raw token exchange on one connection. */
 export class SaslTokenExchange {
-  mechanism: string | undefined;
   #isActive = false;
   #clientTokens = 0;
   #serverTokens = 0;
   /** For each client token without a reply, the number of requests that preceded it. */
   readonly #requestsBefore: number[] = [];
+  #mechanism: string | undefined;
+
+  get mechanism(): string | undefined {
+    return this.#mechanism;
+  }
 
   /** Starts the exchange after a SaslHandshake v0 request. */
   start(mechanism: string): void {
-    this.mechanism = mechanism;
+    this.#mechanism = mechanism;
     this.#isActive = true;
     this.#clientTokens = 0;
   }
@@ -28,13 +32,13 @@ export class SaslTokenExchange {
   /** Returns whether the client's next frame is a token. `isRequest` tests it for a valid header. */
   isClientToken(frame: Uint8Array, isRequest: (frame: Uint8Array) => boolean): boolean {
     if (this.#isActive) {
-      const expected = CLIENT_TOKEN_COUNTS.get(this.mechanism ?? "");
+      const expected = CLIENT_TOKEN_COUNTS.get(this.#mechanism ?? "");
       if (expected === undefined ? !isRequest(frame) : this.#clientTokens < expected) return true;
       this.#isActive = false;
     }
     // In a request, this byte would make the API key at least 24,576.
     if (frame[SIZE_BYTES] !== GSSAPI_TOKEN_TAG) return false;
-    this.mechanism ??= "GSSAPI";
+    this.#mechanism ??= "GSSAPI";
     return true;
   }
 

@@ -6,9 +6,13 @@ export interface LruNode<T> {
 
 /** An intrusive list in order of last use. Every operation takes constant time. */
 export class LruList<T extends LruNode<T>> {
-  size: number = 0;
   #oldest: T | undefined;
   #newest: T | undefined;
+  #size = 0;
+
+  get size(): number {
+    return this.#size;
+  }
 
   /** The least recently used item. */
   get oldest(): T | undefined {
@@ -21,7 +25,7 @@ export class LruList<T extends LruNode<T>> {
     if (this.#newest) this.#newest.newer = item;
     else this.#oldest = item;
     this.#newest = item;
-    this.size++;
+    this.#size++;
   }
 
   remove(item: T): void {
@@ -31,7 +35,7 @@ export class LruList<T extends LruNode<T>> {
     if (newer) newer.older = older;
     else this.#newest = older;
     item.older = item.newer = undefined;
-    this.size--;
+    this.#size--;
   }
 
   /** Marks an item in the list as the most recently used. */

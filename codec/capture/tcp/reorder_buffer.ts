@@ -23,8 +23,6 @@ interface Entry {
 
 /** The out-of-order spans of a stream, sorted and without overlaps. */
 export class ReorderBuffer {
-  /** The number of buffered bytes. */
-  bytes: number = 0;
   /** `limits.pendingSegments` keeps it short. */
   readonly #list: Entry[] = [];
   /** A lower bound for the arrival times of the buffered spans. */
@@ -33,9 +31,15 @@ export class ReorderBuffer {
   #acknowledged: number;
   /** The entries before this index have their `acknowledged` set. */
   #marked = 0;
+  #bytes = 0;
 
   constructor(acknowledged: number) {
     this.#acknowledged = acknowledged;
+  }
+
+  /** The number of buffered bytes. */
+  get bytes(): number {
+    return this.#bytes;
   }
 
   get size(): number {
@@ -80,13 +84,13 @@ export class ReorderBuffer {
     const acknowledged = next ?? (isAcknowledged ? now : undefined);
     const kept = { ...span, bytes: detachBytes(span.bytes) };
     this.#list.splice(index, 0, { span: kept, since: now.t, acknowledged });
-    this.bytes += span.bytes.length;
+    this.#bytes += span.bytes.length;
   }
 
   /** Removes and returns the first span. The buffer must not be empty. */
   shift(): Span {
     const { span } = this.#list.shift()!;
-    this.bytes -= span.bytes.length;
+    this.#bytes -= span.bytes.length;
     this.#marked = Math.max(0, this.#marked - 1);
     return span;
   }

@@ -79,21 +79,25 @@ export function skipCommentLine({ text, number }: Line, notes: Notes): boolean {
 
 /** A byte array that grows as bytes are appended. */
 export class ByteList {
-  length: number = 0;
   #buffer: Uint8Array = new Uint8Array(16);
+  #length = 0;
+
+  get length(): number {
+    return this.#length;
+  }
 
   /** A view of the bytes appended so far. */
   get bytes(): Uint8Array {
-    return this.#buffer.subarray(0, this.length);
+    return this.#buffer.subarray(0, this.#length);
   }
 
   push(byte: number): void {
-    if (this.length === this.#buffer.length) {
-      const grown = new Uint8Array(2 * this.length);
+    if (this.#length === this.#buffer.length) {
+      const grown = new Uint8Array(2 * this.#length);
       grown.set(this.#buffer);
       this.#buffer = grown;
     }
-    this.#buffer[this.length++] = byte;
+    this.#buffer[this.#length++] = byte;
   }
 
   /** Appends a range of `text`, which must consist of an even number of hexadecimal digits. */

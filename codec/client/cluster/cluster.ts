@@ -356,7 +356,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #handleEffect(connection: NodeConnection, effect: ConnectionEffect): void {
     switch (effect.type) {
       case "response": {
-        this.#health.unresponsive.delete(connection.nodeId);
+        this.#health.recordResponse(connection.nodeId);
         const call = this.#queue.takeRequest(effect.id);
         if (call) return this.#handleResponse(connection, call, effect);
         return this.#updater.handleResponse(connection, effect);

@@ -26,11 +26,6 @@ const SEED_STEP = 0x9e3779b1;
 
 /** Creates the connections of a cluster on demand, and retires them when their node moves. */
 export class ConnectionPool {
-  redirector: Redirector | null;
-  /** When the next timer of a connection fires, provided that no connection is unread. */
-  deadlineMs: number = Infinity;
-  /** The connection that `endBootstrap` has kept. Only this class changes it. */
-  keptBootstrap: NodeConnection | undefined;
   readonly #engine: ClusterEngine;
   readonly #cache: MetadataCache;
   readonly #health: NodeHealth;
@@ -39,32 +34,49 @@ export class ConnectionPool {
   readonly #slots = { main: new Map<number, Slot>(), coordinator: new Map<number, Slot>() };
   /** The connection of each input whose effects the cluster has yet to read. */
   readonly #unread: NodeConnection[] = [];
+  #deadlineMs = Infinity;
+  #redirector: Redirector | null;
   /** Whether any node so far can confirm its IDs (KIP-1242). */
   #canVerifyIdentity = false;
   #createdCount = 0;
   #nextRequestId = 0;
+  #keptBootstrap: NodeConnection | undefined;
 
   constructor(engine: ClusterEngine, cache: MetadataCache, health: NodeHealth) {
     this.#engine = engine;
     this.#cache = cache;
     this.#health = health;
-    this.redirector = engine.settings.redirector;
+    this.#redirector = engine.settings.redirector;
+  }
+
+  /** The connection that `endBootstrap` has kept. */
+  get keptBootstrap(): NodeConnection | undefined {
+    return this.#keptBootstrap;
+  }
+
+  get redirector(): Redirector | null {
+    return this.#redirector;
   }
 
   get hasUnread(): boolean {
     return this.#unread.length > 0;
   }
 
+  /** When the next timer of a connection fires, provided that no connection is unread. */
+  get deadlineMs(): number {
+    return this.#deadlineMs;
+  }
+
   /** If `hasUnread`, returns the next such connection. The caller must read its new effects. */
   takeUnread(): NodeConnection {
     const connection = this.#unread.shift()!;
-    const wasNext = connection.deadlineMs === this.deadlineMs;
+    const wasNext = connection.deadlineMs === this.#deadlineMs;
     connection.updateDeadline();
-    if (connection.deadlineMs <= this.deadlineMs) this.deadlineMs = connection.deadlineMs;
+    if (connection.deadlineMs <= this.#deadlineMs) this.#deadlineMs = connection.deadlineMs;
     else if (wasNext) {
       let nextMs = Infinity;
       for (const { deadlineMs } of this.all()) if (deadlineMs < nextMs) nextMs = deadlineMs;
-      this.deadlineMs = nextMs;
+      this.#deadlineMs = nextMs;
     }
     return connection;
   }
@@ -84,7 +96,7 @@ export class ConnectionPool {
   /** Passes a tick to the connection whose timer fires first. */
   tickNext(): void {
     for (const connection of this.#connections.values()) {
-      if (connection.deadlineMs === this.deadlineMs) {
+      if (connection.deadlineMs === this.#deadlineMs) {
         return void connection.handle({ type: "tick" });
       }
     }
@@ -134,7 +146,7 @@ export class ConnectionPool {
       ...settings.onlyNode,
     }, {
       read: () => ({
-        redirector: this.redirector,
+        redirector: this.#redirector,
         clusterId: settings.onlyNode?.clusterId ?? cache.clusterId,
         generation: cache.generation,
       }),
@@ -150,7 +162,7 @@ export class ConnectionPool {
   }
 
   handleReady(connection: NodeConnection): void {
-    connection.invalidatedBy = null;
+    connection.revalidate();
     if (connection === this.find(connection.nodeId)) this.retireKeptBootstrap();
     const version = connection.versions[ApiKey.ApiVersions]?.max ?? 0;
     this.#canVerifyIdentity ||= version >= FIRST_VERSION_WITH_IDS;
@@ -189,23 +201,23 @@ export class ConnectionPool {
    */
   endBootstrap(source: NodeConnection): void {
     const { host, port } = source.advertised;
-    const isKept = source.state === "ready" && this.redirector === null &&
+    const isKept = source.state === "ready" && this.#redirector === null &&
       this.#cache.nodes.some((node) => node.host === host && node.port === port);
-    this.keptBootstrap = isKept ? source : undefined;
+    this.#keptBootstrap = isKept ? source : undefined;
     for (const { id } of this.#cache.bootstrapNodes) {
       const connection = this.find(id);
-      if (connection && connection !== this.keptBootstrap) this.retire(connection);
+      if (connection && connection !== this.#keptBootstrap) this.retire(connection);
     }
   }
 
   retireKeptBootstrap(): void {
     // Nothing is wrong with the connection, so each request in flight gets its full time.
-    if (this.keptBootstrap) this.retire(this.keptBootstrap, MAX_TIMEOUT_MS);
+    if (this.#keptBootstrap) this.retire(this.#keptBootstrap, MAX_TIMEOUT_MS);
   }
 
   /** Sets the redirector, and retires and returns the connections that it would send elsewhere. */
   applyRedirector(redirector: Redirector | null): NodeConnection[] {
-    this.redirector = redirector;
+    this.#redirector = redirector;
     this.retireKeptBootstrap();
     const obsolete: NodeConnection[] = [];
     for (const connection of this.#connections.values()) {
@@ -214,7 +226,7 @@ export class ConnectionPool {
         this.retire(connection);
         obsolete.push(connection);
       }
-      if (!connection.isActive) connection.dialled = null;
+      if (!connection.isActive) connection.recordTarget(null);
     }
     return obsolete;
   }
@@ -224,17 +236,17 @@ export class ConnectionPool {
     connection: NodeConnection,
     timeoutMs: number = this.#engine.settings.requestTimeoutMs,
   ): void {
-    if (connection === this.keptBootstrap) this.keptBootstrap = undefined;
-    connection.isRetired = true;
+    if (connection === this.#keptBootstrap) this.#keptBootstrap = undefined;
+    connection.markRetired();
     connection.handle({ type: "drain", timeoutMs });
   }
 
   /** Closes every connection for a rebootstrap, and rejects responses that are already buffered. */
   invalidateAll(): void {
-    this.keptBootstrap = undefined;
+    this.#keptBootstrap = undefined;
     for (const connection of this.#connections.values()) {
-      connection.isRetired = true;
-      connection.invalidatedBy = "INVALIDATED";
+      connection.markRetired();
+      connection.invalidate("INVALIDATED");
       connection.handle({ type: "reset", reason: "rebootstrap" });
       connection.handle({ type: "close" });
     }

@@ -135,7 +135,7 @@ export class Dispatcher extends ClusterParts {
   get #holdUntilMs(): number {
     // Until new metadata arrives, a call could be executed by another cluster.
     const hasRebootstrapped = this.cache.isBootstrapping && this.cache.clusterId !== null;
-    if (hasRebootstrapped || this.health.foreignSinceMs.size > 0) return Infinity;
+    if (hasRebootstrapped || this.health.hasForeignNode) return Infinity;
     // A metadata refresh that is due goes first, so that busy connections cannot starve it.
     const { dueSinceMs } = this.schedule;
     const isDue = dueSinceMs !== undefined && this.schedule.isDue;
@@ -299,7 +299,7 @@ export class Dispatcher extends ClusterParts {
         backlog.wait = undefined;
       } else if (nowMs < backlog.wait.sinceMs + this.settings.requestTimeoutMs) {
         if (backlog.calls.size > 0) {
-          this.health.unresponsive.add(connection.nodeId);
+          this.health.recordUnresponsive(connection.nodeId);
           this.schedule.requestRefresh();
         }
         backlog.wait.nextCheckMs = this.#computeNextCheckMs(backlog.wait.sinceMs);
@@ -492,7 +492,7 @@ export class Dispatcher extends ClusterParts {
     this.fail(call, "CALL_TIMEOUT");
     if (!connection) return;
     // The node may be frozen, and its connection would take much longer to time out.
-    this.health.unresponsive.add(connection.nodeId);
+    this.health.recordUnresponsive(connection.nodeId);
     const isToCoordinator = typeof route === "object" && "coordinator" in route;
     if (isToCoordinator && this.cache.findCoordinator(route) === connection.nodeId) {
       this.cache.invalidateCoordinator(route);

@@ -25,16 +25,12 @@ const RESPONSES_TO_LOWER_EPOCH = { withoutTopicId: 4, withTopicId: 30 };
 
 /** What the client knows about the cluster: its nodes, topics and coordinators. */
 export class MetadataCache {
-  // Only this class changes these.
-  clusterId: string | null = null;
-  controllerId = -1;
-  /** The number of updates so far. */
-  generation = 0;
-  bootstrapNodes: readonly Node[] = [];
-  /** The nodes of the latest update, in the order of the response. */
-  nodes: readonly Node[] = [];
-
   readonly #engine: ClusterEngine;
+  #clusterId: string | null = null;
+  #controllerId = -1;
+  #generation = 0;
+  #bootstrapNodes: readonly Node[] = [];
+  #nodes: readonly Node[] = [];
   #nodesById: ReadonlyMap<number, Node> = new Map();
   readonly #topics = new Map<string, TopicMetadata>();
   /** An earlier copy of `#topics`. Views share it, and copy only the topics that differ from it. */
@@ -60,10 +56,10 @@ export class MetadataCache {
 
   /** Discards everything except the bootstrap addresses, the cluster ID and the generation. */
   reset(): void {
-    this.controllerId = -1;
-    this.bootstrapNodes = this.#engine.settings.bootstrapAddresses
+    this.#controllerId = -1;
+    this.#bootstrapNodes = this.#engine.settings.bootstrapAddresses
       .map(({ host, port }, index) => new Node(-1 - index, host, port));
-    this.nodes = [];
+    this.#nodes = [];
     this.#nodesById = new Map();
     for (const name of this.#listTopicNames()) this.#discardedTopics.add(name);
     this.#topics.clear();
@@ -74,18 +70,40 @@ export class MetadataCache {
     this.#coordinators.clear();
   }
 
+  get clusterId(): string | null {
+    return this.#clusterId;
+  }
+
+  get controllerId(): number {
+    return this.#controllerId;
+  }
+
+  /** The number of updates so far. */
+  get generation(): number {
+    return this.#generation;
+  }
+
   /** Whether only the bootstrap addresses are known. */
   get isBootstrapping(): boolean {
-    return this.nodes.length === 0;
+    return this.#nodes.length === 0;
+  }
+
+  get bootstrapNodes(): readonly Node[] {
+    return this.#bootstrapNodes;
+  }
+
+  /** The nodes of the latest update, in the order of the response. */
+  get nodes(): readonly Node[] {
+    return this.#nodes;
   }
 
   /** The nodes that can serve a request for any node. */
   get knownNodes(): readonly Node[] {
-    return this.isBootstrapping ? this.bootstrapNodes : this.nodes;
+    return this.isBootstrapping ? this.#bootstrapNodes : this.#nodes;
   }
 
   findNode(id: number): Node | undefined {
-    return id < 0 ? this.bootstrapNodes[-1 - id] : this.#nodesById.get(id);
+    return id < 0 ? this.#bootstrapNodes[-1 - id] : this.#nodesById.get(id);
   }
 
   /** Returns "node 3", or "host:port" for a bootstrap address, with the node that advertises it. */
@@ -129,9 +147,9 @@ export class MetadataCache {
 
   /** Replaces the nodes, and emits `nodesChanged` and `podChanged`. `nodes` must not be empty. */
   updateNodes({ clusterId, controllerId, nodes }: MetadataUpdate): NodeChanges {
-    this.clusterId = clusterId ?? this.clusterId;
-    this.controllerId = controllerId;
-    this.generation++;
+    this.#clusterId = clusterId ?? this.#clusterId;
+    this.#controllerId = controllerId;
+    this.#generation++;
     const changes = this.#replaceNodes(nodes);
     const hasPods = nodes.some(({ pod }) => pod !== null);
     for (const { nodeId, pod } of nodes) {
@@ -144,17 +162,17 @@ export class MetadataCache {
   }
 
   #replaceNodes(nodes: readonly ClusterNode[]): NodeChanges {
-    const { generation } = this;
+    const generation = this.#generation;
     const previous = this.#nodesById;
     const added: number[] = [];
     const moved: number[] = [];
-    this.nodes = nodes.map(({ nodeId, host, port, rack }) => {
+    this.#nodes = nodes.map(({ nodeId, host, port, rack }) => {
       const known = previous.get(nodeId);
       if (!known) added.push(nodeId);
       else if (port !== known.port || !isSameHost(host, known.host)) moved.push(nodeId);
       return Object.assign(known ?? new Node(nodeId, host, port), { host, port, rack });
     });
-    this.#nodesById = new Map(this.nodes.map((node) => [node.id, node]));
+    this.#nodesById = new Map(this.#nodes.map((node) => [node.id, node]));
     const removed = [...previous.keys()].filter((id) => !this.#nodesById.has(id));
     for (const id of removed) this.invalidateCoordinatorsAt(id);
     if (added.length + moved.length + removed.length > 0) {
@@ -165,7 +183,7 @@ export class MetadataCache {
 
   /** Drops the pods that no response has listed for twice `metadataMaxAgeMs`. */
   expireStalePods(): void {
-    for (const node of this.nodes) {
+    for (const node of this.#nodes) {
       if (node.podConfidence !== "stale") continue;
       if (this.#podExpiryMs(node) > this.#engine.nowMs) {
         this.#engine.wakeBy("podExpiry", this.#podExpiryMs(node));
@@ -238,7 +256,7 @@ export class MetadataCache {
       this.#topics.set(topic.name, merged);
     }
     for (const [name, errorCode] of failedTopics) {
-      this.#topicErrors.set(name, { errorCode, generation: this.generation });
+      this.#topicErrors.set(name, { errorCode, generation: this.#generation });
       const known = this.#topics.get(name);
       // Without a topic ID, a recreated topic could not be distinguished from the old one.
       if (known && known.topicId !== ZERO_UUID) this.#failedTopics.set(name, known);
@@ -285,7 +303,7 @@ export class MetadataCache {
       });
     }
     this.#publishTopics(changed.keys());
-    const nodes = [...this.nodes.map((node) => node.toClusterNode()), ...leaders];
+    const nodes = [...this.#nodes.map((node) => node.toClusterNode()), ...leaders];
     const changes = this.#replaceNodes([...new Map(nodes.map((it) => [it.nodeId, it])).values()]);
     this.#emitTopicsChanged([...changed.keys()]);
     return changes;
@@ -316,7 +334,7 @@ export class MetadataCache {
   }
 
   invalidateController(): void {
-    this.controllerId = -1;
+    this.#controllerId = -1;
   }
 
   /** Returns the node ID of a coordinator, if it is cached. */
@@ -346,10 +364,10 @@ export class MetadataCache {
   }
 
   createView(): ClusterView {
-    const nodes = this.nodes.map((node) => node.toClusterNode())
+    const nodes = this.#nodes.map((node) => node.toClusterNode())
       .sort((a, b) => a.nodeId - b.nodeId);
     const pods = new Map(
-      this.nodes.map(({ id, pod, podConfidence }) => [id, { pod, confidence: podConfidence }]),
+      this.#nodes.map(({ id, pod, podConfidence }) => [id, { pod, confidence: podConfidence }]),
     );
     const [shared, unshared] = [this.#sharedTopics, new Map(this.#unsharedTopics)];
     const find = (topic: string) => (unshared.has(topic) ? unshared : shared).get(topic);
@@ -359,9 +377,9 @@ export class MetadataCache {
     let names: ReadonlyMap<string, string> | undefined;
     const partitionsOf = (topic: string) => find(topic)?.partitions ?? [];
     return {
-      clusterId: this.clusterId,
-      controllerId: this.controllerId,
-      generation: this.generation,
+      clusterId: this.#clusterId,
+      controllerId: this.#controllerId,
+      generation: this.#generation,
       nodes,
       get topics() {
         return sorted ??= list().map(({ name }) => name).sort();

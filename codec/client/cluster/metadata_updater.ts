@@ -42,20 +42,24 @@ export interface RefreshFailure {
 
 /** Sends metadata requests, applies their responses, and rebootstraps when they keep failing. */
 export class MetadataUpdater extends ClusterParts {
-  /** Why the last refresh failed, if it did. */
-  failure: RefreshFailure | undefined;
   readonly #redirects: RedirectMonitor;
   readonly #dispatcher: Dispatcher;
   readonly #api: MetadataApi;
   #rebootstrapCount = 0;
   #nextRebootstrapMs = -Infinity;
   #triggerHeldUntilMs = -Infinity;
+  #failure: RefreshFailure | undefined;
 
   constructor(parts: ClusterParts, redirects: RedirectMonitor, dispatcher: Dispatcher) {
     super(parts);
     this.#redirects = redirects;
     this.#dispatcher = dispatcher;
     this.#api = parts.settings.usesControllers ? CONTROLLER_METADATA : BROKER_METADATA;
+  }
+
+  /** Why the last refresh failed, if it did. */
+  get failure(): RefreshFailure | undefined {
+    return this.#failure;
   }
 
   /** Sends a refresh if one is due, or starts the connection that it needs. */
@@ -103,7 +107,7 @@ export class MetadataUpdater extends ClusterParts {
       return connection?.state !== "ready" || this.#supportsApi(connection);
     });
     // An idle broker without metadata would otherwise be the least loaded node every time.
-    const preferred = nodes.filter(({ id }) => !this.health.withBadMetadata.has(id));
+    const preferred = nodes.filter(({ id }) => !this.health.hasBadMetadata(id));
     const selected = this.selector.select(preferred);
     if (selected === "wait") return this.selector.selectBootstrap() ?? selected;
     const hasOthers = preferred.length < nodes.length;
@@ -150,10 +154,10 @@ export class MetadataUpdater extends ClusterParts {
   /** Counts a connection failure as a failed refresh if a refresh is waiting for a connection. */
   handleDisconnect({ reason, detail: { message, code } }: Disconnected): void {
     if (this.schedule.dueSinceMs === undefined) return;
-    this.failure = { message: `failed: ${message}`, lastFailure: reason, code };
+    this.#failure = { message: `failed: ${message}`, lastFailure: reason, code };
     if (!this.schedule.isDue) return;
     // Otherwise unreachable nodes could keep the only working one from being asked again.
-    this.health.withBadMetadata.clear();
+    this.health.forgetBadMetadata();
     this.#failRefresh();
   }
 
@@ -196,7 +200,7 @@ export class MetadataUpdater extends ClusterParts {
     const knownId = this.cache.clusterId;
     const isOtherCluster = clusterId !== null && knownId !== null && clusterId !== knownId;
     if (errorCode !== ErrorCode.NONE || nodes.length === 0) {
-      this.failure = errorCode === ErrorCode.NONE
+      this.#failure = errorCode === ErrorCode.NONE
         ? { message: "returned no usable broker" }
         : { message: `returned ${formatErrorCode(errorCode)}`, errorCode };
       this.#handleUnusableResponse(connection);
@@ -206,7 +210,7 @@ export class MetadataUpdater extends ClusterParts {
   }
 
   #handleUnusableResponse(connection: NodeConnection): void {
-    this.health.withBadMetadata.add(connection.nodeId);
+    this.health.recordBadMetadata(connection.nodeId);
     this.#failRefresh();
   }
 
@@ -226,7 +230,7 @@ export class MetadataUpdater extends ClusterParts {
       if (connection !== source && !isSibling) continue;
       if (connection.isConnecting) connection.handle({ type: "reset", reason: "mismatch" });
       else {
-        connection.invalidatedBy = "CLUSTER_MISMATCH";
+        connection.invalidate("CLUSTER_MISMATCH");
         connection.handle({ type: "fail", id: requestId, detail, mismatch: true });
       }
     }
@@ -236,9 +240,8 @@ export class MetadataUpdater extends ClusterParts {
   #checkForReplacement(sourceId: number, clusterId: string, detail: string): void {
     const { nowMs } = this.engine;
     const { knownNodes, isBootstrapping } = this.cache;
-    const { foreignSinceMs } = this.health;
-    if (!foreignSinceMs.has(sourceId)) foreignSinceMs.set(sourceId, nowMs);
-    const getDurationMs = (id: number) => nowMs - (foreignSinceMs.get(id) ?? Infinity);
+    this.health.recordForeign(sourceId, nowMs);
+    const getDurationMs = (id: number) => nowMs - this.health.getForeignSinceMs(id);
     // The bootstrap addresses may still lead to the cluster, at other addresses.
     const hasNoNode = knownNodes.every(({ id }) =>
       getDurationMs(id) >= 0 || this.health.findFailure(id)
@@ -255,8 +258,8 @@ export class MetadataUpdater extends ClusterParts {
     const { cache } = this;
     const { isFull } = this.schedule.inFlight!;
     const { isBootstrapping: wasBootstrapping, generation } = cache;
-    this.failure = undefined;
-    this.health.foreignSinceMs.clear();
+    this.#failure = undefined;
+    this.health.forgetForeign();
     this.#rebootstrapCount = 0;
     this.#nextRebootstrapMs = Math.min(
       this.#nextRebootstrapMs,
@@ -270,8 +273,8 @@ export class MetadataUpdater extends ClusterParts {
     this.#redirects.checkForCollapses();
 
     const { hasChanged, isStale } = cache.updateTopics(update, isFull);
-    if (isStale) this.health.withBadMetadata.add(source.nodeId);
-    else this.health.withBadMetadata.clear();
+    if (isStale) this.health.recordBadMetadata(source.nodeId);
+    else this.health.forgetBadMetadata();
     this.schedule.recordSuccess(hasChanged || generation === 0, update.topics);
     if (this.schedule.unchangedResponses >= MAX_UNCHANGED_RESPONSES) {
       // A broker that is cut off from the controller repeats old metadata for ever. This connects to

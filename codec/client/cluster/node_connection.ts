@@ -18,19 +18,15 @@ export class NodeConnection {
   /** The `connection` field of its effects and reports. */
   readonly id: string;
   readonly nodeId: number;
-  /** Whether it has been taken out of use. It finishes its requests in flight and closes. */
-  isRetired = false;
-  /** If set, the peer may belong to another cluster, and its responses fail with this reason. */
-  invalidatedBy: RequestFailureReason | null = null;
-  /** The address of the latest attempt, after redirection. */
-  dialled: Endpoint | null = null;
-  /** When its next timer fires, as of the last `updateDeadline`. */
-  deadlineMs: number = Infinity;
   readonly #machine: Connection;
   readonly #engine: ClusterEngine;
   /** The pool's list of connections that may have unread effects. */
   readonly #unread: NodeConnection[];
   #advertised: ClusterNode;
+  #isRetired = false;
+  #invalidatedBy: RequestFailureReason | null = null;
+  #dialled: Endpoint | null = null;
+  #deadlineMs = Infinity;
 
   constructor(
     id: string,
@@ -45,6 +41,26 @@ export class NodeConnection {
     this.#machine = machine;
     this.#engine = engine;
     this.#unread = unread;
+  }
+
+  /** Whether it has been taken out of use. It finishes its requests in flight and closes. */
+  get isRetired(): boolean {
+    return this.#isRetired;
+  }
+
+  /** If set, the peer may belong to another cluster, and its responses fail with this reason. */
+  get invalidatedBy(): RequestFailureReason | null {
+    return this.#invalidatedBy;
+  }
+
+  /** The address of the latest attempt, after redirection. */
+  get dialled(): Endpoint | null {
+    return this.#dialled;
+  }
+
+  /** When its next timer fires, as of the last `updateDeadline`. */
+  get deadlineMs(): number {
+    return this.#deadlineMs;
   }
 
   get advertised(): Endpoint {
@@ -88,7 +104,7 @@ export class NodeConnection {
 
   /** Passes the node's current address to a connection that has no socket. */
   retarget(node: Node): void {
-    if (this.isRetired || this.isActive) return;
+    if (this.#isRetired || this.isActive) return;
     const { host, port, rack, pod } = node;
     const old = this.#advertised;
     if (host === old.host && port === old.port && rack === old.rack && pod === old.pod) return;
@@ -98,12 +114,29 @@ export class NodeConnection {
 
   /** Returns whether it is active, and a new attempt would go to a different address. */
   isMisdirected(node: Node): boolean {
-    return !this.isRetired && this.isActive &&
+    return !this.#isRetired && this.isActive &&
       this.#machine.wouldDialElsewhere(node.toClusterNode());
   }
 
+  markRetired(): void {
+    this.#isRetired = true;
+  }
+
+  /** Makes its responses fail with `reason`, until `revalidate`. */
+  invalidate(reason: RequestFailureReason): void {
+    this.#invalidatedBy = reason;
+  }
+
+  revalidate(): void {
+    this.#invalidatedBy = null;
+  }
+
+  recordTarget(target: Endpoint | null): void {
+    this.#dialled = target;
+  }
+
   updateDeadline(): void {
-    this.deadlineMs = this.#machine.deadlineMs ?? Infinity;
+    this.#deadlineMs = this.#machine.deadlineMs ?? Infinity;
   }
 
   poll(): ConnectionEffect | undefined {

@@ -12,17 +12,19 @@ export interface NodeFailure {
 
 /** Remembers how the nodes have behaved recently, by node ID. */
 export class NodeHealth {
-  /** The nodes whose last metadata was unusable or out of date. Others are tried first. */
-  readonly withBadMetadata: Set<number> = new Set();
-  /** The nodes for which a call has waited in vain, and from which nothing has arrived since. */
-  readonly unresponsive: Set<number> = new Set();
-  /** Since when each node has been returning another cluster's metadata. An update clears it. */
-  readonly foreignSinceMs: Map<number, number> = new Map();
   readonly #lastAttemptsMs = new Map<number, number>();
   readonly #failures = new Map<number, NodeFailure>();
   readonly #down = new Set<number>();
   readonly #failedFinally = new Set<number>();
+  readonly #withBadMetadata = new Set<number>();
+  readonly #unresponsive = new Set<number>();
+  readonly #foreignSinceMs = new Map<number, number>();
   readonly #rejectedLogins = new RejectedLogins();
+
+  /** Whether a node has returned another cluster's metadata since the last update. */
+  get hasForeignNode(): boolean {
+    return this.#foreignSinceMs.size > 0;
+  }
 
   /** Returns when the last connection attempt started, or when it failed. */
   getLastAttemptMs(nodeId: number): number {
@@ -61,12 +63,51 @@ export class NodeHealth {
     return reason === "AUTH_FAILED" || reason === "SASL_UNSUPPORTED";
   }
 
+  /** Returns whether the node's last metadata was unusable or out of date. Others are tried first. */
+  hasBadMetadata(nodeId: number): boolean {
+    return this.#withBadMetadata.has(nodeId);
+  }
+
+  /** Returns whether a call has waited in vain for the node, and nothing has arrived from it since. */
+  isUnresponsive(nodeId: number): boolean {
+    return this.#unresponsive.has(nodeId);
+  }
+
+  /** Returns since when the node has been returning another cluster's metadata, or `Infinity`. */
+  getForeignSinceMs(nodeId: number): number {
+    return this.#foreignSinceMs.get(nodeId) ?? Infinity;
+  }
+
+  recordBadMetadata(nodeId: number): void {
+    this.#withBadMetadata.add(nodeId);
+  }
+
+  forgetBadMetadata(): void {
+    this.#withBadMetadata.clear();
+  }
+
+  recordForeign(nodeId: number, nowMs: number): void {
+    if (!this.#foreignSinceMs.has(nodeId)) this.#foreignSinceMs.set(nodeId, nowMs);
+  }
+
+  forgetForeign(): void {
+    this.#foreignSinceMs.clear();
+  }
+
+  recordUnresponsive(nodeId: number): void {
+    this.#unresponsive.add(nodeId);
+  }
+
+  recordResponse(nodeId: number): void {
+    this.#unresponsive.delete(nodeId);
+  }
+
   recordAttempt(nodeId: number, nowMs: number): void {
     this.#lastAttemptsMs.set(nodeId, nowMs);
   }
 
   recordReady(nodeId: number): void {
-    this.unresponsive.delete(nodeId);
+    this.#unresponsive.delete(nodeId);
     this.#rejectedLogins.recordReady(nodeId);
     this.#failures.delete(nodeId);
     this.#failedFinally.delete(nodeId);
@@ -83,7 +124,7 @@ export class NodeHealth {
     this.#failures.set(nodeId, { reason, detail, isFinal });
     this.#down.add(nodeId);
     this.recordAttempt(nodeId, nowMs);
-    if (reason !== "CLUSTER_MISMATCH") this.foreignSinceMs.delete(nodeId);
+    if (reason !== "CLUSTER_MISMATCH") this.#foreignSinceMs.delete(nodeId);
     if (isFinal) this.#failedFinally.add(nodeId);
     else this.#failedFinally.delete(nodeId);
   }
@@ -94,7 +135,7 @@ export class NodeHealth {
   }
 
   /**
-   * Forgets nodes that the cluster no longer has. It leaves `foreignSinceMs` and the rejected
+   * Forgets nodes that the cluster no longer has. It leaves the foreign nodes and the rejected
    * logins, or each rebootstrap would start their time limits again.
    */
   forget(nodeIds: Iterable<number>): void {
@@ -103,8 +144,8 @@ export class NodeHealth {
       this.#failures,
       this.#down,
       this.#failedFinally,
-      this.withBadMetadata,
-      this.unresponsive,
+      this.#withBadMetadata,
+      this.#unresponsive,
     ];
     for (const id of nodeIds) for (const table of tables) table.delete(id);
   }

@@ -35,7 +35,7 @@ export class NodeSelector {
     const { nowMs, random } = this.#engine;
     const health = this.#health;
     const hasHealthyNode = nodes.some(({ id }) =>
-      !health.unresponsive.has(id) && !health.findFailure(id)
+      !health.isUnresponsive(id) && !health.findFailure(id)
     );
     const start = Math.floor((this.#offset ??= random.draw()) * nodes.length);
     let ready: NodeConnection | undefined;
@@ -57,7 +57,7 @@ export class NodeSelector {
         else if (!idle || attemptMs < health.getNextAttemptMs(idle.id)) idle = node;
       } else if (connection.state !== "backoff") {
         hasBusyNode = true;
-        if (hasHealthyNode && health.unresponsive.has(node.id)) continue;
+        if (hasHealthyNode && health.isUnresponsive(node.id)) continue;
         const { state, load: { isOpen, inFlight, probe } } = connection;
         if (probe !== "none") {
           if (!unconfirmed || probe === "running") unconfirmed = connection;
@@ -88,7 +88,7 @@ export class NodeSelector {
   /** Returns the bootstrap connection that the pool has kept, if it accepts a request now. */
   selectBootstrap(): NodeConnection | undefined {
     const kept = this.#pool.keptBootstrap;
-    if (!kept || this.#health.withBadMetadata.has(kept.nodeId)) return undefined;
+    if (!kept || this.#health.hasBadMetadata(kept.nodeId)) return undefined;
     const { isOpen, probe } = kept.load;
     return isOpen && probe === "none" ? kept : undefined;
   }

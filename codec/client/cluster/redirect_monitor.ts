@@ -81,7 +81,7 @@ export class RedirectMonitor {
 
   /** Records the address of a connection's new attempt. */
   recordTarget(connection: NodeConnection, target: Endpoint | null): void {
-    connection.dialled = target;
+    connection.recordTarget(target);
     if (typeof this.#pool.redirector !== "object") this.checkForCollapses();
   }
 

@@ -14,17 +14,6 @@ export interface Refresh {
  * grows while refreshes fail or return nothing new (KIP-580). A new topic skips the delay.
  */
 export class RefreshSchedule {
-  // Only this class changes these.
-  inFlight: Refresh | undefined;
-  /** The number of refreshes that have succeeded or failed. */
-  endedCount = 0;
-  /** The value that `endedCount` had after the latest full refresh that succeeded. */
-  lastFullSuccessCount = 0;
-  /** When the client started trying to refresh, or `undefined` if its last attempt succeeded. */
-  dueSinceMs: number | undefined;
-  /** How many requested refreshes in a row have returned nothing new. */
-  unchangedResponses = 0;
-
   readonly #engine: ClusterEngine;
 
   /** The topics of `useTopics` and `addTopics`, or `null` for all topics. */
@@ -36,22 +25,51 @@ export class RefreshSchedule {
 
   #needsFull = true;
   #needsPartial = false;
+  #inFlight: Refresh | undefined;
   /** Whether another refresh must follow the one in flight. */
   #followUp: "no" | "ifUnchanged" | "always" = "no";
+  #endedCount = 0;
+  #lastFullSuccessCount = 0;
 
+  #dueSinceMs: number | undefined;
   #lastEndMs = -Infinity;
   #lastFullSuccessMs = -Infinity;
   #failures = 0;
   #failureDelayMs = 0;
+  #unchangedResponses = 0;
   #unchangedDelayMs = 0;
 
   constructor(engine: ClusterEngine) {
     this.#engine = engine;
   }
 
+  get inFlight(): Refresh | undefined {
+    return this.#inFlight;
+  }
+
+  /** The number of refreshes that have succeeded or failed. */
+  get endedCount(): number {
+    return this.#endedCount;
+  }
+
   /** The value that `endedCount` will have when the next refresh to be sent has ended. */
   get nextEndedCount(): number {
-    return this.endedCount + (this.inFlight ? 2 : 1);
+    return this.#endedCount + (this.#inFlight ? 2 : 1);
+  }
+
+  /** The value that `endedCount` had after the latest full refresh that succeeded. */
+  get lastFullSuccessCount(): number {
+    return this.#lastFullSuccessCount;
+  }
+
+  /** When the client started trying to refresh, or `undefined` if its last attempt succeeded. */
+  get dueSinceMs(): number | undefined {
+    return this.#dueSinceMs;
+  }
+
+  /** How many requested refreshes in a row have returned nothing new. */
+  get unchangedResponses(): number {
+    return this.#unchangedResponses;
   }
 
   /** When the next refresh is due. */
@@ -65,7 +83,7 @@ export class RefreshSchedule {
 
   /** Whether a refresh should be sent now. */
   get isDue(): boolean {
-    return !this.inFlight && this.#engine.nowMs >= this.dueMs;
+    return !this.#inFlight && this.#engine.nowMs >= this.dueMs;
   }
 
   /** Whether the next refresh must list every topic in use. */
@@ -79,14 +97,14 @@ export class RefreshSchedule {
 
   /** Requests a full refresh. One that is in flight is enough if it returns something new. */
   requestRefresh(): void {
-    if (!this.inFlight) this.#needsFull = true;
+    if (!this.#inFlight) this.#needsFull = true;
     else if (this.#followUp === "no") this.#followUp = "ifUnchanged";
   }
 
   /** Requests a full refresh that is sent after this moment, for a `refreshMetadata` command. */
   forceRefresh(): void {
     this.#resetUnchanged();
-    if (this.inFlight) this.#followUp = "always";
+    if (this.#inFlight) this.#followUp = "always";
     else this.#needsFull = true;
   }
 
@@ -151,12 +169,12 @@ export class RefreshSchedule {
   }
 
   recordDue(): void {
-    this.dueSinceMs ??= this.#engine.nowMs;
+    this.#dueSinceMs ??= this.#engine.nowMs;
   }
 
   recordSent(requestId: number, isFull: boolean): void {
     if (this.#isExpired) this.#resetUnchanged();
-    this.inFlight = { requestId, isFull };
+    this.#inFlight = { requestId, isFull };
     if (isFull) this.#needsFull = false;
     this.#needsPartial = false;
     this.#newTopics.clear();
@@ -164,22 +182,22 @@ export class RefreshSchedule {
 
   /** @param topics Those that the response has described. */
   recordSuccess(hasChanged: boolean, topics: readonly { readonly name: string }[]): void {
-    const { isFull } = this.inFlight!;
+    const { isFull } = this.#inFlight!;
     const needsFollowUp = this.#followUp === "always" ||
       this.#followUp === "ifUnchanged" && !(isFull && hasChanged);
     this.#recordEnd();
     if (isFull) {
       this.#lastFullSuccessMs = this.#engine.nowMs;
-      this.lastFullSuccessCount = this.endedCount;
+      this.#lastFullSuccessCount = this.#endedCount;
     }
     this.#needsFull = needsFollowUp || !isFull && this.#needsFull;
     for (const { name } of topics) this.#newTopics.delete(name);
     this.#needsPartial = this.#newTopics.size > 0;
-    this.dueSinceMs = undefined;
+    this.#dueSinceMs = undefined;
     this.#failures = 0;
     this.#failureDelayMs = this.#computeBackoff(0);
     if (hasChanged) this.#resetUnchanged();
-    else this.#unchangedDelayMs = this.#computeBackoff(this.unchangedResponses++);
+    else this.#unchangedDelayMs = this.#computeBackoff(this.#unchangedResponses++);
   }
 
   recordFailure(): void {
@@ -191,18 +209,18 @@ export class RefreshSchedule {
 
   /** Abandons the refresh in flight and makes a full one due immediately, for a rebootstrap. */
   reset(): void {
-    if (this.inFlight) this.#recordEnd();
+    if (this.#inFlight) this.#recordEnd();
     this.#skipBackoff();
-    this.dueSinceMs = this.#engine.nowMs;
+    this.#dueSinceMs = this.#engine.nowMs;
     this.#failures = 0;
     this.#needsFull = true;
   }
 
   #recordEnd(): void {
-    this.inFlight = undefined;
+    this.#inFlight = undefined;
     this.#followUp = "no";
     this.#lastEndMs = this.#engine.nowMs;
-    this.endedCount++;
+    this.#endedCount++;
   }
 
   #skipBackoff(): void {
@@ -211,7 +229,7 @@ export class RefreshSchedule {
   }
 
   #resetUnchanged(): void {
-    this.unchangedResponses = 0;
+    this.#unchangedResponses = 0;
     this.#unchangedDelayMs = 0;
   }
 

@@ -56,8 +56,7 @@ export const ALL_ADDRESSES_REJECTED = "the rules exclude every address of the ho
  * After a failure the next attempt tries the next address, then the next candidate.
  */
 export class AddressSelector {
-  /** The index of `target`. */
-  candidateIndex = 0;
+  private candidateIndex = 0;
   private node: AdvertisedNode;
   /** The number of `retarget` commands so far. */
   private generation = 0;
@@ -92,6 +91,11 @@ export class AddressSelector {
   /** The candidate that the current attempt connects to. */
   get target(): Candidate {
     return this.candidates[this.candidateIndex]!;
+  }
+
+  /** The index of `target` among the candidates. */
+  get targetIndex(): number {
+    return this.candidateIndex;
   }
 
   private get redirector(): Redirector | null {

@@ -19,6 +19,11 @@ export class AttemptHistory {
     this.random = random;
   }
 
+  /** Counts a new attempt, and returns its number. */
+  startAttempt(): number {
+    return ++this.attempt;
+  }
+
   recordFailure(reason: FailureReason, duringSetup: boolean): void {
     this.lastFailure = reason;
     if (isRoutine(reason)) return;

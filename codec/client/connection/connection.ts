@@ -454,7 +454,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   /** Starts the setup timeout and applies the redirector. */
   private startAttempt(): void {
     const { engine, addresses } = this;
-    const attempt = ++this.history.attempt;
+    const attempt = this.history.startAttempt();
     this.isConnectQueued = false;
     this.attemptStartMs = engine.nowMs;
     this.timings = {};
@@ -508,7 +508,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       target: target ? { host: target.host, port: target.port } : null,
       serverName: target?.serverName ?? null,
       verifyName: target?.verifyName ?? null,
-      candidate: this.addresses.candidateIndex,
+      candidate: this.addresses.targetIndex,
       attempt: this.history.attempt,
     });
   }

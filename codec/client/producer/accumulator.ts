@@ -72,9 +72,7 @@ export class Accumulator implements QueueOwner {
   readonly epochs: ProducerEpochs;
   readonly buffers: BufferPool = new BufferPool();
   readonly activeQueues: Set<PartitionQueue> = new Set();
-  usedMemory = 0;
-  /** Called when a batch may have become ready to send. */
-  onBatch: () => void = () => {};
+  readonly #onBatch: () => void;
   readonly #strings: StringEncoder;
   readonly #channel = findTracingChannel("kafka-wire:send");
   readonly #topics = new Map<string, Topic>();
@@ -88,16 +86,26 @@ export class Accumulator implements QueueOwner {
   /** Records up to this ID do not linger. */
   #flushedId = 0;
 
-  constructor(context: ProducerContext, epochs: ProducerEpochs) {
+  /** @param onBatch Called when a batch may have become ready to send. */
+  constructor(context: ProducerContext, epochs: ProducerEpochs, onBatch: () => void) {
     this.context = context;
     this.epochs = epochs;
+    this.#onBatch = onBatch;
     // A partitioner may keep the key and the value, or call `send`, so it cannot share a buffer.
     this.#strings = new StringEncoder(context.settings.partitioner ? 0 : STRING_BUFFER_BYTES);
     context.watch(() => this.#listWaiting());
   }
 
+  get usedMemory(): number {
+    return this.#usedMemory;
+  }
+
+  adjustMemory(bytes: number): void {
+    this.#usedMemory += bytes;
+  }
+
   get isFull(): boolean {
-    return this.usedMemory >= this.context.settings.bufferMemory;
+    return this.#usedMemory >= this.context.settings.bufferMemory;
   }
 
   /** Roughly the memory of all the records that it has ever accepted. */
@@ -149,7 +157,7 @@ export class Accumulator implements QueueOwner {
   /** Sends the records so far without lingering. */
   endLinger(): void {
     this.#flushedId = this.#lastId;
-    this.onBatch();
+    this.#onBatch();
   }
 
   /** Sends the records so far without lingering, and resolves when all of them have settled. */
@@ -191,7 +199,7 @@ export class Accumulator implements QueueOwner {
       const topic = this.#topics.get(name);
       if (topic && this.#topicsInUse.has(topic)) this.#updateTopic(topic);
     }
-    this.onBatch();
+    this.#onBatch();
   }
 
   /** Stops refreshing the topics that have no records and are idle or missing. */
@@ -264,7 +272,7 @@ export class Accumulator implements QueueOwner {
       if (topic.waiting.length === 0 && (record.partition ?? 0) < topic.queues.length) {
         return this.#enqueue(topic, record, receipt, nowMs);
       }
-      this.usedMemory += memory;
+      this.#usedMemory += memory;
       topic.waiting.push({
         record: copyRecord(record),
         receipt,
@@ -310,7 +318,7 @@ export class Accumulator implements QueueOwner {
   #enqueue(topic: Topic, record: OutgoingRecord, receipt: Receipt, nowMs: number): void {
     const queue = topic.partitioner.choose(record, topic.queues, nowMs);
     const isNewBatch = queue.append(record, receipt, nowMs);
-    if (isNewBatch || this.isFull) this.onBatch();
+    if (isNewBatch || this.isFull) this.#onBatch();
   }
 
   #addTopic(name: string): Topic {
@@ -378,6 +386,7 @@ export class Accumulator implements QueueOwner {
       tasks.spawn(() => this.#lookUp(topics.splice(0, MAX_TOPICS_PER_LOOKUP)));
     }
   });
+  #usedMemory = 0;
 
   /** Fetches the metadata of each topic for as long as records need it. */
   async #lookUp(topics: readonly Topic[]): Promise<void> {
@@ -472,7 +481,7 @@ export class Accumulator implements QueueOwner {
     const nowMs = this.context.clock.nowMs();
     // If the partitioner sends a record, that joins the end of the list.
     for (const { record, receipt, memory } of topic.waiting) {
-      this.usedMemory -= memory;
+      this.#usedMemory -= memory;
       try {
         this.#enqueue(topic, record, receipt, nowMs);
       } catch (error) {
@@ -508,7 +517,7 @@ export class Accumulator implements QueueOwner {
     for (
       const { record, receipt, memory } of topic.waiting.splice(0, count < 0 ? Infinity : count)
     ) {
-      this.usedMemory -= memory;
+      this.#usedMemory -= memory;
       const details = { topic: topic.name, partition: record.partition, sent: "no" } as const;
       this.context.counters.recordErrors++;
       receipt.reject(addContext(`send to ${describePartition(record)}`, error, details));

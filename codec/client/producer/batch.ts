@@ -41,8 +41,6 @@ export class ProducerBatch {
   isFragment = false;
   /** Whether it comes from a batch with invalid records, so that the next one may be rejected. */
   isNearInvalid = false;
-  /** Whether its records are final, so that it is neither appended to nor merged. */
-  isSealed = false;
   attempts = 0;
   /** How many of its first records have failed at their deadline. */
   expiredCount = 0;
@@ -53,6 +51,7 @@ export class ProducerBatch {
   readonly #pool: BufferPool;
   readonly #builder: BatchBuilder;
   #compressed: Uint8Array | undefined;
+  #isSealed = false;
 
   constructor(createdMs: number, pool: BufferPool) {
     this.#pool = pool;
@@ -75,15 +74,24 @@ export class ProducerBatch {
     return this.receipts[this.expiredCount]!;
   }
 
+  /** Whether its records are final, so that it is neither appended to nor merged. */
+  get isSealed(): boolean {
+    return this.#isSealed;
+  }
+
   /** The sequence number of the batch that follows it. */
   get nextSequence(): number {
     return (this.producer!.baseSequence + this.receipts.length) % SEQUENCE_MODULUS;
   }
 
   tryAppend(record: SerializedRecord, receipt: Receipt, maxSize: number): boolean {
-    if (this.isSealed || !this.#builder.tryAppend(record, maxSize)) return false;
+    if (this.#isSealed || !this.#builder.tryAppend(record, maxSize)) return false;
     this.receipts.push(receipt);
     return true;
+  }
+
+  seal(): void {
+    this.#isSealed = true;
   }
 
   /** Takes over the records of as many of the following batches as fit, and returns how many. */
@@ -149,7 +157,7 @@ export class ProducerBatch {
       if (producer && producer.baseSequence >= 0) {
         producer = { ...producer, baseSequence: part.nextSequence };
       }
-      part.isSealed = true;
+      part.seal();
       part.mayBeWritten = part.isFragment = this.mayBeWritten;
     }
     return parts;

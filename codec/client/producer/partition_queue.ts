@@ -38,8 +38,8 @@ export interface QueueOwner {
   readonly buffers: BufferPool;
   /** The queues that have batches. */
   readonly activeQueues: Set<PartitionQueue>;
-  /** The bytes that count against `bufferMemory`. */
-  usedMemory: number;
+  /** Adds to the bytes that count against `bufferMemory`. A negative number frees them. */
+  adjustMemory(bytes: number): void;
 }
 
 /** A broker can forget an idle producer, so rule 2 applies again after this long. */
@@ -49,8 +49,6 @@ const MAX_IDLE_MS = 10_000;
 export class PartitionQueue {
   readonly topic: string;
   readonly partition: number;
-  /** The error that was last retried, unless a batch has succeeded since. */
-  lastError: ClientError | undefined;
   readonly #owner: QueueOwner;
   readonly #sizeLimit: BatchSizeLimit;
   readonly #batches: ProducerBatch[] = [];
@@ -68,12 +66,18 @@ export class PartitionQueue {
   #isGapFinal = false;
   #failures = 0;
   #retryAtMs = -Infinity;
+  #lastError: ClientError | undefined;
 
   constructor(topic: string, partition: number, owner: QueueOwner) {
     this.topic = topic;
     this.partition = partition;
     this.#owner = owner;
     this.#sizeLimit = new BatchSizeLimit(owner.context.settings);
+  }
+
+  /** The error that was last retried, unless a batch has succeeded since. */
+  get lastError(): ClientError | undefined {
+    return this.#lastError;
   }
 
   get batches(): readonly ProducerBatch[] {
@@ -107,7 +111,7 @@ export class PartitionQueue {
 
   /** While its leader responds and it has no error, it is only waiting for its turn. */
   handleLeaderProgress(atMs: number): void {
-    if (!this.lastError) this.#progressMs = Math.max(this.#progressMs, atMs);
+    if (!this.#lastError) this.#progressMs = Math.max(this.#progressMs, atMs);
   }
 
   /** Adds a record to the newest batch or to a new one. Returns whether it started a new one. */
@@ -117,14 +121,14 @@ export class PartitionQueue {
     const maxSize = this.#sizeLimit.forAppending;
     const memoryBefore = last?.memory ?? 0;
     if (last?.tryAppend(record, receipt, maxSize)) {
-      this.#owner.usedMemory += last.memory - memoryBefore;
+      this.#owner.adjustMemory(last.memory - memoryBefore);
       return false;
     }
     if (!last) this.#progressMs = nowMs;
     const batch = new ProducerBatch(nowMs, this.#owner.buffers);
     batch.tryAppend(record, receipt, maxSize);
     this.#batches.push(batch);
-    this.#owner.usedMemory += batch.memory;
+    this.#owner.adjustMemory(batch.memory);
     this.#owner.activeQueues.add(this);
     return true;
   }
@@ -175,7 +179,7 @@ export class PartitionQueue {
       for (const queued of this.#batches) queued.producer = undefined;
     }
     if (!batch.producer) {
-      batch.isSealed = true;
+      batch.seal();
       batch.producer = {
         producerId: this.#producerId!.producerId,
         producerEpoch: this.#producerId!.producerEpoch,
@@ -207,7 +211,7 @@ export class PartitionQueue {
     const memoryBefore = batch.memory;
     const count = batch.merge(following, maxSize);
     const merged = this.#batches.splice(this.#batches.indexOf(batch) + 1, count);
-    this.#owner.usedMemory += batch.memory - memoryBefore - sumMemory(merged);
+    this.#owner.adjustMemory(batch.memory - memoryBefore - sumMemory(merged));
   }
 
   handleSuccess(batch: ProducerBatch, acknowledgement: Acknowledgement, nowMs: number): void {
@@ -233,7 +237,7 @@ export class PartitionQueue {
     }
     this.#failures = 0;
     this.#progressMs = nowMs;
-    this.lastError = undefined;
+    this.#lastError = undefined;
     this.#completeAcknowledged();
   }
 
@@ -256,7 +260,7 @@ export class PartitionQueue {
     } else if (!isTransient(error) || batch.attempts > this.#owner.context.settings.retries) {
       return this.failOldest(error);
     }
-    this.lastError = error;
+    this.#lastError = error;
     this.#retryAtMs = nowMs + this.#owner.context.getBackoffMs(this.#failures++, error.errorCode);
   }
 
@@ -300,7 +304,7 @@ export class PartitionQueue {
     const [batch, ...following] = this.#batches.splice(index);
     const parts = batch!.split(startsPart);
     for (const it of [...parts, ...following]) this.#batches.push(it);
-    this.#owner.usedMemory += sumMemory(parts) - batch!.memory;
+    this.#owner.adjustMemory(sumMemory(parts) - batch!.memory);
     return parts;
   }
 
@@ -316,7 +320,7 @@ export class PartitionQueue {
       : cause.advice;
     const details = { topic, partition, sent, outcome, advice } as const;
     const error = addContext(`send to ${describePartition(this)}`, cause, details);
-    batch.isSealed = true;
+    batch.seal();
     for (; batch.expiredCount < receipts.length; batch.expiredCount++) {
       if (batch.first.deadlineMs > expiryMs) return;
       this.#owner.context.counters.recordErrors++;
@@ -351,7 +355,7 @@ export class PartitionQueue {
   #removeOldest(): ProducerBatch {
     const batch = this.#batches.shift()!;
     batch.state = "done";
-    this.#owner.usedMemory -= batch.memory;
+    this.#owner.adjustMemory(-batch.memory);
     if (this.#batches.length === 0) this.#owner.activeQueues.delete(this);
     return batch;
   }

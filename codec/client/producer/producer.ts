@@ -157,11 +157,10 @@ class ProducerImpl {
     this.#epochs = new ProducerEpochs(
       transactionalId !== undefined ? "transactional" : enableIdempotence ? "idempotent" : "plain",
     );
-    this.#accumulator = new Accumulator(context, this.#epochs);
+    this.#accumulator = new Accumulator(context, this.#epochs, () => this.#sender.wake());
     const backlog = new Backlog(this.#accumulator);
     this.#backpressure = new Backpressure(this.#accumulator, backlog);
     this.#sender = new Sender(this.#accumulator, backlog, compression, () => config.values.acks);
-    this.#accumulator.onBatch = () => this.#sender.wake();
     context.cluster.observe((topics) => this.#accumulator.updateTopics(topics));
     context.tasks.observeFailures((error) => this.#fail(error));
   }
@@ -174,7 +173,7 @@ class ProducerImpl {
       if (transactionalId !== undefined) {
         const coordinator = new TransactionCoordinator(context, transactionalId);
         await coordinator.init(deadlineMs);
-        this.#epochs.current = coordinator.id;
+        this.#epochs.adopt(coordinator.id);
         const parts = {
           context,
           coordinator,
@@ -327,7 +326,7 @@ class ProducerImpl {
   async #requestProducerId(deadlineMs: number): Promise<void> {
     const context = this.#context;
     const work = { action: "get a producer ID", route: "any" } as const;
-    this.#epochs.current = await context.retry(work, async (timeoutMs) => {
+    const id = await context.retry(work, async (timeoutMs) => {
       if (this.#firstAttempt) await context.client.reachBroker(timeoutMs);
       const call = () => context.call(InitProducerId, PRODUCER_ID_REQUEST, "any", timeoutMs);
       // The first attempt may have used up its time while the client was connecting.
@@ -337,6 +336,7 @@ class ProducerImpl {
       this.#firstAttempt = undefined;
       return readProducerId(throwOnError(await attempt));
     }, deadlineMs);
+    this.#epochs.adopt(id);
     this.#sender.wake();
   }
 

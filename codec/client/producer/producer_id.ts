@@ -20,12 +20,21 @@ export function readProducerId({ producerId, producerEpoch }: ProducerId): Produ
 /** The producer ID and epoch for new batches. */
 export class ProducerEpochs {
   readonly mode: "plain" | "idempotent" | "transactional";
-  /** It is `undefined` while a new one has to be requested. Nothing is sent meanwhile. */
-  current: ProducerId | undefined;
+  #current: ProducerId | undefined;
 
   constructor(mode: ProducerEpochs["mode"]) {
     this.mode = mode;
-    this.current = mode === "plain" ? NO_PRODUCER_ID : undefined;
+    this.#current = mode === "plain" ? NO_PRODUCER_ID : undefined;
+  }
+
+  /** It is `undefined` while a new one has to be requested. Nothing is sent meanwhile. */
+  get current(): ProducerId | undefined {
+    return this.#current;
+  }
+
+  /** Uses an ID and epoch that a broker has issued. */
+  adopt(id: ProducerId): void {
+    this.#current = id;
   }
 
   /**
@@ -33,8 +42,8 @@ export class ProducerEpochs {
    * the next one itself (KIP-360). A transactional one must abort, and get it from its coordinator.
    */
   abandon(id: ProducerId | undefined): void {
-    if (id !== this.current || id === undefined || this.mode === "plain") return;
+    if (id !== this.#current || id === undefined || this.mode === "plain") return;
     const canIncrement = this.mode === "idempotent" && id.producerEpoch < MAX_EPOCH;
-    this.current = canIncrement ? { ...id, producerEpoch: id.producerEpoch + 1 } : undefined;
+    this.#current = canIncrement ? { ...id, producerEpoch: id.producerEpoch + 1 } : undefined;
   }
 }

@@ -97,7 +97,7 @@ const MAX_DEFAULT_LINGER_MS = 5;
  * The requests in flight to a broker hold at most one batch more than `LinkCapacity` allows.
  */
 export class Sender {
-  policy: SendPolicy = { produceApi: Produce, maySend: () => true };
+  #policy: SendPolicy = { produceApi: Produce, maySend: () => true };
   readonly #context: ProducerContext;
   readonly #accumulator: Accumulator;
   readonly #backlog: Backlog;
@@ -120,6 +120,11 @@ export class Sender {
     this.#getAcks = getAcks;
     this.#timer = new DeadlineTimer(context.clock, () => this.#run());
     context.tasks.onClose(() => this.#timer.set(Infinity));
+  }
+
+  /** Lets a transaction decide which partitions may be written to, and with which versions. */
+  setPolicy(policy: SendPolicy): void {
+    this.#policy = policy;
   }
 
   /** Whether no request is in flight. */
@@ -204,7 +209,7 @@ export class Sender {
   #findSendable(queue: PartitionQueue, nowMs: number): ProducerBatch | undefined {
     const batch = queue.peek(nowMs);
     if (!batch || batch.first.deadlineMs <= nowMs || queue.leaderId < 0) return undefined;
-    return this.policy.maySend(queue) ? batch : undefined;
+    return this.#policy.maySend(queue) ? batch : undefined;
   }
 
   /** Returns the error for the records of a queue's oldest batch that have reached their deadline. */
@@ -255,7 +260,7 @@ export class Sender {
     let response, error;
     try {
       const request = this.#createRequest(entries);
-      const api = request.acks === 0 ? Produce : this.policy.produceApi;
+      const api = request.acks === 0 ? Produce : this.#policy.produceApi;
       response = await client.callOnce(api, request, { node: nodeId }, timeoutMs);
       broker.respondedMs = clock.nowMs();
     } catch (thrown) {

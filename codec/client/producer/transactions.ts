@@ -191,7 +191,7 @@ export class TransactionManager {
         this.#failStep(error, () => this.#renewEpoch(true))
       );
     }
-    epochs.current = coordinator.id;
+    epochs.adopt(coordinator.id);
   }
 
   #failStep(error: unknown, step: () => Promise<void>): never {
@@ -255,7 +255,7 @@ class OpenTransaction implements SendPolicy {
     const marginMs = Math.min(2 * MIN_DRAIN_MS, settings.transactionTimeoutMs / 10);
     this.#deadlineMs = clock.nowMs() + settings.transactionTimeoutMs - marginMs;
     this.produceApi = parts.coordinator.produceApi;
-    parts.sender.policy = this;
+    parts.sender.setPolicy(this);
   }
 
   /** Whether a broker may know of it. */

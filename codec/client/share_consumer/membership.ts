@@ -28,7 +28,6 @@ const NEEDS_KAFKA = "Share groups need Kafka 4.2 or later, with the feature shar
  */
 export class ShareMembership {
   readonly memberId: string = randomUuid();
-  assignment: readonly { readonly topicId: string; readonly partitions: readonly number[] }[] = [];
   /** Called when `assignment` may have changed. */
   readonly #onAssignment: () => void;
   readonly #context: ShareContext;
@@ -36,6 +35,7 @@ export class ShareMembership {
   readonly #work: Work;
   #epoch: number = MemberEpoch.JOIN_GROUP;
   #isClosed = false;
+  #assignment: readonly { readonly topicId: string; readonly partitions: readonly number[] }[] = [];
 
   constructor(context: ShareContext, subscription: Subscription, onAssignment: () => void) {
     const { groupId } = context.settings;
@@ -46,9 +46,16 @@ export class ShareMembership {
     this.#work = { action, route: { coordinator: "group", key: groupId } };
   }
 
+  get assignment(): readonly {
+    readonly topicId: string;
+    readonly partitions: readonly number[];
+  }[] {
+    return this.#assignment;
+  }
+
   /** Whether it has partitions, or there are none to get. */
   get isAssigned(): boolean {
-    return this.assignment.length > 0 || this.#subscription.listPartitions().length === 0;
+    return this.#assignment.length > 0 || this.#subscription.listPartitions().length === 0;
   }
 
   /** @throws {ClientError} If the brokers do not have share groups, or a cap rules them out. */
@@ -121,7 +128,7 @@ export class ShareMembership {
     if (response.errorCode) throw createResponseError(response.errorCode, response.errorMessage);
     if (response.memberEpoch !== this.#epoch) context.counters.rebalances++;
     this.#epoch = response.memberEpoch;
-    this.#setAssignment(response.assignment?.topicPartitions ?? this.assignment);
+    this.#setAssignment(response.assignment?.topicPartitions ?? this.#assignment);
     if (this.isAssigned) return Math.max(response.heartbeatIntervalMs, 1);
     // The coordinator can be the first to know that a topic is deleted.
     context.cluster.refreshMetadata().catch(() => {});
@@ -158,7 +165,7 @@ export class ShareMembership {
   }
 
   #setAssignment(assignment: ShareMembership["assignment"]): void {
-    this.assignment = assignment.filter(({ partitions }) => partitions.length > 0);
+    this.#assignment = assignment.filter(({ partitions }) => partitions.length > 0);
     this.#onAssignment();
   }
 

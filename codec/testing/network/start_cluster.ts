@@ -111,7 +111,18 @@ export async function startObservedCluster(
   const { host = "127.0.0.1", port = 0, advertisedHost, tls, onError, ...rest } = options;
   const startTls = tls && loadCertificate(tls);
   const shared = { memory: new ConnectionMemory(), scheduler: new ReadScheduler(systemClock) };
-  const listeners = new TcpListeners();
+  let cluster: TcpCluster | undefined;
+  const listeners = new TcpListeners((socket, { host, port }) => {
+    const server = cluster?.servers.find((it) => it.host === host && it.port === port);
+    // The ports open before the cluster exists.
+    if (!server) return socket.destroy();
+    // On a dual-stack port, Java reports an IPv4 client without the prefix, and ACLs rely on that.
+    const session = server.accept(socket.remoteAddress?.replace(/^::ffff:(?=\d+\.)/, ""));
+    // A frozen node does not complete the TLS handshake either.
+    if (startTls && session.opening === "open") socket = startTls(socket);
+    const observer = observe(socket, session, server.node.nodeId);
+    serveSocket(session, socket, shared, (error) => cluster!.report(error), observer);
+  });
   const listen = async (nodes: FakeClusterOptions["brokers"] = 1, firstPort = 0) => {
     const listening: FakeNodeOptions[] = [];
     for (const [i, node] of toNodeList(nodes).entries()) {
@@ -125,23 +136,13 @@ export async function startObservedCluster(
     return listening;
   };
   try {
-    const cluster = new TcpCluster({
+    cluster = new TcpCluster({
       ...rest,
       // Nodes register with their addresses, so the ports must be known first.
       brokers: await listen(options.brokers, port),
       controllers: await listen(options.controllers),
       defaultConfigs: { "auto.create.topics.enable": "true", ...options.defaultConfigs },
     }, { listeners, host, advertisedHost, onError });
-    listeners.onConnection = (socket, { host, port }) => {
-      const server = cluster.servers.find((it) => it.host === host && it.port === port);
-      if (!server) return socket.destroy();
-      // On a dual-stack port, Java reports an IPv4 client without the prefix, and ACLs rely on that.
-      const session = server.accept(socket.remoteAddress?.replace(/^::ffff:(?=\d+\.)/, ""));
-      // A frozen node does not complete the TLS handshake either.
-      if (startTls && session.opening === "open") socket = startTls(socket);
-      const observer = observe(socket, session, server.node.nodeId);
-      serveSocket(session, socket, shared, (error) => cluster.report(error), observer);
-    };
     return makeDisposable(cluster);
   } catch (error) {
     await listeners.close();

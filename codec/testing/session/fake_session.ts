@@ -112,7 +112,6 @@ interface WaitingRequest {
 /** @internal The implementation of a session. */
 export class BrokerSession implements FakeSession {
   readonly opening: FakeSession["opening"];
-  closeReason: string | undefined;
   readonly #host: SessionHost;
   readonly #origin: Origin;
   readonly #configs: FakeConfigValues;
@@ -123,16 +122,21 @@ export class BrokerSession implements FakeSession {
   #wake: (() => void) | undefined;
   /** The memory of the latest request. */
   #requestBytes = 0;
+  #closeReason: string | undefined;
 
   constructor(host: SessionHost, clientHost: string) {
     this.#host = host;
     const { changes, configs } = host.broker.cluster;
     this.#configs = configs.broker(host.broker.node.nodeId);
     this.#sasl = new SaslAuthenticator(host.sasl, this.#configs, () => changes.notify());
-    const logClose = (reason: string) => host.logClose(this.closeReason = reason);
+    const logClose = (reason: string) => host.logClose(this.#closeReason = reason);
     this.#origin = { broker: host.broker, clientHost, sasl: this.#sasl, connection: {}, logClose };
     this.opening = host.faults.takeConnectFault() ?? "open";
     this.#isClosed = this.opening !== "open";
+  }
+
+  get closeReason(): string | undefined {
+    return this.#closeReason;
   }
 
   get isWaiting(): boolean {

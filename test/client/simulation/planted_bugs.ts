@@ -77,7 +77,7 @@ export const BUGS: readonly Bug[] = [
     file: "producer/partition_queue.ts",
     correct: "this.#merge(batch, this.#sizeLimit.getForMerging(maxMergedSize))",
     wrong:
-      "(batch.isSealed = false, this.#merge(batch, this.#sizeLimit.getForMerging(maxMergedSize)))",
+      "this.#merge(Object.defineProperty(batch, 'isSealed', { value: false }), this.#sizeLimit.getForMerging(maxMergedSize))",
     kinds: ["duplicated", "lost"],
     isRelevant: (plan) => isIdempotent(plan) && has(plan, "uncertainWrites"),
   },

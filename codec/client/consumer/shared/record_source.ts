@@ -42,8 +42,6 @@ export interface RecordRequest<Turn, Result> {
  * during which a loop, or one handler at a time, has a record or a batch.
  */
 export abstract class RecordSource<Turn> {
-  /** Whether the application has received the result of `stop`. */
-  hasReportedEnd = false;
   /** When a loop last received or finished a record. */
   lastActiveMs: number;
   readonly isExplicit: boolean;
@@ -61,6 +59,7 @@ export abstract class RecordSource<Turn> {
   #exit:
     | { readonly error: ClientError; readonly hasFailed: boolean; readonly atMs: number }
     | undefined;
+  #hasReportedEnd = false;
 
   constructor(context: SourceContext) {
     this.lastActiveMs = context.clock.nowMs();
@@ -70,6 +69,11 @@ export abstract class RecordSource<Turn> {
       const exit = this.#findExit();
       return exit && exit.atMs <= overdueMs ? exit.error : undefined;
     });
+  }
+
+  /** Whether the application has received the result of `stop`. */
+  get hasReportedEnd(): boolean {
+    return this.#hasReportedEnd;
   }
 
   /** Whether there is no turn. */
@@ -204,8 +208,13 @@ export abstract class RecordSource<Turn> {
     await this.#context.tasks.waitUntil(condition).catch(() => this.reportEnd());
   }
 
+  /** Records that the application has received the result of `stop` from `close`. */
+  markEndReported(): void {
+    this.#hasReportedEnd = true;
+  }
+
   protected async reportEnd(): Promise<void> {
-    this.hasReportedEnd = true;
+    this.#hasReportedEnd = true;
     await this.#end;
   }
 

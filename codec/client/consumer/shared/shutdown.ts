@@ -74,7 +74,7 @@ export class Shutdown {
       return Promise.reject(error);
     }
     const closing = this.begin(options.timeoutMs).then(() => {
-      source.hasReportedEnd ||= !hasLoop;
+      if (!hasLoop) source.markEndReported();
       if (this.#failure && !isReported) throw this.#failure.error;
     });
     // The loop throws the same error, so a signal handler can ignore this promise.
