@@ -351,6 +351,8 @@ export interface TcpConnectionEvent extends ConnectionEventBase {
    * - `not-kafka`: the protocol, such as `http` or `unknown`.
    */
   readonly detail?: string;
+  /** For the state `not-kafka`, the protocol. */
+  readonly protocol?: "http" | "ssh" | "unknown";
   /** For the state `tls`, the parameters of the connection and whether it is decrypted. */
   readonly tls?: TlsInfo;
   /** At the end of a TLS connection, the number of bytes that were not decrypted, if any. */

@@ -17,6 +17,7 @@ import {
   formatProtocol,
   isObstacle,
   type Obstacle,
+  toProblem,
 } from "./connections.ts";
 import type { Problem, Session } from "./session.ts";
 
@@ -39,7 +40,7 @@ export async function checkBrokers(session: Session): Promise<ClusterNode[] | un
   if (!first) {
     for (const [i, obstacle] of (await Promise.all(attempts)).filter(isObstacle).entries()) {
       passSteps(session, addresses[i]!, obstacle.step);
-      session.report({ ...obstacle, severity: "error" });
+      session.report(toProblem(obstacle, "error"));
     }
     return undefined;
   }
@@ -95,7 +96,7 @@ function compareServers(
   for (const result of results) {
     if (isObstacle(result)) {
       const detail = `${result.detail} Clients can still use another bootstrap server.`;
-      session.report({ ...result, severity: "warning", detail });
+      session.report(toProblem({ ...result, detail }, "warning"));
     } else if (result.metadata.clusterId !== clusterId) {
       session.report({
         kind: "mixed-clusters",
@@ -169,8 +170,8 @@ async function explainListener(
 ): Promise<ListenerProblem> {
   const { nodeId } = node;
   const address = formatAddress(node);
-  const title = `Broker ${nodeId} advertises ${address}, but ` +
-    obstacle.title.replace(address, "that address").replace(/^The /, "the ");
+  const subject = obstacle.subject ? `the ${obstacle.subject} that address` : "that address";
+  const title = `Broker ${nodeId} advertises ${address}, but ${subject} ${obstacle.state}`;
   const detail = `${obstacle.detail} A client uses a bootstrap server only to fetch the ` +
     "advertised addresses, and then connects to those.";
   // The address is right if a broker there has rejected the client, or is only slow.

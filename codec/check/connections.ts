@@ -20,13 +20,23 @@ export interface Contact {
 }
 
 /** A failure to connect. */
-export interface Obstacle extends Omit<Problem, "severity"> {
+export interface Obstacle extends Omit<Problem, "severity" | "title"> {
+  /** Words that precede the address in a title, if the title is about a part of the connection. */
+  readonly subject?: "certificate of" | "login at";
+  readonly address: string;
+  /** The words that follow the address, such as "refuses connections". */
+  readonly state: string;
   /** The step that has failed. The earlier ones have passed. */
   readonly step: "dns" | "tcp" | "tls" | "login";
 }
 
 export function isObstacle(result: Contact | Obstacle): result is Obstacle {
   return "step" in result;
+}
+
+export function toProblem(obstacle: Obstacle, severity: Problem["severity"]): Problem {
+  const { subject, address, state, ...problem } = obstacle;
+  return { ...problem, severity, title: `${subject ? `The ${subject} ` : ""}${address} ${state}` };
 }
 
 /** Connects and fetches the brokers, as every client does first. */
@@ -59,72 +69,79 @@ function describeController(address: string): Obstacle {
   return {
     step: "tls",
     kind: "protocol-mismatch",
-    title: `${address} is the listener of a KRaft controller, not of a broker`,
+    address,
+    state: "is the listener of a KRaft controller, not of a broker",
     detail: "It does not offer the Metadata API, which clients need.",
     advice: "Use the port of a listener that is not in controller.listener.names.",
   };
 }
 
 function describeUnreachable(address: string, error: ClientError): Obstacle | undefined {
-  const { phase, problem, reason } = error;
-  const detail = describeProblem(problem);
-  const common = { kind: "unreachable-bootstrap-server", detail } as const;
+  const { phase, reason } = error;
+  const detail = describeProblem(error);
+  const common = { kind: "unreachable-bootstrap-server", address, detail } as const;
   if (phase === "resolve" || reason === "DNS_FAILED") {
     const advice = "Check the spelling. The name of a container or a Kubernetes service " +
       "resolves only inside its own network.";
-    return { ...common, step: "dns", title: `${address} has no DNS entry here`, advice };
+    return { ...common, step: "dns", state: "has no DNS entry here", advice };
   }
   if (reason === "CONNECT_REFUSED") {
     const advice = "Nothing listens there. Check the port, that the broker is running, its " +
       "listeners setting, and that a container publishes the port.";
-    return { ...common, step: "tcp", title: `${address} refuses connections`, advice };
+    return { ...common, step: "tcp", state: "refuses connections", advice };
   }
   if (phase !== "tcp" && phase !== "redirect") return undefined;
   const advice = "Check the address, and the firewalls, security groups and VPN on the way.";
-  return { ...common, step: "tcp", title: `${address} cannot be reached`, advice };
+  return { ...common, step: "tcp", state: "cannot be reached", advice };
 }
 
 /** Explains the failures that say what is wrong by themselves. */
 function describeRejection(
   address: string,
-  { reason, code = "", errorCode, problem }: ClientError,
+  error: ClientError,
   certificateProblem: string,
 ): Obstacle | undefined {
-  const common = { kind: "authentication-failure", detail: describeProblem(problem) } as const;
+  const { reason, errorCode, tlsProblem } = error;
+  const common = {
+    kind: "authentication-failure",
+    address,
+    detail: describeProblem(error),
+  } as const;
   if (reason === "TLS_IDENTITY") {
-    const { state, advice } = describeCertificate(code);
-    const detail = describeProblem(problem + (certificateProblem && ` (${certificateProblem})`));
-    const title = `The certificate of ${address} ${state}`;
-    return { ...common, step: "tls", title, detail, advice };
+    const { state, advice } = describeCertificate(tlsProblem);
+    const detail = describeProblem(error, certificateProblem);
+    return { ...common, step: "tls", subject: "certificate of", state, detail, advice };
   }
-  if (reason === "AUTH_FAILED" && code.startsWith("ERR_SSL_")) {
+  if (tlsProblem === "rejected") {
     const advice = "If the listener has ssl.client.auth=required, set ssl.keystore.location to a " +
       "client certificate that the broker trusts.";
-    return { ...common, step: "tls", title: `${address} rejects the TLS handshake`, advice };
+    return { ...common, step: "tls", state: "rejects the TLS handshake", advice };
   }
   if (reason === "SASL_UNSUPPORTED") {
-    const title = `${address} expects another SASL mechanism`;
+    const state = "expects another SASL mechanism";
     const advice = "Set sasl.mechanism to one that is enabled, and sasl.jaas.config to match.";
-    return { ...common, step: "login", kind: "protocol-mismatch", title, advice };
+    return { ...common, step: "login", kind: "protocol-mismatch", state, advice };
   }
   if (reason === "CLUSTER_MISMATCH") return describeMisroute(address, common.detail);
   const isLogin = reason === "AUTH_FAILED" && errorCode !== ErrorCode.ILLEGAL_SASL_STATE;
   if (!isLogin && reason !== "TOKEN_UNAVAILABLE") return undefined;
   const advice = "Check the credentials in sasl.jaas.config. With SCRAM, a user needs a " +
     "password for each mechanism, and does not exist until it is created with kafka-configs.";
-  return { ...common, step: "login", title: `The login at ${address} has failed`, advice };
+  return { ...common, step: "login", subject: "login at", state: "has failed", advice };
 }
 
-function describeCertificate(code: string): { state: string; advice: string } {
-  if (/NAME/i.test(code)) {
+function describeCertificate(
+  problem: ClientError["tlsProblem"],
+): { state: string; advice: string } {
+  if (problem === "wrongHost") {
     const advice = "Connect by a name in the certificate, or add this one to its subject " +
       "alternative names.";
     return { state: "is for another host", advice };
   }
-  if (/EXPIRED|NOT_YET_VALID/i.test(code)) {
+  if (problem === "expired" || problem === "notYetValid") {
     const advice = "Renew the certificate in the broker's key store, or correct the clock of " +
       "this host.";
-    return { state: /EXPIRED/i.test(code) ? "has expired" : "is not valid yet", advice };
+    return { state: problem === "expired" ? "has expired" : "is not valid yet", advice };
   }
   const advice = "Add the authority that has issued it to ssl.truststore.location. The broker " +
     "must send any intermediate certificates.";
@@ -132,8 +149,8 @@ function describeCertificate(code: string): { state: string; advice: string } {
 }
 
 export function describeMisroute(address: string, detail: string): Obstacle {
-  const title = `${address} leads to another broker`;
-  return { step: "tcp", kind: "mixed-clusters", title, detail, advice: "" };
+  const state = "leads to another broker";
+  return { step: "tcp", kind: "mixed-clusters", address, state, detail, advice: "" };
 }
 
 /** A listener closes the connection of a client with the wrong protocol, so this tries each. */
@@ -152,8 +169,8 @@ async function findMismatch(
   const limitMs = Math.ceil(session.remainingMs / (isSilent ? 3 : 1));
   const found = await Promise.all(transports.map((tls) => probe(session, options, tls, limitMs)));
   const listener = found.find(Boolean);
-  const detail = describeProblem(error.problem);
-  const common = { step: "tls", kind: "protocol-mismatch", detail } as const;
+  const detail = describeProblem(error);
+  const common = { step: "tls", kind: "protocol-mismatch", address, detail } as const;
   if (listener && listener.protocol !== used) {
     const { protocol, mechanisms = [] } = listener;
     const login = mechanisms.length > 0
@@ -161,7 +178,7 @@ async function findMismatch(
       : "";
     return {
       ...common,
-      title: `${address} expects ${protocol}, but the client uses ${used}`,
+      state: `expects ${protocol}, but the client uses ${used}`,
       advice: `Set security.protocol to ${protocol}${login}. Or use another listener's port.`,
     };
   }
@@ -169,14 +186,14 @@ async function findMismatch(
     return {
       ...common,
       kind: "unresponsive-broker",
-      title: `${address} accepts connections, but ${isSilent ? "does not respond" : "drops them"}`,
+      state: `accepts connections, but ${isSilent ? "does not respond" : "drops them"}`,
       advice: "Check that this is the port of a broker. Look in its log for long pauses and " +
         "rejected clients, and check any proxy in front of it.",
     };
   }
   return {
     ...common,
-    title: `${address} does not respond like a Kafka broker`,
+    state: "does not respond like a Kafka broker",
     advice: "The port may be that of ZooKeeper (2181) or of an HTTP service. A proxy or a " +
       "published port without a broker behind it also closes connections, and so does a broker " +
       "that has reached max.connections or max.connections.per.ip.",
@@ -212,7 +229,11 @@ export function formatProtocol(hasTls: boolean, hasSasl: boolean): string {
 }
 
 /** Returns the problem of a connection as a sentence, without the address that the title has. */
-function describeProblem(problem: string): string {
-  const text = problem.replace(/^(?:bootstrap server|node \d+ advertised|broker) \S+[:,] /, "");
+function describeProblem(error: ClientError, remark = ""): string {
+  const { connectionProblem = error.problem, advertised, dialled } = error;
+  const isElsewhere = error.connectionProblem && advertised && dialled &&
+    formatAddress(dialled) !== formatAddress(advertised);
+  const route = isElsewhere ? `dialled ${formatAddress(dialled)}: ` : "";
+  const text = route + connectionProblem + (remark && ` (${remark})`);
   return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 }

@@ -115,11 +115,9 @@ describe("Summary", () => {
     recorder.add(connectionEvent());
     recorder.exchange({}, {}, {});
     recorder.add(connectionEvent({ connection: 1 }));
-    recorder.add(
-      connectionEvent({ connection: 2, state: "not-kafka", detail: "tls 1.3, SNI a.example" }),
-    );
-    recorder.add(connectionEvent({ connection: 3, state: "not-kafka", detail: "tls 1.2" }));
-    recorder.add(connectionEvent({ connection: 4, state: "not-kafka", detail: "http" }));
+    recorder.add(connectionEvent({ connection: 2, state: "tls" }));
+    recorder.add(connectionEvent({ connection: 3, state: "tls" }));
+    recorder.add(connectionEvent({ connection: 4, state: "not-kafka", protocol: "http" }));
     recorder.add(sasl({ connection: 5 }));
     expect(recorder.summary.read().connections).toEqual({
       total: 7,

@@ -77,7 +77,8 @@ function addGeneration(group: Group, sender: Member, event: MessageEvent): void 
   if (listed.size > 0 && !generation.isListed) {
     for (const member of group.getPreviousMembers(generationId)) {
       if (listed.has(member)) continue;
-      group.addChange(member, "removed", event, `missing from generation ${generationId}`);
+      const reason = `missing from generation ${generationId}`;
+      group.addChange(member, "removed", event, reason, { missingFromGeneration: generationId });
     }
     generation.isListed = group.hasCompleteMemberList = true;
   }

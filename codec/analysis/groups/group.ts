@@ -17,6 +17,9 @@ const FENCING_REASONS = new Map<number, string>([
   [ErrorCode.FENCED_INSTANCE_ID, "FENCED_INSTANCE_ID: another member has its instance ID"],
 ]);
 
+/** How the capture shows that a member was removed. */
+type Removal = Pick<MembershipChange, "errorCode" | "missingFromGeneration">;
+
 /** The event that shows a change. */
 export type Evidence = Pick<MessageEvent, "id" | "time">;
 
@@ -74,6 +77,7 @@ export class Group {
     member: Member;
     evidence: Evidence;
     reason: string | undefined;
+    removal: Removal | undefined;
   })[] = [];
 
   constructor(groupId: string, budget: MemoryBudget) {
@@ -116,7 +120,7 @@ export class Group {
   /** Records a removal if the error code means that the coordinator has removed the member. */
   removeIfFenced(member: Member, errorCode: number, evidence: Evidence): void {
     const reason = FENCING_REASONS.get(errorCode);
-    if (reason !== undefined) this.addChange(member, "removed", evidence, reason);
+    if (reason !== undefined) this.addChange(member, "removed", evidence, reason, { errorCode });
   }
 
   /** Remembers a member's subscription, to detect when it changes. */
@@ -147,6 +151,7 @@ export class Group {
     type: MembershipChange["type"],
     { id, time }: Evidence,
     fullReason?: string | null,
+    removal?: Removal,
   ): void {
     const isLeaving = type === "left" || type === "removed";
     if (isLeaving && member.state === "gone") return;
@@ -155,7 +160,7 @@ export class Group {
     this.isRebalancing = true;
     const reason = fullReason?.slice(0, MAX_REASON_LENGTH) || undefined;
     if (!this.#makeSpace(this.#changes, MAX_CHANGES)) return;
-    this.#changes.push({ type, member, evidence: { id, ...(time && { time }) }, reason });
+    this.#changes.push({ type, member, evidence: { id, ...(time && { time }) }, reason, removal });
   }
 
   /** Returns a generation, adding it if it is new. Returns `undefined` if the limit is reached. */
@@ -208,10 +213,11 @@ export class Group {
         }),
       })),
     }));
-    const changes = this.#changes.map(({ type, member, reason, evidence }) => ({
+    const changes = this.#changes.map(({ type, member, reason, removal, evidence }) => ({
       type,
       ...describeMember(member),
       ...(reason && { reason }),
+      ...removal,
       ...describeEvidence(evidence),
     }));
     // A join is confirmed by its response, so it can be recorded after a later change.

@@ -49,6 +49,10 @@ export interface GroupSummary {
     readonly type: "joined" | "rejoined" | "left" | "removed";
     /** The reason that the client sent (KIP-800), or else the evidence that the capture offers. */
     readonly reason?: string;
+    /** For `removed`, the error with which the coordinator rejected the member, if it did. */
+    readonly errorCode?: number;
+    /** For `removed`, the generation whose list of members lacks it, if that is the evidence. */
+    readonly missingFromGeneration?: number;
     /** The `id` of the event that shows the change. */
     readonly event: number;
     /** The time of that event. A removal happened at or before this time. */

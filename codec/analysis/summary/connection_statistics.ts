@@ -1,24 +1,18 @@
 import type { TcpConnectionEvent } from "../../capture/event.ts";
 import type { Connection } from "../traffic/evidence.ts";
-import { increment, type MemoryBudget, sortByCount } from "./counting.ts";
+import { increment, sortByCount } from "./counting.ts";
 import type { CaptureSummary } from "./types.ts";
-
-const MAX_PROTOCOLS = 100;
 
 /** Counts connections by protocol. */
 export class ConnectionStatistics {
-  readonly #budget: MemoryBudget;
   readonly #otherProtocols = new Map<string, number>();
   readonly #counts = { total: 0, kafka: 0, refused: 0, unanswered: 0 };
   readonly #seen = new WeakSet<Connection>();
   readonly #withKafka = new WeakSet<Connection>();
 
-  constructor(budget: MemoryBudget) {
-    this.#budget = budget;
-  }
-
   /** Counts a change in the state of a connection, before the model has applied it. */
-  update({ state, detail, tls }: TcpConnectionEvent, connection: Connection | undefined): void {
+  update(event: TcpConnectionEvent, connection: Connection | undefined): void {
+    const { state, tls, protocol = "unknown" } = event;
     const protocols = this.#otherProtocols;
     if (connection) this.#count(connection, this.#seen, "total");
     else if (state !== "closed" && state !== "reset") this.#counts.total++;
@@ -27,10 +21,7 @@ export class ConnectionStatistics {
       // A second event for the same connection means that its keys arrived late.
       const change = Number(!tls?.decrypted) - Number(connection?.tls?.decrypted === false);
       increment(protocols, "tls", change);
-    } else if (state === "not-kafka") {
-      const protocol = (detail ?? "unknown").split(/[ ,]/, 1)[0]!;
-      if (this.#budget.admit(protocols, protocol, MAX_PROTOCOLS)) increment(protocols, protocol);
-    }
+    } else if (state === "not-kafka") increment(protocols, protocol);
   }
 
   /** Counts the connection as one with Kafka traffic. */

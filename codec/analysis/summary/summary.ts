@@ -72,7 +72,7 @@ export class Summary {
   readonly #trafficBudget = new MemoryBudget(MAX_TRAFFIC_ENTRIES);
   readonly #brokers = new Map<string, BrokerStatistics>();
   readonly #topics = new TopicStatistics(this.#budget);
-  readonly #connections = new ConnectionStatistics(this.#budget);
+  readonly #connections = new ConnectionStatistics();
   readonly #apis = new Map<number, ApiStatistics>();
   readonly #clients = new Map<string | null, ClientStatistics>();
   readonly #skippedLinkTypes = new Map<number, number>();

@@ -43,6 +43,7 @@ export interface TlsDetection extends Pick<KafkaDetection, "proxy"> {
 
 type Detection = KafkaDetection | TlsDetection | {
   readonly kind: "other";
+  readonly protocol: "http" | "ssh" | "unknown";
   readonly detail: string;
 };
 
@@ -126,7 +127,7 @@ export class ProtocolDetector {
     const [first, second] = this.#prefixes.map(({ bytes }) => identifyOtherProtocol(bytes));
     const other = first ?? second;
     if (other && (first && second || isConclusive(first ? 0 : 1, hints))) {
-      return { kind: "other", detail: other };
+      return { kind: "other", protocol: other, detail: other };
     }
     const tls = hints.isDecrypted ? undefined : this.#detectTls();
     if (tls) return tls;
@@ -139,9 +140,10 @@ export class ProtocolDetector {
     if (detection) return detection;
     const incomplete = this.#detectIncomplete(hints, mustDecide);
     if (incomplete || !mustDecide) return incomplete;
-    if (other) return { kind: "other", detail: other };
+    if (other) return { kind: "other", protocol: other, detail: other };
     const hasHoles = this.#prefixes.some(({ hasHole }) => hasHole);
-    return { kind: "other", detail: hasHoles ? "unknown, incompletely captured" : "unknown" };
+    const detail = hasHoles ? "unknown, incompletely captured" : "unknown";
+    return { kind: "other", protocol: "unknown", detail };
   }
 
   /**

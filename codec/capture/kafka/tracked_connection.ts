@@ -179,6 +179,7 @@ export class TrackedConnection {
       skipped.otherProtocolBytes += detector.bytes;
       const event = this.#createEvent("not-kafka", t);
       event.detail = detection.detail;
+      event.protocol = detection.protocol;
       events.add({ seq: firstSeq, event });
       return;
     }

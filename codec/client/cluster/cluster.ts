@@ -372,9 +372,14 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case "hint":
         return this.#schedule.requestRefresh();
     }
-    const forwarded = effect as typeof effect & { connection: string };
-    forwarded.connection = connection.id;
-    this.#engine.emit(forwarded);
+    if (effect.type === "disconnected") {
+      const { id, nodeId, kind } = connection;
+      this.#engine.emit({ ...effect, connection: id, nodeId: nodeId < 0 ? null : nodeId, kind });
+    } else {
+      const forwarded = effect as typeof effect & { connection: string };
+      forwarded.connection = connection.id;
+      this.#engine.emit(forwarded);
+    }
     switch (effect.type) {
       case "ready":
         // The broker may have shut down, and another cluster may have its address by now.

@@ -9,14 +9,8 @@ import type { RedirectInput, Redirector } from "../redirect/decision.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { MetadataCache, NodeChanges } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
-import { NodeConnection } from "./node_connection.ts";
+import { type ConnectionKind, NodeConnection } from "./node_connection.ts";
 import type { NodeHealth } from "./node_health.ts";
-
-/**
- * A broker has up to two connections. As in the Java client, coordinator requests have their own,
- * so that a heartbeat never waits behind a long-polling Fetch.
- */
-export type ConnectionKind = "main" | "coordinator";
 
 /** The newest connection of one kind to one node, and how many there have been. */
 type Slot = { readonly id: string; readonly count: number };
@@ -118,7 +112,7 @@ export class ConnectionPool {
     const count = (this.#slots[kind].get(node.id)?.count ?? 0) + 1;
     const id = `${prefix}:${node.id}/${kind}${count === 1 ? "" : `.${count}`}`;
     const machine = this.#createMachine(id, node, kind);
-    const created = new NodeConnection(id, node, machine, this.#engine, this.#unread);
+    const created = new NodeConnection(id, node, kind, machine, this.#engine, this.#unread);
     this.#slots[kind].set(node.id, { id, count });
     this.#connections.set(id, created);
     return created;

@@ -19,8 +19,19 @@ export type ClusterEffect =
 
 /** An event of one of a cluster's connections. The cluster handles request events itself. */
 export type ClusterConnectionEvent =
-  & Exclude<ConnectionEvent, { readonly type: "response" | "completed" | "requestFailed" | "hint" }>
-  & { readonly connection: string };
+  & { readonly connection: string }
+  & (
+    | Exclude<
+      ConnectionEvent,
+      { readonly type: "response" | "completed" | "requestFailed" | "hint" | "disconnected" }
+    >
+    | Extract<ConnectionEvent, { readonly type: "disconnected" }> & {
+      /** The node that the connection was for, or `null` for a bootstrap server. */
+      readonly nodeId: number | null;
+      /** Requests to a coordinator have their own connection, so that a Fetch cannot delay them. */
+      readonly kind: "main" | "coordinator";
+    }
+  );
 
 /**
  * A call has received its response, which can still contain Kafka error codes. Produce with

@@ -13,11 +13,18 @@ import type { ClusterEngine } from "./engine.ts";
 import type { Node } from "./node.ts";
 import type { ClusterNode } from "./view.ts";
 
+/**
+ * A broker has up to two connections. As in the Java client, coordinator requests have their own,
+ * so that a heartbeat never waits behind a long-polling Fetch.
+ */
+export type ConnectionKind = "main" | "coordinator";
+
 /** One connection of a cluster. */
 export class NodeConnection {
   /** The `connection` field of its effects and reports. */
   readonly id: string;
   readonly nodeId: number;
+  readonly kind: ConnectionKind;
   readonly #machine: Connection;
   readonly #engine: ClusterEngine;
   /** The pool's list of connections that may have unread effects. */
@@ -31,12 +38,14 @@ export class NodeConnection {
   constructor(
     id: string,
     node: Node,
+    kind: ConnectionKind,
     machine: Connection,
     engine: ClusterEngine,
     unread: NodeConnection[],
   ) {
     this.id = id;
     this.nodeId = node.id;
+    this.kind = kind;
     this.#advertised = node.toClusterNode();
     this.#machine = machine;
     this.#engine = engine;

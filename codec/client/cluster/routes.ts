@@ -1,9 +1,10 @@
 // Maps a route to nodes using the cached metadata, and describes why a route is unavailable.
 
-import type { ConnectionKind, ConnectionPool } from "./connection_pool.ts";
+import type { ConnectionPool } from "./connection_pool.ts";
 import type { CoordinatorRoute, Route } from "./inputs.ts";
 import type { MetadataCache } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
+import type { ConnectionKind } from "./node_connection.ts";
 import type { ClusterParts } from "./parts.ts";
 import type { GroupRoute } from "./request_queue.ts";
 

@@ -250,7 +250,7 @@ export class AddressSelector {
   }
 
   /** Adds the advertised and the dialled address to a failure. */
-  describe({ message, code, errorCode }: Failure): FailureDetail {
+  describe({ message, code, errorCode, tlsProblem }: Failure): FailureDetail {
     const { advertised, dialled, excludedCount } = this;
     const { nodeId, purpose, addressFamily } = this.options;
     const origin = purpose === "bootstrap" ? "bootstrap server" : "advertised";
@@ -264,10 +264,13 @@ export class AddressSelector {
       : "";
     // A broker, a dialer or a SASL mechanism may have written a sentence, and this is a clause.
     const clause = message.endsWith(".") ? message.slice(0, -1) : message;
+    const connectionProblem = escapeControls(clause + excluded);
     return {
       ...(code !== undefined && { code: escapeControls(code) }),
       ...(errorCode !== undefined && { errorCode }),
-      message: escapeControls(`${where}: ${clause}${excluded}`),
+      ...(tlsProblem && { tlsProblem }),
+      message: `${escapeControls(where)}: ${connectionProblem}`,
+      connectionProblem,
       advertised,
       ...(dialled && { dialled }),
     };

@@ -7,7 +7,6 @@ import {
   EncodeError,
   isBytes,
 } from "../../protocol/wire/mod.ts";
-import { findVersionsOfField } from "../../protocol/wire/write.ts";
 import type { VersionTable } from "./effects.ts";
 import type { SendCommand } from "./inputs.ts";
 import { findUnsupportedValue, suggestAlternative } from "./old_brokers.ts";
@@ -96,12 +95,18 @@ function encodeRequest<Req>(
     const body = api.encodeRequest(moveTopicNames(api, message, apiVersion), apiVersion);
     return { apiVersion, body };
   } catch (error) {
-    if (!(error instanceof EncodeError)) throw error;
-    const field = findVersionsOfField(error.problem);
-    if (field && field.min > range.max) throw needsVersion(error.path, field.min);
-    if (!field || field.max >= apiVersion || field.max < lowest) throw error;
+    if (!(error instanceof EncodeError) || error.fieldVersions === undefined) throw error;
+    const field = parseVersions(error.fieldVersions);
+    if (field.min > range.max) throw needsVersion(error.path, field.min);
+    if (field.max >= apiVersion || field.max < lowest) throw error;
     return encodeRequest(api, message, range, field.max);
   }
+}
+
+/** Parses a range in the notation of Kafka's schemas: "3", "0-4" or "5+". */
+function parseVersions(versions: string): { min: number; max: number } {
+  const [first, last = first] = versions.split("-");
+  return { min: parseInt(first!), max: versions.endsWith("+") ? Infinity : Number(last) };
 }
 
 /** Explains why an API has no common version, to follow the name of the broker. */

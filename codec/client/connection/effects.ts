@@ -226,6 +226,10 @@ export interface FailureDetail {
   readonly errorCode?: number;
   /** A description that includes `advertised`, and `dialled` if it differs. */
   readonly message: string;
+  /** The end of `message`: what has happened, without the addresses. */
+  readonly connectionProblem: string;
+  /** What is wrong with the broker's certificate, or `"rejected"` if the broker sent a TLS alert. */
+  readonly tlsProblem?: "wrongHost" | "expired" | "notYetValid" | "untrusted" | "rejected";
   /** The broker's address as it was configured or advertised. */
   readonly advertised: Endpoint;
   /** The address after redirection and DNS, if the attempt got that far. */

@@ -2,6 +2,7 @@
 // platform's error code stands for.
 
 import type { FailureReason, FatalReason } from "../machine/failure.ts";
+import type { FailureDetail } from "./effects.ts";
 import type { InputOf } from "./inputs.ts";
 
 /** The reason for ending an attempt or an established connection. */
@@ -10,6 +11,7 @@ export interface Failure {
   readonly message: string;
   readonly code?: string | undefined;
   readonly errorCode?: number;
+  readonly tlsProblem?: FailureDetail["tlsProblem"];
   /** What the driver must do with the socket: `abort` by default, `none` if it is already closed. */
   readonly action?: "abort" | "close" | "none";
   /** The correlation ID of the response that could not be decoded. */
@@ -102,11 +104,11 @@ export function tlsFailure(
   verifyName: string,
 ): Failure {
   if (authentication) {
-    // Matches ERR_TLS_CERT_ALTNAME_INVALID and certificateNotValidForName.
-    const message = /NAME/i.test(code)
+    const tlsProblem = classifyCertificateError(code);
+    const message = tlsProblem === "wrongHost"
       ? `the certificate is not valid for ${verifyName}: ${code}`
       : `the certificate of ${verifyName} is not trusted: ${code}`;
-    return { reason: "TLS_IDENTITY", code, message };
+    return { reason: "TLS_IDENTITY", code, message, tlsProblem };
   }
   const rejection = tlsAlertFailure(code);
   if (rejection) return rejection;
@@ -115,6 +117,13 @@ export function tlsFailure(
     return { reason: "TLS_HANDSHAKE", code: "PEER_NOT_TLS", message };
   }
   return { reason: "TLS_HANDSHAKE", code, message: `the TLS handshake failed: ${code}` };
+}
+
+/** Each runtime has its own codes, such as ERR_TLS_CERT_ALTNAME_INVALID and certificateNotValidForName. */
+function classifyCertificateError(code: string): FailureDetail["tlsProblem"] {
+  if (/NAME/i.test(code)) return "wrongHost";
+  if (/EXPIRED/i.test(code)) return "expired";
+  return /NOT_YET_VALID/i.test(code) ? "notYetValid" : "untrusted";
 }
 
 /** Matches OpenSSL's codes for a received alert, such as `ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE`. */
@@ -130,7 +139,7 @@ export function tlsAlertFailure(code: string | undefined): Failure | undefined {
   if (alert === "protocol_version") hint = "it supports none of the client's TLS versions";
   if (alert === "unrecognized_name") hint = "it does not know the TLS server name";
   const message = `the broker rejected the connection with the TLS alert ${alert}; ${hint}`;
-  return { reason: "AUTH_FAILED", code, message };
+  return { reason: "AUTH_FAILED", code, message, tlsProblem: "rejected" };
 }
 
 /** The broker closed or reset the socket. */

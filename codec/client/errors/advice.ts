@@ -128,7 +128,7 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
     if (action !== "connect") {
       return "This client has logged in before. Check whether its credentials have expired or were revoked, and the broker's log.";
     }
-    if (code.startsWith("ERR_SSL_")) return ADVICE.checkCertificate;
+    if (failure.tlsProblem === "rejected") return ADVICE.checkCertificate;
   }
   if (root === "SETUP_TIMEOUT") {
     if (code === "DNS") return BY_REASON.DNS_FAILED;

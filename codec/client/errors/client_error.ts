@@ -3,7 +3,11 @@ import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import type { ResponseError } from "../../protocol/response/find_errors.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import type { Route } from "../cluster/inputs.ts";
-import type { ConnectionPhase, RequestFailureReason } from "../connection/effects.ts";
+import type {
+  ConnectionPhase,
+  FailureDetail,
+  RequestFailureReason,
+} from "../connection/effects.ts";
 import type { Endpoint } from "../redirect/decision.ts";
 
 /**
@@ -131,6 +135,14 @@ export class ClientError extends Error {
   declare readonly phase?: ConnectionPhase | undefined;
   /** A more specific code from the runtime or this library, such as `ECONNREFUSED`. */
   declare readonly code?: string | undefined;
+  /** If connecting failed, what happened to the last connection, without its addresses. */
+  declare readonly connectionProblem?: string | undefined;
+  /**
+   * If connecting failed because of TLS, what is wrong with the broker's certificate, or
+   * `"rejected"` if the broker has rejected the client. Unlike `code`, it is the same on every runtime
+   * that tells the causes apart.
+   */
+  declare readonly tlsProblem?: FailureDetail["tlsProblem"];
   /** The broker's address as it was configured or advertised. */
   declare readonly advertised?: Endpoint | undefined;
   /** The address that the client tried to connect to, after redirect rules. */

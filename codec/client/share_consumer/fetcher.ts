@@ -42,10 +42,9 @@ export class ShareFetcher implements SessionParts {
     context.client.observe((event) => {
       // A request in flight fails by itself. Otherwise only the next would show the loss.
       if (event.type !== "disconnected" || event.phase !== "ready") return;
-      for (const [nodeId, session] of this.#sessions) {
-        if (!event.connection.includes(`:${nodeId}/main`)) continue;
-        session.reset(createLossError(`the connection has ended: ${event.detail.message}`));
-      }
+      if (event.nodeId === null || event.kind !== "main") return;
+      const session = this.#sessions.get(event.nodeId);
+      session?.reset(createLossError(`the connection has ended: ${event.detail.message}`));
     });
     context.tasks.spawn(() => this.#checkLocks());
     context.tasks.spawn(() => this.#findLeaders());

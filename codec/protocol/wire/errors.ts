@@ -115,6 +115,11 @@ export class EncodeError extends Error {
   declare readonly found: string;
   /** The description of the failure: the part of `message` that follows the location. */
   declare readonly problem: string;
+  /**
+   * If an encoder was given a value for a field that this version lacks, the versions that have the
+   * field, as in Kafka's schemas: `"3"`, `"0-4"` or `"5+"`.
+   */
+  declare readonly fieldVersions?: string;
 
   /** Creates an error that describes a problem with the field of `subject` at `path`. */
   constructor(subject: string, path: Path, problem: string);

@@ -267,21 +267,13 @@ export function writeTaggedPresence<T>(w: Writer, x: T | null): x is T {
 export function requireDefault(w: Writer, key: Key, isDefault: boolean, versions: string): void {
   if (isDefault) return;
   w.at(key);
-  throw w.error(describeUnsupportedField(versions));
+  throw Object.assign(w.error(describeUnsupportedField(versions)), { fieldVersions: versions });
 }
 
 /** Describes the problem of a non-default value in a field that exists only in `versions`. */
 export function describeUnsupportedField(versions: string): string {
   const noun = /^\d+$/.test(versions) ? "version" : "versions";
   return `the field exists only in ${noun} ${versions} and must have its default value in this one`;
-}
-
-/** If `describeUnsupportedField` wrote `problem`, returns the versions that have the field. */
-export function findVersionsOfField(problem: string): { min: number; max: number } | undefined {
-  const match = /^the field exists only in versions? (\d+)(?:-(\d+)|(\+))? /.exec(problem);
-  if (!match) return undefined;
-  const [, min, max = min, isOpen] = match;
-  return { min: Number(min), max: isOpen ? Infinity : Number(max) };
 }
 
 /** Returns whether a value is an empty `Uint8Array`, the default of a bytes field. */

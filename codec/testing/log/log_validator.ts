@@ -98,7 +98,7 @@ function readBatch(
     return largest > maxSize ? { errorCode: ErrorCode.INVALID_RECORD } : content;
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
-    if (error.reason.startsWith("limit")) {
+    if (error.reason === "limit" || error.reason === "limit-memory") {
       return { errorCode: ErrorCode.MESSAGE_TOO_LARGE, errorMessage: BATCH_LIMITS_MESSAGE };
     }
     // Kafka has no error code for data that cannot be decompressed.

@@ -130,6 +130,7 @@ describe("a dialer failure", () => {
         phase: PHASES[step],
         advertised: ADVERTISED,
         ...step !== "resolve" && { dialled: DIALLED },
+        ...code === "CERT_HAS_EXPIRED" && { tlsProblem: "expired" },
       });
       expectNothingLeft(attempt);
     });

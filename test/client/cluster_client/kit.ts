@@ -310,7 +310,7 @@ export async function getRejection(promise: Promise<unknown>): Promise<unknown> 
 /** Returns the properties of a `ClientError`, without its name and the parts of its message. */
 export function getDetails(error: unknown): Record<string, unknown> {
   if (!(error instanceof ClientError)) throw new Error(`Expected a ClientError, got ${error}.`);
-  const wording = ["name", "action", "problem", "outcome", "advice"];
+  const wording = ["name", "action", "problem", "connectionProblem", "outcome", "advice"];
   return Object.fromEntries(Object.entries(error).filter(([key]) => !wording.includes(key)));
 }
 

@@ -199,7 +199,11 @@ describe("Connection after a TLS alert", () => {
       for (const conn of [during, after]) {
         expect(conn.last("disconnected")).toMatchObject({
           reason: "AUTH_FAILED",
-          detail: { code, message: expect.stringContaining(`TLS alert ${alert};`) },
+          detail: {
+            code,
+            tlsProblem: "rejected",
+            message: expect.stringContaining(`TLS alert ${alert};`),
+          },
         });
       }
     });

@@ -115,7 +115,9 @@ function findFlaw(event: CaptureEvent): Flaw | undefined {
     case "gap":
       return event.cause in FLAWS ? event.cause as Flaw : undefined;
     case "warning":
-      return /^capture-(?:truncated|corrupt)$/.test(event.code) ? "damaged" : undefined;
+      return event.code === "capture-truncated" || event.code === "capture-corrupt"
+        ? "damaged"
+        : undefined;
     default:
       return event.kind === "connection" && isEncrypted(event.tls) ? "tls" : undefined;
   }

@@ -94,7 +94,7 @@ export class ProtocolMismatch extends Rule {
   readonly #rejections = this.createTable<Server, Connection>();
 
   onEvent(event: CaptureEvent, time: number, connection: Connection | undefined): void {
-    if (event.kind === "connection" && event.detail === "http" && event.server && event.client) {
+    if (event.kind === "connection" && event.protocol === "http" && event.server && event.client) {
       const server = this.traffic.connections.servers.get(formatEndpoint(event.server));
       const mismatch = server?.lastResponse && server.hasKafka && this.#get("http-client", server);
       if (mismatch) mismatch.evidence.add({ id: event.id, time }).clients.add(event.client.address);

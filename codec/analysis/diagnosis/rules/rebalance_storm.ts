@@ -165,7 +165,7 @@ function mayBeIntended({ generations }: GroupSummary, returners: readonly Return
 /** Returns whether a member lost its place while its process was running. */
 function isEviction(change: Change): boolean {
   return hasExceededPollInterval(change) ||
-    change.type !== "joined" && /^UNKNOWN_MEMBER_ID/.test(change.reason ?? "");
+    change.errorCode === ErrorCode.UNKNOWN_MEMBER_ID;
 }
 
 /** Java's consumer states that as its reason for leaving (KIP-800), and others state none. */
@@ -223,8 +223,8 @@ function describe(
   const { text, advice } = BEHAVIOURS[behaviour];
   const hasRestarts = behaviour === "restarts";
   const reasons = new Names(
-    changes.flatMap(({ type, reason }) =>
-      type !== "joined" && reason && !/^missing/.test(reason) ? formatName(reason) : []
+    changes.flatMap(({ type, reason, missingFromGeneration }) =>
+      type !== "joined" && reason && missingFromGeneration === undefined ? formatName(reason) : []
     ),
   );
   const evidence = new Evidence(changes.map(({ at }) => at));
