@@ -79,7 +79,9 @@ export async function findOffsets(
   for (const partition of partitions) requireLeader(partition.topic, partition);
   const offsets = new Map<string, bigint>();
   await Promise.all(Array.from(groupBy(partitions, (it) => it.leaderId), async ([node, led]) => {
-    const response = throwOnError(await askLeader(caller, node, led, timestamp, isolationLevel));
+    const response = throwOnError(
+      await sendListOffsets(caller, node, led, timestamp, isolationLevel),
+    );
     for (const [key, { offset }] of indexPartitions(response.topics)) offsets.set(key, offset);
   }));
   return partitions.map(formatPartition).map((key) => requireEntry(offsets.get(key), key));
@@ -94,7 +96,7 @@ export async function findOffsetsOrErrors(
 ): Promise<FoundOffsets> {
   const found = new Map<string, bigint | ClientError>();
   await Promise.all(Array.from(groupBy(partitions, (it) => it.leaderId), async ([node, led]) => {
-    const results = node >= 0 && await askLeader(caller, node, led, timestamp, isolationLevel)
+    const results = node >= 0 && await sendListOffsets(caller, node, led, timestamp, isolationLevel)
       .then(({ topics }) => indexPartitions(topics), toClientError);
     for (const partition of led) {
       const result = results ? getResult(results, partition) : describeOffline(partition);
@@ -106,7 +108,7 @@ export async function findOffsetsOrErrors(
 }
 
 /** Sends ListOffsets to the leader of these partitions. */
-async function askLeader(
+async function sendListOffsets(
   caller: Caller,
   node: number,
   partitions: readonly TopicPartition[],

@@ -170,7 +170,7 @@ export class ClusterClientImpl extends BaseClient {
    * Starts to connect to any broker, and resolves once an advertised address is known to work. The
    * response of a bootstrap server at another address does not show that.
    */
-  async reachBroker(timeoutMs: number): Promise<void> {
+  async waitForReachableBroker(timeoutMs: number): Promise<void> {
     if (this.machine.hasKeptBootstrap) return this.connectAhead("any");
     await this.ready("any", { timeoutMs }).catch((error: ClientError) => {
       throw new ClientError(error.problem, { ...error, action: "reach a broker" });

@@ -98,21 +98,21 @@ export async function connectProducer(options: ProducerOptions): Promise<Produce
   checkProducerCaps(settings);
   const compression = selectCompression(settings);
   const { transactionalId, enableIdempotence, requestTimeoutMs, maxBlockMs } = settings;
-  let firstAttempt: Promise<InitProducerIdResponse> | undefined;
+  let earlyInitCall: Promise<InitProducerIdResponse> | undefined;
   const prepare = (client: ClusterClientImpl) => {
     if (transactionalId !== undefined) {
       client.connectAhead({ coordinator: "transaction", key: transactionalId });
     } else if (enableIdempotence) {
       const timeoutMs = Math.min(requestTimeoutMs, maxBlockMs);
-      firstAttempt = client.callOnce(InitProducerId, PRODUCER_ID_REQUEST, "any", timeoutMs)
+      earlyInitCall = client.callOnce(InitProducerId, PRODUCER_ID_REQUEST, "any", timeoutMs)
         .catch((error) => Promise.reject(toClientError(error)));
       // Nothing awaits it if the client cannot connect.
-      firstAttempt.catch(() => {});
+      earlyInitCall.catch(() => {});
     }
   };
   return await Context.open("producer", settings, async (context: ProducerContext) => {
     context.cluster.connectSpeculatively(context.cluster.view.nodes.map(({ nodeId }) => nodeId));
-    const producer = new ProducerImpl(context, compression, firstAttempt);
+    const producer = new ProducerImpl(context, compression, earlyInitCall);
     await context.retryConnect(() => producer.start());
     return producer;
   }, prepare);
@@ -140,12 +140,12 @@ class ProducerImpl {
   /** Why the producer accepts no more records. */
   #failure: ClientError | undefined;
   /** The InitProducerId call that went with the first Metadata request, until its result is used. */
-  #firstAttempt: Promise<InitProducerIdResponse> | undefined;
+  #earlyInitCall: Promise<InitProducerIdResponse> | undefined;
 
   constructor(
     context: ProducerContext,
     compression: Compression | undefined,
-    firstAttempt: Promise<InitProducerIdResponse> | undefined,
+    earlyInitCall: Promise<InitProducerIdResponse> | undefined,
   ) {
     const { acks, enableIdempotence, transactionalId } = context.settings;
     const config = followDynamicConfig(context, {
@@ -153,7 +153,7 @@ class ProducerImpl {
       config: { acks: acks === "all" ? -1 : acks, acksLocked: enableIdempotence },
     });
     this.#context = context;
-    this.#firstAttempt = firstAttempt;
+    this.#earlyInitCall = earlyInitCall;
     this.#epochs = new ProducerEpochs(
       transactionalId !== undefined ? "transactional" : enableIdempotence ? "idempotent" : "plain",
     );
@@ -327,13 +327,13 @@ class ProducerImpl {
     const context = this.#context;
     const work = { action: "get a producer ID", route: "any" } as const;
     const id = await context.retry(work, async (timeoutMs) => {
-      if (this.#firstAttempt) await context.client.reachBroker(timeoutMs);
+      if (this.#earlyInitCall) await context.client.waitForReachableBroker(timeoutMs);
       const call = () => context.call(InitProducerId, PRODUCER_ID_REQUEST, "any", timeoutMs);
-      // The first attempt may have used up its time while the client was connecting.
-      const attempt = this.#firstAttempt?.catch((error) =>
+      // The early call may have used up its time while the client was connecting.
+      const attempt = this.#earlyInitCall?.catch((error) =>
         error.sent === "no" ? call() : Promise.reject(error)
       ) ?? call();
-      this.#firstAttempt = undefined;
+      this.#earlyInitCall = undefined;
       return readProducerId(throwOnError(await attempt));
     }, deadlineMs);
     this.#epochs.adopt(id);

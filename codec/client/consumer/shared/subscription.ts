@@ -120,7 +120,7 @@ export class Subscription {
     const { client, clock, cluster, settings } = this.#context;
     const startMs = clock.nowMs();
     // If the leaders came first, metadata would always have to share a connection with long polls.
-    const connecting = client.reachBroker(settings.defaultApiTimeoutMs);
+    const connecting = client.waitForReachableBroker(settings.defaultApiTimeoutMs);
     const leaders = cluster.listLeaders(this.listPartitions());
     if (settings.groupId === undefined) cluster.connectAhead(leaders);
     else cluster.connectSpeculatively(leaders);
