@@ -265,7 +265,11 @@ export function findTopics(event: CaptureEvent): Set<string> {
 /** Returns the topic IDs in an event. */
 export function findTopicIds(event: CaptureEvent): Set<string> {
   const ids = new Set<string>();
-  for (const body of getBodies(event)) visitTopics(body as Struct, (_, id) => id && ids.add(id));
+  for (const body of getBodies(event)) {
+    visitTopics(body as Struct, (_, id) => {
+      if (id) ids.add(id);
+    });
+  }
   return ids;
 }
 

@@ -173,7 +173,8 @@ export class BrokerLink {
     if (event.type === "available" && this.#setup) this.#driver.handle({ type: "connect" });
     if (event.type !== "disconnected") return;
     const { reason, phase, detail: { message: problem, ...details } } = event;
-    const failure = this.#lastFailure = { reason, phase, problem, ...details };
+    const failure = { reason, phase, problem, ...details };
+    this.#lastFailure = failure;
     const isRepeated = reason === "DNS_FAILED" && !this.#markTried(problem);
     // A renewal belongs to its socket, so no other address can help it.
     const isFinal = phase === "ready" || !["address", "socket"].includes(FAILURE_KINDS[reason]);
@@ -207,12 +208,16 @@ export class BrokerLink {
 
   /** Keeps the socket, and returns its stand-in. */
   #takeOver(socket: Duplex): Duplex {
-    const reader = this.#reader = socket.readable.getReader();
-    const writer = this.#writer = socket.writable.getWriter();
+    const reader = socket.readable.getReader();
+    this.#reader = reader;
+    const writer = socket.writable.getWriter();
+    this.#writer = writer;
     return pushDuplex((login) => {
       if (this.hasLogin) this.#reader = this.#divertLogins(reader, login).getReader();
       return {
-        write: (bytes, done) => this.hasLogin && writer.write(bytes).then(done, done),
+        write: (bytes, done) => {
+          if (this.hasLogin) writer.write(bytes).then(done, done);
+        },
         end: (done) => done(),
         destroy() {
           Promise.allSettled([writer.abort(), reader.cancel()]);

@@ -153,7 +153,8 @@ class Proxy {
         try {
           const isOpen = await link.open().then(() => true, (error) => this.#report(error));
           if (!isOpen || this.#isClosed) continue;
-          this.#relays.add(relay = this.#createRelay(client, link, target, connection));
+          relay = this.#createRelay(client, link, target, connection);
+          this.#relays.add(relay);
           disconnected.then(() => relay!.linger());
           return await relay.run();
         } finally {

@@ -101,7 +101,9 @@ export class VirtualClock implements Clock {
    */
   async run<T>(promise: Promise<T>, withinMs: number = ONE_HOUR_MS): Promise<T> {
     let isSettled = false;
-    const markSettled = () => void (isSettled = true);
+    const markSettled = () => {
+      isSettled = true;
+    };
     promise.then(markSettled, markSettled);
     const untilMs = this.#nowMs + withinMs;
     await this.#settle();

@@ -207,7 +207,8 @@ function updateApiKeys(text: string, release: readonly Schema[], report: Report)
     const name = kebabCase(apiName(message.name)).replaceAll("-", "_").toUpperCase();
     let row = codes.apiKeys.find((row) => row.id === id);
     if (row === undefined) {
-      codes.apiKeys.push(row = { id });
+      row = { id };
+      codes.apiKeys.push(row);
       report.add("manualSteps", `Set clusterAction and throttlesFrom of ${name} in ${CODES}.`);
     }
     const isRemoved = isEmpty(message.validVersions);

@@ -121,7 +121,8 @@ export class Diagnosis {
       time: oneOf("relative", "utc", "local"),
       input: anArrayOf(aString),
     });
-    const traffic = this.#traffic = Traffic.of(source);
+    const traffic = Traffic.of(source);
+    this.#traffic = traffic;
     const context: Context = {
       clients: new Table(traffic.budget, 10_000),
       input: options.input ?? ["FILE"],

@@ -182,7 +182,10 @@ export class Group {
     if (member.state === "unknown") member.state = "active";
     if (!this.#budget.admit(generation.members, member)) return;
     const earlier = generation.members.get(member);
-    if (assignment === undefined) return void generation.members.set(member, earlier);
+    if (assignment === undefined) {
+      generation.members.set(member, earlier);
+      return;
+    }
     const merged = earlier ?? new Map<string, Set<number>>();
     for (const [topic, partitions] of assignment) {
       const known = merged.get(topic);

@@ -120,7 +120,8 @@ export class Summary {
   }
 
   #addEvent(event: CaptureEvent, connection: Connection | undefined): void {
-    const matches = this.#matches = this.#matchesFilter?.(event) ?? true;
+    const matches = this.#matchesFilter?.(event) ?? true;
+    this.#matches = matches;
     if (event.kind === "batch" && matches) this.#addLogBatch(event);
     if (event.kind === "record" && event.batch === this.#legacyBatch) this.#records++;
     if (event.kind === "batch" || event.kind === "record") return;

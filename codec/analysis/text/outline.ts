@@ -269,7 +269,10 @@ function getFields(
     return classifyFields(struct, shape, version);
   }
   let byVersion = fieldsByShape.get(shape);
-  if (byVersion === undefined) fieldsByShape.set(shape, byVersion = []);
+  if (byVersion === undefined) {
+    byVersion = [];
+    fieldsByShape.set(shape, byVersion);
+  }
   return byVersion[version] ??= classifyFields(struct, shape, version);
 }
 

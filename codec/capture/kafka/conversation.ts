@@ -344,7 +344,10 @@ export class Conversation {
       [this.#requestedVersions, history.find(this.#peerKeys())],
       registry,
     );
-    if (!inferred) return void this.#fillSlot(slot, decoder.describeOrphan(frame));
+    if (!inferred) {
+      this.#fillSlot(slot, decoder.describeOrphan(frame));
+      return;
+    }
     const [apiKey, apiVersion] = inferred;
     const { event } = decoder.decodeResponse(frame, { apiKey, apiVersion }, undefined, "inferred");
     this.#fillSlot(slot, event);

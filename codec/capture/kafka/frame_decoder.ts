@@ -310,7 +310,8 @@ export class FrameDecoder {
   #findCodec(apiKey: number, direction: Direction): MessageCodec | undefined {
     let codecs = this.#codecCache.get(apiKey);
     if (codecs === undefined && !this.#codecCache.has(apiKey)) {
-      this.#codecCache.set(apiKey, codecs = this.#registry.api(apiKey));
+      codecs = this.#registry.api(apiKey);
+      this.#codecCache.set(apiKey, codecs);
     }
     return codecs?.[direction];
   }

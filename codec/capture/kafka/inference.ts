@@ -22,7 +22,8 @@ export class RequestHistory {
     let versions = this.#byPeer.get(peer);
     if (!versions) {
       if (this.#byPeer.size >= MAX_PEERS) return;
-      this.#byPeer.set(peer, versions = new Set());
+      versions = new Set();
+      this.#byPeer.set(peer, versions);
     }
     if (versions.size < MAX_VERSIONS_PER_PEER) versions.add(versionKey);
   }

@@ -8,7 +8,10 @@ const customApis = /* @__PURE__ */ new WeakMap<Registry, ReadonlyMap<number, Api
 /** Like `findApi`, but includes the APIs and the newer versions that only the registry has. */
 export function findKnownApi(apiKey: number, registry: Registry): ApiInfo | undefined {
   let apis = customApis.get(registry);
-  if (apis === undefined) customApis.set(registry, apis = listCustomApis(registry));
+  if (apis === undefined) {
+    apis = listCustomApis(registry);
+    customApis.set(registry, apis);
+  }
   return apis.get(apiKey) ?? findApi(apiKey);
 }
 

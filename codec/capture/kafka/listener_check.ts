@@ -54,8 +54,12 @@ export class ListenerCheck {
 
   /** Adds the server's next chunk. Returns a warning if it shows TLS, HTTP or SSH. */
   push({ bytes }: Chunk, client: ClientState): Warning | undefined {
-    if (!bytes) return void (this.#state = "passed");
-    const prefix = this.#prefix = concatBytes([this.#prefix, bytes.subarray(0, PREFIX_BYTES)]);
+    if (!bytes) {
+      this.#state = "passed";
+      return undefined;
+    }
+    const prefix = concatBytes([this.#prefix, bytes.subarray(0, PREFIX_BYTES)]);
+    this.#prefix = prefix;
     const alert = readLeadingAlert(prefix);
     if (!alert) {
       const protocol = this.#identify(prefix, client);

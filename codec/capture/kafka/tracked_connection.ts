@@ -128,7 +128,10 @@ export class TrackedConnection {
   /** Ends a connection that was never established. */
   fail(attempt: FailedAttempt, t: CaptureTime | undefined): void {
     const { outcome, waitedMs } = attempt;
-    if (outcome === "undecided") return void this.#context.skipped.undecidedAttempts++;
+    if (outcome === "undecided") {
+      this.#context.skipped.undecidedAttempts++;
+      return;
+    }
     const event = this.#createEvent(outcome, t);
     const detail = describeAttempt(attempt);
     if (outcome === "unanswered") event.waitedMs = waitedMs;
@@ -146,7 +149,10 @@ export class TrackedConnection {
       return receiver.push(side === this.#clientSide ? "request" : "response", chunk, seq);
     }
     const { events, budget } = this.#context;
-    if (!this.#barrier) events.barriers.add(this.#barrier = { seq, t: chunk.t });
+    if (!this.#barrier) {
+      this.#barrier = { seq, t: chunk.t };
+      events.barriers.add(this.#barrier);
+    }
     receiver.push(side, chunk, seq);
     budget.addUndetected(chunk.length, 1);
     this.#detect(false);
@@ -203,7 +209,7 @@ export class TrackedConnection {
     const sides = { client, server: client === 0 ? 1 : 0 } as const;
     this.#receiver = "none";
     this.#clientSide = this.#opener = client;
-    return this.#tls = new TlsSession(keys, budget, {
+    this.#tls = new TlsSession(keys, budget, {
       onOutcome: (tls, currentSeq) => {
         const { seq, t } = this.#barrier ?? { seq: currentSeq, t: timeline.now };
         events.barriers.delete(this.#barrier!);
@@ -227,6 +233,7 @@ export class TrackedConnection {
         this.#pushPlaintext(sides[sender], stored, seq);
       },
     });
+    return this.#tls;
   }
 
   #startConversation(
@@ -249,7 +256,8 @@ export class TrackedConnection {
     }
     const midstream = this.#start.midstream && !this.#tls;
     const start = { endpoints, midstream, proxyHeaderBytes: length };
-    return this.#receiver = new Conversation(this.#context, this.#number, start);
+    this.#receiver = new Conversation(this.#context, this.#number, start);
+    return this.#receiver;
   }
 
   #createDetector(): ProtocolDetector {

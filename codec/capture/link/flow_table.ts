@@ -21,7 +21,8 @@ export class FlowTable {
     let flow = this.#flows.get(key);
     if (flow) return flow;
     if (this.#flows.size === MAX_FLOWS) this.#flows.clear();
-    this.#flows.set(key, flow = createFlow(cursor));
+    flow = createFlow(cursor);
+    this.#flows.set(key, flow);
     return flow;
   }
 }

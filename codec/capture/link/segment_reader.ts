@@ -57,7 +57,10 @@ export class SegmentReader {
   /** Finds the TCP segment in an IP packet, entering any tunnels. */
   #readIp(packet: Packet): Segment | Unreachable | Fault | undefined {
     const cursor = this.#cursor;
-    if (!cursor.isIp) return void this.#skipped.nonIpPackets++;
+    if (!cursor.isIp) {
+      this.#skipped.nonIpPackets++;
+      return undefined;
+    }
     for (let layers = 0; cursor.isIp; layers++) {
       if (layers === MAX_IP_LAYERS) return TOO_DEEP;
       let fault = enterIp(cursor);
@@ -68,7 +71,8 @@ export class SegmentReader {
       fault = enterTunnel(cursor);
       if (fault !== undefined) return fault;
     }
-    return void this.#skipped.nonTcpPackets++;
+    this.#skipped.nonTcpPackets++;
+    return undefined;
   }
 
   /** TCP avoids fragmentation. If a path does fragment it, the stream gets a gap. */
@@ -77,12 +81,17 @@ export class SegmentReader {
     const mayHaveTcp = protocol === UDP
       ? findUdpTunnel(this.#cursor)
       : protocol === TCP || mayCarryTunnel(protocol);
-    return mayHaveTcp ? FRAGMENT : void this.#skipped.nonTcpPackets++;
+    if (mayHaveTcp) return FRAGMENT;
+    this.#skipped.nonTcpPackets++;
+    return undefined;
   }
 
   #readIcmp(): Unreachable | undefined {
     const cause = enterUnreachable(this.#cursor);
-    if (cause === undefined) return void this.#skipped.nonTcpPackets++;
+    if (cause === undefined) {
+      this.#skipped.nonTcpPackets++;
+      return undefined;
+    }
     const { data, at } = this.#cursor;
     const flow = this.#flows.find(this.#cursor);
     return { kind: "unreachable", flow, seq: readUint32(data, at + 4), cause };

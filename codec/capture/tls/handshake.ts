@@ -57,11 +57,15 @@ export class HandshakeReader {
     if (this.#buffered < this.#needed) return;
 
     let bytes = concatBytes(this.#parts);
-    while (bytes.length >= (this.#needed = MESSAGE_HEADER_BYTES)) {
+    this.#needed = MESSAGE_HEADER_BYTES;
+    while (bytes.length >= MESSAGE_HEADER_BYTES) {
       const type = bytes[0]!;
       const end = MESSAGE_HEADER_BYTES + (readInt32(bytes, 0) & 0xffffff);
       const isWanted = type <= HandshakeType.NEW_SESSION_TICKET && end <= MAX_MESSAGE_BYTES;
-      if (isWanted && bytes.length < (this.#needed = end)) break;
+      if (isWanted && bytes.length < end) {
+        this.#needed = end;
+        break;
+      }
       yield { type, body: isWanted ? bytes.subarray(MESSAGE_HEADER_BYTES, end) : EMPTY };
       this.#bytesToSkip = Math.max(0, end - bytes.length);
       bytes = bytes.subarray(end);
@@ -79,7 +83,10 @@ interface RawMessage {
 /** Reads a hello, which may be truncated. Returns `undefined` if it ends before its extensions. */
 export function readHello({ type, body }: RawMessage): Hello | undefined {
   let position = 0;
-  const read = (length: number) => body.subarray(position, position += length);
+  const read = (length: number) => {
+    position += length;
+    return body.subarray(position - length, position);
+  };
   const readUint8 = () => body[position++] ?? 0;
   const readUint16 = () => readUint8() << 8 | readUint8();
 

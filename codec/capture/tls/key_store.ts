@@ -40,7 +40,10 @@ export class KeyStore {
     this.#crypto = tlsCrypto;
     this.#maxSessions = maxSessions;
     if (keyLog === undefined || keyLog instanceof KeyLog) this.#supplied = keyLog;
-    else (this.#supplied = new KeyLog()).push(keyLog);
+    else {
+      this.#supplied = new KeyLog();
+      this.#supplied.push(keyLog);
+    }
   }
 
   /** The caller's cryptography, or else the runtime's, which is loaded only if a key is used. */

@@ -207,7 +207,10 @@ export class TlsSession implements Buffering {
   }
 
   #decrypt({ decryptor }: Stream, slice: StreamSlice): ReturnType<Decryptor["decrypt"]> {
-    if (slice.missing > 0 || this.#isCipherUnavailable) return void decryptor?.skipRecord();
+    if (slice.missing > 0 || this.#isCipherUnavailable) {
+      decryptor?.skipRecord();
+      return undefined;
+    }
     try {
       return decryptor?.decrypt(slice.bytes);
     } catch {

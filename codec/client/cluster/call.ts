@@ -55,7 +55,8 @@ export class Call<Kind extends Command = Command> {
   connection: NodeConnection | undefined;
 
   constructor(command: Kind, startMs: number, timeoutMs: number, generation: number) {
-    const { route } = this.command = command;
+    this.command = command;
+    const { route } = command;
     this.startMs = startMs;
     this.deadlineMs = startMs + timeoutMs;
     this.startGeneration = generation;

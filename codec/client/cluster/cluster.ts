@@ -127,14 +127,21 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   constructor(options: AnyClusterOptions, onlyNode?: NodeOptions) {
     const queue = this.#queue;
     const health = this.#health;
-    const settings = this.#settings = resolveClusterOptions(options, onlyNode);
-    const engine = this.#engine = new ClusterEngine(settings);
-    const cache = this.#cache = new MetadataCache(engine);
-    const schedule = this.#schedule = new RefreshSchedule(engine);
-    const pool = this.#pool = new ConnectionPool(engine, cache, health);
-    const redirects = this.#redirects = new RedirectMonitor(engine, cache, pool);
+    const settings = resolveClusterOptions(options, onlyNode);
+    this.#settings = settings;
+    const engine = new ClusterEngine(settings);
+    this.#engine = engine;
+    const cache = new MetadataCache(engine);
+    this.#cache = cache;
+    const schedule = new RefreshSchedule(engine);
+    this.#schedule = schedule;
+    const pool = new ConnectionPool(engine, cache, health);
+    this.#pool = pool;
+    const redirects = new RedirectMonitor(engine, cache, pool);
+    this.#redirects = redirects;
     const selector = new NodeSelector(engine, pool, health);
-    const drops = this.#drops = new DropMonitor(engine);
+    const drops = new DropMonitor(engine);
+    this.#drops = drops;
     const parts = { settings, engine, queue, cache, schedule, pool, health, selector, drops };
     this.#dispatcher = new Dispatcher(parts);
     this.#updater = new MetadataUpdater(parts, redirects, this.#dispatcher);

@@ -91,7 +91,8 @@ export class ConnectionPool {
   tickNext(): void {
     for (const connection of this.#connections.values()) {
       if (connection.deadlineMs === this.#deadlineMs) {
-        return void connection.handle({ type: "tick" });
+        connection.handle({ type: "tick" });
+        return;
       }
     }
   }

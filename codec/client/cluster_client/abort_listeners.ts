@@ -9,7 +9,10 @@ export class AbortListeners {
 
   add(signal: AbortSignal, id: number): void {
     const entry = this.#entries.get(signal);
-    if (entry) return void entry.ids.add(id);
+    if (entry) {
+      entry.ids.add(id);
+      return;
+    }
     const ids = new Set([id]);
     const listener = () => this.#onAbort([...ids], signal);
     signal.addEventListener("abort", listener);

@@ -68,7 +68,8 @@ export class Assignment implements Iterable<AssignedPartition> {
     let isFirst = true;
     return () => {
       for (const partition of isFirst ? this : this.#changed) if (predicate(partition)) return true;
-      return isFirst = false;
+      isFirst = false;
+      return false;
     };
   }
 

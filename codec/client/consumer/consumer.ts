@@ -174,20 +174,23 @@ class ConsumerImpl {
       for (const partition of partitions) this.#group?.inputs.register(partition);
       assignment.markChanged(partitions);
     };
-    const assignment: Assignment = this.#assignment = new Assignment(budget, {
+    const assignment: Assignment = new Assignment(budget, {
       onChange: () => fetcher.wake(),
       onRemove: (partition, reason) => {
         positions.handleRemoval(partition);
         if (this.#shutdown.hasBegun) this.#checkCommitted(partition, reason);
       },
     });
-    const delivery: Delivery = this.#delivery = new Delivery(context, assignment, {
+    this.#assignment = assignment;
+    const delivery: Delivery = new Delivery(context, assignment, {
       onBufferChange: () => fetcher.handleBufferChange(),
       onIdleLoop: () => fetcher.handleIdleLoop(),
       closeIfComplete: () => until !== undefined && this.#closeIfComplete(),
     });
-    const fetcher = this.#fetcher = new Fetcher(context, assignment, positions, delivery);
-    const rebalancer = this.#rebalancer = new Rebalancer(context, assignment, delivery, {
+    this.#delivery = delivery;
+    const fetcher = new Fetcher(context, assignment, positions, delivery);
+    this.#fetcher = fetcher;
+    const rebalancer = new Rebalancer(context, assignment, delivery, {
       consumer: this as unknown as Consumer,
       onAdded: (partitions) => {
         if (!this.#group) { for (const partition of partitions) positions.start(partition); }
@@ -198,6 +201,7 @@ class ConsumerImpl {
       onSettled: () => this.#group?.membership.handleSettled(),
       commit: async () => await this.#group?.committer.flush(),
     });
+    this.#rebalancer = rebalancer;
     this.#context = context;
     this.#shutdown = new Shutdown(context, delivery, {
       finish: (waitUntil, deadlineMs) => this.#shutDown(waitUntil, deadlineMs),

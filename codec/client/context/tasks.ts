@@ -26,7 +26,9 @@ export class Tasks {
 
   /** Runs a task in the background, and passes its error to `fail`. */
   spawn(task: () => Promise<unknown>): void {
-    task().catch((error) => this.#isClosed || this.fail(error));
+    task().catch((error) => {
+      if (!this.#isClosed) this.fail(error);
+    });
   }
 
   /** Reports that the client cannot continue. */

@@ -65,7 +65,9 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
   };
   const size = (chunk: Uint8Array) => chunk.length;
   const readable = new ReadableStream<Uint8Array>({
-    start: (controller) => void (source = controller),
+    start(controller) {
+      source = controller;
+    },
     pull() {
       // A read is pending, so all earlier chunks have been delivered and none can be overtaken.
       onChunk = directReads.get(readable);
@@ -76,7 +78,9 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
     cancel: () => stopReading(() => socket.resume?.()),
   }, { highWaterMark: 0, size });
   const writable = new WritableStream<Uint8Array>({
-    start: (controller) => void (sink = controller),
+    start(controller) {
+      sink = controller;
+    },
     write: (bytes) => toPromise((done) => socket.write(bytes, done)),
     close: () => toPromise((done) => socket.end(done)),
     abort: () => void socket.destroy(),

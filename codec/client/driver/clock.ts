@@ -44,10 +44,14 @@ export function createClientClock(): Clock {
     return globals.performance.now() + offsetMs;
   };
   const schedule: Clock["schedule"] = (delayMs, callback) => {
-    const fire = () => void (timers.delete(timer) && callback());
+    const fire = () => {
+      if (timers.delete(timer)) callback();
+    };
     const timer = { atMs: nowMs() + delayMs, fire, cancel: systemClock.schedule(delayMs, fire) };
     timers.add(timer);
-    return () => void (timers.delete(timer) && timer.cancel());
+    return () => {
+      if (timers.delete(timer)) timer.cancel();
+    };
   };
   return { nowMs, schedule };
 }

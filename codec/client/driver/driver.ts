@@ -129,15 +129,20 @@ export class Driver<Input, Event extends MachineEvent> {
   #perform(action: Action): void {
     switch (action.type) {
       case "redirect":
-        return void this.#redirect(action);
+        void this.#redirect(action);
+        return;
       case "evaluateChallenge":
-        return void this.#evaluateChallenge(action);
+        void this.#evaluateChallenge(action);
+        return;
       case "resolve":
-        return void this.#getTransport(action).resolve(action);
+        void this.#getTransport(action).resolve(action);
+        return;
       case "open":
-        return void this.#getTransport(action).open(action);
+        void this.#getTransport(action).open(action);
+        return;
       case "secure":
-        return void this.#getTransport(action).secure(action);
+        void this.#getTransport(action).secure(action);
+        return;
       case "write":
         return this.#getTransport(action).write(action);
       case "close":

@@ -119,7 +119,8 @@ export class Transport {
 
   #startWriting(): DirectWrite {
     const { writable } = this.#duplex!;
-    const writer = this.#writer = writable.getWriter();
+    const writer = writable.getWriter();
+    this.#writer = writer;
     const onError = (error: unknown) => this.#reportClosed(error);
     writer.closed.catch(onError);
     return findDirectWrite(writable) ??
@@ -172,7 +173,8 @@ export class Transport {
     if (this.#hasEnded) return;
     try {
       const { readable } = this.#duplex!;
-      const reader = this.#reader = readable.getReader();
+      const reader = readable.getReader();
+      this.#reader = reader;
       readDirectly(readable, (bytes) => this.#receive(bytes));
       for (let next; !(next = await reader.read()).done;) {
         if (!isBytes(next.value)) return this.#report({ type: "peerClosed", code: "NOT_BYTES" });

@@ -236,8 +236,14 @@ export class Accumulator implements QueueOwner {
     // The caller does not get the promise of `tracePromise`, which could settle after `flush`.
     const run = () =>
       new Promise<RecordMetadata>((resolveTrace, rejectTrace) => {
-        const resolveBoth = (result: RecordMetadata) => (resolveTrace(result), resolve(result));
-        const rejectBoth = (error: unknown) => (rejectTrace(error), reject(error));
+        const resolveBoth = (result: RecordMetadata) => {
+          resolveTrace(result);
+          resolve(result);
+        };
+        const rejectBoth = (error: unknown) => {
+          rejectTrace(error);
+          reject(error);
+        };
         this.#add(input, checkOpen, resolveBoth, rejectBoth, isAdmitted, trace.headers);
       });
     channel.tracePromise(run, trace).catch(() => {});

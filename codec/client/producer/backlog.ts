@@ -75,7 +75,8 @@ export class Backlog {
   /** @param durationMs How long the request took, including the throttle time that it has caused. */
   handleAcknowledged(queue: PartitionQueue, batch: ProducerBatch, durationMs: number): void {
     const { clock, settings: { lingerMs = 0 } } = this.#accumulator.context;
-    const nowMs = this.#acknowledgedMs = clock.nowMs();
+    const nowMs = clock.nowMs();
+    this.#acknowledgedMs = nowMs;
     const { acknowledged, bonus } = this.#getAllowance(queue);
     const isQuick = durationMs < this.#quickMs;
     // A broker acknowledges a batch of any size before it throttles the producer for it.

@@ -99,7 +99,9 @@ class CallerQueue {
       return onTurn();
     });
     // This takes one step more than a caller that awaits `turn`, which therefore sends first.
-    this.#drained = turn.catch(() => {}).then(() => void this.#length--);
+    this.#drained = turn.catch(() => {}).then(() => {
+      this.#length--;
+    });
     return turn;
   }
 }

@@ -107,7 +107,9 @@ export class BulkSend {
         // The records of an array enter the buffer in one step, so that they share batches.
         let step = this.#iterator.next() as IteratorResult<ProducerRecord>;
         if (isAsync) {
-          step = await (this.#reading = Promise.resolve(step));
+          const reading = Promise.resolve(step);
+          this.#reading = reading;
+          step = await reading;
           if (this.#failure) return;
           this.#reading = undefined;
         }
@@ -176,7 +178,10 @@ export class BulkSend {
 
   #addWritten({ topic, partition, offset }: RecordMetadata): void {
     let ranges = this.#written.get(topic);
-    if (!ranges) this.#written.set(topic, ranges = new Map());
+    if (!ranges) {
+      ranges = new Map();
+      this.#written.set(topic, ranges);
+    }
     const range = ranges.get(partition);
     if (range) {
       range.count++;

@@ -249,11 +249,17 @@ export class PartitionQueue {
     batch.state = "queued";
     batch.mayBeWritten ||= error.sent === "maybe";
     // The error of a later batch may only be a consequence. It gets its turn as the oldest.
-    if (batch !== this.#batches[0]) return void batch.attempts--;
+    if (batch !== this.#batches[0]) {
+      batch.attempts--;
+      return;
+    }
     if (isTooLarge(error)) this.#sizeLimit.handleTooLarge(batch.size, batch.receipts.length);
     const invalidCount = batch.invalidIndexes?.size ?? 0;
     if (isSequenceError(error)) {
-      if (!this.#isAlone) return void batch.attempts--;
+      if (!this.#isAlone) {
+        batch.attempts--;
+        return;
+      }
       if (!this.#tryNewEpoch(error)) return this.failOldest(error);
     } else if (isContentError(error) && batch.receipts.length > Math.max(invalidCount, 1)) {
       return this.#splitRejected(error);

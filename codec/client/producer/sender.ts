@@ -255,7 +255,8 @@ export class Sender {
     const isOversized = size > link.getMaxBytes(this.#brokers.size);
     const timeoutMs = isOversized ? link.extendedTimeoutMs : settings.requestTimeoutMs;
     // The response comes after those of the earlier requests, so it measures their bytes too.
-    const measuredBytes = broker.bytesInFlight += size;
+    broker.bytesInFlight += size;
+    const measuredBytes = broker.bytesInFlight;
     const sentMs = clock.nowMs();
     let response, error;
     try {
@@ -289,7 +290,10 @@ export class Sender {
       return nodeId < 0 ? undefined : versions;
     } catch (thrown) {
       const error = toClientError(thrown);
-      if (!isTransient(error)) return void this.#failQueues(nodeId, error);
+      if (!isTransient(error)) {
+        this.#failQueues(nodeId, error);
+        return undefined;
+      }
       context.emit({ type: "retrying", level: "debug", error });
       await context.tasks.sleep(context.getBackoffMs(0));
       return undefined;
@@ -415,7 +419,8 @@ export class Sender {
     for (const { topicId, queue: { topic: name, partition: index }, batch } of entries) {
       let partitionData = byTopic.get(name);
       if (!partitionData) {
-        byTopic.set(name, partitionData = []);
+        partitionData = [];
+        byTopic.set(name, partitionData);
         // Without a response, a stale ID would go unnoticed.
         topicData.push({ name, topicId: acks === 0 ? ZERO_UUID : topicId, partitionData });
       }

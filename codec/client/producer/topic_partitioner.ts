@@ -90,7 +90,10 @@ export class TopicPartitioner {
       return first;
     }
     let rest = this.#random.draw() * candidates.reduce((sum, queue) => sum + weigh(queue), 0);
-    return candidates.find((queue) => (rest -= weigh(queue)) < 0)!;
+    return candidates.find((queue) => {
+      rest -= weigh(queue);
+      return rest < 0;
+    })!;
   }
 }
 

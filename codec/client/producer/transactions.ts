@@ -103,7 +103,8 @@ export class TransactionManager {
         throw new ClientError(problem, { reason: "CALL_TIMEOUT", action });
       }
       for (const input of inputs) input.checkCurrent();
-      const transaction = this.#current = new OpenTransaction(this.#parts);
+      const transaction = new OpenTransaction(this.#parts);
+      this.#current = transaction;
       let result: Result;
       try {
         result = await transaction.prepare(callback, inputs);

@@ -96,18 +96,24 @@ class ShareConsumerImpl {
   constructor(context: ShareContext, budget: MemoryBudget, subscription: Subscription) {
     this.#context = context;
     this.#budget = budget;
-    const queue = this.#queue = new Queue(context, budget);
-    const membership: ShareMembership = this.#membership = new ShareMembership(
+    const queue = new Queue(context, budget);
+    this.#queue = queue;
+    const membership: ShareMembership = new ShareMembership(
       context,
       subscription,
       () => fetcher.update(),
     );
-    const shutdown: Shutdown = this.#shutdown = new Shutdown(context, queue, {
+    this.#membership = membership;
+    const shutdown: Shutdown = new Shutdown(context, queue, {
       finish: (waitUntil, deadlineMs) => this.#finish(waitUntil, deadlineMs),
       abandon: () => fetcher.abandon(),
     });
-    const onFailure = (error: unknown) => shutdown.hasBegun && shutdown.addFailure(error);
-    const fetcher = this.#fetcher = new ShareFetcher(context, queue, budget, membership, onFailure);
+    this.#shutdown = shutdown;
+    const onFailure = (error: unknown) => {
+      if (shutdown.hasBegun) shutdown.addFailure(error);
+    };
+    const fetcher = new ShareFetcher(context, queue, budget, membership, onFailure);
+    this.#fetcher = fetcher;
     context.cluster.observe(() => {
       const error = subscription.update();
       if (error) context.tasks.fail(error);

@@ -316,7 +316,8 @@ export class FrameReader {
     this.clearParts();
     this.queueHead = undefined;
     this.advance();
-    return this.error = error;
+    this.error = error;
+    return error;
   }
 }
 

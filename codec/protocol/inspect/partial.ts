@@ -40,5 +40,7 @@ function addField({ type, path, value }: Span, container: Container): Container 
     return undefined;
   }
   if (type !== "struct" && !type.endsWith("array")) return undefined;
-  return container[path.at(-1)!] = (type === "struct" ? {} : []) as Container;
+  const created = (type === "struct" ? {} : []) as Container;
+  container[path.at(-1)!] = created;
+  return created;
 }

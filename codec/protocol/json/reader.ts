@@ -118,13 +118,17 @@ export class JsonReader {
       case "array":
         return this.readArray(() => this.skipValue());
       case "string":
-        return void this.readString();
+        this.readString();
+        return;
       case "number":
-        return void this.readNumber();
+        this.readNumber();
+        return;
       case "boolean":
-        return void this.readBoolean();
+        this.readBoolean();
+        return;
       case "null":
-        return void this.readNull();
+        this.readNull();
+        return;
       default:
         throw this.unexpected("value");
     }

@@ -137,7 +137,8 @@ function readStream(stream: ReadableStream<Uint8Array>): AsyncIterable<Uint8Arra
         if (!isLocked) return DONE;
         let result = DONE;
         try {
-          return result = await reader.read() as Result;
+          result = await reader.read() as Result;
+          return result;
         } finally {
           if (result.done) unlock();
         }

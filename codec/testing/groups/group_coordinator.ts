@@ -82,7 +82,10 @@ export class GroupCoordinator {
     if (entry.group.state !== "Empty" || entry.group.type === "share") entry.lastActiveMs = nowMs;
     else if (
       nowMs - entry.lastActiveMs >= configs.getNumber("offsets.retention.minutes") * MINUTE_MS
-    ) return void this.delete(groupId);
+    ) {
+      this.delete(groupId);
+      return undefined;
+    }
     const migration = entry.group.type === "consumer" && entry.group.findDowngrade();
     if (migration && allowsMigration(configs, "downgrade")) {
       entry.group = ClassicGroup.fromMigration(migration, nowMs);

@@ -147,7 +147,10 @@ export class SharePartition {
     const maxCount = this.#configs.getNumber("share.partition.max.record.locks");
     let sizeBytes = 0;
     return log.listBatches(offset, endOffset, maxCount)
-      .filter(({ bytes }, i) => (sizeBytes += bytes.length) <= maxBytes || i === 0);
+      .filter(({ bytes }, i) => {
+        sizeBytes += bytes.length;
+        return sizeBytes <= maxBytes || i === 0;
+      });
   }
 
   /** Locks records for a member, from the batches that `read()` has just returned. */

@@ -12,7 +12,8 @@ export class WorkBudget {
    * @throws {RangeError} If the budget is used up, which closes the client's connection.
    */
   spend(steps: number): void {
-    if ((this.#remaining -= steps) >= 0) return;
+    this.#remaining -= steps;
+    if (this.#remaining >= 0) return;
     throw new RangeError(
       "The request is too large for the fake cluster. Use a simpler regular expression, or " +
         "fewer members, topics, partitions or prefixed ACLs.",

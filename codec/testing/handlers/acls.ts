@@ -100,7 +100,8 @@ export const ACL_HANDLERS: readonly ApiHandler[] = [
         return { ...error ?? TOO_MANY_FILTERS, matchingAcls: [] };
       }
       const found = count > MAX_DELETIONS ? [] : acls.filter((acl) => matches(acl, filter));
-      if ((count += found.length) > MAX_DELETIONS) {
+      count += found.length;
+      if (count > MAX_DELETIONS) {
         const message =
           `Cannot remove more than ${MAX_DELETIONS} acls in a single delete operation.`;
         return { ...invalidRequest(message), matchingAcls: [] };

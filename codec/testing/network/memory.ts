@@ -71,11 +71,15 @@ export function memoryDuplex(accept: (end: MemoryEnd) => MemoryPeer): Duplex {
   };
   const close = () => endOnce(() => peer.closed());
   const readable = new ReadableStream<Uint8Array>({
-    start: (controller) => void (source = controller),
+    start(controller) {
+      source = controller;
+    },
     cancel: close,
   });
   const writable = new WritableStream<Uint8Array>({
-    start: (controller) => void (sink = controller),
+    start(controller) {
+      sink = controller;
+    },
     write: (bytes) => hasEnded ? undefined : peer.receive(bytes),
     close,
     abort: close,

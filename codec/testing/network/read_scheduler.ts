@@ -27,7 +27,8 @@ export class ReadScheduler {
     for (const read of this.#queue) {
       if (this.#busyMs >= SLICE_MS) {
         this.#busyMs = 0;
-        return void this.#clock.schedule(0, () => this.#drain());
+        this.#clock.schedule(0, () => this.#drain());
+        return;
       }
       this.#queue.delete(read);
       const startMs = this.#clock.nowMs();

@@ -73,7 +73,10 @@ export class SaslAuthenticator implements SaslState {
 
   evaluate(token: Uint8Array): SaslResult | "pending" | undefined {
     const result = this.#round ?? this.#startRound(token);
-    if (result === "pending") return this.#round = result;
+    if (result === "pending") {
+      this.#round = result;
+      return result;
+    }
     this.#round = undefined;
     if (result?.principal === undefined) return result;
     this.#server = undefined;

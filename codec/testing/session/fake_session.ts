@@ -129,7 +129,10 @@ export class BrokerSession implements FakeSession {
     const { changes, configs } = host.broker.cluster;
     this.#configs = configs.broker(host.broker.node.nodeId);
     this.#sasl = new SaslAuthenticator(host.sasl, this.#configs, () => changes.notify());
-    const logClose = (reason: string) => host.logClose(this.#closeReason = reason);
+    const logClose = (reason: string) => {
+      this.#closeReason = reason;
+      host.logClose(reason);
+    };
     this.#origin = { broker: host.broker, clientHost, sasl: this.#sasl, connection: {}, logClose };
     this.opening = host.faults.takeConnectFault() ?? "open";
     this.#isClosed = this.opening !== "open";

@@ -239,7 +239,8 @@ export class FakeTransactionCoordinator {
   }
 
   #bumpEpoch(transaction: Transaction): void {
-    const { producerId, producerEpoch } = transaction.previous = transaction.producer;
+    transaction.previous = transaction.producer;
+    const { producerId, producerEpoch } = transaction.producer;
     transaction.producer = producerEpoch + 1 < EXHAUSTED_EPOCH
       ? { producerId, producerEpoch: producerEpoch + 1 }
       : this.createProducer();

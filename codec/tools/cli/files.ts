@@ -51,7 +51,8 @@ export async function readText(io: CliIo, name: string, maxMiB: number): Promise
   const chunks: Uint8Array[] = [];
   let size = 0;
   for await (const chunk of readFile(io, name)) {
-    if ((size += chunk.length) > maxMiB * 2 ** 20) {
+    size += chunk.length;
+    if (size > maxMiB * 2 ** 20) {
       throw readError(describeFile(name), `it is larger than ${maxMiB} MiB`);
     }
     chunks.push(chunk);

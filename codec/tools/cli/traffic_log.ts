@@ -37,7 +37,8 @@ export class TrafficLog {
       records: chooseRecordDepth(args),
       keepRaw: args.has("write") ? "always" : "on-error",
     } as const;
-    const { statistics } = this.tracker = new KafkaTracker(registry, options);
+    this.tracker = new KafkaTracker(registry, options);
+    const { statistics } = this.tracker;
     const matchesFilter = parseFilter(args.get("filter") ?? "", { statistics });
     const formatter = new EventFormatter({
       ...output.textOptions,

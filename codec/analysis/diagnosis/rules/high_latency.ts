@@ -45,9 +45,13 @@ class Latency {
 
   #update(response: Response): void {
     this.current = findMedian(this.#periods.map(({ logSum, count }) => Math.exp(logSum / count)));
-    const usual = this.usual = Math.min(this.usual, this.current);
+    const usual = Math.min(this.usual, this.current);
+    this.usual = usual;
     const limit = Math.max(MIN_RATIO * Math.min(usual, MIN_RISE_SECONDS), MIN_RISE_SECONDS);
-    if (this.current < limit) return this.#run = undefined;
+    if (this.current < limit) {
+      this.#run = undefined;
+      return undefined;
+    }
     const run = this.#run ??= { evidence: new Evidence(), peak: 0 };
     run.evidence.add(response);
     run.peak = Math.max(run.peak, this.current);
@@ -72,7 +76,10 @@ export class HighLatency extends Rule {
     const isReplicated = request?.acks === -1 || event.apiKey === ApiKey.OffsetCommit;
     const isMeasured = request && getThrottleTimeMs(event) === 0 && hasReliableTime(response) &&
       (isReplicated || event.apiKey === ApiKey.Produce || IMMEDIATE_APIS.has(event.apiKey));
-    if (!isMeasured) return void this.#readyAt.set(connection, connection.readyAt);
+    if (!isMeasured) {
+      this.#readyAt.set(connection, connection.readyAt);
+      return;
+    }
     const writtenAt = isReplicated ? 0 : this.#writtenAt.get(connection) ?? 0;
     if (isReplicated) this.#writtenAt.set(connection, time);
     const isQueued = request.time < Math.max(this.#readyAt.get(connection) ?? 0, writtenAt);

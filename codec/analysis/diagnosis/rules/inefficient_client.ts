@@ -65,7 +65,8 @@ export class InefficientClient extends Rule {
       const usage = this.#usages.getOrAdd(key, () => new Usage());
       usage.peak = Math.max(usage.peak, ++usage.open);
       if (!isMidstream) usage.openings.add(request);
-      this.#byConnection.set(connection, entry = { usage });
+      entry = { usage };
+      this.#byConnection.set(connection, entry);
     }
     entry.usage.activity.add(request);
     if (entry.isReused || !request.isWork || request.time - openedAt < MIN_SECONDS) return;

@@ -28,7 +28,8 @@ export class Decoder {
     const { maxPollRecords, maxPartitionFetchBytes = DEFAULT_PARTITION_BYTES } = this.#settings;
     const maxBytes = Math.min(maxPartitionFetchBytes, memory.decodableBytes);
     const limits = { count: Math.max(count, maxPollRecords), maxBytes, endOffset };
-    await (this.#decoding = buffer!.decode(origin, limits, this.#options));
+    this.#decoding = buffer!.decode(origin, limits, this.#options);
+    await this.#decoding;
     this.#decoding = undefined;
   }
 }

@@ -241,7 +241,10 @@ export class Delivery extends RecordSource<Turn> {
     const mayStart = !this.mustYield(nowMs) && !partition.error &&
       this.#mayDeliver(partition, nowMs) && !unfinished.isBlocked;
     const entry = mayStart ? unfinished.start(nowMs, isCopied) : undefined;
-    if (!entry) return void entries.pop();
+    if (!entry) {
+      entries.pop();
+      return undefined;
+    }
     entries[0] = entry;
     this.#context.counters.recordsConsumed++;
     // If the oldest record has just finished, many more may be able to start.
@@ -422,7 +425,10 @@ export class Delivery extends RecordSource<Turn> {
       if (!entry) break;
       entries.push(entry);
     }
-    if (entries.length === 0) return void this.#releaseDecoded(partition);
+    if (entries.length === 0) {
+      this.#releaseDecoded(partition);
+      return;
+    }
     if (request.maxRecords > 1) {
       const batch = entries.map(({ record }) => record!);
       for (const entry of entries) entry.batch = batch;

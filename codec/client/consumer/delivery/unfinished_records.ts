@@ -372,7 +372,8 @@ export class UnfinishedRecords {
     else this.#oldest = entry;
     this.#count++;
     this.#partition.memory.addUnfinished(entry.size);
-    return this.#newest = entry;
+    this.#newest = entry;
+    return entry;
   }
 
   #unlink(entry: Entry): void {
@@ -409,7 +410,8 @@ export class UnfinishedRecords {
     }
     while (this.#oldest?.state === "finished") {
       const oldest = this.#oldest;
-      if (!(this.#oldest = oldest.next)) this.#newest = undefined;
+      this.#oldest = oldest.next;
+      if (!this.#oldest) this.#newest = undefined;
       if (!oldest.isCommittable) this.#passedOffset = oldest.offset;
       this.#unlink(oldest);
     }

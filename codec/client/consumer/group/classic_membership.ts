@@ -189,7 +189,8 @@ export class ClassicMembership extends Membership {
       const hadId = this.#memberId !== "";
       this.isJoining = true;
       try {
-        const joining = this.#lastJoin = this.#join();
+        const joining = this.#join();
+        this.#lastJoin = joining;
         this.#probeDuring(joining).catch(() => {});
         await joining;
         this.endWait();

@@ -210,9 +210,11 @@ export class Committer {
           try {
             await this.confirmTopics([...this.#selectOffsets().values()].flat());
             const route = await this.#membership.findRoute(timeoutMs);
-            await this.#send(attempted = this.#selectOffsets(), member, route, timeoutMs);
+            attempted = this.#selectOffsets();
+            await this.#send(attempted, member, route, timeoutMs);
           } catch (error) {
-            throw this.#lastError = toClientError(error);
+            this.#lastError = toClientError(error);
+            throw this.#lastError;
           }
         }, oldest.deadlineMs);
       } catch (error) {

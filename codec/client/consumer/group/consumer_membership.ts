@@ -98,10 +98,11 @@ export class ConsumerMembership extends Membership {
       ...this.#describeMember(this.#memberEpoch),
       rackId: clientRack || null,
       rebalanceTimeoutMs: maxPollIntervalMs,
-      subscribedTopicNames: this.#sentTopics = subscription.topics,
+      subscribedTopicNames: subscription.topics,
       serverAssignor: groupRemoteAssignor,
       topicPartitions: isMember ? this.#listClaims() : [],
     };
+    this.#sentTopics = subscription.topics;
     const response = await context.call(ConsumerGroupHeartbeat, request, coordinator, timeoutMs);
     if (term !== this.term) return false;
     const { errorCode, errorMessage, memberId, memberEpoch, assignment } = response;

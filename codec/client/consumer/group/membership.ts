@@ -152,11 +152,13 @@ export abstract class Membership implements CommitAuthority {
     for (;;) {
       let used: MemberIdentity | undefined;
       try {
-        return void await this.parts.context.retry(work, (timeoutMs) => {
-          if ((used = this.#identity)) return commit(used, timeoutMs);
+        await this.parts.context.retry(work, (timeoutMs) => {
+          used = this.#identity;
+          if (used) return commit(used, timeoutMs);
           const problem = "the consumer is no longer a member of its group";
           throw new ClientError(problem, { reason: "NOT_ASSIGNED" });
         }, deadlineMs);
+        return;
       } catch (error) {
         if (!isIdentityError(error) || !await this.#hasNewIdentity(used, deadlineMs)) throw error;
       }

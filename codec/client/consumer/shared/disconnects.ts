@@ -30,7 +30,8 @@ export function limitDisconnects(context: Context<ContextSettings>): void {
       tooLargeMs.set(key, nowMs);
     }
     if (error?.sent !== "maybe" || !CAUSES.includes(error.lastFailure ?? error.reason)) {
-      return void series.delete(key);
+      series.delete(key);
+      return;
     }
     const { generation } = context.client.view();
     const { sinceMs = nowMs, count = 0, generation: previous } = series.get(key) ?? {};

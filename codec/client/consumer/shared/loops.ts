@@ -96,7 +96,10 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
       hasHandler: false,
       countFreeSlots: () => 1,
       isCancelled: () => this.#state === "ended",
-      onTurn: (turn) => source.getRecords(this.#turn = turn),
+      onTurn: (turn) => {
+        this.#turn = turn;
+        return source.getRecords(turn);
+      },
     };
   }
 
@@ -108,7 +111,8 @@ export class Loop<Turn, Item> implements AsyncIterableIterator<Item, undefined> 
     if (!this.#source.isExplicit) return this.#next();
     // A library such as p-map requests several at once.
     const next = () => this.#next();
-    return this.#lastNext = this.#lastNext.then(next, next);
+    this.#lastNext = this.#lastNext.then(next, next);
+    return this.#lastNext;
   }
 
   #next(): Promise<IteratorResult<Item, undefined>> {
@@ -179,7 +183,10 @@ export async function runHandlers<Turn, Item>(
     let hasFailed = false;
     runningCount++;
     try {
-      do await handler(item!); while (!isCancelled() && (item = unit.continueTurn(source, turn)));
+      do {
+        await handler(item!);
+        item = isCancelled() ? undefined : unit.continueTurn(source, turn);
+      } while (item);
     } catch (error) {
       hasFailed = true;
       const failed = Array.isArray(item) ? records : [item as FetchedRecord];

@@ -97,7 +97,7 @@ export class FetchedRecord implements ConsumerRecord {
   }
 
   static createEntry(record: FetchedRecord, state: Entry["state"], previousOffset: bigint): Entry {
-    return record.#entry = {
+    record.#entry = {
       offset: record.offset,
       previousOffset,
       leaderEpoch: record.#leaderEpoch,
@@ -111,6 +111,7 @@ export class FetchedRecord implements ConsumerRecord {
       keyHash: undefined,
       next: undefined,
     };
+    return record.#entry;
   }
 
   /** Returns the entry of a record that has left its buffer, until `copy` replaces the record. */

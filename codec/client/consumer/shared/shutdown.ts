@@ -87,7 +87,8 @@ export class Shutdown {
     if (timeoutMs !== undefined || !this.hasBegun) this.#limit(timeoutMs ?? DEFAULT_TIMEOUT_MS);
     if (this.#closed) return this.#closed;
     // The steps have to start after `stop` below.
-    const closed = this.#closed = Promise.resolve().then(() => this.#run());
+    const closed = Promise.resolve().then(() => this.#run());
+    this.#closed = closed;
     this.#source.stop(closed.then(() => this.#failure && Promise.reject(this.#failure.error)));
     return closed;
   }

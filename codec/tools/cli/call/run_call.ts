@@ -61,8 +61,10 @@ export async function runCall(args: Arguments, io: CliIo, output: Output): Promi
     let usedVersion = 0;
     const observedApi: Api<object, object> = {
       ...api,
-      decodeResponse: (body, version, options) =>
-        api.decodeResponse(body, usedVersion = version, options),
+      decodeResponse: (body, version, options) => {
+        usedVersion = version;
+        return api.decodeResponse(body, version, options);
+      },
     };
     const response = await client.call(observedApi, message, callOptions);
     const shape = findShape(`${api.name}Response`)!;

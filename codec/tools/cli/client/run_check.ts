@@ -26,7 +26,9 @@ export async function runCheck(args: Arguments, output: Output): Promise<number>
     topics: args.getAll("topic"),
     ...groupId !== undefined && { groupId },
     ...timeoutMs !== undefined && { timeoutMs },
-    onStep: (step) => args.has("json") || print(formatStep(step, output.proseWidth)),
+    onStep: (step) => {
+      if (!args.has("json")) print(formatStep(step, output.proseWidth));
+    },
     onWait: (message) => output.printError(message),
   });
 

@@ -29,7 +29,8 @@ export class LoginMask {
   /** Returns the bytes to record. Those of a login's response are held back until it is complete. */
   addResponse(bytes: Uint8Array): Uint8Array {
     if (this.#secrets.length === 0) return bytes;
-    const response = this.#response = Buffer.concat([this.#response, bytes]);
+    const response = Buffer.concat([this.#response, bytes]);
+    this.#response = response;
     const size = response.length < PREFIX ? Infinity : PREFIX + response.readUInt32BE(0);
     if (response.length < Math.min(size, MAX_RESPONSE_BYTES)) return new Uint8Array(0);
     for (const secret of this.#secrets) {

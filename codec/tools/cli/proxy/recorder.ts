@@ -90,7 +90,10 @@ export class Recorder {
         this.#log.record(() => {
           if (!isOpen) return [];
           if (direction === "request") mask.addRequest(bytes);
-          else this.#file?.noteGreeting(number, bytes = mask.addResponse(bytes));
+          else if (this.#file) {
+            bytes = mask.addResponse(bytes);
+            this.#file.noteGreeting(number, bytes);
+          }
           return tracker.push(number, direction, now(), bytes);
         }),
       finish: (by) => first ??= { by, t: now() },

@@ -27,6 +27,7 @@ export class BlobBuilder {
     // Creating a blob from one array is much faster than from thousands.
     const part = concatBytes(this.#pending.splice(0)) as Uint8Array<ArrayBuffer>;
     this.#pendingBytes = 0;
-    return this.#blob = new Blob([this.#blob, part]);
+    this.#blob = new Blob([this.#blob, part]);
+    return this.#blob;
   }
 }

@@ -276,7 +276,9 @@ export class EventIndex {
       this.#endWaits(connection, pairedRow, row);
     } else if (enclosedBy === undefined && pairedRow === ABSENT && expectsResponse(event)) {
       columns.waitEndRow.set(row, row);
-      this.#waiting.get(connection)?.push(row) ?? this.#waiting.set(connection, [row]);
+      const waiting = this.#waiting.get(connection);
+      if (waiting) waiting.push(row);
+      else this.#waiting.set(connection, [row]);
     }
 
     const error = findWorstError(event);

@@ -44,7 +44,10 @@ export class LagHistory {
     this.#traffic = traffic;
     traffic.observe({
       onEvent: (_event, time) => this.#advance(time),
-      onOffsets: () => (this.#changes ??= { from: this.#now, to: 0 }).to = this.#now,
+      onOffsets: () => {
+        this.#changes ??= { from: this.#now, to: 0 };
+        this.#changes.to = this.#now;
+      },
     });
   }
 

@@ -94,7 +94,8 @@ async function decompressGzip(
   let bytesRead = 0;
   const counter = new TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>>({
     transform(chunk, controller) {
-      if (onRead(bytesRead += chunk.length)) controller.enqueue(chunk);
+      bytesRead += chunk.length;
+      if (onRead(bytesRead)) controller.enqueue(chunk);
       else controller.terminate();
     },
   });

@@ -28,7 +28,9 @@ export class Topics {
   /** Stores the IDs and names in a message. */
   add({ message = {}, topicNames, masked }: MessageEvent): void {
     if (masked) return; // Its names are placeholders.
-    visitTopics(message as Struct, (name, id) => id && this.#store(id, name));
+    visitTopics(message as Struct, (name, id) => {
+      if (id) this.#store(id, name);
+    });
     for (const id in topicNames) {
       this.#store(id, undefined);
       this.#store(id, topicNames[id]);

@@ -14,7 +14,10 @@ const INTEGRITY_SALT = "Mighty Aphrodite";
 export function readJks(contents: string, password: Password): Store {
   const file = Buffer.from(contents, "latin1");
   let position = 8; // After the magic number and the version
-  const take = (length: number) => file.subarray(position, position += length);
+  const take = (length: number) => {
+    position += length;
+    return file.subarray(position - length, position);
+  };
   const takeSized = (width: number) => take(take(width).readUIntBE(0, width));
   const store: Store = { certificates: [], keys: [] };
   for (let entries = take(4).readUInt32BE(); entries > 0; entries--) {
