@@ -14,6 +14,8 @@ import {
 
 /** A heading of `tshark -x`, such as "Frame (112 bytes):". */
 const TSHARK_HEADING = /^[A-Z][\w .()-]{0,80}\(\d{1,9} bytes\):$/;
+/** Limits the expansion of `*` lines, the only way that a short text can describe many bytes. */
+const MAX_REPEATED_BYTES = 16_777_216;
 
 /** Parses a text that consists of one or more dumps. Each becomes a chunk. */
 export function readDump(lines: readonly Line[]): ParsedText {
@@ -48,19 +50,16 @@ export function readDumpLines(
   const list = new ByteList();
   const rows: DumpLine[] = [];
   try {
+    let followsStar = false;
     for (const line of lines) {
-      if (line.text.trim() === "*") {
-        throw new FormatMismatch(
-          '"*" stands for lines that were left out. Run hexdump or od with -v',
-          line.number,
-          1,
-          rows.length > 0,
-        );
-      }
-      rows.push(readDumpLine(line, list));
+      const isStar = line.text.trim() === "*";
+      if (isStar) notes.add('expanded "*" to copies of the previous line', line.number);
+      else rows.push(readDumpLine(line, followsStar, list));
+      followsStar = isStar;
     }
+    if (followsStar) throw new FormatMismatch('expected a line after "*"', lines.at(-1)!.number);
   } catch (error) {
-    if (error instanceof FormatMismatch) error.isDefinite ||= isClearlyDump(rows, hasSides);
+    if (error instanceof FormatMismatch) error.isDefinite = isClearlyDump(rows, hasSides);
     throw error;
   }
   checkAsciiColumn(rows, list.bytes, notes);
@@ -83,24 +82,43 @@ interface Step {
   readonly side: Side;
   /** The line starts a new dump. */
   readonly isStart: boolean;
+  /** The number of bytes that a `*` before the line stands for. */
+  readonly repeated: number;
 }
 
-/** Returns one step per line, up to the first unexpected offset. */
+/**
+ * Returns one step per line up to the first unexpected offset, using the base that matches the most
+ * lines.
+ */
 function followOffsets(rows: readonly DumpLine[], hasSides: boolean): readonly Step[] {
-  const steps: Step[] = [];
-  const previousBySide: { readonly end: number; readonly count: number }[] = [];
-  for (const { offset: digits, count, isIndented } of rows) {
-    const side = hasSides && isIndented ? 1 : 0;
-    // By default, od writes seven octal digits.
-    const offset = Number((digits.length === 7 ? "0o" : "0x") + digits);
-    const previous = previousBySide[side];
-    const continues = previous && offset === previous.end && previous.count > 0;
-    const starts = previous ? offset === 0 && count > 0 : !Number.isNaN(offset);
-    if (!continues && !starts) break;
-    steps.push({ side, isStart: !continues });
-    previousBySide[side] = { end: offset + count, count };
+  // od writes seven octal or decimal digits, and xxd -d writes decimal. Other bases are not tried,
+  // because they could hide a missing line: octal 20 is 16.
+  let prefixes = rows[0]?.offsetStyle === ":" ? ["0x", ""] : ["0x"];
+  if (rows[0]?.offset.length === 7) prefixes = ["0o", ""];
+
+  let best: Step[] = [];
+  for (const prefix of prefixes) {
+    const steps: Step[] = [];
+    const previousBySide: { readonly end: number; readonly count: number }[] = [];
+    for (const { offset: digits, count, isIndented, followsStar } of rows) {
+      const side = hasSides && isIndented ? 1 : 0;
+      const offset = Number(prefix + digits);
+      const previous = previousBySide[side];
+      // No tool uses "*" in a dump with two sides.
+      if (Number.isNaN(offset) || hasSides && followsStar) break;
+      const repeated = previous ? offset - previous.end : 0;
+      const continues = previous &&
+        (followsStar
+          ? repeated > 0 && repeated % previous.count === 0
+          : repeated === 0 && previous.count > 0);
+      const starts = !followsStar && (!previous || offset === 0 && count > 0);
+      if (!continues && !starts) break;
+      steps.push({ side, isStart: !continues, repeated: continues ? repeated : 0 });
+      previousBySide[side] = { end: offset + count, count };
+    }
+    if (steps.length > best.length) best = steps;
   }
-  return steps;
+  return best;
 }
 
 /** Returns whether the lines form a valid dump that could not also be plain hexadecimal. */
@@ -148,20 +166,34 @@ function matchesAscii(bytes: Uint8Array, ascii: string): boolean {
   });
 }
 
-/** Starts a new chunk at each new dump and each change of side. */
+/** Expands the `*` lines, and starts a new chunk at each new dump and each change of side. */
 function assembleChunks(
   rows: readonly DumpLine[],
   steps: readonly Step[],
   bytes: Uint8Array,
 ): TextChunk[] {
+  let totalRepeated = 0;
+  for (const [i, { repeated }] of steps.entries()) {
+    totalRepeated += repeated;
+    if (totalRepeated <= MAX_REPEATED_BYTES) continue;
+    const problem = 'the "*" lines stand for more than 16 MiB. Run hexdump or od with -v';
+    throw new FormatMismatch(problem, rows[i]!.number, 1, true);
+  }
+  const output = new Uint8Array(bytes.length + totalRepeated);
   const chunks: TextChunk[] = [];
-  let start = 0;
-  for (const [i, { side }] of steps.entries()) {
+  let chunkStart = 0;
+  let length = 0;
+  const append = ({ start, count }: DumpLine) => {
+    output.set(bytes.subarray(start, start + count), length);
+    length += count;
+  };
+  for (const [i, { side, repeated }] of steps.entries()) {
+    for (const end = length + repeated; length < end;) append(rows[i - 1]!);
+    append(rows[i]!);
     const next = steps[i + 1];
     if (next && !next.isStart && next.side === side) continue;
-    const end = rows[i]!.start + rows[i]!.count;
-    chunks.push({ side, bytes: bytes.subarray(start, end) });
-    start = end;
+    chunks.push({ side, bytes: output.subarray(chunkStart, length) });
+    chunkStart = length;
   }
   return chunks;
 }

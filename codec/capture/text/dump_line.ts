@@ -12,7 +12,7 @@ import {
 export interface DumpLine {
   readonly number: number;
   readonly isIndented: boolean;
-  /** The digits of the offset.  */
+  /** The digits of the offset. Their base is determined later, from all lines. */
   readonly offset: string;
   /** The punctuation of the offset: `0x:` in tcpdump, `:` in xxd, and otherwise none. */
   readonly offsetStyle: "0x:" | ":" | "";
@@ -28,6 +28,8 @@ export interface DumpLine {
   readonly ascii: string | undefined;
   /** The opening delimiter of the ASCII column: `|` in `hexdump -C`, and `>` in `od -t x1z`. */
   readonly delimiter: string | undefined;
+  /** Whether the line follows a `*`, which stands for repetitions of the line before it. */
+  readonly followsStar: boolean;
 }
 
 export const OFFSET_PREFIX: RegExp = /^([ \t]*)(0x)?([0-9a-f]{4,12})(:?)(?=[ \t]|$)/i;
@@ -39,6 +41,7 @@ export const OFFSET_PREFIX: RegExp = /^([ \t]*)(0x)?([0-9a-f]{4,12})(:?)(?=[ \t]
  */
 export function readDumpLine(
   { text, number }: Line,
+  followsStar: boolean,
   list: ByteList,
 ): DumpLine {
   const match = OFFSET_PREFIX.exec(text);
@@ -81,5 +84,6 @@ export function readDumpLine(
     groupSize,
     ascii: isDelimited ? rest.slice(1, -1) : rest || undefined,
     delimiter: isDelimited ? rest[0] : undefined,
+    followsStar,
   };
 }

@@ -24,7 +24,7 @@ const UNICODE_SPACE = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]
  * 4. Hexadecimal digits, optionally with `0x`, separators and comments.
  * 5. Base64 or base64url, of at least 12 characters.
  *
- * Time and memory are linear in the length of the text.
+ * Time and memory are linear in the length of the text, plus at most 16 MiB for `*` lines.
  *
  * @throws {DecodeError} If no format matches, or the text is in a known format but malformed.
  */

@@ -69,10 +69,50 @@ const TSHARK_X = `0000  ff ff ff ff ff ff 02 00 00 00 00 01 08 06 00 01   ......
 0020  00 01 23 84 9c 40 00 00 01 2d 00 00 00 93 50 18   ..#..@...-....P.
 0030  20 00 b9 fd 00 00 00 00 00 0a 00 00 00 0d 00 23    ..............#
 0040  00 00 00 00                                       ....`;
+const ZEROS = "00".repeat(64);
+
+/** Real output for 160 bytes, of which the last 87 and an earlier 70 are zeros. */
+const DUMPS_WITH_STARS = {
+  "od -A x -t x1": `000000 01 02 00 00 00 00 00 00 00 00 00 00 00 00 00 00
+000010 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00
+*
+000040 00 00 00 00 00 00 00 00 03 00 00 00 00 00 00 00
+000050 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00
+*
+0000a0`,
+  "od -t x1": `0000000 01 02 00 00 00 00 00 00 00 00 00 00 00 00 00 00
+0000020 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00
+*
+0000100 00 00 00 00 00 00 00 00 03 00 00 00 00 00 00 00
+0000120 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00
+*
+0000240`,
+  "hexdump -C": `00000000  01 02 00 00 00 00 00 00  00 00 00 00 00 00 00 00  |................|
+00000010  00 00 00 00 00 00 00 00  00 00 00 00 00 00 00 00  |................|
+*
+00000040  00 00 00 00 00 00 00 00  03 00 00 00 00 00 00 00  |................|
+00000050  00 00 00 00 00 00 00 00  00 00 00 00 00 00 00 00  |................|
+*
+000000a0`,
+  "xxd -a": `00000000: 0102 0000 0000 0000 0000 0000 0000 0000  ................
+00000010: 0000 0000 0000 0000 0000 0000 0000 0000  ................
+*
+00000040: 0000 0000 0000 0000 0300 0000 0000 0000  ................
+00000050: 0000 0000 0000 0000 0000 0000 0000 0000  ................
+*
+00000090: 0000 0000 0000 0000 0000 0000 0000 0000  ................`,
+};
 
 describe("readText with a hex dump", () => {
-  it("reads xxd with any group size and line width", () => {
+  it("expands the * lines in the middle and at the end of each tool's output", () => {
+    const expected = `0: 0102${"00".repeat(70)}03${"00".repeat(87)}`;
+    for (const [command, text] of Object.entries(DUMPS_WITH_STARS)) {
+      expect([command, ...describeText(text).slice(1)]).toEqual([command, expected]);
+    }
+  });
+  it("reads xxd with any group size and line width, and with decimal offsets", () => {
     expect(describeText(XXD)).toEqual(["xxd output", "0: request"]);
+    expect(describeText(XXD_D)).toEqual(["xxd output", "0: request"]);
     expect(describeText(XXD_C8)).toEqual(["xxd output", "0: response"]);
     expect(describeText("00000000: 0000000a0000000d002300000000      .........#...."))
       .toEqual(["xxd output", "0: response"]);
@@ -81,11 +121,17 @@ describe("readText with a hex dump", () => {
     )
       .toEqual(["xxd output", "0: response"]);
   });
-  it("reads hexdump -C ", () => {
+  it("reads hexdump -C and expands its * lines", () => {
     expect(describeText(HEXDUMP_C)).toEqual(["hexdump -C output", "0: request"]);
+    expect(describeText(HEXDUMP_WITH_STAR))
+      .toEqual(["hexdump -C output", `0: ${ZEROS}${toHex(RESPONSE)}`]);
+    expect(readText(HEXDUMP_WITH_STAR).notes)
+      .toEqual(['Line 2: expanded "*" to copies of the previous line']);
   });
-  it("reads od -t x1 ", () => {
+  it("reads od -t x1 with hexadecimal, octal and decimal offsets", () => {
     expect(describeText(OD_Z)).toEqual(["od output", "0: request"]);
+    expect(describeText(OD_OCTAL)).toEqual(["od output", `0: ${ZEROS}${toHex(RESPONSE)}`]);
+    expect(describeText(OD_DECIMAL)).toEqual(["od output", "0: request"]);
   });
   it("reads a hex dump copied from Wireshark", () => {
     const text = `0000   00 00 00 0a 00 00 00 0d 00 23 00 00 00 00         .........#....`;
@@ -174,10 +220,16 @@ describe("readText rejects a hex dump", () => {
     expect(getProblem(XXD.replace("00000010:", "0x000010"))).toContain("expected a colon");
     expect(getProblem(`${HEXDUMP_C}\nhello`)).toBe(`line 5, ${noOffset}`);
   });
-  it("with a * line or with decimal offsets", () => {
-    for (const text of [HEXDUMP_WITH_STAR, OD_OCTAL]) {
-      expect(getProblem(text)).toContain("Run hexdump or od with -v");
-    }
-    for (const text of [XXD_D, OD_DECIMAL]) expect(getProblem(text)).toContain(offset);
+  it("whose * is last, covers part of a line or expands to more than 16 MiB", () => {
+    expect(getProblem(HEXDUMP_WITH_STAR.replace(/\n0[^]*$/, "")))
+      .toBe('line 2, column 1: expected a line after "*"');
+    expect(getProblem(HEXDUMP_WITH_STAR.replaceAll("00000040", "00000048")))
+      .toBe(`line 3, column 1: ${offset}`);
+    const line = HEXDUMP_WITH_STAR.split("\n")[0];
+    expect(readText(`${line}\n*\n01000010\n`).chunks[0]!.bytes.length).toBe(16_777_232);
+    expect(getProblem(`${line}\n*\n01000020\n`)).toContain("more than 16 MiB");
+    expect(getProblem(`${line}\n*\nfffffffffff0\n`)).toContain("more than 16 MiB");
+    // The limit applies to the whole text, not to each dump in it.
+    expect(getProblem(`${line}\n*\n00900000\n`.repeat(2))).toContain("more than 16 MiB");
   });
 });

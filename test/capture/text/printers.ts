@@ -10,16 +10,17 @@ export const dumpFormats: Readonly<Record<string, Printer>> = {
   "xxd -g1 -c8": (bytes) => xxd(bytes, 8, 1),
   "xxd -g4 -c20": (bytes) => xxd(bytes, 20, 4),
   "hexdump -C": (bytes) =>
-    printLines(bytes, (offset, row) => `${hex(offset, 8)}  ${halves(row)}  |${ascii(row)}|`) +
+    collapseRepeats(bytes, (offset, row) => `${hex(offset, 8)}  ${halves(row)}  |${ascii(row)}|`) +
     `${hex(bytes.length, 8)}\n`,
   "od -A x -t x1z": (bytes) =>
-    printLines(
+    collapseRepeats(
       bytes,
       (offset, row) => `${hex(offset, 6)} ${pairs(row).padEnd(47)}  >${ascii(row)}<`,
     ) +
     `${hex(bytes.length, 6)}\n`,
   "od -A x -t x1": (bytes) => od(bytes, 16).replace(/^0/gm, ""),
   "od -t x1": (bytes) => od(bytes, 8),
+  "od -A d -t x1": (bytes) => od(bytes, 10),
   "Wireshark": (bytes) =>
     rows(bytes, 16).map((row, i) =>
       `${hex(16 * i, 4)}   ${pairs(row).padEnd(47)}   ${ascii(row)}\n`
@@ -79,13 +80,24 @@ function xxd(bytes: Uint8Array, width: number, group: number): string {
 
 function od(bytes: Uint8Array, base: number): string {
   const offset = (n: number) => n.toString(base).padStart(7, "0");
-  return printLines(bytes, (at, row) => `${offset(at)} ${pairs(row)}`) +
+  return collapseRepeats(bytes, (at, row) => `${offset(at)} ${pairs(row)}`) +
     `${offset(bytes.length)}\n`;
 }
 
-/** Writes lines of 16 bytes. */
-function printLines(bytes: Uint8Array, line: (offset: number, row: Uint8Array) => string): string {
-  return rows(bytes, 16).map((row, i) => `${line(16 * i, row)}\n`).join("");
+/** Writes lines of 16 bytes, and replaces repeated lines with "*". */
+function collapseRepeats(
+  bytes: Uint8Array,
+  line: (offset: number, row: Uint8Array) => string,
+): string {
+  let text = "";
+  let before = "";
+  rows(bytes, 16).forEach((row, i) => {
+    const same = row.length === 16 && toHex(row) === before;
+    if (!same) text += `${line(16 * i, row)}\n`;
+    else if (!text.endsWith("*\n")) text += "*\n";
+    before = toHex(row);
+  });
+  return text;
 }
 
 function addFollowHeader(mode: string, lines: readonly string[]): string {
