@@ -43,9 +43,10 @@ export class GroupHistory {
   add(event: FrameEvent, request: Request | undefined): void {
     // In a masked message, the IDs of the group and its members are placeholders.
     if (event.kind !== "message" || event.message === undefined || event.masked) return;
-    const [type, track] = HANDLERS.get(event.apiKey) ?? [];
-    if (!type || !track || !request) return;
+    const handler = HANDLERS.get(event.apiKey);
+    if (!handler || !request) return;
     if (event.direction === "response") return this.#handlers.get(request)?.(event);
+    const [type, track] = handler;
     const { groupId } = event.message as { groupId: string };
     const create = () => new Group(groupId, this.#budget);
     const group = this.#budget.getOrAdd(this.#groups, groupId, create, MAX_GROUPS);

@@ -11,7 +11,7 @@ import type { Struct } from "../event_fields.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
 import type { Response } from "../traffic/connections.ts";
 import { type Request, Table } from "../traffic/evidence.ts";
-import { type ConsumerClient, getClientKey, type Members } from "../traffic/members.ts";
+import type { ConsumerClient, Members } from "../traffic/members.ts";
 import {
   type Consumer,
   type Log,
@@ -100,7 +100,7 @@ export class CommitTracker {
   addOffsetFetchResponse({ connection, event, body }: Response): void {
     const { groups, topics } = body as unknown as OffsetFetchResponse;
     const results = groups.length > 0 ? groups : [{ groupId: event.request?.groups[0], topics }];
-    const clientKey = getClientKey(connection);
+    const clientKey = connection.clientKey;
     for (const { groupId, topics } of results) {
       for (const [log, entry] of this.#logs.listEntries(event, topics)) {
         if (groupId === undefined || entry.errorCode !== ErrorCode.NONE) continue;

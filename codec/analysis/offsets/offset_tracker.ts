@@ -21,7 +21,7 @@ import type { MemoryBudget } from "../summary/counting.ts";
 import { formatName } from "../text/strings.ts";
 import type { Response } from "../traffic/connections.ts";
 import { type Connection, Evidence, type Request, Table } from "../traffic/evidence.ts";
-import { COMMIT_APIS, getClientKey, type Members } from "../traffic/members.ts";
+import { COMMIT_APIS, type Members } from "../traffic/members.ts";
 import type { TopicIds } from "../traffic/topic_ids.ts";
 import { CommitTracker } from "./commit_tracker.ts";
 import {
@@ -178,7 +178,7 @@ export class OffsetTracker {
     );
     for (const [log, entry] of this.#logs.listEntries(event, responses)) {
       const data = entry as unknown as FetchResponsePartitionData;
-      const reader = log.readers.get(getClientKey(connection));
+      const reader = log.readers.get(connection.clientKey);
       const end = toOffset(data.highWatermark);
       if (data.errorCode !== ErrorCode.NONE || end === undefined) {
         if (log.session) log.session = { ...log.session };
@@ -224,7 +224,7 @@ export class OffsetTracker {
 
   /** Notes that a client reads from an offset. Returns its consumer, unless that is ambiguous. */
   #moveTo(log: Log, connection: Connection, to: number): Consumer | undefined {
-    const key = getClientKey(connection);
+    const key = connection.clientKey;
     const consumer = log.readers.get(key) ?? this.#logs.link(log, key);
     if (consumer === undefined) return undefined;
     const stream = this.#streams.get(connection)!;
@@ -291,7 +291,7 @@ export class OffsetTracker {
   #addEpochEnds(response: Response): void {
     for (const [log, entry] of this.#logs.listSuccesses(response)) {
       const end = toOffset(entry["endOffset"]) ?? Infinity;
-      const { position = 0, cursor } = log.readers.get(getClientKey(response.connection)) ?? {};
+      const { position = 0, cursor } = log.readers.get(response.connection.clientKey) ?? {};
       if (end < Math.min(position, cursor?.offset ?? 0, log.endOffset!)) this.#truncate(log, end);
     }
   }
@@ -307,7 +307,7 @@ export class OffsetTracker {
     for (const [log, entry] of this.#logs.listSuccesses(response)) {
       const offset = toOffset((entry["oldStyleOffsets"] as bigint[])[0] ?? entry["offset"]);
       if (offset === undefined) continue;
-      const consumer = log.readers.get(getClientKey(response.connection));
+      const consumer = log.readers.get(response.connection.clientKey);
       if (consumer) consumer.listed = offset;
       if (ends?.has(log)) this.#extend(log, offset, response);
     }

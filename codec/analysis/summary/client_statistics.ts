@@ -12,7 +12,7 @@ interface ApiUsage {
   readonly apiName: string | undefined;
   readonly versions: Set<number>;
   readonly unsupported: Set<number>;
-  readonly brokerRanges: Map<string, VersionRange>;
+  readonly brokerRanges: Map<number, VersionRange>;
 }
 
 /** Accumulates the traffic, addresses, software and API versions of one client ID. */
@@ -59,7 +59,9 @@ export class ClientStatistics extends TrafficStatistics {
   }
 
   #addRange(usage: ApiUsage, range: VersionRange | undefined): void {
-    if (range) this.#budget.getOrAdd(usage.brokerRanges, range.join(), () => range, MAX_RANGES);
+    if (range === undefined) return;
+    const key = range[0] * 65_536 + range[1];
+    this.#budget.getOrAdd(usage.brokerRanges, key, () => range, MAX_RANGES);
   }
 
   override read(): Omit<ClientSummary, "clientId"> {

@@ -26,6 +26,7 @@ export class ConnectionStatistics {
 
   /** Counts the connection as one with Kafka traffic. */
   markAsKafka(connection: Connection): void {
+    if (this.#withKafka.has(connection)) return;
     this.#count(connection, this.#seen, "total");
     this.#count(connection, this.#withKafka, "kafka");
   }

@@ -35,7 +35,7 @@ export class MemoryBudget {
 
   /** Adds `key` to `set`, if it is admitted. */
   add<Key>(set: Set<Key>, key: Key, maxSize?: number): void {
-    if (this.admit(set, key, maxSize)) set.add(key);
+    if (!set.has(key) && this.admit(set, key, maxSize)) set.add(key);
   }
 
   /** Returns the value of `key`, adding it if necessary, or `undefined` if it is not admitted. */
@@ -45,8 +45,11 @@ export class MemoryBudget {
     create: () => NoInfer<Value>,
     maxSize?: number,
   ): Value | undefined {
-    if (!map.has(key) && this.admit(map, key, maxSize)) map.set(key, create());
-    return map.get(key);
+    const known = map.get(key);
+    if (known !== undefined || !this.admit(map, key, maxSize)) return known;
+    const created = create();
+    map.set(key, created);
+    return created;
   }
 
   /** Returns whether `entries` more entries and `text` may be retained, and charges them if so. */

@@ -287,10 +287,10 @@ export class Summary {
     const version = getRequestVersion(frame);
     if (apiKey === undefined || version === undefined) return undefined;
     const key = apiKey * 65_536 + version; // Sorts by API key, then by version.
-    if (!this.#apis.has(key)) {
-      if (this.#apis.size >= MAX_API_VERSIONS) this.#budget.noteOmission();
-      else this.#apis.set(key, new ApiStatistics(apiKey, apiName, version, this.#trafficBudget));
-    }
+    const known = this.#apis.get(key);
+    if (known) return known;
+    if (this.#apis.size >= MAX_API_VERSIONS) this.#budget.noteOmission();
+    else this.#apis.set(key, new ApiStatistics(apiKey, apiName, version, this.#trafficBudget));
     return this.#apis.get(key);
   }
 

@@ -161,6 +161,7 @@ export class Connections {
       openedAt: time,
       readyAt: 0,
       clientId: "",
+      clientKey: toClientKey(host, ""),
       client: host || "(unknown)",
       lastActive: time,
       requests: 0,
@@ -215,10 +216,8 @@ export class Connections {
   }
 
   /** Stops waiting for the oldest `count` requests of a connection, and returns them. */
-  dropPending({ pending }: Connection, count: number = pending.length): Request[] {
-    const dropped = pending.splice(0, count);
-    for (const { entries } of dropped) this.#pendingCount -= entries;
-    return dropped;
+  dropPending({ pending }: Connection, count: number = pending.length): void {
+    for (let i = 0; i < count; i++) this.#pendingCount -= pending.shift()!.entries;
   }
 
   addRequest(connection: Connection, event: FrameEvent, time: number): Request {
@@ -245,7 +244,7 @@ export class Connections {
       timeout: typeof waitMs === "number" && waitMs >= 0 ? waitMs / 1_000 : undefined,
       acks: typeof acks === "number" ? acks : undefined,
       batches,
-      entries: 1 + batches.length + (Object(assignments).length ?? 0) +
+      entries: 1 + batches.length + (Array.isArray(assignments) ? assignments.length : 0) +
         Math.floor(keptBytes / ENTRY_BYTES),
     };
 
@@ -258,6 +257,7 @@ export class Connections {
     if (!server.lastResponse && !isOpening) server.isOneWay = true;
     if (header.clientId && header.clientId !== connection.clientId) {
       connection.clientId = limitName(header.clientId);
+      connection.clientKey = toClientKey(host, connection.clientId);
       connection.client = formatName(header.clientId);
     }
     if (acks === 0) connection.unacknowledged = { id, time, connection };
@@ -279,7 +279,8 @@ export class Connections {
     // If earlier requests are still pending, their responses were not captured.
     let count = 0;
     while ((connection.pending[count]?.id ?? Infinity) <= pairedWith) count++;
-    const last = this.dropPending(connection, count).at(-1);
+    const last = connection.pending[count - 1];
+    this.dropPending(connection, count);
     connection.responses++;
     connection.server.hasKafka = true;
     endSilence(connection, { id, time });
@@ -324,6 +325,10 @@ export function isUnsupported(
 }
 
 /** Returns whether a port is typical of HTTPS or a system service, and so unlikely to be Kafka's. */
+function toClientKey(host: string, clientId: string): string {
+  return `client ${host} ${clientId}`;
+}
+
 function isWebPort(port: number): boolean {
   return port < 1_024 || port % 1_000 === 443;
 }

@@ -66,6 +66,8 @@ export interface Connection {
   /** The latest client ID, and for texts that ID escaped, or else the client's address. */
   clientId: string;
   client: string;
+  /** Identifies the client by its host and ID. It is kept because most messages look it up. */
+  clientKey: string;
   /** The client's library and its version (KIP-511), escaped. */
   software?: { readonly name: string; readonly version: string };
   /** The escaped SASL mechanism, once the client has sent SaslHandshake. */

@@ -135,7 +135,7 @@ export class Members {
 
   /** Returns the client of a connection, adding it if it is new. */
   getClient(connection: Connection): ConsumerClient {
-    const key = getClientKey(connection);
+    const key = connection.clientKey;
     return this.#clients.getOrAdd(key, () => ({
       key,
       clientId: connection.clientId,
@@ -190,7 +190,7 @@ export class Members {
   }
 
   removeConnection(connection: Connection): void {
-    this.#clients.get(getClientKey(connection))?.fetchConnections.delete(connection);
+    this.#clients.get(connection.clientKey)?.fetchConnections.delete(connection);
   }
 
   #addFetch(request: Request, { sessionEpoch }: Struct): void {
@@ -282,9 +282,4 @@ function isJoin({ apiKey }: Request, { memberEpoch }: Struct): boolean {
 function isLeave({ apiKey }: Request, { memberEpoch }: Struct): boolean {
   return apiKey === ApiKey.LeaveGroup ||
     HEARTBEAT_APIS.has(apiKey) && Number(memberEpoch) < MemberEpoch.JOIN_GROUP;
-}
-
-/** Returns the `key` of a connection's client. */
-export function getClientKey({ host, clientId }: Connection): string {
-  return `client ${host} ${clientId}`;
 }

@@ -34,13 +34,16 @@ export function* parsePcap(
     yield fileProblem("capture-version", text, 0);
   }
 
-  for (let number = 1; yield* input.waitFor(PACKET_HEADER_SIZE); number++) {
+  // Most packets have already arrived, and `has` spares them the generator that `waitFor` creates.
+  for (let number = 1;; number++) {
+    if (!input.has(PACKET_HEADER_SIZE) && !(yield* input.waitFor(PACKET_HEADER_SIZE))) break;
     const captured = readUint32(8);
     if (captured > packetBytes) {
       const problem = `it is larger than ${packetBytes} bytes`;
       return yield corruptionProblem("the packet", input.offset, problem);
     }
-    if (!(yield* input.waitFor(PACKET_HEADER_SIZE + captured))) break;
+    const size = PACKET_HEADER_SIZE + captured;
+    if (!input.has(size) && !(yield* input.waitFor(size))) break;
     // Some tools write a fraction of more than a second.
     const fraction = readUint32(4) * (nanoseconds ? 1 : 1_000);
     const t = { seconds: readUint32(0) + Math.floor(fraction / 1e9), nanoseconds: fraction % 1e9 };

@@ -59,7 +59,8 @@ function* parseBlocks(
     if (problem) yield problem;
   }
 
-  while (yield* input.waitFor(BLOCK_OVERHEAD)) {
+  // Most blocks have already arrived, and `has` spares them the generator that `waitFor` creates.
+  while (input.has(BLOCK_OVERHEAD) || (yield* input.waitFor(BLOCK_OVERHEAD))) {
     const start = input.offset;
     const type = readUint32(0);
     if (type === SECTION_HEADER) {
@@ -85,7 +86,7 @@ function* parseBlocks(
     const isSkipped = !isWanted || isTooLarge;
     const kept = isSkipped ? TRAILER : length;
     if (isSkipped) yield* input.discard(length - TRAILER);
-    if (!(yield* input.waitFor(kept))) return describeTruncation(start);
+    if (!input.has(kept) && !(yield* input.waitFor(kept))) return describeTruncation(start);
     if (readUint32(kept - TRAILER) !== length) {
       return corruptionProblem("the block", start, "its two length fields differ");
     }

@@ -68,7 +68,10 @@ export class TcpTracker {
     const { owner, side } = known ?? this.#openConnection(segment);
     owner.take(segment, side);
     if (owner.attempt) this.#attempts.add(owner);
-    return this.#context.chunks.splice(0);
+    // Nearly every segment yields at most one chunk, for which `splice` is slow.
+    const { chunks } = context;
+    if (chunks.length > 1) return chunks.splice(0);
+    return chunks.length === 1 ? [chunks.pop()!] : [];
   }
 
   /** Processes an ICMP error, which may end a connection attempt. */
