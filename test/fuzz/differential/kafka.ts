@@ -1,9 +1,9 @@
 // Runs Kafka's generated classes in a Java process.
 
 import { Buffer } from "node:buffer";
-import { type ChildProcessByStdio, execFileSync, spawn } from "node:child_process";
-import { join, resolve } from "node:path";
+import { type ChildProcessByStdio, spawn } from "node:child_process";
 import type { Readable, Writable } from "node:stream";
+import { compileJava } from "../../support/java.ts";
 import type { MessageVersion } from "../../support/plan.ts";
 
 /** The result for a body that Kafka decoded. */
@@ -32,15 +32,19 @@ export class Kafka {
 
   /** Starts the process, and downloads the jars if they are missing. */
   constructor() {
-    const args = [
-      ...JVM_OPTIONS,
-      "-cp",
-      join(fetchJars(), "*"),
-      resolve("test/fuzz/differential/KafkaDecoder.java"),
-    ];
-    this.#java = spawn(findJava(), args, { stdio: ["pipe", "pipe", "inherit"] });
+    const { java, args } = compileJava("test/fuzz/differential", "KafkaDecoder");
+    this.#java = spawn(java, [...JVM_OPTIONS, ...args], { stdio: ["pipe", "pipe", "inherit"] });
     this.#java.stdin.on("error", () => {}); // `decode` reports that the process has exited.
     this.#chunks = this.#java.stdout.setEncoding("utf8")[Symbol.asyncIterator]();
+  }
+
+  /** Returns the versions that Kafka's classes have. */
+  async selectSupported(versions: readonly MessageVersion[]): Promise<MessageVersion[]> {
+    this.#java.stdin.write(
+      versions.map(({ codec, version }) => `${codec.name}\t${version}\n`).join(""),
+    );
+    const replies = await this.#readLines(versions.length);
+    return versions.filter((_, i) => replies[i] === "true");
   }
 
   /** Returns one result per body. Calls must not overlap. */
@@ -70,20 +74,6 @@ export class Kafka {
     }
     return lines;
   }
-}
-
-/** Returns the directory of the jars, which is shared with the interop tests. */
-function fetchJars(): string {
-  const lib = resolve(process.env["KAFKA_LIB"] ?? "build/kafka-lib");
-  const env = { ...process.env, KAFKA_LIB: lib, KAFKA_STATE: lib }; // No broker is started.
-  execFileSync("bash", [resolve("test/interop/broker.sh"), "jars"], { env });
-  return lib;
-}
-
-/** Chooses the Java executable in the same way as broker.sh. */
-function findJava(): string {
-  const { KAFKA_JAVA, JAVA_HOME } = process.env;
-  return KAFKA_JAVA || (JAVA_HOME ? join(JAVA_HOME, "bin", "java") : "java");
 }
 
 function toBase64({ buffer, byteOffset, length }: Uint8Array): string {
